@@ -13,7 +13,7 @@ function said({ source, what, fields }: TraceRecord): string | null {
   const value = JSON.parse(String(fields['value'] ?? 'null'))
   if (what === 'stopped') return `${source} crashes`
   if (what === 'started') return `${source} is repaired and runs again`
-  if (what === 'election-started') return `${source} stands for election`
+  if (what === 'election-started') return `${source} starts an election`
   if (what === 'serving') return `${source} serves in term ${value}`
   if (what === 'leader' && value >= 0) return `${source} follows n-${value + 1}`
   if (what === 'down' || what === 'up') return `${source} is ${what}`
@@ -48,5 +48,5 @@ it('docs/leap.md shows what is simulated of its scenario (UPDATE=1 rewrites it)'
   const made = text.replace(/<!-- made: timeline -->[\s\S]*?<!-- end -->/, () => block)
   if (process.env['UPDATE'] === '1') writeFileSync(page, made)
   expect(readFileSync(page, 'utf8')).toBe(made)
-  expect(block).toContain('stands for election')
+  expect(block).toContain('starts an election')
 })

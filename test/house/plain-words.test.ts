@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { ROOT, roomOf, sourcesUnder } from '../support/sources.js'
+import { ROOT } from '../support/sources.js'
 
 /** Comments and pages name the component (client, leader, balancer) and use the words of the field. */
 const avoided =
@@ -10,9 +10,6 @@ const avoided =
 /** Idioms for *must be*, *is not*, *by default*, *start an election*, *reject* and *tolerate*. */
 const idioms =
   /(?<!there )\b(?:is|are) no (?!longer\b|more\b|less\b)\w+|\bunless said\b|\bst(?:and|ood)s? for election\b|\bturned away\b|\b(?:bears?|borne)\b/gi
-
-/** Rooms whose comments still have such idioms. The list may only shrink. */
-const UNREVISED = ['protocols']
 
 /** Strings come first, so that two slashes in a string begin no comment. */
 const token = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[\s\S]*?\*\//g
@@ -33,26 +30,25 @@ function texts(folder: string, end: string): { path: string; text: string }[] {
 }
 
 describe('plain words', () => {
-  const sources = sourcesUnder('src').map(({ path, text }) => ({ path, text: commentsOf(text) }))
+  const sources = texts('src', '.ts')
+  const comments = sources.map(({ path, text }) => ({ path, text: commentsOf(text) }))
   const all = [
     ...sources,
+    ...comments,
     ...texts('docs', '.md'),
     ...texts('docs', '.yaml'),
     ...texts('scenarios', '.yaml'),
     ...['README.md', 'scenarios/README.md'].map(path => ({ path, text: readFileSync(join(ROOT, path), 'utf8') })),
   ]
 
-  it('stand in comments, pages and scenarios', () => {
+  it('stand in code, strings, comments, pages and scenarios', () => {
     const breaches = all.flatMap(({ path, text }) => found(text).map(word => `${path}: ${word}`))
     expect(breaches).toEqual([])
   })
 
   it('stand in comments in place of idioms', () => {
-    const breaches = sources.flatMap(({ path, text }) =>
-      found(text, idioms).map(idiom => ({ room: roomOf(path), breach: `${path}: ${idiom}` })),
-    )
-    expect(breaches.filter(({ room }) => !UNREVISED.includes(room)).map(({ breach }) => breach)).toEqual([])
-    expect(UNREVISED.filter(name => !breaches.some(({ room }) => room === name))).toEqual([])
+    const breaches = comments.flatMap(({ path, text }) => found(text, idioms).map(idiom => `${path}: ${idiom}`))
+    expect(breaches).toEqual([])
   })
 
   it('are distinguished from longer phrases', () => {

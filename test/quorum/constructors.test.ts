@@ -49,8 +49,8 @@ describe('a quorum system in words', () => {
     ['a row and a column of 2 × 3', grid(square, 'row-and-column')],
     ['2 of 3 and 3 of 5', joint(majority(first(3)), majority(first(5)))],
     ['2 of 3', joint(majority(first(3)), majority([]))],
-    ['nobody', majority([])],
-    ['nobody', joint()],
+    ['no members', majority([])],
+    ['no members', joint()],
   ])('%s', (words, quorum) => {
     expect(describeQuorum(quorum)).toBe(words)
   })

@@ -40,7 +40,7 @@ export function linearDiagram(store: BddStore, edges: readonly number[]): Linear
 export function nodesBelow(store: BddStore, edges: readonly number[]): Int32Array {
   const seen = new Uint8Array(store.table.end)
   const found: number[] = []
-  // A node waits as itself until its children are queued, and as its negation after that.
+  // A negated entry marks a node whose children are already queued.
   const waiting: number[] = []
   for (const root of edges) {
     if (root > FALSE) waiting.push(root >> 1)

@@ -39,7 +39,7 @@ export function linearFamily(store: ZbddStore, root: number, literals?: Int32Arr
 export function familiesBelow(store: ZbddStore, roots: readonly number[]): Int32Array {
   const seen = new Uint8Array(store.table.end)
   const found: number[] = []
-  // A node waits as itself until its children are queued, and as its negative after that.
+  // A negative entry marks a node whose children are already queued.
   const waiting: number[] = []
   for (const root of roots) {
     waiting.push(root)

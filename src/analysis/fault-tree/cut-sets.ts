@@ -90,7 +90,7 @@ function simple({ top, modules, tree }: Diagram): LinearFamily | null {
   if (modules.length > 0) return null
   const zbdd = new ZbddManager({ elements: Math.max(1, tree.events.length) })
   if (typeof top === 'boolean') return zbdd.linear(top ? UNIT : EMPTY)
-  // A top that is true if an event does not happen is true if no event happens.
+  // A negated event is true without any failure, so its only cut set is the empty set.
   return zbdd.linear(top > 0 ? zbdd.single(top - 1) : UNIT)
 }
 

@@ -5,8 +5,8 @@ import { leaseDuration, type RaftConfig } from './config.js'
 import { quorumOf } from './configuration.js'
 import type { Out, Progress, RaftState } from './state.js'
 
-// What a leader's messages bear so that their answers say when they were sent: the round of reads under way (6.4), and
-// for leases the leader's clock (6.4.1).
+// A leader's messages carry the current round of reads (6.4) and, for leases, the leader's clock (6.4.1). Answers echo
+// both, so the leader knows when the answered message was sent.
 
 /** `null` while there are no questions; a follower hands it back as it came. */
 export function contextOf(config: RaftConfig, state: RaftState, out: Out): Plain {

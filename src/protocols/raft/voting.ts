@@ -23,7 +23,7 @@ export function laterTerm(config: RaftConfig, state: RaftState, out: Out, messag
       state.transferRequest = -1
     }
   } else if (type === 'MsgPreVoteResp' && !message.reject) {
-    // It bears the term that was asked about.
+    // The answer carries the term of the request.
     return config.ways === 'etcd' || term === state.currentTerm + 1
   }
   otherTerm(out, state, message)

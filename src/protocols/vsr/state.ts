@@ -8,9 +8,8 @@ import type { Checkpoint, DoViewChange, Entry, Epoch, RecoveryResponse, Vector, 
 export type Out = Effects<VsrMessage>
 
 /**
- * The paper's statuses and three more. `starting`: the bit that says that this process was set up is not on its disk
- * yet. `standby`: the process is not a member. `transitioning`: a member waits for the state with which its epoch
- * begins.
+ * The paper's statuses and three more. `starting`: the flag `installed` is not on disk yet. `standby`: the process is
+ * not a member. `transitioning`: a member waits for the initial state of its epoch.
  */
 export type VsrStatus = 'starting' | 'recovering' | 'normal' | 'view-change' | 'transitioning' | 'standby'
 
@@ -85,7 +84,7 @@ export interface VsrState {
   asking: boolean
   /** The next process to ask for the state of the epoch. */
   turn: number
-  /** True while the primary, heard within the shortest view timeout, relies on this process (6.3). */
+  /** True if the primary was heard within the minimum view timeout. Its lease then relies on this process (6.3). */
   sticky: boolean
   /**
    * At a removed process: the members that have said that the new epoch continues without it, and whether they are
@@ -117,7 +116,7 @@ export function init(config: VsrConfig, self: number, stored: Stored): VsrState 
   const { installed = false, place, checkpoint = null } = stored.values as unknown as OnDisk
   const members = [...firstMembers(config)].sort((a, b) => a - b)
   const first: Epoch = { epoch: 0, start: 0, startView: 0, members, previous: [] }
-  const nobody = <T>(value: T): T[] => Array.from({ length: config.members }, () => value)
+  const perProcess = <T>(value: T): T[] => Array.from({ length: config.members }, () => value)
   const restarts = installed && keepsDisk(config)
   return {
     self,
@@ -131,18 +130,18 @@ export function init(config: VsrConfig, self: number, stored: Stored): VsrState 
     checkpoint,
     commit: checkpoint?.op ?? 0,
     sessions: checkpoint === null ? newSessions() : { open: checkpoint.sessions.open.slice() },
-    vector: nobody(0),
+    vector: perProcess(0),
     viewStart: 0,
     progress: Array.from({ length: config.members }, () => ({ match: 0, next: 1, reading: -1, silent: 0 })),
     waiting: [],
     reads: [],
-    taking: nobody(false),
+    taking: perProcess(false),
     did: false,
-    logs: nobody(null),
+    logs: perProcess(null),
     asking: false,
     turn: 0,
     sticky: false,
-    started: nobody(false),
+    started: perProcess(false),
     retired: true,
     writes: [],
     recovery: null,

@@ -6,7 +6,7 @@ import type { Hostility } from './hostilities.js'
 export interface Means<C, S, M> {
   readonly network: ProtocolNetwork<C, S, M>
   readonly stream: Stream
-  /** Microseconds of silence that others bear. */
+  /** Microseconds of silence that others tolerate. */
   readonly patience: number
   /** Who believes to lead, one of them if several do, else anyone. */
   leader(): number

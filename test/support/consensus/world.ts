@@ -11,7 +11,7 @@ export interface WorldOptions {
   readonly stream: Stream
   readonly weather: Weather
   readonly budget: FaultBudget
-  /** Microseconds of silence that others bear. */
+  /** Microseconds of silence that others tolerate. */
   readonly patience: number
   /** No deed is done after this. */
   readonly until: number

@@ -43,7 +43,7 @@ export function deliver(host: HandHost, message: WireMessage): string {
   return ''
 }
 
-/** What is handed on to the leader bears a term (0: it does not), and is compared by it as any message. */
+/** A message that is forwarded to the leader may carry a term (0: none). The term is checked as in any message. */
 function isOfThisTerm({ core, state, out }: HandHost, message: WireMessage): boolean {
   const { term } = message
   if (term === 0 || term === state.currentTerm) return true

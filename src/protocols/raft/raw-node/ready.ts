@@ -123,9 +123,9 @@ function storageAppend(host: HandHost, ready: Ready, waiting: readonly WireMessa
 }
 
 /**
- * Says that everything given out so far is stored; null when nothing waits for that. It bears the term, and the last entry of
- * the whole log: after a change of term it says nothing of entries, since a write under way may yet put others in their
- * place (the ABA race of etcd's `newStorageAppendRespMsg`).
+ * The acknowledgement that all writes so far are stored; null if none is needed. It carries the term and the last entry
+ * of the whole log. After a change of term it does not acknowledge entries, because a pending write may still replace
+ * them (the ABA race of etcd's `newStorageAppendRespMsg`).
  */
 export function storageAppendResp(host: HandHost, ready: Ready): WireMessage | null {
   const { state, unstable } = host

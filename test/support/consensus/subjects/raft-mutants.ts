@@ -35,7 +35,7 @@ export const raftMoreMutants: readonly RaftMutant[] = [
   }),
 
   withLeases(
-    mutant('a lease outlasts the silence that others bear (6.4.1)', (config, state, input, out) => {
+    mutant('a lease outlasts the silence that others tolerate (6.4.1)', (config, state, input, out) => {
       raft.step(config.reads === 'lease' ? { ...config, driftBound: -0.8 } : config, state, input, out)
     }),
   ),

@@ -73,7 +73,7 @@ export const raftSubject: Subject<RaftConfig, RaftState, RaftMessage> = {
       'only the length of logs is compared': late,
       'a process in a new term forgets that it voted in this one': late,
       'a leader answers reads without asking whether it still leads (6.4)': late,
-      'a lease outlasts the silence that others bear (6.4.1)': { hostility: 'staleness' },
+      'a lease outlasts the silence that others tolerate (6.4.1)': { hostility: 'staleness' },
       'a member told to stand is trusted to have the whole log (3.10)': { hostility: 'staleness', ...late },
       'a leader that told another to stand reads by its lease on (6.4.1)': late,
     },
