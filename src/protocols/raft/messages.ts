@@ -57,10 +57,10 @@ export type MessageType =
  * - `MsgAppResp`: `index` up to which the logs are equal; with `reject` the one refused, and `rejectHint` with `logTerm` the
  *   last place where they might be. A message of an earlier term is refused with hint 0.
  * - `MsgHeartbeat`: `commit`, never beyond what the receiver is known to have.
- * - `MsgVote`, `MsgPreVote`: `index` and `logTerm` of the candidate's last entry, `context` `transfer` when it was told to.
- * - `MsgSnap`: `snapshot`. `MsgProp`: `entries`, `context` by which the answer is known. `MsgReadIndex`: the same `context`.
+ * - `MsgVote`, `MsgPreVote`: `index` and `logTerm` of the candidate's last entry; `context` marks a transfer.
+ * - `MsgSnap`: `snapshot`. `MsgProp`: `entries`, and a `context` that identifies the answer. `MsgReadIndex`: the same `context`.
  *
- * `context` of an `MsgApp` or `MsgHeartbeat` comes back with the answer. `term` 0: of no term.
+ * `context` of an `MsgApp` or `MsgHeartbeat` comes back with the answer. A message without a term has `term` 0.
  */
 export interface RaftMessage {
   readonly type: MessageType
@@ -79,7 +79,7 @@ export interface RaftMessage {
 
 export const noEntries: readonly Entry[] = []
 
-/** The `context` of requests for votes by a candidate that its leader told to stand (3.10). */
+/** The `context` of requests for votes during a transfer of leadership (3.10). */
 export const transferContext = 'transfer'
 
 /** Creates every message, so that all have one hidden class. */

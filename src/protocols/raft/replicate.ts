@@ -6,25 +6,25 @@ import { addInflight, becomeSnapshot, countsInflight, isFull } from './progress.
 import { contextOf } from './rounds.js'
 import type { Out, Progress, RaftState } from './state.js'
 
-/** To everyone, whether there is news or not. */
+/** Sends to every follower, even if there are no new entries. */
 export function broadcast(config: RaftConfig, state: RaftState, out: Out): void {
   for (const peer of state.peers) maybeSend(config, state, out, peer, true)
 }
 
-/** The news to everyone. */
+/** Sends new entries to every follower. */
 export function replicate(config: RaftConfig, state: RaftState, out: Out): void {
   if (config.ways === 'etcd') broadcast(config, state, out)
   else for (const peer of state.peers) sendNews(config, state, out, peer)
 }
 
-/** What the follower is not known to have, as far as the window reaches; while probing, one message at a time. */
+/** Sends the entries that the follower may lack, up to its window. While probing, sends one message at a time. */
 export function sendNews(config: RaftConfig, state: RaftState, out: Out, peer: number): void {
   while (state.progress[peer].next <= lastIndex(state) && maybeSend(config, state, out, peer, false)) {}
 }
 
 /**
- * One AppendEntries with what comes next, or a snapshot where the log no longer has it. False when nothing was sent: the
- * flow is paused, or there is nothing to send and `ifEmpty` does not ask for an empty one.
+ * Sends the next AppendEntries, or a snapshot if the entries are compacted. Returns false if the flow is paused, or if
+ * there are no entries and `ifEmpty` is false.
  */
 export function maybeSend(config: RaftConfig, state: RaftState, out: Out, to: number, ifEmpty: boolean): boolean {
   const progress = state.progress[to]
@@ -45,7 +45,10 @@ export function maybeSend(config: RaftConfig, state: RaftState, out: Out, to: nu
   return true
 }
 
-/** In a full window only empty messages go out, which find out what became of those under way, or where the logs agree. */
+/**
+ * The entries to send next; none if the window is full. Empty messages still detect losses and find where the logs
+ * agree.
+ */
 function nextEntries(config: RaftConfig, state: RaftState, progress: Progress): readonly Entry[] {
   const { log, base } = state
   const from = progress.next - base - 1
@@ -58,7 +61,7 @@ function nextEntries(config: RaftConfig, state: RaftState, progress: Progress): 
   return log.slice(from, batchBytes === 0 ? end : fitting(log, from, end, batchBytes))
 }
 
-/** The end of those that have so many bytes together; one in any case. */
+/** The end of the entries that fit the byte limit. At least one entry is included. */
 function fitting(log: readonly Entry[], from: number, end: number, bytes: number): number {
   let size = log[from].size
   let place = from + 1
@@ -85,7 +88,7 @@ function sent(config: RaftConfig, progress: Progress, entries: readonly Entry[])
   progress.paused = isFull(config, progress)
 }
 
-/** To one that was heard lately, since a snapshot is long. */
+/** Sends a snapshot only to a recently active follower, because snapshots are large. */
 function maybeSendSnapshot(config: RaftConfig, state: RaftState, out: Out, to: number, progress: Progress): boolean {
   const { self, currentTerm, snapshot, base, commitIndex, configuration } = state
   const name = hex(to)
@@ -105,7 +108,7 @@ function maybeSendSnapshot(config: RaftConfig, state: RaftState, out: Out, to: n
   return true
 }
 
-/** A heartbeat to one follower: an AppendEntries, which repeats what may be lost, or where there is none a bare one. */
+/** Sends a heartbeat to one follower: an AppendEntries that repeats possibly lost entries, or else a bare heartbeat. */
 export function sendBeat(config: RaftConfig, state: RaftState, out: Out, to: number): void {
   const progress = state.progress[to]
   if (config.heartbeats !== 'separate') {
@@ -115,7 +118,7 @@ export function sendBeat(config: RaftConfig, state: RaftState, out: Out, to: num
   sendHeartbeat(config, state, out, to)
 }
 
-/** Its commit index never goes beyond what the follower is known to have: nothing checks that the logs agree. */
+/** A bare heartbeat has no consistency check, so its commit index is limited to the follower's match index. */
 function sendHeartbeat(config: RaftConfig, state: RaftState, out: Out, to: number): void {
   const progress = state.progress[to]
   const commit = Math.min(progress.match, state.commitIndex)

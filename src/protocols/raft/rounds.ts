@@ -8,13 +8,13 @@ import type { Out, Progress, RaftState } from './state.js'
 // A leader's messages carry the current round of reads (6.4) and, for leases, the leader's clock (6.4.1). Answers echo
 // both, so the leader knows when the answered message was sent.
 
-/** `null` while there are no questions; a follower hands it back as it came. */
+/** The context of a leader's message, which the follower echoes. Null if neither a read nor a lease needs it. */
 export function contextOf(config: RaftConfig, state: RaftState, out: Out): Plain {
   if (config.reads === 'lease' && config.ways !== 'etcd') return [state.round, out.clock()]
   return state.reads.length > 0 && state.round > 0 ? state.round : null
 }
 
-/** The answer to a message that bore `context` has come. */
+/** Records the answer to a message that carried `context`. */
 export function noteContext(progress: Progress, context: Plain): void {
   if (typeof context === 'number') progress.round = Math.max(progress.round, context)
   if (!Array.isArray(context)) return
@@ -29,8 +29,8 @@ export function confirmedRound({ configuration, progress, self, round }: RaftSta
 }
 
 /**
- * Whether no other leader can have been elected yet: a quorum has heard from this one so lately that none of it votes
- * (4.2.3), whatever their clocks do within the bound. One that told another to stand has given that away.
+ * Whether the leader's lease is valid. A quorum has then heard the leader so recently that its members refuse to vote
+ * (4.2.3), for any clock drift within the bound. A transfer of leadership ends the lease.
  */
 export function holdsLease(config: RaftConfig, state: RaftState, out: Out): boolean {
   return config.reads === 'lease' && out.clock() < leasedUntil(config, state)

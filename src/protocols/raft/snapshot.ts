@@ -24,7 +24,7 @@ export function takeSnapshot(config: RaftConfig, state: RaftState, out: Out): vo
   out.note('snapshot', lastApplied)
 }
 
-/** Entries up to `index`, which is in the log, leave it. */
+/** Drops the entries up to `index`, which must be in the log. */
 export function dropLog(state: RaftState, index: number): void {
   if (index <= state.base) return
   const term = termAt(state, index)
@@ -33,7 +33,7 @@ export function dropLog(state: RaftState, index: number): void {
   state.baseTerm = term
 }
 
-/** Takes another's snapshot for the own state and log; no entry of the log goes on from it. */
+/** Replaces the state and the whole log with a received snapshot. */
 export function install(state: RaftState, out: Out, snapshot: Snapshot): void {
   const { index, term, configuration, sessions } = snapshot
   const { base } = state
@@ -53,7 +53,7 @@ export function install(state: RaftState, out: Out, snapshot: Snapshot): void {
   out.restore(index, snapshot.machine)
   out.note('snapshot', index)
   out.note('commit', index)
-  // What became of those requests the snapshot does not say.
+  // The snapshot does not contain the outcome of these requests.
   while (state.waiting.length > 0 && state.waiting[0].index <= index) {
     const [{ request }] = state.waiting.splice(0, 1)
     out.reply(request, { kind: 'unknown', redirect: state.leader })

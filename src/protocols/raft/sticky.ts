@@ -2,13 +2,13 @@ import { leastElectionTimeout, type RaftConfig } from './config.js'
 import { isVoter } from './configuration.js'
 import type { Out, RaftState } from './state.js'
 
-// Within the least election timeout of hearing a leader a server neither takes a later term nor votes (4.2.3): what PreVote,
-// CheckQuorum and leases rest on, and what keeps one that was removed, and does not know it, from disturbing the others.
+// A server that heard a leader within the minimum election timeout neither adopts a later term nor votes (4.2.3).
+// PreVote, CheckQuorum and leases rely on this rule. It also keeps a removed server from disrupting the group.
 
 /**
- * Whether requests for votes are passed over while a leader is heard; `pre`: those that only ask. Where members change, that is by
- * those whose log tells of a change, and by one that is sent entries and no voter as far as it knows: it was added, and would
- * carry the term of one that was removed to the leader that brings it up to date, again and again.
+ * Whether the server ignores requests for votes (pre-votes, with `pre`) while it hears a leader. With membership
+ * changes, this applies to servers whose log contains a change. It also applies to a new server that does not yet know
+ * that it is a voter. That server would otherwise keep passing a removed server's term to the leader.
  */
 export function isSticky(config: RaftConfig, state: RaftState, pre: boolean): boolean {
   const { stickiness, checkQuorum, reads, preVote, ways } = config
@@ -20,7 +20,7 @@ export function isSticky(config: RaftConfig, state: RaftState, pre: boolean): bo
   return !isVoter(configuration, self)
 }
 
-/** A leader was heard, or may have been just before this process went down. */
+/** Records that a leader was heard, or may have been heard just before a crash. */
 export function stick(config: RaftConfig, state: RaftState, out: Out): void {
   if (!isSticky(config, state, true)) return
   if (state.byHand) return
@@ -30,7 +30,7 @@ export function stick(config: RaftConfig, state: RaftState, out: Out): void {
   state.sticky = true
 }
 
-/** Whether a leader is heard, or leads here. */
+/** Whether this process is the leader or has heard one recently. */
 export function hearsLeader(config: RaftConfig, state: RaftState, pre: boolean): boolean {
   return isSticky(config, state, pre) && (state.role === 'leader' || state.sticky)
 }

@@ -7,8 +7,8 @@ import { maybeSend } from './replicate.js'
 import type { Out, RaftState } from './state.js'
 
 /**
- * Hands the lead to `to` (3.10): takes no more requests, brings the other up to date, and tells it to stand at once. Given
- * up after an election timeout. What stands in the way, or ''.
+ * Transfers leadership to `to` (3.10). The leader stops accepting requests, brings the target up to date, and tells it
+ * to start an election. It aborts after an election timeout. Returns the reason for a refusal, or ''.
  */
 export function transfer(config: RaftConfig, state: RaftState, out: Out, to: number, request: number): string {
   const { self, currentTerm, configuration } = state
@@ -45,13 +45,13 @@ export function transfer(config: RaftConfig, state: RaftState, out: Out, to: num
   return ''
 }
 
-/** From now on the other may be elected whatever anyone has heard of this leader, and so no lease holds in this term. */
+/** Tells the target to start an election. Voters then disregard this leader, so no lease is valid in this term. */
 export function tellToStand(state: RaftState, out: Out, to: number): void {
   state.leaseBroken = true
   out.send(to, plainMessage('MsgTimeoutNow', to, state.self, state.currentTerm, 0, null))
 }
 
-/** Given up: requests are taken again. The other may still stand, if it was told to. */
+/** Aborts the transfer and accepts requests again. The target may still start an election. */
 export function endTransfer(state: RaftState, out: Out): void {
   const { transferRequest, leaseBroken, self } = state
   if (state.transfer === -1) return

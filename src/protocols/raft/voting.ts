@@ -6,13 +6,13 @@ import { answer, becomeFollower, resetElectionTimer } from './role.js'
 import type { Out, RaftState } from './state.js'
 import { hearsLeader } from './sticky.js'
 
-// What terms say about a message before it is looked at (section 5.1), and requests for votes (5.2, 5.4.1).
+// Checks of a message's term (section 5.1), and requests for votes (5.2, 5.4.1).
 
-/** A message of a later term. False when it is passed over. */
+/** Handles a message of a later term. Returns false if the message must be ignored. */
 export function laterTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): boolean {
   const { type, from, term, context } = message
   if (type === 'MsgVote' || type === 'MsgPreVote') {
-    // 4.2.3: within the least election timeout of hearing a leader a server neither takes the term nor votes.
+    // 4.2.3: a server that heard a leader within the minimum election timeout neither adopts the term nor votes.
     if (context !== transferContext && hearsLeader(config, state, type === 'MsgPreVote')) {
       judged(out, state, 'ignored', message, state.votedFor)
       return false
@@ -32,7 +32,7 @@ export function laterTerm(config: RaftConfig, state: RaftState, out: Out, messag
   return true
 }
 
-/** A message of an earlier term: requests are answered with the present one, by which the sender learns of it. */
+/** Handles a message of an earlier term. The answer to a request tells its sender the current term. */
 export function earlierTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from, index } = message
   const { self, currentTerm } = state
@@ -75,7 +75,7 @@ export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, me
     }
     if (votedFor !== from || config.ways === 'etcd') resetElectionTimer(config, out)
   }
-  // The term of the request: of a pre-vote it lies in the future, and the candidate passes over earlier ones.
+  // Answer with the term of the request. A pre-vote has a future term, and the candidate ignores earlier terms.
   answer(state, out, plainMessage(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', from, self, term, 0, null))
 }
 

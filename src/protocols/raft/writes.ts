@@ -11,12 +11,12 @@ export function voteWrites(state: RaftState): Write[] {
   ]
 }
 
-/** Entries from the one after `index` on, in place of whatever stood there. */
+/** The write that replaces all entries after `index`. */
 export function entriesWrite(index: number, entries: readonly Entry[]): Write {
   return { kind: 'append', from: index, entries }
 }
 
-/** A snapshot, and what it replaces: the log up to `base`, an entry of `baseTerm`. Together on disk or not at all. */
+/** The atomic writes that store a snapshot and drop the log up to entry `base`, which has term `baseTerm`. */
 export function snapshotWrites(snapshot: Snapshot, base: number, baseTerm: number): Write[] {
   return [
     { kind: 'put', key: 'snapshot', value: snapshot as unknown as Plain },
@@ -25,7 +25,7 @@ export function snapshotWrites(snapshot: Snapshot, base: number, baseTerm: numbe
   ]
 }
 
-/** Of a configuration that is used when it is applied, since the log alone does not say whether it was. */
+/** Stores a configuration that takes effect when applied. The log does not record whether it was applied. */
 export function configurationWrite(index: number, configuration: Configuration): Write {
   return { kind: 'put', key: 'configuration', value: { index, configuration } }
 }

@@ -38,10 +38,10 @@ import {
 /**
  * Viewstamped Replication (`config.ts` names the papers). Timers: `view` (silence of the primary, or a view change that does
  * not end), `asking` (a GETSTATE without an answer), `sticky` (how long a primary counts as heard); cadences: `heartbeat`
- * (primary), `retry` (who changes views, recovers, or waits for an epoch to begin).
+ * (primary), `retry` (during a view change, a recovery or the wait for an epoch).
  *
- * A process cannot tell its first start from one after which it has forgotten everything, and the group of the paper is
- * started once: so a process writes one bit when it is set up, and takes no part until it is on its disk.
+ * Without a disk, a first start looks like a restart. The paper assumes that the group starts only once. Here a process
+ * writes one bit at its first start, and joins the group when that bit is on disk.
  *
  * Notes, in the order of a failover: `election-started` (view), `role` (`view-change`, `primary`, `backup`, `recovering`,
  * `transitioning`, `standby`), `view`, `leader` (whom), `serving` (view; all it inherited is committed), `commit`; also

@@ -14,7 +14,7 @@ import { lastCounter } from './zxid.js'
 
 type Out = Effects<ZabMessage>
 
-/** Why a request never becomes a transaction; null when it has become one. */
+/** Proposes a request as a transaction. Returns the reason if it is not proposed, otherwise null. */
 export function submit(
   config: ZabConfig,
   state: ZabState,
@@ -36,7 +36,9 @@ export function submit(
   return null
 }
 
-/** Broadcast, step l.3.1: the next zxid of the epoch, to all followers in the order of zxids, and to the leader's own disk. */
+/**
+ * Broadcast, step l.3.1: assigns the next zxid, sends the proposal to all followers in order, and writes it to disk.
+ */
 export function propose(
   config: ZabConfig,
   state: ZabState,
@@ -49,12 +51,12 @@ export function propose(
   const txn: Txn = { epoch: leading.epoch, counter: leading.counter, action, origin }
   append(state, out, [txn])
   const index = lastIndex(state)
-  // Its own acknowledgement counts when its disk has synced, as a follower's.
+  // Like a follower, the leader acknowledges only after its disk has synced.
   deferOwn(state.outbox, 'lead-txn', leading.epoch, index)
   forward(config, leading, out, false, { packet: 'PROPOSAL', index, txns: [txn] })
 }
 
-/** To all who follow, or to all who observe. */
+/** Sends to all followers, or to all observers. */
 function forward(config: ZabConfig, leading: Leading, out: Out, observers: boolean, packet: Packet): void {
   for (const [peer, learner] of leading.learners.entries()) {
     if (learner === null || isObserver(config, peer) !== observers) continue
@@ -79,7 +81,7 @@ export function onAck(
   advanceCommit(config, state, leading, out)
 }
 
-/** Broadcast, step l.3.2: what a quorum has acknowledged, with all before it, is committed. */
+/** Broadcast, step l.3.2: commits all transactions up to the last one that a quorum has acknowledged. */
 export function advanceCommit(config: ZabConfig, state: ZabState, leading: Leading, out: Out): void {
   if (leading.stage !== 'broadcasting') return
   const index = committedIndex(quorumOf(config), member => leading.acked[member])
@@ -92,7 +94,7 @@ export function advanceCommit(config: ZabConfig, state: ZabState, leading: Leadi
   answerSyncs(config, state, leading, out)
 }
 
-/** `Leader.processSync`: answered when all that is proposed now is committed. */
+/** `Leader.processSync`: answers when all current proposals are committed. */
 export function onSync(
   config: ZabConfig,
   state: ZabState,
@@ -113,7 +115,7 @@ function answerSyncs(config: ZabConfig, state: ZabState, leading: Leading, out: 
   }
 }
 
-/** A follower hands on what its client asked. */
+/** Handles a client's request that a follower has forwarded. */
 export function onForwarded(
   config: ZabConfig,
   state: ZabState,

@@ -1,23 +1,23 @@
-/** How far the application is with applying, and how much it has been given to apply: the lower part of etcd's `raftLog`. */
+/** Tracks the entries that the application has received and applied, as etcd's `raftLog` does. */
 export class Applying {
-  /** Index up to which it was given entries. */
+  /** Index of the last entry that the application has received. */
   given: number
   paused = false
   #size = 0
   readonly #most: number
 
-  /** @param most bytes of entries given and not yet applied, at most */
+  /** @param most maximum bytes of entries that are delivered and not yet applied */
   constructor(applied: number, most: number) {
     this.given = applied
     this.#most = most
   }
 
-  /** Bytes that may still be given. */
+  /** Bytes that may still be delivered. */
   get room(): number {
     return this.#most - this.#size
   }
 
-  /** Entries up to `index` are given; it is paused when there are more than fit. */
+  /** Marks entries up to `index` as delivered. Delivery pauses if further entries do not fit. */
   accept(index: number, size: number, available: number): void {
     this.given = index
     this.#size += size

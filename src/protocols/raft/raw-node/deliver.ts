@@ -10,7 +10,7 @@ import { changeProposal, leave, onProposal } from './proposals.js'
 import { encodedSize, payloadSize, toMessage } from './wire.js'
 import type { WireMessage } from './words.js'
 
-/** Steps one message from another node, a local thread or the application. The error's text, or ''. */
+/** Processes one message from another node, a local thread or the application. Returns the error text, or ''. */
 export function deliver(host: HandHost, message: WireMessage): string {
   switch (message.type) {
     case 'MsgProp':
@@ -54,7 +54,7 @@ function isOfThisTerm({ core, state, out }: HandHost, message: WireMessage): boo
   return later
 }
 
-/** Who does not lead hands another's read on to its leader, as its own; where the core would refuse it at once. */
+/** A follower forwards another node's read to the leader. The core would reject such a read. */
 function handReadOn({ state, out, messages }: HandHost, message: WireMessage): string {
   const { role, leader, self, currentTerm } = state
   if (role !== 'follower') return ''
@@ -63,7 +63,7 @@ function handReadOn({ state, out, messages }: HandHost, message: WireMessage): s
   return ''
 }
 
-/** A read's context travels as the data of an entry, a round's as a number in words. */
+/** Converts a message for the core. etcd sends the context of a read as entry data, and that of a round as text. */
 function toCore(host: HandHost, message: WireMessage) {
   const { type, entries, context } = message
   const core = toMessage(message)
@@ -97,7 +97,7 @@ function onStorageApplyResp(host: HandHost, { entries }: WireMessage): void {
   state.uncommitted = Math.max(0, state.uncommitted - payload)
 }
 
-/** A leader whose application has applied the joint configuration leaves it, where it is left by itself. */
+/** Records the applied index. With `autoLeave`, a leader then proposes to leave an applied joint configuration. */
 function appliedTo(host: HandHost, index: number, size: number): void {
   const { state, applying, out } = host
   state.lastApplied = Math.max(index, state.lastApplied)
@@ -110,7 +110,7 @@ function appliedTo(host: HandHost, index: number, size: number): void {
   else out.journal?.debug(`not initiating ${what}: ${error}`)
 }
 
-/** The message comes as if from the one that is to lead. */
+/** `message.from` is the target of the transfer. */
 function onTransferLeader(host: HandHost, message: WireMessage): void {
   const { core, state, out } = host
   const { role, self, leader, currentTerm } = state
@@ -132,7 +132,7 @@ function onUnreachable(host: HandHost, id: number): void {
   )
 }
 
-/** How the sending of a snapshot went; the next message waits for the follower's answer or a heartbeat's. */
+/** Handles the outcome of sending a snapshot. Replication resumes when the follower answers it or a heartbeat. */
 function onSnapStatus(host: HandHost, { from, reject }: WireMessage): void {
   const { state, out } = host
   if (state.role !== 'leader' || !isKnown(host, from)) return

@@ -17,9 +17,9 @@ const unlimited = Number.MAX_SAFE_INTEGER
 const ids = 64
 
 /**
- * The core's host under a hand-driven node: timers are counts of ticks, what is sent is kept for the next `Ready`, what is
- * to be written is the tail of the log. It never reports a sync, so that every answer that waits for the disk stays in the
- * core's outbox until it is handed out together with what it waits for.
+ * The host of the core in a `RawNode`. Timers count ticks, messages are kept for the next `Ready`, and pending writes
+ * are the tail of the log. The host never reports a sync. So an answer that waits for the disk stays in the core's
+ * outbox until it is delivered together with its writes.
  */
 export class HandHost {
   readonly config: RawConfig
@@ -59,7 +59,7 @@ export class HandHost {
     return printed(this.state.configuration)
   }
 
-  /** Before anything else happens: what the application has compacted, and which snapshot it would send. */
+  /** Reads the compacted index and the snapshot from the application's storage. Must be called first. */
   look(): void {
     const { state, unstable, config } = this
     state.sticky = state.leader !== -1 && this.electionElapsed < config.electionTick
@@ -69,7 +69,7 @@ export class HandHost {
     if (snapshot.metadata.index !== state.snapshot?.index) state.snapshot = toSnapshot(snapshot)
   }
 
-  /** A read by this node's own application; the core knows it by a number. */
+  /** Assigns the number that identifies a local read in the core. */
   numberRead(context: string): number {
     this.#lastRead += 1
     this.#reads.set(this.#lastRead, context)

@@ -9,7 +9,7 @@ import type { ConfChange, WireEntry, WireMessage } from './words.js'
 
 export const dropped = 'raft proposal dropped'
 
-/** etcd's change that leaves a joint configuration by itself. */
+/** etcd's empty change, which leaves a joint configuration. */
 export const leave: ConfChange = { v1: false, transition: 'Auto', changes: [], context: '' }
 
 export function proposal(from: number, entry: Pick<WireEntry, 'type' | 'data' | 'change'>): WireMessage {
@@ -20,7 +20,9 @@ export function changeProposal(change: ConfChange): WireMessage {
   return proposal(0, { type: change.v1 ? 'EntryConfChange' : 'EntryConfChangeV2', data: '', change })
 }
 
-/** etcd's `MsgProp`: the leader appends, a follower hands it on, a candidate drops it. The error's text, or ''. */
+/**
+ * etcd's `MsgProp`: a leader appends it, a follower forwards it, a candidate drops it. Returns the error text, or ''.
+ */
 export function onProposal(host: HandHost, message: WireMessage): string {
   const { state, out, core } = host
   const { self, currentTerm, leader, role } = state

@@ -42,9 +42,9 @@ import type {
 export { LocalAppendThread, LocalApplyThread }
 
 /**
- * A Raft process driven by hand, with the interface of etcd's `RawNode` and in etcd's ways: the application ticks,
- * steps messages, and carries out what each `Ready` asks for. What etcd answers with an error is returned as its text,
- * '' for none; what makes etcd panic is thrown.
+ * A Raft process with the interface and behaviour of etcd's `RawNode`. The application ticks, steps messages, and
+ * carries out each `Ready`. Where etcd returns an error, a method returns its text, or '' on success. Where etcd
+ * panics, it throws.
  */
 export class RawNode {
   readonly config: RawConfig
@@ -131,7 +131,7 @@ export class RawNode {
     )
   }
 
-  /** What there is to do; from now on it is being done. */
+  /** Returns the pending work and marks it as in progress. */
   ready(): Ready {
     const host = this.#host
     const ready = makeReady(host, this.#prevSoft, this.#prevHard)
@@ -151,7 +151,7 @@ export class RawNode {
     return ready
   }
 
-  /** After a `Ready` is carried out; never with `asyncStorageWrites`. */
+  /** Acknowledges the last `Ready`. Must not be called with `asyncStorageWrites`. */
   advance(): void {
     if (this.config.asyncStorageWrites === true) {
       throw new Error('Advance must not be called when using AsyncStorageWrites')
@@ -188,7 +188,7 @@ export class RawNode {
     this.#local({ type: 'MsgSnapStatus', from: id, reject: status === 'failure' })
   }
 
-  /** Ticks until the next election timeout from the last reset on, dictated (for tests, as etcd's own do). */
+  /** Sets the election timeout, in ticks since the last reset. For tests, as in etcd. */
   setRandomizedElectionTimeout(ticks: number): void {
     this.#host.randomizedElectionTimeout = ticks
   }
@@ -227,7 +227,7 @@ export class RawNode {
   }
 }
 
-/** Members that one change removes and brings back: they start from nothing, unless the outgoing half keeps them. */
+/** Members that one change removes and adds again. Their progress is reset, unless they are in the outgoing half. */
 function removedMeanwhile(before: Configuration, next: Configuration, changes: readonly SingleChange[]): number[] {
   const kept = next.outgoing
   const removed = changes.filter(({ type, nodeId }) => type === 'RemoveNode' && !kept.includes(nodeId))

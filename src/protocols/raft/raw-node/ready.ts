@@ -41,7 +41,7 @@ export function nextUnstable({ state, unstable }: HandHost): WireEntry[] {
   return between(state, unstable.offsetInProgress, lastIndex(state))
 }
 
-/** Committed entries that may be given to be applied; unless `allowUnstable`, only those that are stored. */
+/** Committed entries that the application may apply. Without `allowUnstable`, only stored entries. */
 export function nextCommitted(host: HandHost, allowUnstable: boolean): WireEntry[] {
   const { state, unstable, applying } = host
   if (applying.paused || unstable.snapshot !== null) return []
@@ -64,7 +64,7 @@ function between(state: HandHost['state'], first: number, last: number): WireEnt
   return entries
 }
 
-/** What waits for the disk, in order: answers to others, and the node's own votes and acknowledgements as messages to itself. */
+/** Messages that wait for the disk, in order: answers to other nodes, and the node's own votes and acknowledgements. */
 export function afterAppend({ state }: HandHost): WireMessage[] {
   return state.outbox.deferred.map(step => toWireStep(step, state.self))
 }
@@ -78,7 +78,7 @@ function toWireStep({ to, message, kind, term, index }: Deferred<RaftMessage>, s
     : { ...own, type: 'MsgPreVoteResp', term: term + 1 }
 }
 
-/** Everything there is to do, without saying that it is being done. */
+/** Collects all pending work, without marking it as in progress. */
 export function makeReady(host: HandHost, prevSoft: SoftState, prevHard: HardState): Ready {
   const { state, config } = host
   const async = config.asyncStorageWrites === true

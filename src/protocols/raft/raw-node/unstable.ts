@@ -1,8 +1,8 @@
 import type { RawLogger } from './words.js'
 
 /**
- * Which entries, and which snapshot, the application has been given to store and has stored: etcd's `unstable`. The entries
- * themselves stand in the core's log; those from `offset` on are not known to be on disk.
+ * Tracks which entries and which snapshot the application is storing or has stored: etcd's `unstable`. The entries are
+ * in the core's log. Those from `offset` on may not be on disk yet.
  */
 export class Unstable {
   offset: number
@@ -19,7 +19,7 @@ export class Unstable {
     this.#logger = logger
   }
 
-  /** Entries from `from` on come in the place of those that stood there; `end` is one past the last that did. */
+  /** Records that entries from `from` on are replaced. `end` is one past the last old entry. */
   truncateAndAppend(from: number, end: number): void {
     if (from === end) return
     if (from <= this.offset) {
@@ -45,8 +45,8 @@ export class Unstable {
   }
 
   /**
-   * Entries up to `index`, the last with term `term`, are stored, and no write under way can overwrite them. `own` is the term
-   * that stands there now, -1 for none.
+   * Marks entries up to `index`, which has term `term`, as stored. No pending write may overwrite them. `own` is the
+   * log's current term at that index, or -1.
    */
   stableTo(index: number, term: number, own: number): void {
     if (index < this.offset) {

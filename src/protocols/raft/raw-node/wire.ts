@@ -4,7 +4,7 @@ import { type Entry, makeEntry, makeMessage, type RaftMessage, type Snapshot, tr
 import type { MemberChange } from '../operations.js'
 import type { ConfChange, ConfState, SingleChange, WireEntry, WireMessage, WireSnapshot } from './words.js'
 
-// Between the core's data and etcd's `raftpb`.
+// Conversions between the core's data and etcd's `raftpb`.
 
 /** etcd's context of a campaign that its leader asked for. */
 const campaignTransfer = 'CampaignTransfer'
@@ -23,7 +23,7 @@ export function toEntry({ term, index, type, data, change }: WireEntry): Entry {
   return makeEntry(term, index, 'change', toCommand(change), -1, 0, payloadSize({ data, change }))
 }
 
-/** What the core's entry of a change holds: its own form, and etcd's as it came. */
+/** The command of a change entry. It contains both the core's form and etcd's original. */
 function toCommand(change: ConfChange): Plain {
   return { ...toChange(change), raw: change } as unknown as Plain
 }
@@ -34,14 +34,14 @@ export function toChange({ transition, changes }: ConfChange): ConfigurationChan
   return { transition: transitions[transition], changes: changes.map(toMemberChange) }
 }
 
-/** etcd passes over a change of member 0, which applications put in the place of those they turn down. */
+/** etcd ignores a change of member 0. Applications use that id to reject a change. */
 function toMemberChange({ type, nodeId }: SingleChange): MemberChange {
   if (nodeId === 0 || type === 'UpdateNode') return { update: nodeId }
   if (type === 'AddNode') return { add: nodeId }
   return type === 'AddLearnerNode' ? { addLearner: nodeId } : { remove: nodeId }
 }
 
-/** Bytes of the data, of a change about as protobuf writes it; what etcd limits uncommitted and sent entries by. */
+/** Payload bytes, which count towards etcd's limits on uncommitted and sent entries. Approximate for a change. */
 export function payloadSize({ data, change }: Pick<WireEntry, 'data' | 'change'>): number {
   if (change === null) return bytesOf(data)
   return change.changes.length === 0 && change.v1 === false ? 0 : 2 + 4 * change.changes.length
@@ -57,7 +57,7 @@ function bytesOf(text: string): number {
   return bytes
 }
 
-/** Bytes of an entry as protobuf writes it; what etcd limits applying entries by. */
+/** Bytes of an entry in protobuf, which count towards etcd's limit on entries being applied. */
 export function encodedSize(entry: WireEntry): number {
   const payload = payloadSize(entry)
   const data = entry.data === '' && entry.change === null ? 0 : 1 + varint(payload) + payload

@@ -1,5 +1,5 @@
 /**
- * The words of etcd's `raftpb` and `raft` packages in which a `RawNode` talks to its application. No member has the id
+ * The types of etcd's `raftpb` and `raft` packages that a `RawNode` shares with its application. No member has the id
  * 0.
  */
 
@@ -39,7 +39,7 @@ export interface WireSnapshot {
   readonly metadata: { readonly confState: ConfState; readonly index: number; readonly term: number }
 }
 
-/** What has to be on disk before messages go out; `vote` 0: none. */
+/** State that must be on disk before messages are sent. `vote` is 0 if there is none. */
 export interface HardState {
   readonly term: number
   readonly vote: number
@@ -67,7 +67,7 @@ export interface WireMessage {
   readonly reject: boolean
   readonly rejectHint: number
   readonly context: string
-  /** Of `MsgStorageAppend` and `MsgStorageApply`: what to deliver when the work is done. */
+  /** For `MsgStorageAppend` and `MsgStorageApply`: the messages to deliver when the work is done. */
   readonly responses: readonly WireMessage[]
 }
 
@@ -117,22 +117,22 @@ export interface NodeStatus extends BasicStatus {
     readonly learnersNext: readonly number[]
     readonly autoLeave: boolean
   }
-  /** Of the members, in ascending order; empty unless this is a leader. */
+  /** Progress of each member, in ascending order. Empty unless the node is the leader. */
   readonly progress: readonly ProgressStatus[]
 }
 
-/** Where a node reads what its application has stored; etcd's `Storage`. It throws where etcd's gives an error. */
+/** Read access to the application's storage: etcd's `Storage`. It throws where etcd returns an error. */
 export interface RawStorage {
   initialState(): { readonly hardState: HardState; readonly confState: ConfState }
   firstIndex(): number
   lastIndex(): number
   term(index: number): number
-  /** Entries from `low` up to and without `high`, one at least. */
+  /** Entries from `low` (inclusive) to `high` (exclusive). Returns at least one. */
   entries(low: number, high: number, maxSize: number): readonly WireEntry[]
   snapshot(): WireSnapshot
 }
 
-/** Where the lines go that etcd's library prints, one call a line. */
+/** Receives the log lines of etcd's library, one line per call. */
 export interface RawLogger {
   debug(line: string): void
   info(line: string): void
@@ -148,9 +148,9 @@ export interface RawConfig {
   readonly storage: RawStorage
   readonly applied?: number
   readonly asyncStorageWrites?: boolean
-  /** 0: one entry a message; unlimited unless given. */
+  /** 0 means one entry per message. Unlimited by default. */
   readonly maxSizePerMsg?: number
-  /** `maxSizePerMsg` unless given. */
+  /** Default: `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady?: number
   readonly maxUncommittedEntriesSize?: number
   readonly maxInflightMsgs: number
@@ -162,8 +162,6 @@ export interface RawConfig {
   readonly disableConfChangeValidation?: boolean
   readonly stepDownOnRemoval?: boolean
   readonly logger?: RawLogger
-  /**
-   * Ticks to add to `electionTick` for one election timeout, from 0 up to and without `below`; always 0 unless given.
-   */
+  /** Ticks to add to `electionTick` for one election timeout, from 0 to `below` (exclusive). Default: always 0. */
   readonly random?: (below: number) => number
 }
