@@ -1,6 +1,7 @@
 import type { Scenario } from '../scenario/index.js'
 import { parts } from './parts.js'
 import { withoutBalancers } from './traffic/plan.js'
+import { merged } from './world/merged.js'
 import type { Cause, Channel, Plan } from './world/plan.js'
 
 /**
@@ -19,11 +20,9 @@ export function compile(written: Scenario): Plan {
   for (const part of parts.list) {
     Object.assign(plan, part.plan?.(plan))
     firstCause[part.name] = causes.length
-    causes.push(...(part.causes?.(plan) ?? []))
+    for (const cause of part.causes?.(plan) ?? []) causes.push(cause)
     firstChannel[part.name] = channels.length
-    channels.push(...(part.channels?.(plan) ?? []))
+    for (const channel of part.channels?.(plan) ?? []) channels.push(channel)
   }
-  // V8 stores an object that grew property by property as a hash table, which makes every look-up slower. A copy has
-  // fixed fields.
-  return { ...plan }
+  return merged<Plan>([plan])
 }

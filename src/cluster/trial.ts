@@ -9,6 +9,7 @@ import {
 import { checkNow } from './leap/leap.js'
 import { parts } from './parts.js'
 import { END, FAULTS_FIRST, LAST, MEASURE } from './world/events.js'
+import { merged } from './world/merged.js'
 import type { Plan } from './world/plan.js'
 import type { WorldState } from './world/state.js'
 import { World, type WorldSnapshot } from './world/world.js'
@@ -16,12 +17,9 @@ import { World, type WorldSnapshot } from './world/world.js'
 /** Creates the world of trial `trial` at time 0. All nodes are running and no fault is active. */
 export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace = NO_TRACE): World {
   const sim = new Simulation({ maxEvents: plan.scenario.limits.eventsPerTrial })
-  // Copied so that V8 gives it fixed fields, as in `compile`.
-  const state: WorldState = {
-    ...Object.assign({ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))),
-  }
+  const state = merged<WorldState>([{ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))])
   const world = new World(parts, plan, seed, sim, state, trace)
-  world.runHooks('start')
+  world.hooks.start?.(world)
   sim.schedule(plan.from, MEASURE, 0, 0, 0, null, FAULTS_FIRST)
   sim.schedule(plan.to, END, 0, 0, 0, null, LAST)
   world.settle()
@@ -82,7 +80,7 @@ export function* trialInSteps(
 /** Closes all open ledgers and tallies at the end of the measured time. */
 export function endMeasuring(world: World): void {
   if (world.state.stage === 'closed') return
-  world.runHooks('close')
+  world.hooks.close?.(world)
   world.state.stage = 'closed'
 }
 

@@ -14,8 +14,9 @@ export function shifted(queue: EventQueue, by: ShiftBy): Entry[] {
   for (const { time, order, slot } of queue.entries()) {
     slots.look(slot, view)
     const delay = by(view.kind, view.target, view.a, view.b, view.payload, time)
+    if (delay === 0) continue
     checkShift(time, delay)
-    if (delay > 0) moved.push({ time: time + delay, order, slot })
+    moved.push({ time: time + delay, order, slot })
   }
   assert(queue.pending === pending && registers[4] === sequence, 'a shift that neither schedules nor cancels')
   queue.rekey(moved)

@@ -5,6 +5,8 @@ import { witnesses } from './witnesses.js'
 /** Maximum number of minimal sets that `kOfN` enumerates. It allows C(10, 5) = 252. */
 export const setsLimit = 256
 
+const isOneCharge = (sets: ChargeSets): boolean => sets.length === 1 && sets[0].length === 1
+
 /**
  * Minimal fault sets of a predicate that needs all of its parts. To make it true, one set of each part must be undone.
  * A part that is up has the family `[]`.
@@ -44,8 +46,8 @@ export function kOfN(needed: number, parts: readonly ChargeSets[]): ChargeSets {
   const down = parts.filter(sets => sets.length > 0)
   const missing = needed - (parts.length - down.length)
   if (missing <= 0) return []
-  // The most common case: one fault took down one part.
-  if (down.length === 1 && down[0].length === 1 && down[0][0].length === 1) return down[0]
+  // The most common case: one fault took down all these parts.
+  if (down.every(sets => isOneCharge(sets) && chargeKey(sets[0][0]) === chargeKey(down[0][0][0]))) return down[0]
   const alone = ownFaults(down)
   if (alone !== null && missing < alone.length && hasManyChoices(missing, alone.length)) return windows(missing, alone)
   const faults = ascending(down.flatMap(sets => sets.flatMap(set => set.map(charge => charge.cause))))
@@ -125,7 +127,7 @@ const hasManyChoices = (missing: number, parts: number): boolean => mostChoices(
 function ownFaults(down: readonly ChargeSets[]): Charge[] | null {
   const charges: Charge[] = []
   for (const sets of down) {
-    if (sets.length !== 1 || sets[0].length !== 1) return null
+    if (!isOneCharge(sets)) return null
     charges.push(sets[0][0])
   }
   charges.sort((a, b) => a.cause - b.cause)

@@ -47,12 +47,12 @@ const rules: { readonly [K in Kind]: Rule<Of<K>> } = {
   pause: {
     begin(world, s, nodes) {
       for (const n of nodes) world.state.nodes[n].pauses.push(s)
-      for (const n of nodes) world.runHooks('nodeChanged', n)
+      for (const n of nodes) world.hooks.nodeChanged?.(world, n)
     },
     end(world, s, nodes) {
       for (const n of nodes) remove(world.state.nodes[n].pauses, s)
       for (const n of nodes) {
-        world.runHooks('nodeChanged', n)
+        world.hooks.nodeChanged?.(world, n)
         releaseDeferred(world, n)
       }
     },
@@ -149,7 +149,7 @@ export function activate(world: World, s: SourceIndex): void {
   const { effect, link } = world.plan.sources[s]
   const state = world.state.sources[s]
   state.since = world.now
-  world.runHooks('faultChanged', s)
+  world.hooks.faultChanged?.(world, s)
   state.victims = targetsOf(world, s)
   ruleOf(effect).begin?.(world, s, state.victims, effect)
   if (link !== null) cutLinks(world, s)
@@ -158,7 +158,7 @@ export function activate(world: World, s: SourceIndex): void {
 /** Ends fault `s`: nodes boot, links work again, and delayed events are released. */
 export function deactivate(world: World, s: SourceIndex): void {
   const { effect, link } = world.plan.sources[s]
-  world.runHooks('faultChanged', s)
+  world.hooks.faultChanged?.(world, s)
   ruleOf(effect).end?.(world, s, world.state.sources[s].victims, effect)
   if (link !== null) healLinks(world, s)
 }
@@ -169,7 +169,7 @@ function targetsOf(world: World, s: SourceIndex): readonly number[] {
   if (effect.kind !== 'crash' && effect.kind !== 'pause') return nodes
   if (effect.leaderOf === undefined) return effect.nodes
   const found: number[] = []
-  world.runHooks('findLeader', effect.leaderOf, found)
+  world.hooks.findLeader?.(world, effect.leaderOf, found)
   return found
 }
 

@@ -107,7 +107,7 @@ function enterStep(world: World, s: SourceIndex, step: number, residual: number)
     world.trace.record(world.now, 'story', source.label, 'repair-step', { step: source.repair[at].name })
   }
   state.handle = world.scheduleWithin(state.due, STEP, s, FAULTS_FIRST)
-  world.runHooks('repairStep', s)
+  world.hooks.repairStep?.(world, s)
 }
 
 function finish(world: World, s: SourceIndex): void {

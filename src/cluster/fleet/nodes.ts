@@ -41,8 +41,8 @@ export function stopNode(world: World, n: NodeIndex): void {
   node.stalled.length = 0
   node.thisSync = 0
   node.nextSync = 0
-  world.runHooks('nodeStopped', n)
-  world.runHooks('nodeChanged', n)
+  world.hooks.nodeStopped?.(world, n)
+  world.hooks.nodeChanged?.(world, n)
   if (world.trace.story) world.trace.record(world.now, 'story', world.endpointName(n), 'stopped')
 }
 
@@ -73,15 +73,15 @@ function startNode(world: World, n: NodeIndex): void {
   node.running = true
   node.bootHandle = -1
   node.bootingAfter = -1
-  world.runHooks('nodeChanged', n)
+  world.hooks.nodeChanged?.(world, n)
   if (world.trace.story && world.now > 0) world.trace.record(world.now, 'story', world.endpointName(n), 'started')
-  world.runHooks('nodeStarted', n)
-  world.runHooks('nodeReady', n)
+  world.hooks.nodeStarted?.(world, n)
+  world.hooks.nodeReady?.(world, n)
 }
 
 function externalBlockersOf(world: World, n: NodeIndex): number[] {
   const blockers: number[] = []
-  world.runHooks('findBlockers', n, blockers)
+  world.hooks.findBlockers?.(world, n, blockers)
   return blockers
 }
 

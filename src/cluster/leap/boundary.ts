@@ -14,6 +14,6 @@ declare module '../world/part.js' {
  */
 export function nextBoundary(world: World, group: Group): number {
   const at = [world.state.stage === 'warm-up' ? world.plan.from : world.plan.to]
-  world.runHooks('findBoundaries', group, at)
+  world.hooks.findBoundaries?.(world, group, at)
   return at.reduce((next, moment) => Math.min(next, moment))
 }

@@ -8,11 +8,12 @@ import { linkIndex, linkOf } from '../network/links.js'
 import { monitorOf } from '../processes/peers.js'
 import type { PeerState } from '../processes/state.js'
 import { listeningOf } from '../services/listening.js'
+import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum } from '../services/service-quorum.js'
 import { bit, type View, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
 import type { PairState } from '../watches/state.js'
-import type { NodeIndex } from '../world/indices.js'
+import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import type { Group } from './group.js'
 
@@ -74,12 +75,11 @@ function steadyService(world: World, group: Group): number | null {
   if (keepsLog(service) && hasOpenRequests(world, group.index)) return null
   const view = viewOf(world, group.index)
   if (view.live === 0) return 0
-  const first = world.plan.firstProcess[group.index]
-  const statuses = service.members.map((_, m) => world.state.processes[first + m].status)
+  const statuses = statusesOf(world, group.index, service)
   const leader = leaderOf(view, statuses)
   if (leader < 0 || !willRemain(world, service, view, leader)) return null
   const together = view.peers[leader]
-  if (together !== view.live && !isIsolated(world, service, view, together)) return null
+  if (together !== view.live && !isIsolated(world, group.index, view, together)) return null
   if (!areInSync(view, statuses, leader)) return null
   return areDetectorsCorrect(world, group, together) ? together : null
 }
@@ -87,7 +87,8 @@ function steadyService(world: World, group: Group): number | null {
 /** Returns the serving member with the highest term, or -1. */
 function leaderOf(view: View, statuses: readonly (Status | null)[]): number {
   let leader = -1
-  for (const [m, status] of statuses.entries()) {
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
     if (status === null || !bit(view.live, m) || !status.serving) continue
     if (leader < 0 || status.term > statuses[leader]!.term) leader = m
   }
@@ -106,9 +107,10 @@ function willRemain(world: World, service: Service, view: View, leader: number):
  * in either direction. The members outside are simulated message by message. Without quorums both sides may serve, so
  * such times are simulated.
  */
-function isIsolated(world: World, service: Service, view: View, mask: number): boolean {
-  const { members } = service
-  const { quorum } = world.state.services[world.plan.scenario.services.indexOf(service)]
+function isIsolated(world: World, s: ServiceIndex, view: View, mask: number): boolean {
+  const service = world.plan.scenario.services[s]
+  const members = nodesOf(world, s)
+  const { quorum } = world.state.services[s]
   if (!needsQuorum(service) || (inQuorum(view, members.length, quorum) & mask) === 0) return false
   for (const [a, from] of members.entries()) {
     if (bit(mask, a) && (view.peers[a] & mask) !== mask) return false
@@ -123,7 +125,8 @@ function isIsolated(world: World, service: Service, view: View, mask: number): b
 /** Whether all members follow the leader in its term, have its complete log, and have no pending work. */
 function areInSync(view: View, statuses: readonly (Status | null)[], leader: number): boolean {
   const lead = statuses[leader]!
-  for (const [m, status] of statuses.entries()) {
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
     if (!bit(view.peers[leader], m)) continue
     if (status === null || status.pending > 0 || status.leader !== leader || status.term !== lead.term) return false
     if (status.serving !== (m === leader)) return false

@@ -52,7 +52,7 @@ export function carryOut(
 }
 
 function moveRounds(world: World, group: Group, cadences: readonly Cadence[], rounds: readonly number[]): Moves {
-  const none = () => membersOf(world, group).map(() => 0)
+  const none = () => new Array<number>(membersOf(world, group).length).fill(0)
   const moves = { by: none(), rounds: none() }
   for (const [i, { member, node, tick, interval, rounds: counter }] of cadences.entries()) {
     counter.count += rounds[i]
@@ -85,14 +85,14 @@ function moveService(world: World, group: Group, mask: number, cadences: readonl
   const monitor = monitorOf(world, group.index)
   const last = first + service.members.length - 1
   const names = new Map(cadences.map(({ member, name }) => [member, name]))
-  for (const m of service.members.keys()) {
+  for (let m = 0; m < service.members.length; m++) {
     if (!bit(mask, m) || names.has(m)) continue
     const { leader } = world.state.processes[first + m].status!
     moves.by[m] = moves.by[leader]
     moves.rounds[m] = moves.rounds[leader]
     names.set(m, names.get(leader) ?? '')
   }
-  for (const m of service.members.keys()) {
+  for (let m = 0; m < service.members.length; m++) {
     if (!bit(mask, m)) continue
     const process = world.state.processes[first + m]
     protocol.advance(configOf(service), process.state!, names.get(m)!, moves.rounds[m])

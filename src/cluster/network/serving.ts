@@ -21,7 +21,7 @@ export function refreshServing(world: World, n: NodeIndex): void {
   const serving = isServing(world, n)
   if (serving === node.serving) return
   node.serving = serving
-  world.runHooks('servingChanged', n)
+  world.hooks.servingChanged?.(world, n)
   if (world.state.stage === 'measuring') observeComponent(world.state.nodeLedgers[n], world.now, serving)
 }
 

@@ -127,7 +127,7 @@ export class HostEffects implements Effects<Plain> {
   }
 
   reply(request: number, result: Plain): void {
-    this.#world.runHooks('replied', this.#p, request, result)
+    this.#world.hooks.replied?.(this.#world, this.#p, request, result)
   }
 
   note(what: string, value: Plain): void {

@@ -33,6 +33,6 @@ export function haltProcess(world: World, p: ProcessIndex): void {
   process.status = null
   process.unsynced = []
   process.asked = []
-  world.runHooks('processStopped', p)
+  world.hooks.processStopped?.(world, p)
   touch(world, world.plan.processes[p].service)
 }

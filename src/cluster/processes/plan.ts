@@ -39,5 +39,7 @@ export function nodeOfProcess(world: World, p: ProcessIndex): NodeIndex {
 /** Returns the processes on a node, ascending. */
 export function processesOn(world: World, n: NodeIndex): ProcessIndex[] {
   const { firstProcess } = world.plan
-  return servicesOn(world, n).flatMap(s => (firstProcess[s] < 0 ? [] : [firstProcess[s] + memberOn(world, s, n)]))
+  const found: ProcessIndex[] = []
+  for (const s of servicesOn(world, n)) if (firstProcess[s] >= 0) found.push(firstProcess[s] + memberOn(world, s, n))
+  return found
 }

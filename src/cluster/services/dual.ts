@@ -16,7 +16,8 @@ export function noteDual(world: World, s: ServiceIndex, service: Service, view: 
   const state = world.state.services[s]
   settleDual(world, state, world.now)
   if (protocolOf(service).leaders === 'several') return
-  const serving = [...statuses.keys()].filter(m => statuses[m]?.serving === true && bit(view.live, m))
+  const serving: number[] = []
+  for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true && bit(view.live, m)) serving.push(m)
   if (serving.length < 2) return
   const ends = serving.map(m =>
     commits(view, m, statuses, state.quorum) ? Infinity : aloneUntil(world, s, service, m),

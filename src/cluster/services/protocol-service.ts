@@ -80,7 +80,8 @@ function lostState(world: World, s: ServiceIndex): OwnCondition {
  */
 function leaderOf(service: Service, state: ServiceState, view: View, statuses: Statuses): number {
   let leader = -1
-  for (const [m, status] of statuses.entries()) {
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
     if (status?.serving !== true || !bit(view.reachable, m)) continue
     if (leader >= 0 && status.term <= statuses[leader]!.term) continue
     if (!needsQuorum(service) || commits(view, m, statuses, state.quorum)) leader = m
@@ -110,9 +111,12 @@ function leadersOf(service: Service): number {
   return service.members.reduce((mask, _, m) => (mayLead(service, m) ? mask | (1 << m) : mask), 0)
 }
 
-function statusesOf(world: World, s: ServiceIndex, service: Service): Statuses {
+export function statusesOf(world: World, s: ServiceIndex, service: Service): Statuses {
   const first = world.plan.firstProcess[s]
-  return service.members.map((_, m) => world.state.processes[first + m].status)
+  // `map` returns another kind of array once V8 has optimised it, and all readers would be compiled again.
+  const statuses: Statuses[number][] = []
+  for (let m = 0; m < service.members.length; m++) statuses.push(world.state.processes[first + m].status)
+  return statuses
 }
 
 /** Returns all active faults that can keep a member from serving, ascending. */
@@ -139,7 +143,7 @@ const isAffected = (world: World, s: ServiceIndex): boolean =>
 function handedOver(world: World, s: ServiceIndex): readonly number[] | null {
   if (isAffected(world, s)) return null
   const ordered: number[] = []
-  world.runHooks('findLeadMoves', s, ordered)
+  world.hooks.findLeadMoves?.(world, s, ordered)
   if (ordered.length > 0) return ordered
   const { handedOverAt, movedBy } = world.state.services[s]
   return handedOverAt === world.now && movedBy.length > 0 ? movedBy : null
@@ -175,7 +179,8 @@ function disturbances(world: World, s: ServiceIndex): number[] {
 function failoverPhase(service: Service, electors: number, statuses: Statuses, termAtStart: number): Phase {
   const { leading, choosing } = traitsFor(service.redundancy)!.roles
   let moved = false
-  for (const [m, status] of statuses.entries()) {
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
     if (status === null || !bit(electors, m)) continue
     if (leading.includes(status.role) && (status.term > termAtStart || !status.serving)) return 'restore'
     if (choosing.includes(status.role) || status.term > termAtStart) moved = true

@@ -24,10 +24,11 @@ export function viewOf(world: World, s: ServiceIndex, without: ReadonlySet<numbe
   let live = 0
   for (let m = 0; m < members.length; m++) if (wouldRun(world, members[m], without)) live |= 1 << m
   const cutting = world.state.networkFaults.filter(s => !without.has(s))
-  if (cutting.length === 0) return { live, reachable: live, peers: members.map((_, m) => (bit(live, m) ? live : 0)) }
+  const peers: number[] = []
+  for (let m = 0; m < members.length; m++) peers.push(cutting.length === 0 && bit(live, m) ? live : 0)
+  if (cutting.length === 0) return { live, reachable: live, peers }
   const connected = (a: number, b: number): boolean => !cutting.some(s => cuts(world, s, a, b) || cuts(world, s, b, a))
   let reachable = 0
-  const peers = members.map(() => 0)
   for (let a = 0; a < members.length; a++) {
     if (!bit(live, a)) continue
     if (connected(-1, members[a])) reachable |= 1 << a

@@ -198,6 +198,7 @@ function scheduleCheck(world: World, s: ServiceIndex, m: MemberIndex, wait: numb
 /** Reschedules checks after a node started. Some products at once check a starting member that is marked as down. */
 export function checkStarted(world: World, n: NodeIndex): void {
   for (const s of servicesOn(world, n)) {
+    if (world.state.pools[s].health === undefined) continue
     const m = memberOn(world, s, n)
     const state = checkOf(world, s, m)
     if (state === undefined || state.handle < 0) continue

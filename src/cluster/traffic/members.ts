@@ -118,12 +118,14 @@ export function loseRequests(world: World, node: NodeIndex): void {
 export function beginWarmUp(world: World, node: NodeIndex): void {
   if (world.now === 0) return
   for (const s of servicesOn(world, node)) {
-    const member = memberOn(world, s, node)
-    if (world.plan.scenario.services[s].warmUp !== undefined) world.state.pools[s].members[member].upSince = world.now
+    if (world.plan.scenario.services[s].warmUp === undefined) continue
+    world.state.pools[s].members[memberOn(world, s, node)].upSince = world.now
   }
 }
 
 /** Updates the tallies of health checks when a node began or ceased to serve. */
 export function noteServing(world: World, node: NodeIndex): void {
-  for (const s of servicesOn(world, node)) noteHealth(world, s, memberOn(world, s, node))
+  for (const s of servicesOn(world, node)) {
+    if (world.state.pools[s].health !== undefined) noteHealth(world, s, memberOn(world, s, node))
+  }
 }

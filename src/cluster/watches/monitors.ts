@@ -150,7 +150,7 @@ function setSuspected(world: World, w: WatchIndex, p: PairIndex, suspected: bool
     world.trace.record(world.now, 'story', who, suspected ? 'suspect' : 'trust', { of })
   }
   observe(world, w, p)
-  if (watch.service >= 0) world.runHooks('memberSuspected', watch.service, p % watch.members.length, suspected)
+  if (watch.service >= 0) world.hooks.memberSuspected?.(world, watch.service, p % watch.members.length, suspected)
 }
 
 const observerOf = (watch: Watch, p: PairIndex): number => watch.observers[Math.floor(p / watch.members.length)]

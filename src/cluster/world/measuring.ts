@@ -7,8 +7,8 @@ export const measuring: Part = {
   events: {
     [MEASURE](world) {
       world.state.stage = 'measuring'
-      world.runHooks('measure')
-      world.runHooks('release')
+      world.hooks.measure?.(world)
+      world.hooks.release?.(world)
     },
     // This event does nothing. It keeps a run going in which only heartbeats are pending.
     [END]() {},

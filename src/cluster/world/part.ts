@@ -54,7 +54,8 @@ export class Parts {
   readonly list: readonly Part[]
   /** Handlers of events, by kind. */
   readonly handlers: readonly Handler[]
-  readonly #byName = new Map<keyof Hooks, readonly Hooks[keyof Hooks][]>()
+  /** For each hook, one function that calls all its implementations. */
+  readonly hooks: Partial<Hooks>
 
   constructor(list: readonly Part[]) {
     this.list = list
@@ -67,16 +68,28 @@ export class Parts {
       }
     }
     this.handlers = Array.from(handlers, handler => handler ?? unknown)
+    this.hooks = chainHooks(list)
   }
+}
 
-  /** Returns the implementations of one hook, in the order of the parts. */
-  hooksFor<K extends keyof Hooks>(name: K): readonly Hooks[K][] {
-    let found = this.#byName.get(name)
-    if (found === undefined) {
-      found = this.list.flatMap(({ hooks }) => (hooks?.[name] === undefined ? [] : [hooks[name]]))
-      this.#byName.set(name, found)
+/** No hook has more than three arguments after the world. Fixed arguments are faster than a rest parameter. */
+type AnyHook = (world: World, a: never, b: never, c: never) => void
+
+function chainHooks(list: readonly Part[]): Partial<Hooks> {
+  const chains = new Map<string, AnyHook>()
+  for (const { hooks = {} } of list) {
+    for (const [name, hook] of Object.entries<AnyHook>(hooks)) {
+      const earlier = chains.get(name)
+      chains.set(name, earlier === undefined ? hook : inSequence(earlier, hook))
     }
-    return found as readonly Hooks[K][]
+  }
+  return Object.fromEntries(chains)
+}
+
+function inSequence(first: AnyHook, second: AnyHook): AnyHook {
+  return (world, a, b, c) => {
+    first(world, a, b, c)
+    second(world, a, b, c)
   }
 }
 

@@ -7,6 +7,7 @@ import {
   type Trace,
 } from '../../kernel/index.js'
 import { SeedTree } from '../../random/index.js'
+import { merged } from './merged.js'
 import type { Hooks, Parts } from './part.js'
 import type { Plan } from './plan.js'
 import type { Tools, WorldState } from './state.js'
@@ -32,6 +33,8 @@ export class World {
   readonly state: WorldState
   readonly streams: Streams
   readonly tools: Tools
+  /** Each hook calls its implementations in the order of the parts. A hook that no part implements is absent. */
+  readonly hooks: Partial<Hooks>
   trace: Trace
   /** The fault source whose event is being handled, or -1. An outage that begins in this event is charged to it. */
   currentSource = -1
@@ -44,12 +47,13 @@ export class World {
 
   constructor(parts: Parts, plan: Plan, seed: string, sim: Simulation, state: WorldState, trace: Trace) {
     this.#parts = parts
+    this.hooks = parts.hooks
     this.plan = plan
     this.sim = sim
     this.state = state
     this.trace = trace
     this.streams = new Streams(new SeedTree(seed), state.trial)
-    this.tools = { ...Object.assign({}, ...parts.list.map(part => part.tools?.(this))) }
+    this.tools = merged<Tools>(parts.list.map(part => part.tools?.(this)))
     const { handlers } = parts
     this.#handler = event => {
       handlers[event.kind](this, event)
@@ -59,17 +63,9 @@ export class World {
     }
   }
 
-  /** Calls the hook `name` of all parts that have one, in the order of the list of parts. */
-  runHooks<K extends keyof Hooks>(
-    name: K,
-    ...args: Parameters<Hooks[K]> extends [World, ...infer Rest] ? Rest : never
-  ): void {
-    for (const hook of this.#parts.hooksFor(name)) (hook as (world: World, ...args: unknown[]) => void)(this, ...args)
-  }
-
   /** Computes the consequences of the changes of this event. */
   settle(): void {
-    this.runHooks('settle')
+    this.hooks.settle?.(this)
     this.unsettled = false
   }
 

@@ -29,8 +29,9 @@ export function drawSteady(world: World): Begun[] {
   const streamOf = (s: SourceIndex, purpose: string) => world.streams.of('fault', sources[s].id, purpose)
   return steadyClocks.map((clocks): Begun => {
     const { boot, node, strikers, host, window } = clocks
+    // The spread comes last. V8 creates a hidden class for every object that gains a field after a leading spread.
     const members = (purpose: string): Member[] =>
-      clocks.members.map(member => ({ ...member, stream: streamOf(member.source, purpose) }))
+      clocks.members.map(member => ({ stream: streamOf(member.source, purpose), ...member }))
     const boots = (purpose: string) =>
       boot === null ? null : { law: boot, stream: world.streams.of('node', scenario.nodes[node].id, purpose) }
     const standing = drawAlone(members('lifetime'), boot)
