@@ -55,6 +55,8 @@ async function plant(room, places) {
     .map(({ fileName, location, replacement, status, testsCompleted }) => {
       const file = relative('.', fileName)
       const change = changeOf(readFileSync(file, 'utf8').split('\n'), { location, replacement })
+      // A busy machine can cause a time-out too, so check that these mutants really loop.
+      if (status === 'Timeout') console.log(`${file}:${location.start.line} timed out: ${change.becomes}`)
       // Where no test ran, the files could not even be loaded.
       const caught = status === 'Killed' || status === 'Timeout' || (status === 'Survived' && testsCompleted === 0)
       return { file, line: location.start.line, ...change, covered: status !== 'NoCoverage', caught }
@@ -70,7 +72,7 @@ async function measure(room) {
     if (caught) outcome.caught++
     else (reasonFor(mutant) === undefined ? outcome.missed : outcome.equivalent).push(mutant)
   }
-  return outcome
+  return { ...outcome, first: readJson(RESULTS)[room]?.first ?? { mutants: outcome.mutants, caught: outcome.caught } }
 }
 
 /** The committed outcome of a room, where only the mutants that were missed are tried again. */

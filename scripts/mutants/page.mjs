@@ -10,6 +10,10 @@ every mutant there is tried; text with blanks is left out. The mutants of a room
 A mutant is equivalent when it changes nothing that a user or a caller can see. \`scripts/mutants/equivalent.json\` has the reason for each.
 At least 85 % of the others must be caught; \`test/long/mutants.test.ts\` holds this.
 
+**The last column overstates the tests.** Tests were added for the mutants that a sample missed, and the same sample was tried again. The rest of
+the room did not get that attention. The column _first run_ has the share before any test was added or listed for the sample, with equivalent
+mutants counted as missed. It is the better estimate for a new mistake. With samples of this size its 95 % interval is about ± 15 points.
+
 \`npm run mutants -- ROOM...\` measures rooms, prints what is missed, and writes this page.
 `
 
@@ -19,11 +23,21 @@ const nameOf = file => file.split('/').at(-1)
 
 export function pageOf(results, reasons) {
   const rooms = Object.keys(results).sort()
-  const head = ['room', 'places', 'mutants', 'caught', 'equivalent', 'missed', 'caught of those that change anything']
+  const head = [
+    'room',
+    'places',
+    'mutants',
+    'caught',
+    'equivalent',
+    'missed',
+    'first run',
+    'caught of those that change anything',
+  ]
   const rows = rooms.map(room => {
-    const { places, of, mutants, caught, equivalent: same, missed } = results[room]
+    const { places, of, mutants, caught, equivalent: same, missed, first } = results[room]
     const share = ((100 * caught) / (mutants - same.length)).toFixed(1)
-    return [`\`${room}\``, `${places} of ${of}`, mutants, caught, same.length, missed.length, `${share} %`]
+    const before = `${((100 * first.caught) / first.mutants).toFixed(1)} %`
+    return [`\`${room}\``, `${places} of ${of}`, mutants, caught, same.length, missed.length, before, `${share} %`]
   })
   const table = [head, ['---', ...head.slice(1).map(() => '---:')], ...rows].map(line).join('\n')
   const missed = rooms.flatMap(room =>
