@@ -1,34 +1,67 @@
 import { availableParallelism } from 'node:os'
-import { defineConfig } from 'vitest/config'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { defineConfig, type Plugin } from 'vitest/config'
 
-/**
- * Loading the modules takes longer than most tests do, so that files share them. Not these: they replace modules, load
- * protocols of their own for the whole process, or measure where the compiler's guesses about other code would slow them.
- */
-export const apart = [
+/** These tests replace modules, which requires that vitest loads the source. */
+const mocking = ['test/cluster/{clocks,disk,network,restarts}.test.ts', 'test/experiments/traces.test.ts']
+
+/** These tests load protocols for the whole process, or are slowed by V8's optimisations for other code. */
+const isolated = [
   'test/cli/{own-protocols,shipped}.test.ts',
-  'test/cluster/{clocks,disk,network,raft-election,restarts,traffic,two-leaders}.test.ts',
-  'test/experiments/{forecasts,pace,traces}.test.ts',
+  'test/cluster/{raft-election,traffic,two-leaders}.test.ts',
+  'test/experiments/{forecasts,pace}.test.ts',
   'test/house/{library-page,own-protocol-page,pages}.test.ts',
   'test/protocols/own-protocol.test.ts',
   'test/protocols/*-laws.test.ts',
+  'test/scenario/own-traits.test.ts',
   'test/scenarios/*.test.ts',
 ]
+
+/** Loading the modules takes longer than most tests do, so all other files share them. */
+export const apart = [...mocking, ...isolated]
 const long = 'test/long/**'
 
-export default defineConfig({
-  test: {
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
-    setupFiles: ['test/support/checked-snapshots.ts'],
-    // Unless told so, vitest leaves one of two cores idle.
-    maxWorkers: Math.max(2, availableParallelism() - 1),
-    projects: [
-      { extends: true, test: { name: 'apart', include: apart, isolate: true } },
-      {
-        extends: true,
-        test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [long, ...apart], isolate: false },
-      },
-    ],
+/**
+ * Redirects imports of `src` to `dist`, which Node loads itself. In modules that vitest loads, every use of an import
+ * calls a getter, and simulations are much slower. `cli` is not redirected, because `dist/cli` is a bundle.
+ */
+const builtModules: Plugin = {
+  name: 'built-modules',
+  enforce: 'pre',
+  resolveId(id, importer) {
+    if (importer === undefined || !id.startsWith('.')) return null
+    const [folder, ...path] = relative(import.meta.dirname, resolve(dirname(importer), id)).split(sep)
+    return folder === 'src' && path[0] !== 'cli' ? join(import.meta.dirname, 'dist', ...path) : null
   },
+}
+
+// `npm test` builds first and uses the mode `built`. `npx vitest` runs the source, so its stack traces point into `src`.
+export default defineConfig(({ mode }) => {
+  const plugins = mode === 'built' ? [builtModules] : []
+  return {
+    test: {
+      testTimeout: 60_000,
+      hookTimeout: 60_000,
+      setupFiles: ['test/support/checked-snapshots.ts'],
+      // By default, vitest leaves one of two cores idle.
+      maxWorkers: Math.max(2, availableParallelism() - 1),
+      // All cores run tests, so the background threads of V8 cost time too: compile less, and collect less often.
+      execArgv: [
+        '--max-inlined-bytecode-size-cumulative=200',
+        '--min-semi-space-size=32',
+        '--max-semi-space-size=32',
+        '--no-parallel-scavenge',
+      ],
+      server: { deps: { external: [/\/dist\/.*\.js$/] } },
+      projects: [
+        { extends: true, test: { name: 'mocking', include: mocking, isolate: true } },
+        { extends: true, plugins, test: { name: 'apart', include: isolated, isolate: true } },
+        {
+          extends: true,
+          plugins,
+          test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [long, ...apart], isolate: false },
+        },
+      ],
+    },
+  }
 })

@@ -4,6 +4,7 @@ import { nextStride, strideWeights } from '../../src/balancers/grpc/static-strid
 import { type GrpcConfig, grpc, ketama, linkerd, type Request, rendezvous } from '../../src/balancers/index.js'
 import { ketamaHash, ketamaPoint } from '../../src/balancers/ketama/ketama.js'
 import { SeedTree } from '../../src/random/index.js'
+import { sized } from '../support/effort.js'
 
 const luck = new SeedTree('products').stream('luck')
 const ask = (id: number, now: number, key: string | null = null): Request => ({
@@ -13,17 +14,18 @@ const ok = (latency: number) => ({ outcome: 'ok', status: 200, latency }) as con
 
 describe('ketama', () => {
   // libketama/test.sh: the MD5 of what ketama_test.c prints for a million keys over ketama.servers.
-  it('puts a million keys where libketama puts them', () => {
+  // The digest of the first 50,000 lines was computed by this code, not by libketama.
+  it('puts keys where libketama puts them', () => {
     const memory = [600, 300, 200, 350, 1000, 800, 950, 100]
     const servers = memory.map((weight, i) => ({ name: `10.0.1.${i + 1}:11211`, weight }))
     const state = ketama.init({ servers })
     const digest = createHash('md5').update('\n')
-    for (let i = 0; i < 1_000_000; i++) {
+    for (let i = 0; i < sized(50_000, 1_000_000); i++) {
       const { server } = ketama.pick({ servers }, state, ask(i, 0, `${i}`), luck)
       const hash = ketamaHash(`${i}`)
       digest.update(`${hash} ${ketamaPoint({ servers }, state.roster, hash)} ${servers[server].name}\n`)
     }
-    expect(digest.digest('hex')).toBe('5672b131391f5aa2b280936aec1eea74')
+    expect(digest.digest('hex')).toBe(sized('5d8779a331b5426f71ed79ed4593f474', '5672b131391f5aa2b280936aec1eea74'))
   })
 })
 

@@ -6,6 +6,7 @@ import { TEMPLATE } from '../../src/cli/commands/init.js'
 import { limitIn } from '../../src/cli/failure.js'
 import { displayWidth } from '../../src/diagnostics/index.js'
 import { faultTreeResultSchema, solveResultSchema } from '../../src/results/index.js'
+import { sized } from '../support/effort.js'
 import { fake, nines } from './fake-world.js'
 
 const one = (promise: string): string => `version: 1
@@ -103,7 +104,7 @@ describe('nines solve, of scenarios', () => {
         expect([0, 1, 2, 3], on.err()).toContain(code)
         if (code === 2) expect(on.err()).toMatch(/^error\[[SR]\d{3}\]: /m)
       }),
-      { numRuns: 100 },
+      { numRuns: sized(30, 100) },
     )
   })
 })

@@ -10,6 +10,7 @@ import {
 import { SeedTree } from '../../src/random/index.js'
 import type { Scenario } from '../../src/scenario/index.js'
 import { MINUTE, MILLISECOND as MS, SECOND } from '../../src/units/index.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { constant, domain, exponential, link, mode, node, scenario, service } from '../support/scenarios.js'
 import { loadShipped, shippedNames } from '../support/shipped.js'
 
@@ -95,7 +96,10 @@ function everything(): Scenario {
 
 const scenarios: [string, () => Scenario][] = [
   ['everything at once', everything],
-  ...shippedNames.map((name): [string, () => Scenario] => [name, () => loadShipped(name).scenario!]),
+  // Tables of hashes make the snapshots of one scenario slow.
+  ...shippedNames
+    .filter(name => FULL_SIZE || name !== 'consistent-hashing')
+    .map((name): [string, () => Scenario] => [name, () => loadShipped(name).scenario!]),
 ]
 
 describe.each(scenarios)('a run of %s', (name, load) => {
@@ -109,9 +113,12 @@ describe.each(scenarios)('a run of %s', (name, load) => {
     const { dispatched } = straight.sim
     const summary = JSON.stringify(summarise(straight))
 
-    // At four places: the first a run away from the start, each later one from the copy made at the one before.
+    // At several places: the first a run away from the start, each later one from the copy made at the one before.
     const stream = new SeedTree('snapshots').stream(name)
-    const places = Array.from({ length: 4 }, () => 1 + stream.below(dispatched - 1)).sort((a, b) => a - b)
+    const places = Array.from(
+      { length: name === 'everything at once' ? 4 : sized(2, 4) },
+      () => 1 + stream.below(dispatched - 1),
+    ).sort((a, b) => a - b)
     let world = startWorld(plan, one.seed, 1)
     for (const place of places) {
       world.run(undefined, place - world.sim.dispatched)

@@ -3,6 +3,7 @@ import { endMeasuring } from '../../src/cluster/index.js'
 import { uniform } from '../../src/laws/index.js'
 import type { FaultEffect, Scenario } from '../../src/scenario/index.js'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../src/units/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { ksOneSample } from '../support/ks.js'
 import { pairChain } from '../support/pair-chain.js'
 import { constant, exponential, link, mode, nodes, scenario, service } from '../support/scenarios.js'
@@ -147,7 +148,7 @@ describe('an active–standby pair', () => {
 })
 
 describe('over months of compressed faults', () => {
-  it('is as unavailable as a chain of its states says', () => {
+  it.runIf(FULL_SIZE)('is as unavailable as a chain of its states says', () => {
     const timing = { heartbeat: SECOND, timeout: 3 * SECOND }
     const [life, repair] = [5 * MINUTE, 20 * SECOND]
     const system = pair(timing, {

@@ -3,6 +3,7 @@ import { compile, runTrial } from '../../src/cluster/index.js'
 import { forecast } from '../../src/experiments/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
 import { HOUR, MINUTE, SECOND } from '../../src/units/index.js'
+import { sized } from '../support/effort.js'
 import { holdAgainstReport } from '../support/forecasts.js'
 import { constant, node, scenario, service } from '../support/scenarios.js'
 import { scheduled } from '../support/worlds.js'
@@ -12,7 +13,7 @@ describe('a forecast', () => {
   it.each([
     ['single-server', 'exponential lives and repairs'],
     ['slow-repair-fast-detection', 'repairs with tails'],
-    ['raft-election-timeouts', 'outages at fixed times that hardly vary'],
+    ...sized([], [['raft-election-timeouts', 'outages at fixed times that hardly vary']]),
     ['balancers', 'requests'],
   ])('tells the events of a study, and its width, to within a factor of 1.5: %s, %s', name => {
     holdAgainstReport(name)

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../src/cluster/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 
 // The built package runs faster than its source under vitest.
 const built = new URL('../../dist/experiments/', import.meta.url)
@@ -58,7 +59,7 @@ faults: { split: { at: 1h, for: 6h, partition: [[db-1], [db-2], [db-3]] } }`)
 describe('a year of elections and heartbeats', () => {
   const scenario = cutAtFirst('1s..2s')
 
-  it('is not refused for a busy beginning behind which quiet time is leapt over', () => {
+  it.runIf(FULL_SIZE)('is not refused for a busy beginning behind which quiet time is leapt over', () => {
     expect(() => beginStudy(compile(scenario), 'x')).not.toThrow()
     expect(() => beginStudy(compile({ ...scenario, fidelity: 'full' }), 'x')).toThrow(/[\d,]+ events/)
   })

@@ -6,6 +6,7 @@ import { adoptProtocol, readOwnProtocol } from '../../src/protocols/index.js'
 import { renderText } from '../../src/report/index.js'
 import type { RunResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 
 const at = (path: string): URL => new URL(`../../docs/${path}`, import.meta.url)
 const read = (path: string): string => readFileSync(at(path), 'utf8')
@@ -54,7 +55,7 @@ describe('docs/own-protocol.md', () => {
     expect(read('own-protocol.md')).toBe(text)
   })
 
-  it('compares the protocol with Raft, and gives it clients', async () => {
+  it.runIf(FULL_SIZE)('compares the protocol with Raft, and gives it clients', async () => {
     const { verdict, services } = await studied('lease-beside-raft.yaml')
     expect(verdict).toBe('pass')
     const [own, raft] = services.map(({ failover }) => failover!.p50 / 1e6)
@@ -65,9 +66,12 @@ describe('docs/own-protocol.md', () => {
     expect((await studied('lease-clients.yaml')).verdict).toBe('pass')
   })
 
-  it('hunts for two holders, and finds them where clocks are worse than the lease allows for', async () => {
-    expect((await studied('lease-hunt.yaml')).services[0].dual).toBe(0)
-    const drifting = await studied('lease-hunt.yaml', text => text.replace('drift: 500ppm', 'drift: 100000ppm'))
-    expect(drifting.services[0].dual).toBeGreaterThan(0)
-  })
+  it.runIf(FULL_SIZE)(
+    'hunts for two holders, and finds them where clocks are worse than the lease allows for',
+    async () => {
+      expect((await studied('lease-hunt.yaml')).services[0].dual).toBe(0)
+      const drifting = await studied('lease-hunt.yaml', text => text.replace('drift: 500ppm', 'drift: 100000ppm'))
+      expect(drifting.services[0].dual).toBeGreaterThan(0)
+    },
+  )
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { YEAR } from '../../src/units/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { agreements, type Case } from './agreement.js'
 
 const DAY = 86_400e6
@@ -31,7 +32,7 @@ describe('formula against simulation: the share of time, and how often', () => {
     { name: 'active-standby', trials: 4, hotter: 300, horizon: 60 * DAY, spread: 7, services: ['after-10s'] },
   ]
 
-  it.each(cases)('$name', async one => {
+  it.each(cases.filter((_, i) => FULL_SIZE || i % 2 === 0))('$name', async one => {
     for (const { z, zOfOutages } of await found(one)) {
       expect(Math.abs(z)).toBeLessThan(CRITICAL)
       expect(Math.abs(zOfOutages)).toBeLessThan(CRITICAL)

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { solveScenario } from '../../src/models/index.js'
+import { sized } from '../support/effort.js'
 import { everyState, givenState, type Part, partsOf } from './every-state.js'
 import { randomDesign, withoutStandstill } from './random-designs.js'
 
-const DESIGNS = 300
+const DESIGNS = sized(120, 300)
 /** States of all parts together; larger designs are left to other seeds. */
 const MOST_STATES = 8_000
 
@@ -34,8 +35,8 @@ describe('structure functions against every state of every part', () => {
         if (truth.unavailability > 0 && truth.unavailability < 1) cut++
       }
     }
-    expect(degraded).toBeGreaterThan(25)
-    expect(cut).toBeGreaterThan(300)
+    expect(degraded).toBeGreaterThan(DESIGNS / 12)
+    expect(cut).toBeGreaterThan(DESIGNS)
   }, 60_000)
 
   it('says what hangs on each failure mode', () => {

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { hostilities } from '../support/consensus/hostilities.js'
 import { cases } from '../support/consensus/subjects/index.js'
 import { reproduction, seedOf } from '../support/consensus/suite.js'
+import { sized } from '../support/effort.js'
 
 /**
  * Every consensus protocol under the same laws (`test/support/consensus/breach.ts` names and cites them). To read the whole
@@ -12,8 +13,8 @@ import { reproduction, seedOf } from '../support/consensus/suite.js'
  * of a broken one. Thousands of seeds, and the mutants that take more than a few of them: `test/long/consensus-laws.test.ts`.
  */
 const seeds = [
-  ...Array.from({ length: 15 }, (_, n) => `seed/${n}`),
-  ...hostilities.slice(1).flatMap(hostility => [0, 1].map(n => seedOf(hostility, '', n))),
+  ...Array.from({ length: sized(7, 15) }, (_, n) => `seed/${n}`),
+  ...hostilities.slice(1).flatMap(hostility => sized([0], [0, 1]).map(n => seedOf(hostility, '', n))),
 ]
 /** Milliseconds: a slow machine with much else to do. */
 const timeout = 240_000
@@ -51,7 +52,7 @@ for (const of of chosen === undefined ? cases : []) {
     )
 
     it('goes on the same from a state that has been JSON at every step', () => {
-      for (let n = 0; n < 2; n++) {
+      for (let n = 0; n < sized(1, 2); n++) {
         const { judged: _, ...through } = of.run(`plain/${n}`, { gap: 1 })
         const { judged: __, ...untouched } = of.run(`plain/${n}`, { gap: 1_000_000_000 })
         expect(through).toEqual(untouched)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../src/numerics/index.js'
 import { etcdWays } from '../../src/protocols/raft/config.js'
 import { clopperPearson } from '../../src/statistics/index.js'
+import { sized } from '../support/effort.js'
 import { ksTwoSample } from '../support/ks.js'
 import { modelOf, splitVoteCells, wan } from '../support/raft-split-vote-cells.js'
 import {
@@ -111,7 +112,7 @@ describe('the chance of a split first vote, latency constant (thesis, section 9.
  * moves no chance by more than 2e-5.
  */
 describe('the protocol splits its first vote as often', () => {
-  const trialsOf = (l: number) => (l === 0.01 ? 30_000 : 5000)
+  const trialsOf = (l: number) => (l === 0.01 ? 6 : 1) * sized(1500, 5000)
 
   it.each(splitVoteCells)('$live of $members, l = $l', cell => {
     const { members, live, l } = cell

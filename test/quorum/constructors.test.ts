@@ -31,8 +31,9 @@ describe('a quorum system that nobody could form is refused', () => {
     ['empty rows', () => grid([[], []], 'column'), 'grid: must have members'],
     ['a list too long to make', () => minimalQuorums(majority(first(25))), 'more than 100000 minimal quorums'],
   ])('%s', (_, make, message) => {
-    expect(make).toThrow(QuorumError)
-    expect(make).toThrow(message)
+    expect(make).toThrow(
+      expect.objectContaining({ constructor: QuorumError, message: expect.stringContaining(message) }),
+    )
   })
 })
 

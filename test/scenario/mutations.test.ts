@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderConcise, renderGithub, renderJson, renderText } from '../../src/diagnostics/index.js'
 import { decodeScenario, loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
+import { sized } from '../support/effort.js'
 import { scenarios } from './samples.js'
 
 const texts = Object.values(scenarios)
@@ -176,11 +177,11 @@ describe('a mutated scenario', () => {
       fc.property(fc.constantFrom(...texts), fc.array(change, { minLength: 1, maxLength: 4 }), (text, changes) => {
         outcomes[expectSurvives(changes.reduce(apply, text))]++
       }),
-      { seed: 2026, numRuns: 800 },
+      { seed: 2026, numRuns: sized(300, 800) },
     )
     // Otherwise the test would hardly look at one of the two.
-    expect(outcomes.runs).toBeGreaterThan(50)
-    expect(outcomes.refused).toBeGreaterThan(300)
+    expect(outcomes.runs).toBeGreaterThan(sized(18, 50))
+    expect(outcomes.refused).toBeGreaterThan(sized(110, 300))
   })
 
   it('of random bytes is refused', () => {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { writeResult } from '../../src/results/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { loadShipped, reportOf, shippedNames } from '../support/shipped.js'
 
 // The built package runs faster than its source under vitest.
@@ -9,6 +10,9 @@ const built: typeof import('../../src/experiments/index.js') = await import(
   new URL('../../dist/experiments/index.js', import.meta.url).href
 )
 const golden = JSON.parse(readFileSync(new URL('../golden/digests.json', import.meta.url), 'utf8'))
+
+/** Two trials of these take as long as those of all others together. */
+const slow = ['consistent-hashing', 'haproxy-or-nginx', 'packet-loss-or-outages']
 
 describe.each(shippedNames)('the scenario %s', name => {
   const { scenario, problems } = loadShipped(name)
@@ -25,7 +29,7 @@ describe.each(shippedNames)('the scenario %s', name => {
   })
 
   // test/long/reports.test.ts compares the whole reports.
-  it('gives the golden result of two trials', async () => {
+  it.runIf(FULL_SIZE || !slow.includes(name))('gives the golden result of two trials', async () => {
     const result = await built.runStudy(scenario!, { trials: 2, workers: 1, file: `scenarios/${name}.yaml` })
     const digest = createHash('sha256').update(writeResult(result)).digest('hex')
     expect(digest.slice(0, 16)).toBe(golden[`scenario ${name}.yaml`])

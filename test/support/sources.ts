@@ -19,10 +19,16 @@ export function sourcesUnder(folder: string): SourceFile[] {
     .filter(name => name.endsWith('.ts'))
     .map(name => join(folder, name).split(sep).join('/'))
     .sort()
-    .map(path => {
-      const text = readFileSync(join(ROOT, path), 'utf8')
-      return { path, text, tree: ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true) }
-    })
+    .map(path => parsed.get(path) ?? parse(path))
+}
+
+const parsed = new Map<string, SourceFile>()
+
+function parse(path: string): SourceFile {
+  const text = readFileSync(join(ROOT, path), 'utf8')
+  const file = { path, text, tree: ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true) }
+  parsed.set(path, file)
+  return file
 }
 
 /** The folder right below src, or '' for files that lie in src itself. */

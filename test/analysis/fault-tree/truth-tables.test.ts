@@ -12,7 +12,11 @@ import {
   topProbability,
 } from '../../../src/analysis/fault-tree/index.js'
 import { SeedTree } from '../../../src/random/index.js'
+import { sized } from '../../support/effort.js'
 import { randomTree, type Shape, truthTable } from '../../support/random-trees.js'
+
+/** The number of trees of each shape. */
+const TREES = sized(500, 1500)
 
 const COHERENT: Shape = {
   events: 8,
@@ -40,8 +44,8 @@ const trees = (shape: Shape, name: string, count: number): FaultTree[] =>
       gates: 1 + (i % shape.gates),
     }),
   )
-const coherent = trees(COHERENT, 'coherent', 1500)
-const any = trees(ANY, 'any', 1500)
+const coherent = trees(COHERENT, 'coherent', TREES)
+const any = trees(ANY, 'any', TREES)
 const all = [...coherent, ...any]
 
 const probabilities = (tree: FaultTree) => tree.events.map(event => event.probability)
@@ -103,13 +107,13 @@ const key = (set: readonly number[]) => set.join(' ')
 describe('the random trees', () => {
   it('are not mostly constant, and are of both kinds', () => {
     const varied = (trees: readonly FaultTree[]) => trees.filter(tree => new Set(truthTable(tree)).size === 2).length
-    expect(varied(coherent)).toBeGreaterThan(1200)
-    expect(varied(any)).toBeGreaterThan(750)
-    expect(any.filter(tree => !compileDiagram(tree).coherent).length).toBeGreaterThan(450)
+    expect(varied(coherent)).toBeGreaterThan(0.8 * TREES)
+    expect(varied(any)).toBeGreaterThan(0.5 * TREES)
+    expect(any.filter(tree => !compileDiagram(tree).coherent).length).toBeGreaterThan(sized(125, 450))
   })
 })
 
-describe('on 3,000 random trees with shared events, negations and k of n, against the whole truth table', () => {
+describe('on random trees with shared events, negations and k of n, against the whole truth table', () => {
   it('the top has its probability', () => {
     for (const tree of all) {
       expect(topProbability(compileDiagram(tree))).toBeCloseTo(exact(truthTable(tree), probabilities(tree)), 13)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { compileDiagram, topProbability } from '../../../src/analysis/fault-tree/index.js'
 import { readOpenPsa, treeOf } from '../../../src/analysis/open-psa/index.js'
 import { makeSource, messageOf } from '../../../src/diagnostics/index.js'
+import { FULL_SIZE } from '../../support/effort.js'
 
 /** `code line:column message` of each problem. */
 async function told(...texts: string[]): Promise<string[]> {
@@ -129,7 +130,7 @@ describe('definitions that cannot be', () => {
 describe('long chains', () => {
   const chain = (length: number, link: (i: number) => string) => Array.from({ length }, (_, i) => link(i)).join('\n')
 
-  it('of 100,000 gates and 10,000 parameters are read and solved without recursion', async () => {
+  it.runIf(FULL_SIZE)('of 100,000 gates and 10,000 parameters are read and solved without recursion', async () => {
     const gates = chain(
       1e5,
       i =>
