@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
 import { secondsFor } from '../../src/cli/probe.js'
+import type { Scenario } from '../../src/scenario/index.js'
 import { webShop } from '../report/fixtures.js'
+
+type Forecast = Parameters<typeof secondsFor>[1]
 
 it.each([
   ['whole trials, as many as half a million events make', { eventsPerTrial: 1e4, perTrial: 1e4 }, 50, 1e8 / 50],
@@ -15,16 +18,22 @@ it.each([
   const asked: (number | undefined)[] = []
   let clock = 0
   const experiments = {
-    async runStudy({ horizon }, options) {
+    async runStudy({ horizon }: Scenario, options: { trials?: number }) {
       asked.push(options.trials)
-      const events = Math.min(perTrial, (eventsPerTrial * horizon) / 1e9) * options.trials
+      const events = Math.min(perTrial, (eventsPerTrial * horizon) / 1e9) * options.trials!
       // Two seconds for the last attempt, and less for the first ones.
       clock += (2000 * events) / (perTrial * trials)
       return { ...webShop, events }
     },
   }
-  const forecast = { trials: 1e8, eventsPerTrial, events: 1e8 * eventsPerTrial }
-  const seconds = await secondsFor({ horizon: 1e9 }, forecast, { workers: 2 }, experiments, () => clock)
+  const forecast = { trials: 1e8, eventsPerTrial, events: 1e8 * eventsPerTrial } as Forecast
+  const seconds = await secondsFor(
+    { horizon: 1e9 } as Scenario,
+    forecast,
+    { workers: 2, file: 'x.yaml' },
+    experiments,
+    () => clock,
+  )
   expect(asked.at(-1)).toBeLessThanOrEqual(trials)
   expect(seconds! / times).toBeCloseTo(1, 6)
 })
@@ -32,16 +41,22 @@ it.each([
 it('the time of a study is known from few events where each takes long', async () => {
   let simulated = 0
   const experiments = {
-    async runStudy({ horizon, start }, { trials }) {
+    async runStudy({ horizon, start }: Scenario, { trials }: { trials?: number }) {
       expect(start).toBe('steady')
-      const events = (40_000 * horizon * trials) / 1e9
+      const events = (40_000 * horizon * trials!) / 1e9
       simulated += events
       return { ...webShop, events }
     },
   }
-  const forecast = { trials: 100, eventsPerTrial: 40_000, events: 4e6 }
+  const forecast = { trials: 100, eventsPerTrial: 40_000, events: 4e6 } as Forecast
   const now = () => simulated * 0.4
-  const seconds = await secondsFor({ horizon: 1e9, start: 'new' }, forecast, { workers: 1 }, experiments, now)
+  const seconds = await secondsFor(
+    { horizon: 1e9, start: 'new' } as Scenario,
+    forecast,
+    { workers: 1, file: 'x.yaml' },
+    experiments,
+    now,
+  )
   expect(seconds).toBeCloseTo(1600, 6)
   expect(simulated).toBeLessThan(4000)
 })

@@ -3,7 +3,7 @@ import { compile, startWorld, type World } from '../../src/cluster/index.js'
 import { loadShipped } from '../support/shipped.js'
 
 function worldAfter(events: number, name: string): World {
-  const { scenario } = loadShipped(name)
+  const scenario = loadShipped(name).scenario!
   const world = startWorld(compile(scenario), scenario.seed, 1)
   world.run(undefined, events)
   return world

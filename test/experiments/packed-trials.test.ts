@@ -32,15 +32,15 @@ it('plain data comes back as it was packed', () => {
 it.each(['web-shop', 'lock-service', 'balancers'])('trials of %s say the same when they are packed', name => {
   const packed = new PackedTrials(0)
   const summaries = trialsOf(
-    { ...loadShipped(name).scenario, horizon: 2_000_000 * 3600 ** Number(name !== 'balancers') },
+    { ...loadShipped(name).scenario!, horizon: 2_000_000 * 3600 ** Number(name !== 'balancers') },
     2,
   )
   const trials = summaries.map(summary => packed.add(summary))
   for (const [t, { services, trial: _, ...rest }] of summaries.entries()) {
-    for (const key of Object.keys(rest)) expect(trials[t][key], key).toEqual(rest[key])
+    for (const key of Object.keys(rest) as (keyof typeof rest)[]) expect(trials[t][key], key).toEqual(rest[key])
     for (const [s, service] of services.entries()) {
       const found = trials[t].services[s]
-      for (const key of Object.keys(service)) expect(found[key], key).toEqual(service[key])
+      for (const key of Object.keys(service) as (keyof typeof service)[]) expect(found[key], key).toEqual(service[key])
     }
   }
 })

@@ -24,7 +24,7 @@ function circlesOf(graph: Graph): string[][] {
     open.push(file)
     for (const next of graph.get(file) ?? []) {
       if (!order.has(next)) low = Math.min(low, visit(next))
-      else if (open.includes(next)) low = Math.min(low, order.get(next))
+      else if (open.includes(next)) low = Math.min(low, order.get(next)!)
     }
     if (low === order.get(file)) {
       const circle = open.splice(open.indexOf(file))

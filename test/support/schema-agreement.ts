@@ -60,7 +60,7 @@ const texts = [
   ],
   ...['2026-01-01', '2026-1-1', 'raft', 'round-robin', 'availability(shop) >= 99%', 'availability >= 99%'],
 ]
-const others = [
+const others: readonly Json[] = [
   null,
   true,
   false,
