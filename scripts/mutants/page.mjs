@@ -13,6 +13,7 @@ At least 85 % of the others must be caught; \`test/long/mutants.test.ts\` holds 
 **The last column overstates the tests.** Tests were added for the mutants that a sample missed, and the same sample was tried again. The rest of
 the room did not get that attention. The column _first run_ has the share before any test was added or listed for the sample, with equivalent
 mutants counted as missed. It is the better estimate for a new mistake. With samples of this size its 95 % interval is about ± 15 points.
+A time-out counts as caught, so a busy machine can raise both shares.
 
 \`npm run mutants -- ROOM...\` measures rooms, prints what is missed, and writes this page.
 `
