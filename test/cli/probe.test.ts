@@ -4,6 +4,7 @@ import type { Scenario } from '../../src/scenario/index.js'
 import { webShop } from '../report/fixtures.js'
 
 type Forecast = Parameters<typeof secondsFor>[1]
+type Experiments = Parameters<typeof secondsFor>[3]
 
 it.each([
   ['whole trials, as many as half a million events make', { eventsPerTrial: 1e4, perTrial: 1e4 }, 50, 1e8 / 50],
@@ -31,7 +32,7 @@ it.each([
     { horizon: 1e9 } as Scenario,
     forecast,
     { workers: 2, file: 'x.yaml' },
-    experiments,
+    experiments as Experiments,
     () => clock,
   )
   expect(asked.at(-1)).toBeLessThanOrEqual(trials)
@@ -54,7 +55,7 @@ it('the time of a study is known from few events where each takes long', async (
     { horizon: 1e9, start: 'new' } as Scenario,
     forecast,
     { workers: 1, file: 'x.yaml' },
-    experiments,
+    experiments as Experiments,
     now,
   )
   expect(seconds).toBeCloseTo(1600, 6)
