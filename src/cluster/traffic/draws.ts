@@ -18,6 +18,7 @@ export class Draws {
   readonly #arrivals: Stream[] = []
   readonly #start: Stream[] = []
   readonly #keys: Stream[] = []
+  readonly #demands: Stream[] = []
   readonly #orders: Stream[] = []
   readonly #phases: Stream[] = []
   readonly #think: Stream[] = []
@@ -50,7 +51,12 @@ export class Draws {
     return (this.#keys[w] ??= this.#world.streams.of('workload', this.#id(w), 'keys'))
   }
 
-  /** Returns the stream of service times at node `n`. */
+  /** Returns the stream of the service times that requests bring with them. */
+  demands(w: WorkloadIndex): Stream {
+    return (this.#demands[w] ??= this.#world.streams.of('workload', this.#id(w), 'demands'))
+  }
+
+  /** Returns the stream of other service times at node `n`. */
   service(w: WorkloadIndex, n: NodeIndex): Stream {
     const ofNode = (this.#service[w] ??= [])
     return (ofNode[n] ??= this.#world.streams.of('workload', this.#id(w), 'service', this.#world.endpointName(n)))

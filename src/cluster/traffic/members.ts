@@ -43,7 +43,17 @@ export function onRequest(
   if (!room && service.whenFull === 'refuse') return answer(world, s, where, r, serial, REFUSED)
   if (order === null) noteConnected(world, r, serial)
   if (!room) return answer(world, s, where, r, serial, FULL)
-  accept(world, s, backend, { request: r, serial, where, order, task, handle: -1, began: -1 })
+  const demand = order === null ? takeDemand(world, r, serial) : -1
+  accept(world, s, backend, { request: r, serial, where, order, task, demand, handle: -1, began: -1 })
+}
+
+function takeDemand(world: World, r: RequestIndex, serial: number): number {
+  const request = world.state.requests[r]
+  // The entry of an abandoned attempt may belong to another request by now.
+  if (request.serial !== serial) return -1
+  const { demand } = request
+  request.demand = -1
+  return demand
 }
 
 /** Handles the end of a member's work on a request. */

@@ -1,4 +1,5 @@
 import { KernelLimitError } from '../../kernel/index.js'
+import { sample } from '../../random/index.js'
 import type { WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { attempt } from './attempts.js'
@@ -13,7 +14,7 @@ export interface Opening {
   readonly key: number | string
   /** Index of its class, or -1. */
   readonly class: number
-  /** Its service time in microseconds, or -1 when the member draws it. */
+  /** Its service time in microseconds, or -1 when it is drawn. */
   readonly work: number
   /** The client in a closed loop, or -1. */
   readonly client: number
@@ -49,6 +50,8 @@ export function beginCall(
  */
 function newRequest(world: World, w: WorkloadIndex, opening: Opening, deadline: number): RequestState {
   const { now } = world
+  const { serviceTime, classes } = world.plan.scenario.workloads[w]
+  const law = classes?.[opening.class]?.serviceTime ?? serviceTime
   const { reads, session } = orderFor(world, w)
   return {
     workload: w,
@@ -57,6 +60,7 @@ function newRequest(world: World, w: WorkloadIndex, opening: Opening, deadline: 
     class: opening.class,
     work: opening.work,
     client: opening.client,
+    demand: sample(law, world.tools.draws.demands(w)),
     deadline,
     retries: world.plan.scenario.workloads[w].retries,
     serial: 0,

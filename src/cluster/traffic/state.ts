@@ -69,6 +69,8 @@ export interface Job {
   /** The message for the member's process, or null when there is none. */
   readonly order: Order | null
   readonly task: Task | null
+  /** The service time that the request drew, or -1. */
+  readonly demand: number
   /**
    * The event that ends the work, and when it began; -1 while the job waits. A job that keeps its slot during its calls
    * has no event.
@@ -165,6 +167,11 @@ export interface RequestState {
   readonly class: number
   readonly work: number
   readonly client: number
+  /**
+   * The service time of its first job, or -1 when that job exists. It is drawn with the request, so that the request is
+   * equally long behind every balancer. Further attempts draw at their members.
+   */
+  demand: number
   /** Time at which the caller abandons the request, or -1. */
   readonly deadline: number
   retries: number

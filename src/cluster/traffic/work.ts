@@ -65,13 +65,15 @@ function lengthOf(world: World, s: ServiceIndex, job: Job): number {
 }
 
 /** Returns the time that a job takes at a node of speed 1. */
-function demandOf(world: World, s: ServiceIndex, member: MemberIndex, { where, task, called, held }: Job): number {
+function demandOf(world: World, s: ServiceIndex, member: MemberIndex, job: Job): number {
+  const { where, task, called, held, demand } = job
   const { work: ofMembers, calls, cache } = world.plan.scenario.services[s]
   const node = nodeOf(world, s, member)
   const w = workloadAt(where)
   if (called === true && calls?.after !== undefined) return sample(calls.after, world.tools.draws.after(w, node))
   const missed = cache === undefined || held !== false ? 0 : sample(cache.miss, world.tools.draws.miss(w, node))
   if (task !== null && task.work >= 0) return missed + task.work
+  if (demand >= 0 && !ofMembers?.[member]) return missed + demand
   const { serviceTime, classes } = world.plan.scenario.workloads[w]
   const law = ofMembers?.[member] ?? classes?.[task?.class ?? -1]?.serviceTime ?? serviceTime
   return missed + sample(law, world.tools.draws.service(w, node))
