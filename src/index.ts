@@ -14,6 +14,8 @@ export {
   type WindowOptions,
 } from './experiments/index.js'
 export {
+  type CompareFilesOptions,
+  compareFiles,
   type FileRun,
   loadFile,
   type RunFileOptions,
@@ -25,6 +27,7 @@ export {
 } from './library/index.js'
 export { renderStory } from './report/index.js'
 export {
+  type CompareResult,
   type Estimate,
   type ExpectationResult,
   type Forecast,

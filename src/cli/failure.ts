@@ -3,7 +3,7 @@ import { CliExit, type CliIo, EXIT } from './io.js'
 
 /** Ends a command for bad arguments or an unusable file, with one line and exit code 2. */
 export function usageError(io: CliIo, message: string, help = ''): CliExit {
-  io.stderr.write(`error: ${escapeControls(message)}\n${help === '' ? '' : `  = help: ${help}\n`}`)
+  io.stderr.write(`error: ${escapeControls(message)}\n${help === '' ? '' : `  = help: ${escapeControls(help)}\n`}`)
   return new CliExit(EXIT.usage)
 }
 
@@ -42,6 +42,9 @@ export function limitIn(error: unknown): LimitMet | null {
   }
   if (error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY') {
     return trialTooLarge
+  }
+  if (error instanceof RangeError && error.message === 'Invalid string length') {
+    return { message: 'the output would be larger than 512 MB', help: 'fewer trials, or --service' }
   }
   if (!(error instanceof Error && error.name === 'KernelLimitError' && 'limit' in error)) return null
   const help = LIMIT_HELP[String(error.limit)]

@@ -1,4 +1,4 @@
-import { fstatSync, type Stats } from 'node:fs'
+import { appendFileSync, fstatSync, type Stats } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { readWhole } from '../library/files/index.js'
@@ -43,6 +43,7 @@ export function realFiles(): Files {
     async write(path, text) {
       finish(replacing(path, await target(path)), text)
     },
+    append: (path, text) => appendFileSync(path, text),
     async check(path) {
       const found = await target(path)
       if (found?.isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' })

@@ -1,7 +1,8 @@
-import { hasErrors, type Problem, plain, renderText } from '../diagnostics/index.js'
+import type { ComparedFile } from '../comparison/index.js'
+import { type Problem, plain, renderText } from '../diagnostics/index.js'
 import { STDIN, scenarioIn } from '../library/files/index.js'
 import { counted } from '../report/index.js'
-import { type LoadedScenario, mostBytes, requestExpectations, type Scenario, unsampled } from '../scenario/index.js'
+import { type LoadedScenario, mostBytes, requestExpectations, unsampled } from '../scenario/index.js'
 import { type ColorChoice, framePaintFor } from './appearance.js'
 import { fileError, usageError } from './failure.js'
 import { CliExit, EXIT } from './io.js'
@@ -10,10 +11,7 @@ import type { World } from './world.js'
 /** Reading one byte more than a scenario may have shows that it is too large. */
 const MOST_READ = mostBytes + 1
 
-export interface Loaded {
-  /** The file as given on the command line. */
-  readonly file: string
-  readonly scenario: Scenario
+export interface Loaded extends ComparedFile {
   readonly draft: LoadedScenario['draft']
 }
 
@@ -96,8 +94,8 @@ export async function loadAll(world: World, files: readonly string[], color: Col
 /** A scenario that can run, or the reason why it cannot. Its problems are printed in both cases. */
 export function shown(world: World, read: Read, color: ColorChoice): Loaded | Refused {
   showProblems(world, read, color)
-  const { file, scenario, draft, problems } = read
-  if (scenario !== null && !hasErrors(problems)) return { file, scenario, draft }
+  const { file, scenario, original, problems } = read
+  if (scenario !== null && original !== undefined) return { ...read, scenario, original }
   const error = problems.find(({ severity }) => severity === 'error')
   return { file, why: error === undefined ? 'it is not a scenario' : plain(error.message) }
 }

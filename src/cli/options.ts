@@ -7,6 +7,7 @@ import { helpFor } from './argument-error.js'
 const MOST_TRIALS = 1e9
 const MOST_WORKERS = 1024
 const MOST_LISTED = 1e6
+const MOST_SHARDS = 100_000
 const MOST_DRAWS = 1e7
 
 export function positiveInteger(most: number): (text: string) => number {
@@ -23,12 +24,15 @@ export function listLength(text: string): number {
   return text === '0' ? 0 : positiveInteger(MOST_LISTED)(text)
 }
 
-/** Number of draws of an uncertainty analysis. Fewer than 2 have no spread. */
-export function drawCount(text: string): number {
-  const count = positiveInteger(MOST_DRAWS)(text)
-  if (count < 2) throw new InvalidArgumentError('It must be a whole number from 2.')
-  return count
+/** For draws and trials, of which fewer than 2 have no spread. */
+export function twoUpTo(most: number): (text: string) => number {
+  return text => {
+    if (!/^\d+$/.test(text) || Number(text) < 2) throw new InvalidArgumentError('It must be a whole number from 2.')
+    return positiveInteger(most)(text)
+  }
 }
+
+export const drawCount = twoUpTo(MOST_DRAWS)
 
 /** Hours, the unit of time in Open-PSA files: a bare number, or a duration. */
 export function hours(text: string): number {
@@ -64,3 +68,20 @@ export function outageChoice(text: string): 'worst' | number {
   if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError('It must be "worst" or a number from 1.')
   return Number(text)
 }
+
+/** `3/20` */
+export function shardOf(text: string): { readonly index: number; readonly of: number } {
+  const [, index, of] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.map(Number) ?? []
+  if (!(index >= 1 && index <= of)) throw new InvalidArgumentError('It must be like 3/20; shards count from 1.')
+  if (of > MOST_SHARDS) throw new InvalidArgumentError(`There can be at most ${MOST_SHARDS} shards.`)
+  return { index, of }
+}
+
+export function factor(text: string): number {
+  const value = Number(text)
+  if (!(value > 1 && value <= 1000)) throw new InvalidArgumentError('It must be a number above 1, at most 1000.')
+  return value
+}
+
+/** Microseconds. */
+export const timeLimit = (text: string): number => accepted(parseDuration(text))

@@ -1,5 +1,5 @@
-import { renderStudies } from '../report/index.js'
-import type { RunResult } from '../results/index.js'
+import { renderStudies, renderTrialsCsv, type TextOptions } from '../report/index.js'
+import type { RunResult, TrialRow } from '../results/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
 import { fileError } from './failure.js'
 import type { Format } from './formats.js'
@@ -16,6 +16,7 @@ export interface OutputOptions {
 
 export interface Outcome {
   readonly results: readonly RunResult[]
+  readonly rows: readonly TrialRow[]
   /** Files that could not run; JUnit output has an error for each. */
   readonly refused: readonly Refused[]
 }
@@ -23,7 +24,7 @@ export interface Outcome {
 /** All results as one document in the format asked for. */
 export async function renderResults(
   world: World,
-  { results, refused }: Outcome,
+  { results, rows, refused }: Outcome,
   options: OutputOptions,
 ): Promise<string> {
   switch (options.format) {
@@ -32,15 +33,20 @@ export async function renderResults(
       const { writeResult } = await import('../results/index.js')
       return writeResult(results.length + refused.length === 1 ? results[0] : results)
     }
-    case 'text': {
-      const look = toFile(options.output)
-        ? {}
-        : { paint: paintFor(options.color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
-      return renderStudies(results, 'text', { ...look, quiet: options.quiet })
-    }
+    case 'csv':
+      return renderTrialsCsv(rows)
     default:
-      return renderStudies(results, options.format, { refused })
+      return renderStudies(results, options.format, {
+        ...lookFor(world, options.color, options.output),
+        quiet: options.quiet,
+        refused,
+      })
   }
+}
+
+/** Colours and symbols of text output. A file gets the same text on every terminal. */
+export function lookFor(world: World, color: ColorChoice, output: string | null): TextOptions {
+  return toFile(output) ? {} : { paint: paintFor(color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
 }
 
 /** Ends the command early if its results could not be written later. */
@@ -66,6 +72,6 @@ export async function emit(world: World, text: string, output: string | null): P
   }
 }
 
-function toFile(output: string | null): output is string {
+export function toFile(output: string | null): output is string {
   return output !== null && output !== '-'
 }

@@ -1,11 +1,13 @@
 import { Argument, Command, CommanderError, Option } from 'commander'
 import type { ColorChoice } from './appearance.js'
 import { calcCommand } from './commands/calc.js'
+import { addCompare, addMerge } from './commands/compare-forms.js'
 import type { Shell } from './commands/completion.js'
 import { limitIn, limitReached } from './failure.js'
 import { FORMATS, PROBLEM_FORMATS } from './formats.js'
 import { CliExit, EXIT } from './io.js'
-import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount, workerCount } from './options.js'
+import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
+import { fidelity, format, listed, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
 import type { World } from './world.js'
 
 /**
@@ -55,6 +57,8 @@ const EXAMPLES = `Examples:
   $ nines run shop.yaml              simulate it and check its promises
   $ nines run shop.yaml --dry-run    forecast run time and precision
   $ nines solve shop.yaml            solve it by formula, and list improvements
+  $ nines compare shop.yaml --vary nodes.db.count=3,5
+                                     which variant is better, and by how much
   $ nines trace shop.yaml --trial 17 --outage worst
                                      the timeline of one outage
 `
@@ -93,31 +97,15 @@ function commandLine(world: World, report: Report): Command {
   })
   addRun(program, world, report, color)
   addSolve(program, world, report, color)
+  addCompare(program, world, report)
   addTrace(program, world, report, color)
   program.addCommand(calcCommand(world, color))
+  addMerge(program, world, report)
   addScenarioCommands(program, world, report, color)
   return program
 }
 
-const listed = (file: string, before: readonly string[]): string[] => [...before, file]
-
 type Color = () => ColorChoice
-
-const TIME_ONLY = 'simulate no requests or health checks; the availability of nodes and services stays the same'
-
-function fidelity(): Option {
-  return new Option(
-    '--fidelity <mode>',
-    'leap over intervals with nothing but heartbeats, or simulate every message (default: as in the scenario)',
-  ).choices(['leap', 'full'])
-}
-
-function traffic(): Option {
-  return new Option(
-    '--traffic <mode>',
-    'simulate every request, or only those in a sample of the time (default: as in the scenario)',
-  ).choices(['full', 'sampled'])
-}
 
 function addRun(program: Command, world: World, report: Report, color: Color): void {
   program
@@ -137,24 +125,25 @@ function addRun(program: Command, world: World, report: Report, color: Color): v
     .addOption(fidelity())
     .addOption(traffic())
     .option('--time-only', TIME_ONLY)
-    .option(
-      '--workers <n>',
-      'number of threads (default: one for each processor); the result does not depend on it',
-      workerCount,
-    )
-    .addOption(new Option('--format <format>', 'output format').choices([...FORMATS]).default('text'))
+    .addOption(shard())
+    .addOption(resume())
+    .addOption(workers())
+    .addOption(format(FORMATS))
+    .option('--service <id>', 'report only this service; the exit code still covers all promises')
     .option('-o, --output <file>', 'write the results to a file instead of standard output')
     .option(
       '--trace <file>',
       'write the records of the first trial to a file, one JSON object a line; --fidelity full adds every message',
     )
     .option('--dry-run', 'forecast events, outages, precision and run time, without running the study')
-    .option('-q, --quiet', 'print only the verdict line, and no progress')
+    .option('-q, --quiet', 'print only the verdict with its figure, and no progress; in Markdown, ten lines')
     .addHelpText(
       'before',
       `Examples:
   $ nines run shop.yaml --precision 5%
   $ nines run shop.yaml pair.yaml --format junit -o results.xml
+
+Variants and baselines: nines compare --help
 `,
     )
     .action(async (files: string[], options) => {
@@ -182,7 +171,7 @@ function addSolve(program: Command, world: World, report: Report, color: Color):
     .option('--seed <text>', 'seed of those draws; any text')
     .option('--mission-time <hours>', 'fault trees: mission time (default: 8760, a year)', hours)
     .option('--independent', 'fault trees: leave out common causes')
-    .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text'))
+    .addOption(format(['text', 'json', 'markdown']))
     .option('-o, --output <file>', 'write the answer to a file instead of standard output')
     .option('-q, --quiet', 'print only the verdict line of each scenario or top event')
     .addHelpText(
@@ -217,7 +206,7 @@ function addTrace(program: Command, world: World, report: Report, color: Color):
     .addOption(fidelity())
     .addOption(traffic())
     .option('--time-only', TIME_ONLY)
-    .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(format(['text', 'json']))
     .option('-o, --output <file>', 'write the timeline to a file instead of standard output')
     .addHelpText(
       'before',
@@ -238,7 +227,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .summary('check scenarios and print all problems')
     .description('Reads scenarios and prints every problem with its place, without running them.')
     .argument('<file...>', 'scenario files; - for standard input')
-    .addOption(new Option('--format <format>', 'output format').choices([...PROBLEM_FORMATS]).default('text'))
+    .addOption(format(PROBLEM_FORMATS))
     .action(async (files: string[], options) => {
       const { validate } = await import('./commands/validate.js')
       report(await validate(files, { ...options, color: color() }, world))

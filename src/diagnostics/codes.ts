@@ -1,3 +1,4 @@
+import { comparingPages, variantPages } from './codes-comparing.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
 import { meaningPages } from './codes-meaning.js'
@@ -21,8 +22,10 @@ export const pages: readonly Page[] = [
   ...faultTreePages,
   ...runningPages,
   ...solvingPages,
+  ...comparingPages,
   ...syntaxPages,
   ...meaningPages,
+  ...variantPages,
   ...plausibilityPages,
   internal,
 ]

@@ -1,5 +1,5 @@
 import type { Estimate } from '../results/index.js'
-import type { Expectation, MetricName } from '../scenario/index.js'
+import type { Measure, MetricName } from '../scenario/index.js'
 import { nines, yearLength } from '../units/index.js'
 import * as estimates from './estimates/index.js'
 import { falseSuspicions } from './false-suspicions.js'
@@ -10,7 +10,9 @@ import { goodput, imbalance, latencyQuantile, requestUnavailability } from './tr
 import { degradedShare, domainUnavailability, nodeUnavailability, unavailability } from './unavailability.js'
 import { youthOf } from './youth.js'
 
-type Evaluate = (study: Study, expectation: Expectation, at: number) => Estimate | null
+type Asked = Measure & { readonly level: number }
+
+type Evaluate = (study: Study, expectation: Asked, at: number) => Estimate | null
 
 /** One estimate for each metric. A metric without an entry does not compile. */
 const values: { readonly [M in MetricName]: Evaluate } = {
@@ -61,12 +63,12 @@ const values: { readonly [M in MetricName]: Evaluate } = {
 }
 
 /** The estimate for the metric of an expectation; null if there is too little data. */
-export function measured(study: Study, expectation: Expectation): Estimate | null {
+export function measured(study: Study, expectation: Asked): Estimate | null {
   const { place } = subjectOf(study.plan.scenario, expectation)
   return values[expectation.metric as MetricName](study, expectation, place)
 }
 
-function unavailabilityOfAny(study: Study, expectation: Expectation): Estimate {
+function unavailabilityOfAny(study: Study, expectation: Asked): Estimate {
   const { level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service') return unavailability(study, place, level)

@@ -1,5 +1,5 @@
 import { mean, variance } from '../laws/index.js'
-import type { ExpectationResult, Note } from '../results/index.js'
+import { type ExpectationResult, type Note, notesOnComparing } from '../results/index.js'
 import type { Scenario, Service } from '../scenario/index.js'
 import { diagnoseTail } from '../statistics/index.js'
 import { formatDuration } from '../units/index.js'
@@ -33,6 +33,7 @@ export function notesOf(study: Study, level: number, { leftOut, precision, judge
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, study.trials.length),
     ...leftOutNote(leftOut),
+    ...notesOnComparing(scenario),
     ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
   ]
 }

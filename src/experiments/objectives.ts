@@ -3,18 +3,6 @@ import { mean } from '../laws/index.js'
 import type { Scenario } from '../scenario/index.js'
 
 /**
- * The main service of a study, used for its precision, progress and forecast. It is the subject of the first
- * expectation, or else the first service; -1 if there is none.
- */
-export function leadService({ services, expectations }: Scenario): number {
-  for (const { subject } of expectations) {
-    const s = services.findIndex(service => service.id === subject)
-    if (s >= 0) return s
-  }
-  return services.length === 0 ? -1 : 0
-}
-
-/**
  * The services to which a requested precision applies. These are the subjects of expectations, and the targets of
  * workloads in expectations; without expectations the first service.
  */

@@ -1,13 +1,13 @@
 import { type Plan, trialInSteps } from '../cluster/index.js'
 import { KernelLimitError } from '../kernel/index.js'
 import type { TrialSummary } from '../measures/index.js'
+import { excessFactor, grouped } from './event-limit.js'
 import { mayLeap, unleapt } from './fidelity.js'
 import { stride } from './stride.js'
+import { refuseWatching } from './watching.js'
 
 /** Enough events to estimate the rate of a trial, in a fraction of a second. */
 const paceEvents = 200_000
-/** The event rate may fall after a busy start, but a trial that exceeds the limit by this factor will not recover. */
-export const excessFactor = 3
 
 /**
  * If quiet time can be leapt over, a fault may prevent this for a while. The trial is then observed for this many
@@ -35,6 +35,7 @@ export interface Begun {
  * @throws KernelLimitError (`max-events`)
  */
 export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): Begun {
+  refuseWatching(plan)
   const { eventsPerTrial: limit } = plan.scenario.limits
   const most = Math.min(limit, mayLeap(plan) ? Math.max(burstEvents, ROUNDS * largestWatch(plan)) : paceEvents)
   const steps = trialInSteps(plan, seed, 1, stride)
@@ -60,4 +61,7 @@ export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): Begun
   throw new KernelLimitError('max-events', message, { expected: about, maxEvents: limit, slow })
 }
 
-export const grouped = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
+/** The steps of a trial. The first trial of every scenario checks the pace. */
+export function stepsOf(plan: Plan, seed: string, trial: number): Pick<Begun, 'next'> {
+  return trial === 1 ? beginStudy(plan, seed) : trialInSteps(plan, seed, trial, stride)
+}

@@ -7,7 +7,8 @@ import type { TrialRunner } from './trials.js'
 import type { Answer, WorkerData } from './worker.js'
 
 /** The modules that a worker must load before it can simulate a scenario with the user's own protocols. */
-function modulesOf({ services }: Scenario): WorkerData['modules'] {
+function modulesOf(scenarios: readonly Scenario[]): WorkerData['modules'] {
+  const services = scenarios.flatMap(scenario => scenario.services)
   const names = new Set(services.flatMap(({ redundancy }) => (redundancy.kind === 'own' ? [redundancy.name] : [])))
   return [...names].map(name => {
     const own = ownProtocol(name)
@@ -29,8 +30,8 @@ export interface Pool extends TrialRunner {
  * Starts worker threads. It does not matter which thread runs a trial, because a trial is a pure function of scenario,
  * seed and number.
  */
-export function startPool(scenario: Scenario, workers: number): Pool {
-  const started = start(scenario, workers)
+export function startPool(scenarios: readonly Scenario[], workers: number): Pool {
+  const started = start(scenarios, workers)
   return {
     threads: workers,
     ready: started.then(async pool => {
@@ -41,18 +42,19 @@ export function startPool(scenario: Scenario, workers: number): Pool {
       if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
       return answer.trials
     },
-    sample: async (seed, task) => (await (await started).run({ seed, task }, { name: 'sample' })) as Done<typeof task>,
+    sample: async (variant, seed, task) =>
+      (await (await started).run([variant, seed, task], { name: 'sample' })) as Done<typeof task>,
     close: async () => (await started).destroy(),
   }
 }
 
-async function start(scenario: Scenario, workers: number): Promise<Tinypool> {
+async function start(scenarios: readonly Scenario[], workers: number): Promise<Tinypool> {
   // Loaded here because a study on one thread does not need it.
   const { Tinypool } = await import('tinypool')
   return new Tinypool({
     filename: new URL('./worker.js', import.meta.url).href,
     minThreads: workers,
     maxThreads: workers,
-    workerData: { scenario, modules: modulesOf(scenario) } satisfies WorkerData,
+    workerData: { scenarios, modules: modulesOf(scenarios) } satisfies WorkerData,
   })
 }

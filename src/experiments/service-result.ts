@@ -13,6 +13,7 @@ import type {
 import { kindOf } from '../scenario/index.js'
 import { quantileTable } from '../statistics/index.js'
 import { monthLength } from '../units/index.js'
+import { addWindows, byPeriod } from './by-period.js'
 import * as estimates from './estimates/index.js'
 import { healthOf } from './health-result.js'
 import { objectiveOf } from './objectives.js'
@@ -44,6 +45,10 @@ export function serviceResult(study: Study, s: number, level: number): ServiceRe
     budget: objective === null ? null : budgetOf(objective, u, monthLength(scenario.calendar)),
     months: objective === null ? null : brokenOf(study, summaries, 'months', objective, level),
     ...(objective !== null && { years: brokenOf(study, summaries, 'years', objective, level) }),
+    downtimeByMonth: byPeriod(
+      study.plan,
+      'months',
+    )(summaries.reduce<number[]>((sums, t) => addWindows(sums, t.windows), [])),
     failover: quantileTable(summaries.flatMap(t => t.failovers)),
     decision: quantileTable(summaries.flatMap(t => t.decisions)),
     dual: total(summaries, t => t.dual),

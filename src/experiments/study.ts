@@ -1,7 +1,7 @@
-import { compile, type Plan } from '../cluster/index.js'
+import type { Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../measures/index.js'
-import type { Estimate, RunResult } from '../results/index.js'
-import type { Scenario } from '../scenario/index.js'
+import type { Estimate, RunResult, TrialRow } from '../results/index.js'
+import { leadService, type Scenario } from '../scenario/index.js'
 import {
   mergeTrials,
   relativeHalfWidth,
@@ -10,16 +10,19 @@ import {
   type TrialDowntime,
 } from '../statistics/index.js'
 import { type Circumstances, collect } from './collect.js'
-import { leadService, watchedServices } from './objectives.js'
+import { watchedServices } from './objectives.js'
 import { beginStudy } from './pace.js'
 import { PackedTrials } from './packed-trials.js'
+import { Plans } from './plans.js'
 import { isPrecise } from './precision.js'
-import { type Done, sampleTraffic, type Work, weighTrials } from './sampled/index.js'
-import { Team } from './team.js'
+import { secondPass } from './second-pass.js'
+import { rangeSize, Team } from './team.js'
+import { worstOutageIn } from './trace-outage.js'
+import { rowsOf } from './trial-rows.js'
+import type { TrialStore } from './trial-store.js'
 import { localRunner } from './trials.js'
 import { unavailability } from './unavailability.js'
 import { type Variation, vary } from './variation.js'
-import { refuseWatching } from './watching.js'
 
 export interface StudyOptions extends Variation {
   /** By default that of the scenario, like the next two options. */
@@ -34,6 +37,12 @@ export interface StudyOptions extends Variation {
   readonly workers: number
   /** The file as given on the command line, for the command that reproduces the result. */
   readonly file: string
+  /** The text of the file. The result then stores it, and the events of the worst outage, whose trial runs again. */
+  readonly text?: string
+  /** Trials that need not run again. */
+  readonly store?: TrialStore
+  /** Called once with the figures of every service in every trial. */
+  readonly onRows?: (rows: readonly TrialRow[]) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
@@ -65,11 +74,6 @@ export interface Progress {
 /** Maximum number of trials with a precision, as a multiple of the scenario's. */
 const precisionCap = 100
 const batch = 20
-/** Approximate number of events in a range of trials. It is small enough for interrupts and progress. */
-const eventsInRange = 200_000
-const mostInRange = 50
-/** A task of sampled traffic takes about as long as this many events. */
-const eventsInTask = 100_000
 
 /**
  * Runs the trials of a scenario and checks its expectations. The result is a pure function of scenario, seed, number of
@@ -84,11 +88,12 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const seed = options.seed ?? scenario.seed
   const precision = options.precision ?? scenario.precision
   const asked = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
-  const plan = compile(scenario)
+  const plans = new Plans([scenario])
+  const { plan } = plans.of(0)
   const rule = precision > 0 && scenario.services.length > 0 ? ruleFor(plan, precision, asked) : null
-  refuseWatching(plan)
   const begun = beginStudy(plan, seed, options.onTurn)
-  const team = new Team(localRunner({ scenario, plan, stop, begun, onTurn: options.onTurn }), scenario, options.workers)
+  const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
+  const team = new Team(here, [scenario], options.workers, options.store)
   try {
     const trials = await runTrials(team, {
       plan,
@@ -103,15 +108,26 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     options.onDowntimes?.(downtimesOf(scenario, trials))
     const stopped = rule?.decide(trials)?.reason ?? (trials.length < asked ? 'interrupted' : 'count')
     const how: Circumstances = { seed, asked, stopped, file: options.file, precision, ...variation }
-    if (plan.exposed.length === 0 || trials.length === 0) return collect(plan, trials, how)
-    const ground = { scenario, plan }
-    const sample = await sampleTraffic(ground, seed, trials, workOf(team, seed, stop)).catch(unlessStopped)
-    // An incomplete sample cannot be weighted. Requests are then left out, and the study is marked as interrupted.
-    if (sample === null) return collect(plan, trials, { ...how, stopped: 'interrupted' })
-    return collect(plan, weighTrials(ground, trials, sample), how, { scenario, sample })
+    const sampled = plan.exposed.length > 0 && trials.length > 0
+    const weighed = sampled ? await secondPass({ team, plans, variant: 0, seed, stop }, trials) : null
+    options.onRows?.((weighed?.trials ?? trials).flatMap(trial => rowsOf(options.file, scenario, trial)))
+    const result =
+      weighed === null
+        ? collect(plan, trials, sampled ? { ...how, stopped: 'interrupted' } : how)
+        : collect(plan, weighed.trials, how, { scenario, sample: weighed.sample })
+    return options.text === undefined ? result : { ...result, text: options.text, ...worstOutageOf(scenario, result) }
   } finally {
     await team.close()
   }
+}
+
+function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, 'worstOutage'> {
+  const { services } = result
+  if (result.trials.incomplete || services.length === 0) return {}
+  for (const { id, outages } of [services[leadService(scenario)], ...services])
+    if (outages.longest !== null)
+      return worstOutageIn(scenario, { seed: result.scenario.seed, service: id, trial: outages.longest.trial })
+  return {}
 }
 
 function downtimesOf({ services }: Scenario, trials: readonly TrialSummary[]): Downtimes {
@@ -121,30 +137,6 @@ function downtimesOf({ services }: Scenario, trials: readonly TrialSummary[]): D
       return { downtime, measured, outages }
     })
   return Object.fromEntries(services.map(({ id }, s) => [id, of(s)]))
-}
-
-class Stopped extends Error {}
-
-function unlessStopped(error: unknown): null {
-  if (error instanceof Stopped) return null
-  throw error
-}
-
-/** Runs tasks on the threads of a team. The results keep the order of the tasks. */
-function workOf(team: Team, seed: string, stop: { readonly requested: boolean }): Work {
-  return async tasks => {
-    const done: Done<(typeof tasks)[number]>[] = []
-    let next = 0
-    team.expect(tasks.length, tasks.length * eventsInTask)
-    await team.share(async runner => {
-      if (next >= tasks.length) return false
-      if (stop.requested) throw new Stopped()
-      const place = next++
-      done[place] = await runner.sample(seed, tasks[place])
-      return true
-    })
-    return done
-  }
 }
 
 interface Running {
@@ -193,7 +185,7 @@ async function extend(
     const first = next + 1
     const count = Math.min(rangeSize(events, finished.length), until - next)
     next += count
-    const trials = await runner.run({ seed, first, count }).catch((error: unknown) => {
+    const trials = await runner.run({ variant: 0, seed, first, count }).catch((error: unknown) => {
       failures.push({ first, error })
       return []
     })
@@ -215,12 +207,6 @@ function ruleFor(plan: Plan, precision: number, maxTrials: number): StoppingRule
     looks.set(trials.length, found)
     return found
   })
-}
-
-/** The number of trials in a range: one, until the cost of a trial is known. The ranges do not affect the result. */
-function rangeSize(events: number, trials: number): number {
-  if (trials === 0) return 1
-  return Math.max(1, Math.min(mostInRange, Math.floor((eventsInRange * trials) / Math.max(1, events))))
 }
 
 function withoutGap(finished: readonly TrialSummary[]): TrialSummary[] {

@@ -1,11 +1,21 @@
 import type { Scenario } from '../scenario/index.js'
 import { type Pool, startPool } from './pool.js'
+import { storing, type TrialStore } from './trial-store.js'
 import type { TrialRunner } from './trials.js'
 
 /** Starting a thread and warming it up takes about as long as this many events. */
 const worthThreads = 1_000_000
 /** Starting and ending a trial takes as long as this many events. */
-const eventsOfPiece = 2_000
+export const eventsOfPiece = 2_000
+/** Approximate number of events in a range of trials. It is small enough for interrupts and progress. */
+const eventsInRange = 200_000
+const mostInRange = 50
+
+/** The number of trials in a range: one, until the cost of a trial is known. The ranges do not affect the result. */
+export function rangeSize(events: number, trials: number): number {
+  if (trials === 0) return 1
+  return Math.max(1, Math.min(mostInRange, Math.floor((eventsInRange * trials) / Math.max(1, events))))
+}
 
 /**
  * The threads of a study. The main thread works from the beginning. Others start once there is enough work to repay
@@ -13,7 +23,8 @@ const eventsOfPiece = 2_000
  */
 export class Team {
   readonly #here: TrialRunner
-  readonly #scenario: Scenario
+  readonly #scenarios: readonly Scenario[]
+  readonly #storing: (runner: TrialRunner) => TrialRunner
   readonly #others: number
   #pool: Pool | null = null
   #failure: { readonly error: unknown } | null = null
@@ -22,9 +33,10 @@ export class Team {
   }
 
   /** @param threads number of threads, including this one */
-  constructor(here: TrialRunner, scenario: Scenario, threads: number) {
+  constructor(here: TrialRunner, scenarios: readonly Scenario[], threads: number, store?: TrialStore) {
     this.#here = here
-    this.#scenario = scenario
+    this.#scenarios = scenarios
+    this.#storing = storing(store, scenarios)
     this.#others = threads - 1
   }
 
@@ -32,7 +44,7 @@ export class Team {
   expect(pieces: number, events: number): void {
     const others = Math.min(this.#others, pieces - 1)
     if (this.#pool !== null || others < 1 || pieces * eventsOfPiece + events < worthThreads) return
-    this.#pool = startPool(this.#scenario, others)
+    this.#pool = startPool(this.#scenarios, others)
     this.#pool.ready.catch(this.#fail)
   }
 
@@ -43,7 +55,7 @@ export class Team {
    */
   async share(take: (runner: TrialRunner) => Promise<boolean>): Promise<void> {
     const work = async (runner: TrialRunner): Promise<void> => {
-      while (this.#failure === null && (await take(runner)));
+      while (this.#failure === null && (await take(this.#storing(runner))));
     }
     const joined: Promise<void>[] = []
     let over = false

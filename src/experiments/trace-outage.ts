@@ -1,10 +1,9 @@
 import { compile, type Plan, restoreWorld, summarise } from '../cluster/index.js'
 import { Trace, type TraceRecord } from '../kernel/index.js'
 import type { OutageRecord } from '../measures/index.js'
-import { type OutageStory, operand, shellCommand, type TraceLine } from '../results/index.js'
-import type { Scenario } from '../scenario/index.js'
+import { type OutageStory, operand, shellCommand, type TraceLine, type WorstOutage } from '../results/index.js'
+import { leadService, type Scenario } from '../scenario/index.js'
 import { type Checkpoint, nearest, runWithCheckpoints } from './checkpoints.js'
-import { leadService } from './objectives.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
 import { summaryOf } from './scenario-summary.js'
 import { linesOfRecord } from './telling.js'
@@ -67,6 +66,17 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
     omitted: shown.length - kept.length,
     reproduce: shellCommand([...command(options, seed, scenario.services[s].id), ...words]),
   }
+}
+
+/** The timeline of the longest outage in a trial, as a field of a result. */
+export function worstOutageIn(
+  scenario: Scenario,
+  { seed, service, trial }: { readonly seed: string; readonly service: string; readonly trial: number },
+): { readonly worstOutage?: WorstOutage } {
+  const story = traceOutage(scenario, { seed, service, trial, outage: 'worst', file: '' })
+  if (story === null) return {}
+  const { start, length, lines, omitted } = story
+  return { worstOutage: { service, trial, start, length, lines, omitted } }
 }
 
 function find(

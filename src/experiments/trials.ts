@@ -1,12 +1,12 @@
-import { type Plan, trialInSteps } from '../cluster/index.js'
 import type { TrialSummary } from '../measures/index.js'
-import type { Scenario } from '../scenario/index.js'
-import type { Begun } from './pace.js'
+import { type Begun, stepsOf } from './pace.js'
+import type { Plans } from './plans.js'
 import { type Done, perform, type SampledTask } from './sampled/index.js'
-import { stride } from './stride.js'
 
 /** A range of trials. Numbers count from 1. */
 export interface TrialRange {
+  /** Index of the scenario. */
+  readonly variant: number
   readonly seed: string
   readonly first: number
   readonly count: number
@@ -16,25 +16,25 @@ export interface TrialRange {
 export interface TrialRunner {
   run(range: TrialRange): Promise<TrialSummary[]>
   /** Runs a task of sampled traffic. */
-  sample<T extends SampledTask>(seed: string, task: T): Promise<Done<T>>
+  sample<T extends SampledTask>(variant: number, seed: string, task: T): Promise<Done<T>>
 }
 
 export interface Study {
-  readonly scenario: Scenario
-  readonly plan: Plan
+  readonly plans: Plans
   readonly stop: { readonly requested: boolean }
-  /** The first trial, which the study has begun. */
-  readonly begun: Begun
+  /** The first trial, if a study of one scenario has begun it. */
+  readonly begun?: Begun
   readonly onTurn?: () => void
 }
 
 /** A runner on this thread. The event loop turns within and between trials, so that interrupts are handled. */
-export function localRunner({ scenario, plan, stop, begun, onTurn }: Study): TrialRunner {
+export function localRunner({ plans, stop, begun, onTurn }: Study): TrialRunner {
   return {
-    async run({ seed, first, count }) {
+    async run({ variant, seed, first, count }) {
+      const { plan } = plans.of(variant)
       const summaries: TrialSummary[] = []
       for (let i = 0; i < count && !stop.requested; i++) {
-        const steps = first + i === 1 ? begun : trialInSteps(plan, seed, first + i, stride)
+        const steps = first + i === 1 && begun !== undefined ? begun : stepsOf(plan, seed, first + i)
         let step = steps.next()
         for (; !step.done; step = steps.next()) {
           onTurn?.()
@@ -45,9 +45,9 @@ export function localRunner({ scenario, plan, stop, begun, onTurn }: Study): Tri
       }
       return summaries
     },
-    async sample(seed, task) {
+    async sample(variant, seed, task) {
       await turn()
-      return perform({ scenario, plan }, seed, task)
+      return perform(plans.of(variant), seed, task)
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { Plan } from '../cluster/index.js'
 import { KernelLimitError } from '../kernel/index.js'
 import { mean } from '../laws/index.js'
-import { excessFactor, grouped } from './pace.js'
+import { excessFactor, grouped } from './event-limit.js'
 
 /** Minimum number of heartbeats between all pairs after a failure, before quiet time can be leapt over. */
 const ROUNDS = 2

@@ -6,7 +6,8 @@ import type { LoadedScenario } from '../scenario/index.js'
 import { callback, checkOptions, flag, oneOf, type Rule, text, wholeFrom } from './check-options.js'
 import { loadFile } from './files/index.js'
 
-export interface RunFileOptions extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes'> {
+export interface RunFileOptions
+  extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'store' | 'text'> {
   /** Number of threads; by default one for each processor. The result does not depend on it. */
   readonly workers?: number
   /** Ends the study after the running trials. The promise is then rejected with the signal's reason. */
@@ -49,7 +50,7 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
   checkOptions(options, rules)
   const { signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
   signal?.throwIfAborted()
-  const { scenario, problems, sources } = await loadFile(path)
+  const { scenario, problems, sources, original } = await loadFile(path)
   if (scenario === null) return { result: null, downtimes: {}, problems, sources }
   const abort = (): void => {
     stop.requested = true
@@ -61,7 +62,7 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
     const onDowntimes = (all: Downtimes): void => {
       downtimes = all
     }
-    const result = await runStudy(scenario, { ...rest, stop, workers, file: path, onDowntimes })
+    const result = await runStudy(scenario, { ...rest, stop, workers, file: path, text: original?.text, onDowntimes })
     signal?.throwIfAborted()
     return { result, downtimes, problems, sources }
   } finally {

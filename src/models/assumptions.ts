@@ -1,4 +1,4 @@
-import type { Note } from '../results/index.js'
+import { type Note, notesOnComparing } from '../results/index.js'
 import { formatDuration } from '../units/index.js'
 import type { Model } from './model.js'
 import { unreplacedOf } from './unreplaced.js'
@@ -12,6 +12,7 @@ export function assumptionsOf(model: Model): Note[] {
     ...endless(model),
     ...failovers(model),
     ...unreplaced(model),
+    ...notesOnComparing(model.scenario),
   ]
 }
 
@@ -32,8 +33,8 @@ function longRun({ scenario }: Model): Note[] {
  * independently. In either case the repairs of a part continue while the others are down. The share of this time is not
  * known exactly, only that it is near the share of all time.
  */
-function interruptedAgeing({ components }: Model): Note[] {
-  const awake = components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.awake) : least), 1)
+function interruptedAgeing(model: Model): Note[] {
+  const awake = leastAwake(model)
   if (awake === 1 || awake === 0) return []
   return [
     note(
@@ -43,10 +44,14 @@ function interruptedAgeing({ components }: Model): Note[] {
   ]
 }
 
+/** The smallest share of time in which a part ages. */
+export const leastAwake = ({ components }: Model): number =>
+  components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.awake) : least), 1)
+
 const percent = (share: number): string => `${Number((100 * share).toPrecision(2))} %`
 
-/** After a common failure, nodes boot at the same time, with different boot times. */
-function boots({ scenario, components }: Model): Note[] {
+/** Nodes boot for different times after a common failure. This bounds the effect on the unavailability of a service. */
+export function bootError({ scenario, components }: Model): number {
   const random = new Set([...scenario.nodes.keys()].filter(n => scenario.nodes[n].boot.kind !== 'constant'))
   const off = scenario.services.map(({ members }) => {
     const booting = new Set(members.filter(n => random.has(n)))
@@ -56,9 +61,14 @@ function boots({ scenario, components }: Model): Note[] {
       return together < 2 ? sum : sum + (together - 1) * awake * (unavailability - repairing)
     }, 0)
   })
-  const most = Math.max(0, ...off)
+  return Math.max(0, ...off)
+}
+
+function boots(model: Model): Note[] {
+  const most = bootError(model)
   if (most === 0) return []
-  const groups = [...new Set([...random].map(n => scenario.nodes[n].group))].join(', ')
+  const random = model.scenario.nodes.filter(({ boot }) => boot.kind !== 'constant')
+  const groups = [...new Set(random.map(({ group }) => group))].join(', ')
   return [
     note(
       'R423',

@@ -71,7 +71,7 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
 }
 
 /** Metrics that follow from shares of time and rates of outages. */
-const solvable: ReadonlySet<string> = new Set([
+export const solvable: ReadonlySet<string> = new Set([
   ...['availability', 'nines', 'downtime', 'degraded'],
   ...['outages', 'mean-outage', 'mean-up'],
 ])
@@ -100,7 +100,7 @@ function bounds({ unavailability, total, leftOut, unreplaced }: SolvedService): 
   return { observed: total, low: unavailability, high: leftOut.length > 0 ? null : high }
 }
 
-function partUnavailability(model: Model, subject: string): Known {
+export function partUnavailability(model: Model, subject: string): Known {
   const { nodes, domains } = model.scenario
   const n = nodes.findIndex(node => node.id === subject)
   if (n >= 0) return exactly(model.ask(model.structure.nodeDown(n)).probability(model.probabilities))
@@ -113,7 +113,7 @@ function partUnavailability(model: Model, subject: string): Known {
 }
 
 /** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
-const inNines = (u: number): number => Math.min(99, nines(u))
+export const inNines = (u: number): number => Math.min(99, nines(u))
 
 function held(
   { low, high }: Known,

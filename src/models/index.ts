@@ -4,6 +4,8 @@
  */
 export type { Component } from './component.js'
 export { type FaultTreeOptions, solveFaultTrees } from './fault-tree.js'
+export { type Formula, formulaFor } from './formula.js'
 export { Model } from './model.js'
 export type { CutSetsAsked } from './question.js'
+export { outagePrices, runningCost } from './running-cost.js'
 export { type SolveOptions, solveScenario } from './solve.js'

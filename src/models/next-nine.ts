@@ -5,6 +5,7 @@ import type { Candidate, Design } from './design.js'
 import { leftOutOf } from './left-out.js'
 import { Model } from './model.js'
 import { byText, nearly } from './order.js'
+import { runningCost } from './running-cost.js'
 
 /** Maximum number of changes in a plan. */
 const MOST_STEPS = 6
@@ -25,8 +26,23 @@ export function improvements(start: Design, model: Model, s: number): { changes:
     steps.push({ what, unavailability })
     if (before > target) found = ranked(design, new Model(design.scenario, design.tuning), s)
   }
-  const changes = first.map(({ what, unavailability }) => ({ what, unavailability }))
+  const changes = byGainPerCost(first, start, model, total)
   return { changes, nextNine: { target, reached: before <= target, steps } }
+}
+
+/** With prices, changes of nodes and domains come first. The price of a faster repair or a longer life is not known. */
+function byGainPerCost(all: readonly Ranked[], start: Design, model: Model, total: number): Change[] {
+  const before = runningCost(model)
+  const changes = all.map(({ what, unavailability, design }): Change => {
+    const after = before === null || design.scenario === start.scenario ? null : runningCost(new Model(design.scenario))
+    if (before === null || after === null) return { what, unavailability }
+    return { what, unavailability, cost: { amount: after.running - before.running, currency: before.currency } }
+  })
+  const worth = ({ cost, unavailability }: Change): number => {
+    if (cost === undefined) return 0
+    return cost.amount <= 0 ? Number.MAX_VALUE : nearly((total - unavailability) / cost.amount)
+  }
+  return changes.sort((a, b) => worth(b) - worth(a))
 }
 
 /** The unavailability of the next whole nine: 1e-4 for 99.95 %, and 1e-5 for 99.99 %. */

@@ -43,3 +43,12 @@ export function fenced(text: string, language: string): string {
   const fence = '`'.repeat(longest + 1)
   return `${fence}${language}\n${safe}\n${fence}`
 }
+
+/**
+ * For a cell of a CSV file. An apostrophe keeps a spreadsheet from running the text as a formula. That also holds after
+ * a semicolon, where spreadsheets of many countries begin a cell.
+ */
+export function forCsv(text: string): string {
+  const safe = forTerminal(text).replace(/(^|;)(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'")
+  return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+}

@@ -48,3 +48,8 @@ function excess(e: ExpectationResult): string {
 function factor(ratio: number): string {
   return ratio >= 10 ? grouped(Math.round(ratio)) : ratio.toPrecision(ratio < 2 ? 3 : 2)
 }
+
+/** Expectations in the order in which they decide the verdict: broken ones first, then inconclusive ones. */
+export function decisive(all: readonly ExpectationResult[]): ExpectationResult[] {
+  return ['fail', 'unknown', 'pass'].flatMap(verdict => all.filter(e => e.verdict === verdict))
+}

@@ -12,17 +12,22 @@ export function headline(page: Page, verdict: Verdict | null, name: string, how:
   const indent = displayWidth(word) + 2
   const lines = wrap(page.safe(name), COLUMNS - indent)
   const room = COLUMNS - indent - displayWidth(lines[lines.length - 1]) - 2
-  const beside = displayWidth(aside) <= room
+  const beside = aside !== '' && displayWidth(aside) <= room
   lines.forEach((line, i) => {
     const head = i === 0 ? `${shade(page, verdict)(word)}  ` : ' '.repeat(indent)
     const tail = beside && i === lines.length - 1 ? `  ${page.paint.faint(padStart(aside, room))}` : ''
     page.line(head + page.paint.strong(line) + tail)
   })
-  if (!beside) page.text(aside, indent, page.paint.faint)
+  if (!beside && aside !== '') page.text(aside, indent, page.paint.faint)
 }
 
 /** The colour of a verdict. */
 export function shade({ paint }: Page, verdict: Verdict | null): (text: string) => string {
   if (verdict === null) return paint.strong
   return verdict === 'pass' ? paint.good : verdict === 'fail' ? paint.bad : paint.warn
+}
+
+/** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
+export function verdictLine(page: Page, verdict: Verdict | null, text: string): void {
+  page.line(`${shade(page, verdict)(verdict === null ? 'DONE' : WORD[verdict])}  ${page.safe(text)}`)
 }

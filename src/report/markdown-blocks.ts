@@ -1,6 +1,7 @@
 import type { Note, Verdict } from '../results/index.js'
 import { forMarkdown } from './escape.js'
 import type { Fact } from './facts.js'
+import type { Table } from './text-table.js'
 
 export const SIGN: Readonly<Record<Verdict, string>> = { pass: '✓ pass', fail: '✗ **fail**', unknown: '? unknown' }
 
@@ -21,4 +22,12 @@ export function factTable(facts: readonly Fact[]): string {
 export function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`.replace(/ {2,}/g, ' ')
   return [line(titles), `|${titles.map(() => '---|').join('')}`, ...rows.map(line)].join('\n')
+}
+
+/** The same for cells of plain text. */
+export function plainTable({ titles, rows }: Table): string {
+  return table(
+    titles.map(forMarkdown),
+    rows.map(row => row.map(forMarkdown)),
+  )
 }

@@ -3,6 +3,7 @@ import { formatNines } from '../units/index.js'
 import { countText } from './cut-set-text.js'
 import { fenced, forMarkdown } from './escape.js'
 import { factTable, notesList, SIGN, table } from './markdown-blocks.js'
+import { priceOfChange } from './money.js'
 import { percent } from './numbers.js'
 import {
   groupName,
@@ -63,8 +64,8 @@ function serviceBlocks(service: SolvedService, result: SolveResult): string[] {
   ])
   const helps = changes
     .slice(0, 10)
-    .map(({ what, unavailability: u }) => [
-      forMarkdown(what),
+    .map(({ what, unavailability: u, cost }) => [
+      forMarkdown(cost === undefined ? what : `${what} (${priceOfChange(cost, total - u)})`),
       u === 0 ? '100%' : `${formatNines(u)} nines`,
       u === 0 ? '' : worth(total / u),
     ])

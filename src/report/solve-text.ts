@@ -5,6 +5,7 @@ import { cutSetLines } from './cut-set-text.js'
 import { bar } from './glyphs.js'
 import { headline, shade } from './headline.js'
 import { cut, padEnd, padStart, wrap } from './layout.js'
+import { priceOfChange } from './money.js'
 import { noteLines } from './notes-text.js'
 import { percent } from './numbers.js'
 import { COLUMNS, LABEL, Page, type TextOptions } from './page.js'
@@ -144,13 +145,16 @@ function changeLines(page: Page, { changes, total, leftOut }: SolvedService): vo
   if (rows.length === 0) return
   const names = rows.map(row => wrap(page.safe(row.what), 40))
   const width = Math.max(...names.flat().map(displayWidth))
-  rows.forEach(({ unavailability }, i) => {
+  rows.forEach(({ unavailability, cost }, i) => {
     const head = page.paint.faint(`  ${padEnd(i === 0 ? 'would help' : '', LABEL)} `)
     const nines = unavailability === 0 ? '100%' : `${formatNines(unavailability)} nines`
     const less = unavailability === 0 ? '' : `  1/${worth(total / unavailability)}`
     const [first, ...rest] = names[i]
     page.line(`${head}${padEnd(first, width)}  ${nines}${less}`)
     for (const line of rest) page.line(`  ${padEnd('', LABEL)}   ${line}`)
+    if (cost !== undefined) page.text(priceOfChange(cost, total - unavailability), LABEL + 5, page.paint.faint)
   })
+  if (rows[0].cost !== undefined)
+    page.field('', 'by gain per cost; changes without a price come last', page.paint.faint)
   if (leftOut.length > 0) page.field('', 'without the causes that are left out', page.paint.faint)
 }

@@ -2,10 +2,11 @@ import type { RunResult } from '../results/index.js'
 import { type RefusedFile, renderJunit } from './junit.js'
 import { renderMarkdown } from './markdown.js'
 import type { TextOptions } from './page.js'
+import { renderSummary } from './summary.js'
 import { renderText, renderVerdict } from './text.js'
 
 export interface StudiesOptions extends TextOptions {
-  /** In text, print only the verdict line of each. */
+  /** Print only the verdict line of each, or in Markdown its summary. */
   readonly quiet?: boolean
   /** Files that could not run. JUnit reports an error for each. */
   readonly refused?: readonly RefusedFile[]
@@ -21,7 +22,7 @@ export function renderStudies(
     case 'junit':
       return renderJunit(results, refused)
     case 'markdown':
-      return results.map(renderMarkdown).join('\n')
+      return results.map(quiet ? renderSummary : renderMarkdown).join('\n')
     case 'text':
       if (quiet) return results.map(result => renderVerdict(result, look)).join('')
       return results.map(result => renderText(result, look)).join('\n\n')

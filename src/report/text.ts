@@ -1,13 +1,13 @@
 import { displayWidth } from '../diagnostics/index.js'
 import type { ExpectationResult, RunResult } from '../results/index.js'
 import { formatDuration } from '../units/index.js'
-import { observed, shortfall } from './expectation.js'
+import { decisive, observed, shortfall } from './expectation.js'
 import { detectorFacts, workloadFacts } from './facts.js'
 import { fidelityLine } from './fidelity.js'
-import { headline, shade } from './headline.js'
+import { headline, shade, verdictLine } from './headline.js'
 import { padEnd, wrap } from './layout.js'
 import { noteLines } from './notes-text.js'
-import { counted, grouped } from './numbers.js'
+import { availabilityInterval, counted, grouped } from './numbers.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
 import { sampledFacts } from './sampled-facts.js'
 import { chargeBars, factFields, partsSection, serviceSection } from './text-service.js'
@@ -48,10 +48,15 @@ export function renderText(result: RunResult, options: TextOptions = {}): string
   return page.toString()
 }
 
-/** Only the verdict line, for `--quiet`. */
+/** Only the verdict with the figure that decides it, for `--quiet`. */
 export function renderVerdict(result: RunResult, options: TextOptions = {}): string {
   const page = new Page(options)
-  opening(page, result)
+  const [[promise], [service]] = [decisive(result.expectations), result.services]
+  const figure =
+    promise === undefined
+      ? service && `availability(${service.id}) ${availabilityInterval(service.unavailability)}`
+      : `${promise.text.replace(/\).*/s, ')')} ${observed(promise)}`
+  verdictLine(page, promise === undefined ? null : result.verdict, [result.scenario.name, figure ?? ''].join('  '))
   return page.toString()
 }
 

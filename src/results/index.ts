@@ -1,4 +1,14 @@
 export { operand, shellCommand } from '../diagnostics/index.js'
+export type {
+  ComparedAxis,
+  ComparedMetric,
+  ComparedVariant,
+  CompareResult,
+  Difference,
+  InfluenceResult,
+  RunningCost,
+  VariantCost,
+} from './compared.js'
 export { type AsWritten, asWritten, keeps, type Operator, type Unit } from './comparison.js'
 export type {
   EventImportance,
@@ -11,6 +21,7 @@ export type {
 export { faultTreeResultSchema, writeFaultTreeResult } from './fault-tree-schema.js'
 export type { Forecast } from './forecast.js'
 export { type JudgeContext, judge, type Threshold } from './judge.js'
+export { notesOnComparing } from './notes-on-comparing.js'
 export type {
   BudgetUse,
   CauseShare,
@@ -34,6 +45,7 @@ export type {
   ServiceResult,
   TrafficResult,
   Verdict,
+  WorstOutage,
 } from './result.js'
 export type {
   SampledConfiguration,
@@ -57,7 +69,10 @@ export type {
 export { solveResultSchema, writeSolveResults } from './solve-schema.js'
 export type { Arrived, Happened, Happening, Lane, Moment, Sent, SpaceTime } from './space-time.js'
 export { spaceTimeSchema, writeSpaceTime } from './space-time-schema.js'
-export type { OutageStory, TraceLine } from './story.js'
+export { type Baseline, type Part, partOptions, storedSchemas } from './stored.js'
+export type { OutageStory } from './story.js'
+export type { TraceLine } from './trace-line.js'
+export type { TrialRow } from './trial-row.js'
 export { exitCode, worst } from './verdict.js'
 export { version } from './version.js'
 export type { CallResult, ClassResult, WorkloadResult } from './workload.js'

@@ -4,6 +4,7 @@ export type { Estimate, QuantileTable }
 
 import type { AsWritten, Unit } from './comparison.js'
 import type { SampledTrafficResult } from './sampled-traffic.js'
+import type { TraceLine } from './trace-line.js'
 import type { CallResult, WorkloadResult } from './workload.js'
 
 /**
@@ -45,6 +46,10 @@ export interface RunResult {
   readonly sampled?: SampledTrafficResult
   /** Requests between services; absent if there are none. */
   readonly calls?: readonly CallResult[]
+  /** The scenario file, merged with the files that it extends. Absent in results of earlier versions. */
+  readonly text?: string
+  /** The longest outage of the main service, or else of the first that had one. Absent without `text`. */
+  readonly worstOutage?: WorstOutage
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
   /** Number of events over all trials. */
@@ -145,6 +150,8 @@ export interface ServiceResult {
    * Absent in results of earlier versions.
    */
   readonly years?: PeriodsBroken | null
+  /** Downtime in each whole month of a trial, summed over trials. Absent in results of earlier versions. */
+  readonly downtimeByMonth?: readonly number[]
   /** Parts of outages in which no repair was awaited. */
   readonly failover: QuantileTable | null
   /** Time from the first proposal for an epoch of a lock to the first process that knows the decision. */
@@ -268,6 +275,15 @@ export interface OutageDetail extends OutageRef {
   readonly phases: PhaseTimes
   /** Length by cause, largest first. It sums to `length`. */
   readonly causes: readonly CauseShare[]
+}
+
+export interface WorstOutage extends OutageRef {
+  /** Id of the service that was down. */
+  readonly service: string
+  /** Events in order of time, as `nines trace` prints them. */
+  readonly lines: readonly TraceLine[]
+  /** Number of lines beyond the limit, which were left out. */
+  readonly omitted: number
 }
 
 export interface OutageRef {

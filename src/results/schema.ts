@@ -94,6 +94,7 @@ const service = z.strictObject({
     .nullable(),
   months: periods.nullable(),
   years: periods.nullable().optional(),
+  downtimeByMonth: z.array(time).optional(),
   failover: quantiles.nullable(),
   decision: quantiles.nullable(),
   dual: time,
@@ -186,6 +187,22 @@ const fidelity = z.strictObject({
   ),
 })
 
+const traceLine = z.strictObject({
+  at: number,
+  subject: z.string(),
+  kind: z.enum(['fault', 'repair', 'suspect', 'trust', 'protocol', 'down', 'up', 'note']),
+  text: z.string(),
+})
+
+const worstOutage = z.strictObject({
+  service: z.string(),
+  trial: count,
+  start: time,
+  length: time,
+  lines: z.array(traceLine),
+  omitted: count,
+})
+
 /** The schema of `nines.run/1`. Its keys have the order of the JSON output. */
 export const runResultSchema: z.ZodType<RunResult> = z.strictObject({
   format: z.literal('nines.run/1'),
@@ -207,6 +224,8 @@ export const runResultSchema: z.ZodType<RunResult> = z.strictObject({
   workloads: z.array(z.strictObject(workload)),
   sampled: sampledTrafficSchema.optional(),
   calls: z.array(z.strictObject({ ...workload, caller: z.string(), cancelled: count })).optional(),
+  text: z.string().optional(),
+  worstOutage: worstOutage.optional(),
   notes: z.array(z.strictObject({ code: z.string(), severity: z.enum(['note', 'warning']), message: z.string() })),
   events: count,
   fingerprint: z.string(),

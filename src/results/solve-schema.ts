@@ -39,7 +39,11 @@ const component = z.strictObject({
 
 const group = z.strictObject({ id: z.string(), components: z.int().positive(), outagesPerYear: number, ...worths })
 
-const change = z.strictObject({ what: z.string(), unavailability: share })
+const change = z.strictObject({
+  what: z.string(),
+  unavailability: share,
+  cost: z.strictObject({ amount: z.number(), currency: z.string() }).optional(),
+})
 
 const service = z.strictObject({
   id: z.string(),

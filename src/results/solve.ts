@@ -74,7 +74,7 @@ export interface SolvedService {
   readonly domains: readonly GroupImportance[]
   /** Minimal sets of components whose joint failure takes the service down; null unless requested. */
   readonly cutSets: Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'> | null
-  /** Effects of single changes, the best first. */
+  /** Effects of single changes, the best first. Those with a known cost lead, in order of gain per cost. */
   readonly changes: readonly Change[]
   /** Changes that reach the next nine. */
   readonly nextNine: NextNine
@@ -143,6 +143,8 @@ export interface Change {
   readonly what: string
   /** Unavailability of the service after the change. */
   readonly unavailability: number
+  /** What the change adds to the running cost of a month; absent if that is not known. */
+  readonly cost?: { readonly amount: number; readonly currency: string }
 }
 
 /**

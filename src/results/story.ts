@@ -1,4 +1,5 @@
 import type { CauseShare, PhaseTimes, ScenarioSummary } from './result.js'
+import type { TraceLine } from './trace-line.js'
 
 /**
  * One outage from its first fault to its end, as `nines trace` prints it. Times are in µs from the start of measuring.
@@ -32,18 +33,4 @@ export interface OutageStory {
   readonly omitted: number
   /** The command that reproduces this result. */
   readonly reproduce: string
-}
-
-export interface TraceLine {
-  /** Time from the start of measuring. */
-  readonly at: number
-  /** The node, domain, service or fault concerned; empty if the event concerns the whole cluster. */
-  readonly subject: string
-  /**
-   * Kind of event. `fault` and `repair`: what happened in truth. `suspect` and `trust`: opinions of detectors.
-   * `protocol`: an action of a process. `down` and `up`: changes of the service's availability.
-   */
-  readonly kind: 'fault' | 'repair' | 'suspect' | 'trust' | 'protocol' | 'down' | 'up' | 'note'
-  /** Readable text. */
-  readonly text: string
 }

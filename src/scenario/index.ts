@@ -13,6 +13,7 @@ export {
 export { scenarioJsonSchema } from './json-schema.js'
 export { hasLeader, keepsLog, needsQuorum } from './keeps-log.js'
 export { wrongDefault } from './language/own-protocol.js'
+export { leadService } from './lead-service.js'
 export { type LoadedScenario, type LoadOptions, loadScenario } from './load.js'
 export { type Metric, type MetricName, type MetricUnit, metrics, type SubjectKind } from './metrics.js'
 export { missingPeriod, periodBoundaries } from './periods.js'

@@ -1,5 +1,6 @@
 import { hasErrors, makeSource, type Problem, type Source, sortProblems } from '../diagnostics/index.js'
 import { Draft } from './draft.js'
+import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
 import { plausibility } from './plausibility.js'
 import { resolve } from './resolve/resolve.js'
@@ -8,7 +9,9 @@ import type { ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
+import { printTree } from './text/print-tree.js'
 import { type MapTree, withEntry } from './text/tree.js'
+import { withMiddles } from './text/uncertain.js'
 
 export interface LoadOptions {
   /** Overrides the seed in the file, like the next options override theirs. */
@@ -32,6 +35,17 @@ export interface LoadedScenario {
   readonly tree: MapTree | null
   /** The file in a form that can be evaluated with changes; null if there are errors. */
   readonly draft: Draft | null
+  /** Absent if there are errors. */
+  readonly original?: Original
+}
+
+/** A file as its author wrote it, merged with everything it extends. Variants are made from it. */
+export interface Original {
+  readonly text: string
+  readonly tree: MapTree
+  readonly readFile: ReadFile
+  /** Texts of the CSV files that were read so far, by their paths in the scenario. */
+  readonly tables: ReadonlyMap<string, string>
 }
 
 /**
@@ -47,16 +61,19 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const parsed = parseTree(source, problems)
   const tree = parsed === null ? null : extend(parsed, { problems, readFile, sources })
   const asked = tree === null ? null : override(tree, options)
-  const made = asked === null ? null : read(asked, { problems, where: [], readFile, broken: new WeakSet() })
-  const { scenario, said } = made === null || hasErrors(problems) ? { scenario: null, said: null } : made
+  const tables = new Map<string, string>()
+  const readTable = remembering(readFile, tables)
+  const made = asked === null ? null : readTree(asked, readTable, problems)
   const other = hasErrors(problems) ? otherFormat(source) : null
-  return {
-    scenario,
+  const found = {
     problems: other === null ? sortProblems(problems, [...sources.keys()]) : [other],
-    sources: name => sources.get(name),
-    tree: scenario === null ? null : asked,
-    draft: said === null ? null : new Draft(said),
+    sources: (name: string) => sources.get(name),
   }
+  if (asked === null || made === null || hasErrors(problems))
+    return { ...found, scenario: null, tree: null, draft: null }
+  const whole = asked === parsed ? text.replace(/\r\n?/g, '\n') : printTree(asked)
+  const original = { text: whole, tree: asked, readFile: readTable, tables }
+  return { ...found, scenario: made.scenario, tree: made.tree, draft: new Draft(made.said), original }
 }
 
 /** Replaces values of the file by those of the options, which are checked in the same way. */
@@ -74,9 +91,29 @@ function override(tree: MapTree, { seed, trials, precision, fidelity }: LoadOpti
   return whole
 }
 
-function read(tree: MapTree, reading: Reading): { readonly scenario: Scenario; readonly said: Root } {
+/** Reads the tree of a whole file. The result is valid only if no errors were added to `problems`. */
+export function readTree(
+  written: MapTree,
+  readFile: ReadFile,
+  problems: Problem[],
+): { readonly scenario: Scenario; readonly said: Root; readonly tree: MapTree } {
+  const reading: Reading = { problems, where: [], readFile, broken: new WeakSet() }
+  const { tree, uncertain } = withMiddles(written, problems)
   const said = root.read(tree, reading)
   const scenario = resolve(said, reading)
-  if (!hasErrors(reading.problems)) plausibility(said, scenario, reading)
-  return { scenario, said }
+  const expect = said.expect.filter(line => !isDifference(line))
+  if (!hasErrors(problems)) plausibility({ ...said, expect }, scenario, reading)
+  return { scenario: uncertain.length === 0 ? scenario : { ...scenario, uncertain }, said, tree }
+}
+
+/** Variants of a file name the same CSV files, which are read once. */
+function remembering(readFile: ReadFile, tables: Map<string, string>): ReadFile {
+  const known = new Map<string, ReturnType<ReadFile>>()
+  return (path, from) => {
+    const key = JSON.stringify([path, from])
+    const found = known.get(key) ?? readFile(path, from)
+    known.set(key, found)
+    if ('text' in found) tables.set(path, found.text)
+    return found
+  }
 }

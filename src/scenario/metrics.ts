@@ -17,6 +17,9 @@ export interface Metric<N extends string = string> {
   readonly example: string
 }
 
+/** Whether a higher value in the metric's unit is better. Availabilities are stored as unavailabilities. */
+export const isHigherBetter = (name: string): boolean => name === 'nines' || name === 'mean-up' || name === 'goodput'
+
 function metric<N extends string>(
   name: N,
   subjects: readonly SubjectKind[],
@@ -26,7 +29,7 @@ function metric<N extends string>(
   quantile = false,
 ): Metric<N> {
   const argument = quantile ? ', p99' : ''
-  const better = unit === 'unavailability' || unit === 'nines' || name === 'mean-up' || name === 'goodput' ? '>=' : '<='
+  const better = unit === 'unavailability' || isHigherBetter(name) ? '>=' : '<='
   const subject = { service: 'shop', node: 'web-1', domain: 'a', workload: 'shoppers', detector: 'watch' }[subjects[0]]
   return { name, subjects, unit, about, quantile, example: `${name}(${subject}${argument}) ${better} ${value}` }
 }
@@ -89,3 +92,16 @@ export type MetricName = (typeof known)[number]['name']
 
 /** All metrics that `expect` supports. */
 export const metrics: readonly Metric[] = known
+
+/** Comparisons also know this metric, which has no subject. */
+export const COST: Metric<'cost'> = {
+  name: 'cost',
+  subjects: [],
+  quantile: false,
+  unit: 'count',
+  about: 'cost in a month, with that of outages',
+  example: 'difference(cost) <= 100',
+}
+
+/** The metric with a name that has been checked. */
+export const metricNamed = (name: string): Metric => metrics.find(one => one.name === name) ?? COST

@@ -5,6 +5,7 @@ import type { Law } from '../laws/index.js'
 import type { BuiltInConfig, BuiltInKind, WatchedKind } from '../protocols/index.js'
 import type { Calendar } from '../units/index.js'
 import type { Calls } from './calls.js'
+import type { Costs } from './costs.js'
 import type { Arrivals, Keys, RequestClass } from './requests.js'
 
 export type { Arrivals, Keys, Phase, RatePiece, RequestClass } from './requests.js'
@@ -46,6 +47,11 @@ export interface Scenario {
   /** Absent if there are none. */
   readonly operations?: readonly Operation[]
   readonly expectations: readonly Expectation[]
+  /** Absent if there are none, like the next two. */
+  readonly differences?: readonly DifferenceExpectation[]
+  readonly costs?: Costs
+  /** Paths of the values that are not known exactly. The scenario has the middle of their ranges. */
+  readonly uncertain?: readonly string[]
   readonly limits: Limits
 }
 
@@ -341,6 +347,18 @@ export interface Expectation {
   /** Confidence level, 0.95 by default. */
   readonly level: number
   readonly span: Span | null
+}
+
+/** A metric with its subject. */
+export type Measure = Pick<Expectation, 'metric' | 'subject' | 'quantile'>
+
+/**
+ * An expectation on the metric of one variant minus that of another. For an availability the threshold is a difference
+ * of unavailabilities, so it has the opposite sign of the one in the file.
+ */
+export interface DifferenceExpectation extends Omit<Expectation, 'span'> {
+  /** The variant, and the one to subtract. The defaults are every variant, and its reference. */
+  readonly variants: readonly string[]
 }
 
 /** Limits of a study. Beyond them it stops with an error. */

@@ -71,7 +71,8 @@ export async function init(file: string | undefined, options: InitOptions, world
   const files = options.force ? [whole, ...beside] : await unlessThere(world, whole, beside)
   if (schema.missing !== null && (options.force || !(await isKept(world, schema.missing)))) files.push(schema.missing)
   for (const copy of files) await write(world, copy)
-  const next = ['nines', 'run', operand(path), ...modules.flatMap(module => ['--protocol', operand(module)])]
+  const command = /^variants:/m.test(text) ? 'compare' : 'run'
+  const next = ['nines', command, operand(path), ...modules.flatMap(module => ['--protocol', operand(module)])]
   world.stderr.write(`wrote ${files.map(copy => escapeControls(copy.path)).join(', ')}; next: ${shellCommand(next)}\n`)
   return EXIT.ok
 }

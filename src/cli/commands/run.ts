@@ -1,17 +1,21 @@
-import { renderForecast } from '../../report/index.js'
-import { exitCode, type RunResult, worst } from '../../results/index.js'
+import { suggest } from '../../diagnostics/index.js'
+import type { TrialStore } from '../../experiments/index.js'
+import { limitedTo, renderForecast } from '../../report/index.js'
+import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../results/index.js'
 import type { Scenario } from '../../scenario/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from '../appearance.js'
+import { workersOf } from '../executing.js'
 import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
 import { fileError, limitReached, usageError } from '../failure.js'
 import type { Format } from '../formats.js'
 import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
-import { type Loaded, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
+import { type Loaded, type LoadedFiles, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
 import { checkOutput, emit, renderResults } from '../output.js'
 import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
+import type { Share } from '../shard.js'
 import type { World } from '../world.js'
 
 export interface RunOptions {
@@ -23,15 +27,15 @@ export interface RunOptions {
   readonly fidelity?: Scenario['fidelity']
   readonly traffic?: TrafficMode
   readonly timeOnly?: boolean
+  readonly shard?: Part['shard']
+  readonly resume?: string
+  readonly service?: string
   readonly format: Format
   readonly output?: string
   readonly trace?: string
   readonly dryRun?: boolean
   readonly quiet?: boolean
 }
-
-/** More threads than this only use memory. */
-const MOST_WORKERS_PER_CPU = 8
 
 /** Trials are numbered from 1. */
 const FIRST_TRIAL = 1
@@ -45,22 +49,38 @@ export async function run(files: readonly string[], options: RunOptions, world: 
   if (options.dryRun && options.trace !== undefined) {
     throw usageError(world, '--trace cannot be combined with --dry-run, which runs no trial')
   }
-  if (options.dryRun && (options.format === 'markdown' || options.format === 'junit')) {
+  if (options.dryRun && options.format !== 'text' && options.format !== 'json') {
     throw usageError(world, `--dry-run does not support --format ${options.format}`, '--format text or --format json')
   }
-  const { scenarios, refused } = await loadAll(world, files, options.color)
+  if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
+    throw usageError(world, '--shard takes a single scenario, without --dry-run and --trace')
+  }
+  return runLoaded(await loadAll(world, files, options.color), options, world)
+}
+
+/** @param parts the trials of all shards */
+export async function runLoaded(
+  { scenarios, refused }: LoadedFiles,
+  options: RunOptions,
+  world: World,
+  parts?: TrialStore,
+): Promise<number> {
+  const { service } = options
+  if (service !== undefined) for (const loaded of scenarios) requireService(loaded, service, world)
   if (options.timeOnly) for (const loaded of scenarios) refuseRequests(loaded, world)
   if (options.traffic === 'sampled') for (const loaded of scenarios) refuseUnsampled(loaded, world)
+  const store = parts ?? (await journalOf(scenarios, options, world))
   await checkOutput(world, options.output ?? null)
+  if (options.shard !== undefined) return runShard(scenarios[0], { shard: options.shard, store }, options, world)
   if (options.dryRun) {
     await dryRun(scenarios, options, world)
     return refused.length > 0 ? EXIT.usage : EXIT.ok
   }
   if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, world)
-  const { results, interrupted, full } = await studies(scenarios, options, world)
+  const { results, rows, interrupted, full } = await studies(scenarios, options, world, store)
   const text = await renderResults(
     world,
-    { results, refused },
+    { results: service === undefined ? results : results.map(result => limitedTo(service, result)), rows, refused },
     {
       format: options.format,
       color: options.color,
@@ -80,19 +100,51 @@ export async function run(files: readonly string[], options: RunOptions, world: 
   return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
 }
 
+function requireService({ file, scenario }: Loaded, service: string, world: World): void {
+  const ids = scenario.services.map(({ id }) => id)
+  if (ids.includes(service)) return
+  const meant = suggest(service, ids)
+  throw usageError(world, `${file} has no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
+}
+
+async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: RunOptions, world: World) {
+  if (resume === undefined || dryRun) return undefined
+  const { openJournal } = await import('../journal.js')
+  return openJournal(world, resume, files, seed)
+}
+
+async function runShard(
+  loaded: Loaded,
+  share: Pick<Share, 'shard' | 'store'>,
+  options: RunOptions,
+  world: World,
+): Promise<number> {
+  const { scenario } = loaded
+  const { seed = scenario.seed, trials = scenario.trials, precision = scenario.precision } = options
+  if (precision > 0) {
+    const help = 'the end would depend on the trials of the other shards; use a fixed --trials'
+    throw usageError(world, '--shard cannot be combined with a precision', help)
+  }
+  const [{ writePart }, { vary }] = await Promise.all([import('../shard.js'), import('../../experiments/index.js')])
+  const scenarios = [vary(scenario, options).scenario]
+  const fixed = { ...options, seed, trials }
+  return writePart({ ...share, command: 'run', files: [loaded], scenarios, seed }, fixed, world)
+}
+
 /** Maximum share of the available memory. The rest is needed to merge the trials. */
 const MOST_MEMORY = 0.6
 
-async function studies(scenarios: readonly Loaded[], options: RunOptions, world: World) {
+async function studies(scenarios: readonly Loaded[], options: RunOptions, world: World, store?: TrialStore) {
   const { runStudy } = await world.experiments()
   const results: RunResult[] = []
+  const rows: TrialRow[] = []
   let line: ProgressLine | null = null
   let full = false
   const interruption = listenForInterrupt(world, () => line?.clear())
   const { stop } = interruption
   const onTurn = memoryGuard(world)
   try {
-    for (const { scenario, file } of scenarios) {
+    for (const { scenario, file, original } of scenarios) {
       if (interruption.stop.requested) break
       const progress = progressOn(world, scenarios.length > 1 ? scenario.name : '')
       line = progress
@@ -102,8 +154,17 @@ async function studies(scenarios: readonly Loaded[], options: RunOptions, world:
         full = true
         interruption.stop.requested = true
       }
+      const onRows = (all: readonly TrialRow[]): void => {
+        for (const row of all) if (row.service === (options.service ?? row.service)) rows.push(row)
+      }
+      const wanted = {
+        ...(options.format === 'json' && { text: original.text }),
+        ...(options.format === 'csv' && { onRows }),
+      }
       try {
-        results.push(await runStudy(scenario, { ...study(options, world, file), onProgress, onTurn, stop }))
+        results.push(
+          await runStudy(scenario, { ...study(options, world, file), ...wanted, store, onProgress, onTurn, stop }),
+        )
       } finally {
         progress.clear()
       }
@@ -112,12 +173,12 @@ async function studies(scenarios: readonly Loaded[], options: RunOptions, world:
     interruption.release()
   }
   const incomplete = results.some(result => result.trials.incomplete)
-  return { results, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
+  return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
 }
 
 function study(options: RunOptions, world: World, file: string): StudyOptions {
   const { seed, trials, precision, fidelity, traffic, timeOnly } = options
-  const workers = Math.min(options.workers ?? world.cpus, MOST_WORKERS_PER_CPU * world.cpus)
+  const workers = workersOf(world, options.workers)
   return { seed, trials, precision, fidelity, traffic, timeOnly, workers, file }
 }
 

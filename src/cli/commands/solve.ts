@@ -14,14 +14,13 @@ import {
   renderFaultTreeText,
   renderFaultTreeVerdict,
   renderSolutions,
-  type TextOptions,
 } from '../../report/index.js'
 import { exitCode, type FaultTreeResult, type SolveResult, worst } from '../../results/index.js'
-import { type ColorChoice, glyphsFor, paintFor } from '../appearance.js'
+import type { ColorChoice } from '../appearance.js'
 import { usageError } from '../failure.js'
 import { CliExit, EXIT } from '../io.js'
 import { type Input, nameOf, readInput, scenarioFrom, shown, showProblems, withoutRefused } from '../load.js'
-import { checkOutput, emit } from '../output.js'
+import { checkOutput, emit, lookFor } from '../output.js'
 import type { World } from '../world.js'
 
 export interface SolveCommandOptions {
@@ -88,12 +87,10 @@ async function renderScenarios(
   world: World,
 ): Promise<string> {
   if (options.format === 'json') return (await import('../../results/index.js')).writeSolveResults(results)
-  return renderSolutions(results, options.format, { ...lookOf(options, world), quiet: options.quiet })
-}
-
-function lookOf({ color, output }: SolveCommandOptions, world: World): TextOptions {
-  if (output !== undefined && output !== '-') return {}
-  return { paint: paintFor(color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
+  return renderSolutions(results, options.format, {
+    ...lookFor(world, options.color, options.output ?? null),
+    quiet: options.quiet,
+  })
 }
 
 async function solveTrees(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<number> {
@@ -125,7 +122,7 @@ async function renderTrees(result: FaultTreeResult, options: SolveCommandOptions
   if (options.format === 'json') return (await import('../../results/index.js')).writeFaultTreeResult(result)
   if (options.format === 'markdown') return renderFaultTreeMarkdown(result)
   const render = options.quiet ? renderFaultTreeVerdict : renderFaultTreeText
-  return render(result, lookOf(options, world))
+  return render(result, lookFor(world, options.color, options.output ?? null))
 }
 
 async function loadModel(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<OpenPsaModel> {

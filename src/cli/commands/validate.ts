@@ -1,5 +1,6 @@
 import { hasErrors, renderConcise, renderGithub, renderJson, sortProblems } from '../../diagnostics/index.js'
 import { counted } from '../../report/index.js'
+import { patchesOf, readVariant } from '../../scenario/variants/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { ProblemFormat } from '../formats.js'
 import { EXIT } from '../io.js'
@@ -14,7 +15,7 @@ export interface ValidateOptions {
 /** Reads scenarios and prints every problem, without running them. Warnings alone do not count as failure. */
 export async function validate(files: readonly string[], options: ValidateOptions, world: World): Promise<number> {
   const reads: Read[] = []
-  for (const file of files) reads.push(await readScenario(world, file))
+  for (const file of files) reads.push(withVariants(await readScenario(world, file)))
   const problems = sortProblems(
     reads.flatMap(read => read.problems),
     files,
@@ -33,6 +34,15 @@ export async function validate(files: readonly string[], options: ValidateOption
       for (const read of reads) showRead(world, read, options.color)
   }
   return hasErrors(problems) ? EXIT.usage : EXIT.ok
+}
+
+/** Adds the problems of the file's variants. */
+function withVariants(read: Read): Read {
+  const { original } = read
+  if (original === undefined) return read
+  const problems = [...read.problems]
+  for (const patch of patchesOf(original)) readVariant(original, patch, problems)
+  return { ...read, problems }
 }
 
 function showRead(world: World, read: Read, color: ColorChoice): void {

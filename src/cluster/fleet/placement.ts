@@ -2,8 +2,8 @@ import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 
 /**
- * Functions that return where members run. Members do not move during a trial. If they did, only this file would
- * change.
+ * Functions that return where members run. Members do not move during a trial. Watches, leap groups and names of
+ * streams also rely on that: they are compiled with the nodes of the scenario.
  */
 
 /** Returns the node that a member of a service runs on. */

@@ -16,13 +16,22 @@ export interface ExpectationLine {
 const longest = 400
 
 /** The parts of an expectation by name. Their allowed values depend on the names in the file. */
-const FORM = String.raw`^\s*(?<metric>[\w\-]+)\s*\(\s*(?<subject>[^\s\(\),]+)\s*(?:,\s*(?<argument>[^\s\(\),]+)\s*)?\)\s*(?<op>[<>]=?|[≤≥])\s*(?<value>[^\s<>=](?:.*?[^\s])??)(?:\s+at\s+(?<level>\S+))?\s*$`
-const form = new RegExp(FORM, 'du')
+const MEASURE = String.raw`(?<metric>[\w\-]+)\s*\(\s*(?<subject>[^\s\(\),]+)\s*(?:,\s*(?<argument>[^\s\(\),]+)\s*)?\)`
+const BOUND = String.raw`\s*(?<op>[<>]=?|[≤≥])\s*(?<value>[^\s<>=](?:.*?[^\s])??)(?:\s+at\s+(?<level>\S+))?\s*$`
+const FORM = String.raw`^\s*${MEASURE}${BOUND}`
+const DIFFERENCE = String.raw`^\s*difference\s*\(\s*(?:cost|${MEASURE})\s*(?<variants>(?:,[^\(\),]+){0,2})\)${BOUND}`
+/** A pattern must not have two groups of the same name. */
+const EITHER = `${FORM}|${DIFFERENCE.replace(/\?<\w+>/g, '?:')}`
 
-/** The parts of a line with their places; null if it is not an expectation. */
-export function partsOf(written: string): RegExpExecArray | null {
-  return written.length > longest ? null : form.exec(written)
+function partsBy(pattern: string): (written: string) => RegExpExecArray | null {
+  const form = new RegExp(pattern, 'du')
+  return written => (written.length > longest ? null : form.exec(written))
 }
+
+/** The parts of a line with their places; null if it has another form. */
+export const partsOf = partsBy(FORM)
+export const differenceParts = partsBy(DIFFERENCE)
+export const measureParts = partsBy(String.raw`^\s*(?:cost|${MEASURE})\s*$`)
 
 const line: Shape<ScalarTree | null> = {
   ...text,
@@ -30,9 +39,11 @@ const line: Shape<ScalarTree | null> = {
   read(tree, reading) {
     text.read(tree, reading)
     if (tree.kind !== 'scalar' || tree.type === 'null') return null
-    if (partsOf(tree.text) !== null) return tree
+    if ((partsOf(tree.text) ?? differenceParts(tree.text)) !== null) return tree
     const help = words(
-      'an expectation must have the form `metric(subject) >= value`, such as `availability(shop) >= 99.95%` or `latency(users, p99) <= 250ms at 99%`',
+      tree.text.startsWith('difference')
+        ? 'write `difference(downtime(shop)) <= 5m` or `difference(downtime(shop), new, old) < 0s`'
+        : 'an expectation must have the form `metric(subject) >= value`, such as `availability(shop) >= 99.95%` or `latency(users, p99) <= 250ms at 99%`',
     )
     report(reading, 'S119', tree.place, say`this is not an expectation: ${tree.text}`, { help: [help] })
     return null
@@ -40,7 +51,7 @@ const line: Shape<ScalarTree | null> = {
   fallback: () => null,
   schema(schemas) {
     const examples = metrics.map(({ example }) => example)
-    return defined('expectation', { type: 'string', pattern: FORM, maxLength: longest, examples }, schemas)
+    return defined('expectation', { type: 'string', pattern: EITHER, maxLength: longest, examples }, schemas)
   },
 }
 
@@ -56,3 +67,5 @@ export const expectations = listOf(
     { when: isMapTree, shape: long },
   ]),
 )
+
+export const isDifference = ({ line }: ExpectationLine): boolean => line !== null && differenceParts(line.text) !== null

@@ -4,6 +4,7 @@ import { type FieldsOf, maybe, object, preset, required } from '../shape/object.
 import { inWhere, report } from '../shape/reading.js'
 import { choice, count, date, duration, positiveDuration, share, text } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
+import { costs } from './costs.js'
 import { nestedFields } from './domains.js'
 import { expectations } from './expectations.js'
 import { faults } from './faults.js'
@@ -12,6 +13,7 @@ import { nodes } from './nodes.js'
 import { operations } from './operations.js'
 import { traffic } from './sampled-traffic.js'
 import { services } from './services.js'
+import { variants } from './variants.js'
 import { detectors, workload } from './watchers.js'
 
 /** The version of the language that this program reads. */
@@ -98,6 +100,8 @@ export const fields = {
   faults: preset(faults, {}, 'scheduled and random faults, in addition to the failures of nodes and domains'),
   operations: preset(operations, {}, 'orders of operators to services with a replicated log, and to balancers'),
   expect: preset(expectations, [], 'promises to check', { slips: ['expects', 'expectations', 'objectives', 'slo'] }),
+  costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', { slips: ['cost', 'prices'] }),
+  variants: preset(variants, {}, 'alternatives for `nines compare`; other commands use the file without them'),
   limits: preset(limits, {}, 'limits of a study'),
 }
 

@@ -1,16 +1,27 @@
 import { listing, say, suggest, words } from '../../diagnostics/index.js'
 import { traitsFor } from '../../protocols/index.js'
 import { type Parsed, parseDuration, parseRatio, type Refusal } from '../../units/index.js'
-import { type ExpectationLine, partsOf } from '../language/expectations.js'
-import { type Metric, metrics, type SubjectKind } from '../metrics.js'
+import { differenceParts, type ExpectationLine, measureParts, partsOf } from '../language/expectations.js'
+import { COST, type Metric, metrics, type SubjectKind } from '../metrics.js'
 import { periodOf } from '../periods.js'
-import type { Expectation, Redundancy, Service } from '../scenario.js'
+import type { DifferenceExpectation, Expectation, Measure, Redundancy, Scenario, Service } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import { refused } from '../shape/scalar.js'
 import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
 
 /** Ids of all possible subjects of expectations. */
 type Subjects = { readonly [K in SubjectKind]: ReadonlySet<string> }
+
+export function subjectsOf(parts: Pick<Scenario, `${SubjectKind}s`>): Subjects {
+  const ids = (kind: SubjectKind): Set<string> => new Set(parts[`${kind}s`].map(({ id }) => id))
+  return {
+    service: ids('service'),
+    node: ids('node'),
+    domain: ids('domain'),
+    workload: ids('workload'),
+    detector: ids('detector'),
+  }
+}
 
 const mostExpectations = 1000
 
@@ -52,7 +63,7 @@ export function resolveExpectations(
 }
 
 /** Why a service of this kind does not have this metric, or null. */
-function misfit(metric: string, redundancy: Redundancy | undefined, hasObjective: boolean): string | null {
+export function misfit(metric: string, redundancy: Redundancy | undefined, hasObjective: boolean): string | null {
   const traits = redundancy === undefined ? null : traitsFor(redundancy)
   if (metric === 'time-to-decide' && redundancy !== undefined && (redundancy.kind === 'own' || !traits?.decisions))
     return 'applies only to services with `protocol: { paxos: … }` or `{ single-paxos: … }`'
@@ -63,37 +74,64 @@ function misfit(metric: string, redundancy: Redundancy | undefined, hasObjective
   return null
 }
 
+function lineOf(tree: ScalarTree, match: RegExpExecArray | null, reading: Reading): Line {
+  const piece = (name: string): Piece | null => {
+    const text = match?.groups?.[name]
+    return text === undefined ? null : { text, at: match?.indices?.groups?.[name]?.[0] ?? 0 }
+  }
+  return { tree, reading, piece }
+}
+
 function resolveLine(
   tree: ScalarTree,
   subjects: Subjects,
   broken: boolean,
   reading: Reading,
 ): Omit<Expectation, 'name'> | null {
-  const match = partsOf(tree.text)
-  if (match === null) return null
-  const piece = (name: string): Piece | null => {
-    const text = match.groups?.[name]
-    return text === undefined ? null : { text, at: match.indices?.groups?.[name]?.[0] ?? 0 }
-  }
-  const line: Line = { tree, reading, piece }
+  const found = boundOf(lineOf(tree, partsOf(tree.text), reading), subjects, broken, readThreshold)
+  return found === null ? null : { ...found, span: spanOf(tree.place) }
+}
+
+/** Resolves a line that has the form of an expectation on a difference. */
+export function resolveDifference(
+  tree: ScalarTree,
+  subjects: Subjects,
+  broken: boolean,
+  reading: Reading,
+): DifferenceExpectation | null {
+  const line = lineOf(tree, differenceParts(tree.text), reading)
+  const found = boundOf(line, subjects, broken, readSigned)
+  const variants = line.piece('variants')!.text.split(',').slice(1)
+  return found === null ? null : { ...found, name: found.text, variants: variants.map(name => name.trim()) }
+}
+
+/** Resolves a text that has the form of a metric with its subject. */
+export function resolveMeasure(tree: ScalarTree, subjects: Subjects, reading: Reading): Measure | null {
+  const line = lineOf(tree, measureParts(tree.text), reading)
+  const metric = metricOf(line)
+  return metric === null ? null : measureOf(line, metric, subjects, false)
+}
+
+function measureOf(line: Line, metric: Metric, subjects: Subjects, broken: boolean): Measure | null {
+  const subject = metric === COST ? '' : subjectOf(line, metric, subjects, broken)
+  const quantile = quantileOf(line, metric)
+  return subject === null || quantile === null ? null : { metric: metric.name, subject, quantile }
+}
+
+function boundOf(
+  line: Line,
+  subjects: Subjects,
+  broken: boolean,
+  read: typeof readThreshold,
+): Omit<Expectation, 'name' | 'span'> | null {
   const metric = metricOf(line)
   if (metric === null) return null
-  const subject = subjectOf(line, metric, subjects, broken)
-  const quantile = quantileOf(line, metric)
-  const threshold = thresholdOf(line, metric)
+  const measure = measureOf(line, metric, subjects, broken)
+  const threshold = thresholdOf(line, metric, read)
   const level = levelOf(line)
-  if (subject === null || quantile === null || threshold === null || level === null) return null
-  const op = piece('op')!.text.replace('≥', '>=').replace('≤', '<=') as Expectation['op']
-  return {
-    text: tree.text.trim(),
-    metric: metric.name,
-    subject,
-    quantile,
-    op,
-    threshold,
-    level,
-    span: spanOf(tree.place),
-  }
+  if (measure === null || threshold === null || level === null) return null
+  const op = line.piece('op')!.text.replace('≥', '>=').replace('≤', '<=') as Expectation['op']
+  return { text: line.tree.text.trim(), ...measure, op, threshold, level }
 }
 
 function complain(
@@ -114,7 +152,8 @@ function complain(
 }
 
 function metricOf(line: Line): Metric | null {
-  const piece = line.piece('metric')!
+  const piece = line.piece('metric')
+  if (piece === null) return COST
   const found = metrics.find(metric => metric.name === piece.text)
   if (found !== undefined) return found
   const names = metrics.map(metric => metric.name)
@@ -167,10 +206,10 @@ function quantileOf(line: Line, metric: Metric): number | null {
   return value > 0 ? value : complain(line, 'S209', piece, say`${piece.text} is not a quantile`, null, form)
 }
 
-function thresholdOf(line: Line, metric: Metric): number | null {
+function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): number | null {
   const piece = line.piece('value')!
   const perYear = metric.name === 'downtime' ? piece.text.replace(/\s*\/\s*(y|year)$/, '') : piece.text
-  const parsed = readThreshold(metric, perYear)
+  const parsed = read(metric, perYear)
   if (parsed.ok) return parsed.value
   const shifted: Refusal = { ...parsed, at: piece.at + (parsed.at ?? 0) }
   const part: ScalarTree = {
@@ -183,7 +222,21 @@ function thresholdOf(line: Line, metric: Metric): number | null {
   return null
 }
 
-function readThreshold(metric: Metric, text: string): Parsed<number> {
+/** Reads the size of a difference. That of two availabilities is a share. */
+export function readAmount(metric: Metric, text: string): Parsed<number> {
+  if (text === '0') return { ok: true, value: 0 }
+  return readThreshold(metric.unit === 'unavailability' ? { ...metric, unit: 'share' } : metric, text)
+}
+
+function readSigned(metric: Metric, text: string): Parsed<number> {
+  const [sign] = /^[+−-]?/.exec(text)!
+  const parsed = readAmount(metric, text.slice(sign.length))
+  if (!parsed.ok) return parsed.suggestion === undefined ? parsed : { ...parsed, suggestion: sign + parsed.suggestion }
+  const negated = (sign === '-' || sign === '−') !== (metric.unit === 'unavailability')
+  return { ok: true, value: negated ? 0 - parsed.value : parsed.value }
+}
+
+export function readThreshold(metric: Metric, text: string): Parsed<number> {
   switch (metric.unit) {
     case 'duration':
       return parseDuration(text)

@@ -1,16 +1,18 @@
-import { say, words } from '../../diagnostics/index.js'
+import { hasErrors, say, words } from '../../diagnostics/index.js'
 import { LONGEST_DURATION } from '../../units/index.js'
 import { hasLeader } from '../keeps-log.js'
 import type { Nested } from '../language/domains.js'
+import { isDifference } from '../language/expectations.js'
 import type { Root } from '../language/root.js'
 import { sampledTraffic } from '../sampled-traffic.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import { resolveCalls, servicesCalled } from './calls.js'
 import { countMemberships, membersOf, type Names, type Section } from './context.js'
+import { resolveCosts } from './costs.js'
 import { nodesInside } from './domain-nodes.js'
 import { resolveDomains } from './domains.js'
-import { resolveExpectations } from './expectations.js'
+import { resolveDifference, resolveExpectations, subjectsOf } from './expectations.js'
 import { resolveFaults } from './faults.js'
 import { monitorOf } from './monitor.js'
 import { resolveNetwork } from './network.js'
@@ -68,20 +70,14 @@ export function resolve(root: Root, reading: Reading): Scenario {
   const world = { names, nodeIds, nodesOfDomain: (domain: number) => inside[domain] ?? [], hasLeader: led }
   const faults = resolveFaults(root.faults, world, reading)
   const operations = resolveOperations(root.operations, services, { names, nodeIds }, reading)
-  const subjects = {
-    service: new Set(root.services.map(entry => entry.name)),
-    node: new Set(nodeIds),
-    domain: new Set(placed.map(domain => domain.id)),
-    workload: new Set(workloads.map(({ id }) => id)),
-    detector: new Set(root.detectors.map(entry => entry.name)),
-  }
-  const expectations = resolveExpectations(
-    root.expect,
-    subjects,
-    services,
-    unread.size > 0 || brokenGroups.size > 0,
-    reading,
-  )
+  const subjects = subjectsOf({ services, nodes, domains, workloads, detectors })
+  const broken = unread.size > 0 || brokenGroups.size > 0
+  const promises = root.expect.filter(line => !isDifference(line))
+  const expectations = resolveExpectations(promises, subjects, services, broken, reading)
+  const differences = root.expect.filter(isDifference).flatMap(({ name, line }) => {
+    const found = resolveDifference(line!, subjects, broken, reading)
+    return found === null ? [] : [{ ...found, name: name || found.name }]
+  })
   const warmup = root.warmup?.value ?? defaultWarmup(services, detectors)
   checkTimes(root, warmup, reading)
   const sampled = root.traffic?.value ?? null
@@ -108,10 +104,12 @@ export function resolve(root: Root, reading: Reading): Scenario {
     faults,
     ...(operations.length > 0 && { operations }),
     expectations,
+    ...(differences.length > 0 && { differences }),
     limits: { eventsPerTrial: root.limits['events-per-trial'], outagesKept: root.limits['outages-kept'] },
   }
   if (root.traffic !== null && sampled !== null) refuseUnsampled(scenario, root.traffic, reading)
-  return scenario
+  if (root.costs === null || hasErrors(reading.problems)) return scenario
+  return { ...scenario, costs: resolveCosts(root.costs, scenario, names, reading) }
 }
 
 function checkTimes(root: Root, warmup: number, reading: Reading): void {

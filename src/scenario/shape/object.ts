@@ -157,10 +157,12 @@ function apart(entry: Entry, reading: Reading): Entry {
 function unknownKey(entry: Entry, meant: string | null, fields: Fields, reading: Reading): void {
   const keys = Object.keys(fields)
   const text = meant === null ? null : say`did you mean ${meant}?`
+  // A variant misspells a key that its file already has.
+  const taken = suggest(entry.key, keys)
   report(reading, 'S101', entry.keyPlace, say`unknown key ${entry.key}${inWhere(reading)}`, {
     suggestion:
       text === null || meant === null ? null : { text, edits: [{ span: spanOf(entry.keyPlace), replacement: meant }] },
-    help: meant === null ? [keyList(keys)] : [],
+    help: meant === null ? [...(taken === null ? [] : [say`did you mean ${taken}?`]), keyList(keys)] : [],
   })
 }
 

@@ -76,8 +76,14 @@ export function replacing(tree: ScalarTree, replacement: string, text: ReturnTyp
   return { text, edits: [{ span, replacement }] }
 }
 
+/** Schema keywords that also allow `{ uncertain: 40d..90d }`. Such values are replaced before a shape reads them. */
+const orUncertain = (...types: readonly unknown[]): JsonSchema => ({
+  type: [...types, 'object'],
+  required: ['uncertain'],
+})
+
 const durationSchema = {
-  type: 'string',
+  ...orUncertain('string'),
   pattern: DURATION_PATTERN,
   examples: ['250us', '5ms', '30s', '5m', '12h', '30d', '1y'],
 }
@@ -106,7 +112,7 @@ export const positiveDuration = scalar<number>({
   expected: 'a duration above zero such as `30s`',
   parse: text => above(parseDuration(text), 0, 'this must be a duration above zero'),
   fallback: 1_000_000,
-  schema: { type: 'string', pattern: POSITIVE_DURATION_PATTERN, examples: ['5ms', '30s', '5m', '1y'] },
+  schema: { ...orUncertain('string'), pattern: POSITIVE_DURATION_PATTERN, examples: ['5ms', '30s', '5m', '1y'] },
 })
 
 export const signedDuration = scalar<number>({
@@ -129,7 +135,7 @@ export const share = scalar<number>({
   schema: {
     anyOf: [
       { type: 'number', minimum: 0, maximum: 1 },
-      { type: 'string', pattern: RATIO_PATTERN },
+      { ...orUncertain('string'), pattern: RATIO_PATTERN },
     ],
     examples: ['99.95%', '0.01%', 0.001],
   },
@@ -141,7 +147,7 @@ export const rate = scalar<number>({
   expected: 'a rate such as `200/s`',
   parse: text => above(parseRate(text), 0, 'this must be a rate above zero'),
   fallback: 1,
-  schema: { type: 'string', pattern: POSITIVE_RATE_PATTERN, examples: ['200/s', '12/h'] },
+  schema: { ...orUncertain('string'), pattern: POSITIVE_RATE_PATTERN, examples: ['200/s', '12/h'] },
 })
 
 /** A rate per second, possibly zero. */
@@ -293,7 +299,11 @@ function ranged(
     fallback: () => fallback,
     complete: tree => tree,
     // A number in quotes is accepted too, but the schema cannot check its size.
-    schema: () => ({ ...schema, type: [schema.type, 'string'], pattern: form.source }),
+    schema: () => ({
+      ...schema,
+      ...(schema.type === 'number' ? orUncertain('number', 'string') : { type: [schema.type, 'string'] }),
+      pattern: form.source,
+    }),
   }
   return shape
 }

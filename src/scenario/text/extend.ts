@@ -63,16 +63,20 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
   return tree === null ? null : extend(tree, extending, chain)
 }
 
-/** Merges `over` over `base`. */
-function merge(base: MapTree, over: MapTree): MapTree {
+/** Merges `over` over `base`. `prepare` may remove entries from a map of `base`, given the keys that `over` has there. */
+export function merge(
+  base: MapTree,
+  over: MapTree,
+  prepare: (map: MapTree, keys: readonly string[]) => MapTree = map => map,
+): MapTree {
   const upper = new Map(over.entries.map(entry => [entry.key, entry]))
   const entries: Entry[] = []
-  for (const entry of base.entries) {
+  for (const entry of prepare(base, [...upper.keys()]).entries) {
     const top = upper.get(entry.key)
     upper.delete(entry.key)
     if (top === undefined) entries.push(entry)
     else if (top.value.kind === 'map' && entry.value.kind === 'map')
-      entries.push({ ...top, value: merge(entry.value, top.value) })
+      entries.push({ ...top, value: merge(entry.value, top.value, prepare) })
     else if (!isNull(top.value)) entries.push(top)
   }
   // A null that removes nothing stays, and is reported as a key without a value.

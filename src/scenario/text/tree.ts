@@ -87,3 +87,25 @@ export function withEntry(tree: MapTree, key: string, value: Tree): MapTree {
   if (at < 0) return { ...tree, entries: [...tree.entries, entry] }
   return { ...tree, entries: tree.entries.map((e, i) => (i === at ? { ...entry, keyPlace: e.keyPlace } : e)) }
 }
+
+/** A scalar with another text, at the same place. */
+export function withText({ place }: Tree, text: string): ScalarTree {
+  return { kind: 'scalar', place, text, type: /^[\d.e-]+$/.test(text) ? 'number' : 'text', offset: null }
+}
+
+/** The keys from the top of a file to a value. Items of lists count from 1. */
+export type Path = readonly string[]
+
+/** Copies a tree from the top down. `change` returns the replacement of a part, or null to continue inside it. */
+export function mapTree<T extends Tree>(tree: T, change: (part: Tree, path: Path) => Tree | null, path: Path = []): T {
+  const changed = change(tree, path)
+  if (changed !== null) return changed as T
+  if (tree.kind === 'scalar') return tree
+  if (tree.kind === 'list')
+    return { ...tree, items: tree.items.map((item, i) => mapTree(item, change, [...path, `${i + 1}`])) }
+  return { ...tree, entries: tree.entries.map(e => ({ ...e, value: mapTree(e.value, change, [...path, e.key]) })) }
+}
+
+export function withoutKeys(tree: MapTree, keys: readonly string[]): MapTree {
+  return { ...tree, entries: tree.entries.filter(({ key }) => !keys.includes(key)) }
+}

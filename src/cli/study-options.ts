@@ -1,0 +1,36 @@
+import { Option } from 'commander'
+import { shardOf, workerCount } from './options.js'
+
+/** Options that several commands have. */
+
+export const listed = (value: string, before: readonly string[] = []): string[] => [...before, value]
+
+export const TIME_ONLY = 'simulate no requests or health checks; the availability of nodes and services stays the same'
+
+export function fidelity(): Option {
+  return new Option(
+    '--fidelity <mode>',
+    'leap over intervals with nothing but heartbeats, or simulate every message (default: as in the scenario)',
+  ).choices(['leap', 'full'])
+}
+
+export function traffic(): Option {
+  return new Option(
+    '--traffic <mode>',
+    'simulate every request, or only those in a sample of the time (default: as in the scenario)',
+  ).choices(['full', 'sampled'])
+}
+
+export const format = (formats: readonly string[]): Option =>
+  new Option('--format <format>', 'output format').choices(formats).default('text')
+
+export function workers(): Option {
+  const about = 'number of threads (default: one for each processor); the result does not depend on it'
+  return new Option('--workers <n>', about).argParser(workerCount)
+}
+
+export const shard = (): Option =>
+  new Option('--shard <i/n>', 'run one share of the trials, and write a part for `nines merge`').argParser(shardOf)
+
+export const resume = (): Option =>
+  new Option('--resume <file>', 'save finished trials in this file, and continue from those that it has')

@@ -1,0 +1,64 @@
+import { errorPage, notePage, type Page, warningPage } from './page.js'
+
+/** Notes in the results of comparisons. */
+export const comparingPages: readonly Page[] = [
+  notePage(
+    'R430',
+    'the middle of an uncertain range was used',
+    'A value written as `{ uncertain: 40d..90d }` is not known exactly. This result uses the middle of the range, so its intervals do not contain that uncertainty. `nines compare FILE --what-matters` shows how much it changes the metric.',
+  ),
+  notePage(
+    'R431',
+    'a difference was not checked',
+    'Only `nines compare` checks expectations on differences. One that names two variants is checked when both take part. One that names fewer needs `--baseline` or `--reference`. A comparison with a baseline can fail only by such an expectation.',
+  ),
+  warningPage(
+    'R432',
+    'outages that could decide are too rare',
+    'By the rates in the scenario, one kind of outage could move a difference by more than half of the smallest one that matters. Fewer than ten such outages are expected in the trials, so a ranking would be a matter of luck. Allow the trials that the message names, use a longer horizon, or state a larger `--matters`. Without `--simulate` and `--trials`, formulas answer where they can.',
+  ),
+  warningPage(
+    'R433',
+    'the trials did not settle the comparison',
+    'The comparison reached its number of trials or its time while some variants were still close, or before they had shown the metric. A quantile needs ten values beyond it. Allow more trials. Equally good variants never separate; with `--matters` their trials end once any difference is too small to matter.',
+  ),
+  notePage(
+    'R434',
+    'a maximum is compared trial by trial',
+    'The maximum over a whole study grows with the number of trials and has no interval. A comparison therefore uses the maximum of each trial, averaged over trials. The same holds for the busiest member in `imbalance`. The value can differ from the one that `nines run` prints.',
+  ),
+  notePage(
+    'R435',
+    'prices are missing',
+    'Costs are compared only if every variant has `costs`. Without them `--target` takes the variant with the fewest nodes for the cheapest. Among those it takes the one that meets the target with the smallest margin.',
+  ),
+  warningPage(
+    'R436',
+    'variants share fewer random draws',
+    'Variants with different horizons share only the beginning of their trials. A baseline of another version of nines may have other random streams. The intervals hold in both cases, but they are wider. Metrics such as `longest-outage` also depend on the horizon.',
+  ),
+  notePage(
+    'R437',
+    'variants that the metric cannot distinguish',
+    'A service is up when enough of its members are, whatever its balancer does. To compare balancers, time-outs or retries, give the scenario a workload and decide by `request-availability`, `latency` or `goodput`.',
+  ),
+  warningPage(
+    'R438',
+    'failed requests have no latency',
+    'Latency is measured for answered requests. A variant that rejects requests or lets them time out can therefore look faster. Compare by `request-availability` too, or raise the `timeout` of the workload.',
+  ),
+]
+
+/** Errors in variants. */
+export const variantPages: readonly Page[] = [
+  errorPage(
+    'S240',
+    'a path that cannot vary',
+    'A path has the keys from the top of the file with dots between them, as in `nodes.db.count`. Its end is enough if only one value in the file has it. `*` stands for all names, and items of lists count from 1. All variants share `seed`, `trials` and `precision`.',
+  ),
+  errorPage(
+    'S241',
+    'values of --vary that cannot be read',
+    'Write a path, `=`, and either values with commas between them or one range such as `5m..2h`. A range is a curve; a uniform law is written `{ uniform: 5m..2h }`. Commas inside brackets and quotes do not separate values. Paths that vary together need equally many values.',
+  ),
+]

@@ -1,0 +1,89 @@
+import { AnalysisLimitError } from '../analysis/index.js'
+import { type Law, mean } from '../laws/index.js'
+import type { Measure, Scenario } from '../scenario/index.js'
+import { yearLength } from '../units/index.js'
+import { bootError, leastAwake } from './assumptions.js'
+import { inNines, partUnavailability, solvable } from './expectations.js'
+import { componentWorths } from './importance.js'
+import { leftOutOf } from './left-out.js'
+import type { Model } from './model.js'
+import { outagePrices, runningCost } from './running-cost.js'
+
+/** The long-run value of a metric. */
+export interface Formula {
+  readonly value: number
+  /** Whether trials of the scenario have this mean. They do not if it has failovers, or if its start matters. */
+  readonly exact: boolean
+}
+
+/** A value counts as exact while each assumption in the notes of `nines solve` changes it by at most this share. */
+const TOLERANCE = 0.01
+
+/** One metric by formula, without the importances and advice of a whole solution. Null if there is no formula. */
+export function formulaFor(model: Model, measure: Measure): Formula | null {
+  try {
+    const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
+    if (found === null || !Number.isFinite(found.value)) return null
+    return { value: found.value, exact: found.exact && startsSettled(model) && leastAwake(model) >= 1 - TOLERANCE }
+  } catch (error) {
+    if (error instanceof AnalysisLimitError) return null
+    throw error
+  }
+}
+
+function costOf(model: Model): Formula | null {
+  let sum: Formula = { value: runningCost(model)?.running ?? 0, exact: true }
+  for (const { s, price } of outagePrices(model.scenario)) {
+    const u = unavailabilityOf(model, s)
+    if (u === null) return null
+    sum = { value: sum.value + price * u.value, exact: sum.exact && u.exact }
+  }
+  return sum
+}
+
+function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
+  if (!solvable.has(metric)) return null
+  const { scenario, structure, components, probabilities } = model
+  const s = scenario.services.findIndex(({ id }) => id === subject)
+  const u = s >= 0 ? unavailabilityOf(model, s) : ofPart(model, subject)
+  if (u === null || metric === 'availability') return u
+  const year = yearLength(scenario.calendar)
+  if (metric === 'nines') return { ...u, value: inNines(u.value) }
+  if (metric === 'downtime') return { ...u, value: u.value * year }
+  if (metric === 'degraded') {
+    const top = structure.serviceDegraded(s)
+    if (!scenario.services.every((_, other) => unavailabilityOf(model, other)?.exact)) return null
+    return { value: top === null ? 0 : model.ask(top).probability(probabilities), exact: true }
+  }
+  if (!u.exact) return null
+  const worths = componentWorths(model.ask(structure.serviceDown(s)), components, probabilities)
+  const rate = worths.reduce((sum, worth) => sum + worth.rate, 0)
+  if (metric === 'outages') return { ...u, value: rate * year }
+  return { ...u, value: (metric === 'mean-up' ? 1 - u.value : u.value) / rate }
+}
+
+function unavailabilityOf(model: Model, s: number): Formula | null {
+  if (leftOutOf(model, s).length > 0) return null
+  const value = model.total(s)
+  const counted = model.needed(s).every(n => model.scenario.services[n].redundancy.kind === 'k-of-n')
+  return { value, exact: counted && bootError(model) <= TOLERANCE * value }
+}
+
+/** Formulas leave out faults on a schedule and faults that strike a leader. */
+function ofPart(model: Model, subject: string): Formula | null {
+  return model.scenario.faults.length > 0 ? null : { value: partUnavailability(model, subject).observed, exact: true }
+}
+
+/** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
+function startsSettled({ scenario, components }: Model): boolean {
+  if (components.some(({ meanDown }) => meanDown === Infinity)) return false
+  const laws = lifetimesOf(scenario)
+  if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))
+  const brief = components.every(({ meanDown }) => meanDown <= TOLERANCE * scenario.horizon)
+  return brief && laws.every(({ kind }) => kind === 'exponential')
+}
+
+function lifetimesOf({ nodes, domains, faults }: Scenario): Law[] {
+  const own = [...nodes, ...domains].flatMap(({ failures }) => failures.map(({ lifetime }) => lifetime))
+  return [...own, ...faults.flatMap(({ when }) => (when.kind === 'law' ? [when.law] : []))]
+}

@@ -1,0 +1,166 @@
+import type { Unit } from './comparison.js'
+import type { Estimate, ExpectationResult, Note, Verdict, WorstOutage } from './result.js'
+
+/** What the answers of `nines compare` have in common. */
+interface Compared {
+  /** Version of nines. */
+  readonly version: string
+  /** Name of the first scenario. */
+  readonly name: string
+  /** Seed of all variants. */
+  readonly seed: string
+  /** The metric that decides. */
+  readonly by: ComparedMetric
+  /** Notes that concern the use of the figures. */
+  readonly notes: readonly Note[]
+  /** The command that reproduces this result. */
+  readonly reproduce: string
+}
+
+export interface ComparedMetric {
+  /** As in an expectation: `latency(users, p99)`. */
+  readonly text: string
+  /** The word before the parenthesis, or `cost`. */
+  readonly metric: string
+  /** Unit of all values and differences. A `duration` is in microseconds. */
+  readonly unit: Unit
+  /** Length of a month. Reports state differences of availability as downtime in a month. */
+  readonly month: number
+}
+
+/** Variants of a scenario that ran with the same random draws, or were solved. */
+export interface CompareResult extends Compared {
+  /** Name and version of this format. */
+  readonly format: 'nines.compare/1'
+  /** What was asked. */
+  readonly question: 'ranking' | 'target' | 'curve' | 'baseline'
+  /** The worst verdict of the expectations and of the answer. A target that no variant meets fails. */
+  readonly verdict: Verdict
+  /** What ended the simulation. `count` is a fixed number of trials, `limit` the maximum or the time. */
+  readonly stopped: 'decided' | 'count' | 'limit' | 'interrupted'
+  /** The best variant, or the cheapest that meets the target; null if there is none, or if no ranking is possible. */
+  readonly best: string | null
+  /** In a ranking, the variants that were not found worse than the best. */
+  readonly tied: readonly string[]
+  /** Variants about which the question is not settled. */
+  readonly open: readonly string[]
+  /** Probability that all intervals of differences hold together. With a target, that all verdicts on it do. */
+  readonly level: number
+  /** The smallest difference that matters; null for none. */
+  readonly matters: number | null
+  /** The target as it was typed; null for none. */
+  readonly target: string | null
+  /** The inputs that vary. */
+  readonly axes: readonly ComparedAxis[]
+  /** In order of rank. With a target they are in order of cost, and without a ranking in the given order. */
+  readonly variants: readonly ComparedVariant[]
+  /** Verdicts on differences. For an availability `observed` and `threshold` are differences of unavailabilities. */
+  readonly expectations: readonly ExpectationResult[]
+  /** Number of events over all trials. */
+  readonly events: number
+}
+
+export interface ComparedAxis {
+  /** The path of the input, or `variant` for files and named variants. */
+  readonly name: string
+  /** Its values as they are written. */
+  readonly labels: readonly string[]
+  /** The values of a range as numbers; null for a list. */
+  readonly numbers: readonly number[] | null
+  /** Unit of `numbers`: `s`, `/s`, `%`, `ppm` or empty. */
+  readonly unit: string
+}
+
+export interface ComparedVariant {
+  /** Its name in the table. */
+  readonly name: string
+  /** Index of its value on each axis. */
+  readonly at: readonly number[]
+  /** The variant as a scenario file. */
+  readonly text: string
+  /** Whether the metric is known by formula. */
+  readonly exact: boolean
+  /** Number of its trials. */
+  readonly trials: number
+  /** The metric; null if too little was seen. */
+  readonly estimate: Estimate | null
+  /** Unavailability of the main service; null without services. */
+  readonly unavailability: Estimate | null
+  /** Null for the reference itself, and if too little was seen. */
+  readonly difference: Difference | null
+  /** Verdict on the target; null without one. */
+  readonly meets: Verdict | null
+  /** Null unless all variants have prices. */
+  readonly cost: VariantCost | null
+  /** Downtime of the main service in each month of a trial, summed over trials. */
+  readonly downtimeByMonth: readonly number[]
+  /** The longest outage of the main service; absent without one, and for curves. */
+  readonly worstOutage?: WorstOutage
+}
+
+export interface Difference {
+  /** Name of the reference. */
+  readonly to: string
+  /** The metric of the variant minus that of the reference. */
+  readonly estimate: Estimate
+  /** `none`: the interval contains zero. `unknown`: outages that could decide were too rare. */
+  readonly finding: 'better' | 'worse' | 'none' | 'unknown'
+  /** Factor by which common random numbers reduced the variance; null if trials are not paired or do not differ. */
+  readonly pairing: number | null
+}
+
+/** Costs of a month. */
+export interface RunningCost {
+  /** The currency in the file. */
+  readonly currency: string
+  /** Cost of all nodes. */
+  readonly nodes: number
+  /** Cost of transfers between zones. */
+  readonly transfers: number
+  /** Cost of on-call incidents. */
+  readonly incidents: number
+  /** Other costs. */
+  readonly other: number
+  /** The sum of these four. */
+  readonly running: number
+}
+
+export interface VariantCost extends RunningCost {
+  /** With the cost of outages; null if too little was seen. */
+  readonly total: number | null
+  /** Whether no other variant beats it in both the running cost and the metric. With `--by cost` that is availability. */
+  readonly unbeaten: boolean
+}
+
+/** The influence of inputs that are not known exactly. */
+export interface InfluenceResult extends Compared {
+  /** Name and version of this format. */
+  readonly format: 'nines.influence/1'
+  /** The scenario file. */
+  readonly text: string
+  /** Number of random points. Each needs two evaluations more than there are inputs. */
+  readonly points: number
+  /** Trials of each evaluation; 0 for formulas. */
+  readonly trials: number
+  /** Mean of the metric over the ranges of the inputs. */
+  readonly mean: number
+  /** Standard deviation that the ranges cause. Only better data reduces it. */
+  readonly fromInputs: number
+  /** Standard error of a study with `studyTrials` trials; 0 for formulas. More trials reduce it. */
+  readonly fromTrials: number
+  /** The number of trials in the file. */
+  readonly studyTrials: number
+  /** The largest influence first. */
+  readonly inputs: readonly InputInfluence[]
+}
+
+export interface InputInfluence {
+  /** Path of the input. */
+  readonly name: string
+  /** Its range. */
+  readonly range: string
+  /** First-order Sobol index: the share of the variance that exact knowledge of this input would remove. */
+  readonly first: Estimate
+  /** Total Sobol index: the share that would remain with exact knowledge of all others. */
+  readonly total: Estimate
+}

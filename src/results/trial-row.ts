@@ -1,0 +1,15 @@
+/** One service in one trial, as CSV output has it. Durations are in microseconds. */
+export interface TrialRow {
+  readonly variant: string
+  readonly trial: number
+  readonly service: string
+  readonly measured: number
+  readonly downtime: number
+  readonly outages: number
+  readonly longest: number
+  /** Null if no requests to the service were simulated, like the next three. */
+  readonly requests: number | null
+  readonly failed: number | null
+  readonly p50: number | null
+  readonly p99: number | null
+}

@@ -1,0 +1,74 @@
+import { listing, say, words } from '../../diagnostics/index.js'
+import type { Costs } from '../costs.js'
+import type { CostsEntry } from '../language/costs.js'
+import { leadService } from '../lead-service.js'
+import type { Scenario } from '../scenario.js'
+import { type Reading, report } from '../shape/reading.js'
+import { membersOf, type Names, unknownName, unknownService } from './context.js'
+
+/** Applies prices to the nodes and services of a scenario that has no errors. */
+export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: Names, reading: Reading): Costs {
+  const ids = scenario.nodes.map(({ id }) => id)
+  const gigabytes = (entry.transfers ?? []).map(({ from, to, gigabytes, each }) => {
+    const [senders, receivers] = [from, to].map(name => membersOf(reading, names, [name], ids) ?? [])
+    return gigabytes * copiesBetweenZones(scenario, senders, receivers, each)
+  })
+  return {
+    currency: entry.currency,
+    nodes: costOfNodes(entry['per-node-month'], names, reading),
+    transfers: (entry['per-gigabyte'] ?? 0) * gigabytes.reduce((sum, one) => sum + one, 0),
+    other: entry['per-month'],
+    perIncident: entry['per-incident'],
+    perOutageHour: outagePrices(entry['per-outage-hour'], scenario, names, reading),
+  }
+}
+
+function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: Names, reading: Reading): number {
+  if (typeof value === 'number') return value * names.nodes.size
+  const unpriced = [...names.groups.keys()].filter(group => !value.some(({ name }) => name === group))
+  const unknown = value.filter(({ name }) => !names.groups.has(name))
+  for (const { name, namePlace } of unknown)
+    unknownName(reading, 'group of nodes', { value: name, place: namePlace }, [...names.groups.keys()])
+  if (unknown.length === 0 && unpriced.length > 0) {
+    const help = [words('every group needs a price; write 0 for one that costs nothing')]
+    report(reading, 'S102', place, say`missing price of ${listing(unpriced, 'and')}`, { help })
+  }
+  return value.reduce((sum, { name, value: price }) => sum + price * (names.groups.get(name)?.length ?? 0), 0)
+}
+
+function outagePrices(
+  { value }: CostsEntry['per-outage-hour'],
+  scenario: Scenario,
+  names: Names,
+  reading: Reading,
+): number[] {
+  const lead = leadService(scenario)
+  if (typeof value === 'number') return scenario.services.map((_, s) => (s === lead ? value : 0))
+  for (const { name, namePlace } of value)
+    if (!names.services.has(name)) unknownService(reading, names, { value: name, place: namePlace })
+  return scenario.services.map(({ id }) => value.find(({ name }) => name === id)?.value ?? 0)
+}
+
+/** The mean number of times that a byte of a transfer leaves its zone. */
+function copiesBetweenZones(
+  scenario: Scenario,
+  senders: readonly number[],
+  receivers: readonly number[],
+  each: boolean,
+): number {
+  const inZone = new Map<number, number>()
+  for (const zone of receivers.map(n => zoneOf(scenario, n))) inZone.set(zone, (inZone.get(zone) ?? 0) + 1)
+  const receiving = new Set(receivers)
+  const copies = senders.map(n => {
+    const elsewhere = receivers.length - (inZone.get(zoneOf(scenario, n)) ?? 0)
+    return each || elsewhere === 0 ? elsewhere : elsewhere / (receivers.length - (receiving.has(n) ? 1 : 0))
+  })
+  return copies.reduce((sum, one) => sum + one, 0) / Math.max(1, senders.length)
+}
+
+/** A region without zones counts as one zone, and so do all nodes outside zones and regions. */
+function zoneOf({ nodes, domains }: Scenario, n: number): number {
+  let d = nodes[n].domain
+  while (d >= 0 && domains[d].kind !== 'zone' && domains[d].kind !== 'region') d = domains[d].parent
+  return d
+}

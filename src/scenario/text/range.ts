@@ -1,0 +1,69 @@
+import { exp, log } from '../../numerics/index.js'
+import { DAY, HOUR, MILLISECOND, MINUTE, parseMeanDuration, parseRate, SECOND } from '../../units/index.js'
+
+/** A value of a scenario as a number, with a function that writes other numbers in its notation. */
+export interface Quantity {
+  /** Seconds for a duration, events per second for a rate, otherwise the number before the unit. */
+  readonly value: number
+  /** `s`, `/s`, `%`, `ppm` or empty. */
+  readonly unit: string
+  write(value: number): string
+}
+
+/** Two values with the same unit, the lower one first. */
+export interface Range {
+  readonly low: Quantity
+  readonly high: Quantity
+}
+
+/** Computed values are rounded to this many digits, so that they can be read and typed again. */
+const DIGITS = 4
+
+const rounded = (value: number): number => (value >= 1000 ? Math.round(value) : Number(value.toPrecision(DIGITS)))
+
+const UNITS = [
+  [DAY, 'd'],
+  [HOUR, 'h'],
+  [MINUTE, 'm'],
+  [SECOND, 's'],
+  [MILLISECOND, 'ms'],
+] as const
+
+function writeDuration(seconds: number): string {
+  const us = Math.round(seconds * SECOND)
+  // `90m` reads better than `1.5h`.
+  const unit = UNITS.find(([length]) => us >= 2 * length || us === length)
+  return unit === undefined ? `${us}${us === 0 ? 's' : 'us'}` : `${rounded(us / unit[0])}${unit[1]}`
+}
+
+/** Null if the text is not a number, share, duration or rate. */
+export function quantityOf(written: string): Quantity | null {
+  const text = written.trim()
+  const plain = /^(\d+(?:\.\d+)?(?:e-?\d{1,2})?)\s*(%|ppm)?$/.exec(text)
+  if (plain !== null) {
+    const unit = plain[2] ?? ''
+    return { value: Number(plain[1]), unit, write: value => `${rounded(value)}${unit}` }
+  }
+  const duration = parseMeanDuration(text)
+  if (duration.ok) return { value: duration.value / SECOND, unit: 's', write: writeDuration }
+  const rate = parseRate(text)
+  if (!rate.ok) return null
+  const write = (value: number): string => (value < 1 ? `${rounded(value * 3600)}/h` : `${rounded(value)}/s`)
+  return { value: rate.value, unit: '/s', write }
+}
+
+/** Reads `5m..2h`, or returns what is wrong with it. */
+export function rangeOf(text: string): Range | string {
+  const ends = text.split('..')
+  const [low, high] = ends.map(quantityOf)
+  if (ends.length !== 2 || low === null || high === null)
+    return 'a range must be two numbers, shares, durations or rates with `..` between them'
+  if (low.unit !== high.unit) return 'both ends of a range must have a unit of the same kind'
+  return low.value < high.value ? { low, high } : 'the range is empty: its end must be above its beginning'
+}
+
+/** The value at a share of the way from the lower end. */
+export function along({ low, high }: Range, share: number, scale: 'linear' | 'log' = 'linear'): number {
+  if (scale === 'log') return low.value * exp(share * log(high.value / low.value))
+  return low.value + share * (high.value - low.value)
+}

@@ -1,0 +1,11 @@
+/** Variants of a scenario file, and the options of a comparison that use the scenario language. */
+export type { Original } from '../load.js'
+export { isHigherBetter, metricNamed } from '../metrics.js'
+export { readAmount, readThreshold } from '../resolve/expectations.js'
+export { printTree } from '../text/print-tree.js'
+export { along, quantityOf } from '../text/range.js'
+export { type Entry, withText } from '../text/tree.js'
+export { readAxis, VARY, type Varied } from './axis.js'
+export { type Input, scaledInputs, uncertainInputs } from './inputs.js'
+export { readDifference, readMeasure, whyUnmeasured } from './questions.js'
+export { type Patch, patchesOf, readVariant } from './variant.js'

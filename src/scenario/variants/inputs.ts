@@ -1,0 +1,86 @@
+import { exp, log } from '../../numerics/index.js'
+import { LAW_NAMES } from '../shape/law.js'
+import { along, quantityOf, type Range, rangeOf } from '../text/range.js'
+import { type Entry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
+import { uncertainIn } from '../text/uncertain.js'
+
+/** A value of a scenario that is not known exactly. */
+export interface Input {
+  readonly name: string
+  /** Its range, for reports. */
+  readonly range: string
+  /** The changes that set it to a quantile of its range. */
+  at(share: number): Entry[]
+}
+
+/** The values written as `{ uncertain: … }`, each uniform over its range. */
+export function uncertainInputs(tree: MapTree): Input[] {
+  return inputsWhere(tree, part => {
+    const written = uncertainIn(part)
+    if (written === null) return null
+    const range = rangeOf(written.text) as Range
+    return { range: written.text, valueAt: share => withText(written, range.low.write(along(range, share))) }
+  })
+}
+
+/** Sections that describe the system. The others describe the study. */
+const SYSTEM = [
+  'regions',
+  'zones',
+  'racks',
+  'domains',
+  'network',
+  'nodes',
+  'services',
+  'detectors',
+  'workload',
+  'faults',
+]
+
+/**
+ * Every other duration, rate and law of time of the system, from `1 / factor` to `factor` times its value, uniform on
+ * a logarithmic scale. A law is scaled as a whole, so that it keeps its shape.
+ */
+export function scaledInputs(tree: MapTree, factor: number): Input[] {
+  return inputsWhere(tree, (part, path) => {
+    if (!SYSTEM.includes(path[0]) || path.includes('at') || path.includes('uncertain')) return null
+    const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)
+    if (!(part.kind === 'scalar' || isLaw) || scaled(part, 1) === null) return null
+    const valueAt = (share: number): Tree => scaled(part, exp((2 * share - 1) * log(factor))) ?? part
+    return { range: `1/${factor}..${factor} times`, valueAt }
+  })
+}
+
+/** Multiplies all durations and rates. Null if there are none, or if one of them is uncertain by itself. */
+function scaled(tree: Tree, by: number): Tree | null {
+  let [changed, uncertain] = [false, false]
+  const result = mapTree(tree, part => {
+    uncertain ||= uncertainIn(part) !== null
+    if (part.kind !== 'scalar') return null
+    const ends = part.text.split('..').map(quantityOf)
+    if (!ends.every(end => end !== null) || !ends.some(({ unit, value }) => unit.endsWith('s') && value > 0))
+      return part
+    changed = true
+    return withText(part, ends.map(end => end.write(end.value * by)).join('..'))
+  })
+  return changed && !uncertain ? result : null
+}
+
+type Found = Pick<Input, 'range'> & { valueAt(share: number): Tree }
+
+/** Aliases of one YAML anchor are one input. */
+function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): Input[] {
+  const all = new Map<Tree, Found & { readonly keys: string[] }>()
+  mapTree(tree, (part, path) => {
+    if (path[0] === 'variants') return part
+    const found = find(part, path)
+    if (found === null) return null
+    all.set(part, { ...found, keys: [...(all.get(part)?.keys ?? []), path.join('.')] })
+    return part
+  })
+  return [...all].map(([{ place }, { keys, range, valueAt }]) => ({
+    name: keys.length === 1 ? keys[0] : `${keys[0]} and ${keys.length - 1} more`,
+    range,
+    at: share => keys.map(key => ({ key, keyPlace: place, value: valueAt(share) })),
+  }))
+}

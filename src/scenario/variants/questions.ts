@@ -1,0 +1,49 @@
+import { type Problem, type Source, say, words } from '../../diagnostics/index.js'
+import { differenceParts, measureParts } from '../language/expectations.js'
+import { COST, metricNamed } from '../metrics.js'
+import { missingPeriod } from '../periods.js'
+import { misfit, resolveDifference, resolveMeasure, subjectsOf } from '../resolve/expectations.js'
+import type { DifferenceExpectation, Measure, Scenario } from '../scenario.js'
+import { readingAside, report } from '../shape/reading.js'
+import type { ScalarTree } from '../text/tree.js'
+
+/** The value in the text of an option, such as `--by downtime(shop)`. */
+function valueIn(source: Source): ScalarTree {
+  const start = source.text.indexOf(' ') + 1
+  const place = { source, start, end: source.text.length, byDefault: false }
+  return { kind: 'scalar', place, text: source.text.slice(start), type: 'text', offset: 0 }
+}
+
+/** Reads an option that names a metric of the scenario. Null after a report. */
+export function readMeasure(source: Source, scenario: Scenario, problems: Problem[]): Measure | null {
+  const tree = valueIn(source)
+  if (measureParts(tree.text) !== null) return resolveMeasure(tree, subjectsOf(scenario), readingAside(problems))
+  const help = [words('write `availability(shop)`, `latency(users, p99)` or `cost`')]
+  report({ problems }, 'S119', tree.place, say`this is not a metric with its subject: ${tree.text}`, { help })
+  return null
+}
+
+/** Reads an option that states an expectation on a difference. Null after a report. */
+export function readDifference(source: Source, scenario: Scenario, problems: Problem[]): DifferenceExpectation | null {
+  const tree = valueIn(source)
+  if (differenceParts(tree.text) !== null)
+    return resolveDifference(tree, subjectsOf(scenario), false, readingAside(problems))
+  const help = [words('write `difference(downtime(shop)) <= 5m` or `difference(downtime(shop), new, old) < 0s`')]
+  report({ problems }, 'S119', tree.place, say`this is not an expectation on a difference: ${tree.text}`, { help })
+  return null
+}
+
+/** Why a scenario does not have a metric, or null. */
+export function whyUnmeasured(scenario: Scenario, { metric, subject }: Measure): string | null {
+  if (metric === COST.name) return scenario.costs === undefined ? 'it has no `costs`' : null
+  const subjects = subjectsOf(scenario)
+  const kinds = metricNamed(metric).subjects
+  if (!kinds.some(kind => subjects[kind].has(subject))) return `it has no ${kinds[0]} \`${subject}\``
+  const period = missingPeriod(scenario, metric)
+  if (period !== null) return `a trial has no whole ${period}`
+  const service = scenario.services.find(({ id }) => id === subject)
+  if (metric === 'imbalance' && service?.balancer === null) return 'the service has no balancer'
+  const promised = scenario.expectations.some(e => e.metric === 'availability' && e.subject === subject)
+  const unfit = misfit(metric, service?.redundancy, promised)
+  return unfit === null ? null : `the metric ${unfit}`
+}

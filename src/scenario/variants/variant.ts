@@ -1,0 +1,36 @@
+import { hasErrors, type Problem, say } from '../../diagnostics/index.js'
+import { type Original, readTree } from '../load.js'
+import type { Scenario } from '../scenario.js'
+import { type Entry, entryOf, type MapTree, withoutKeys } from '../text/tree.js'
+import { patched } from './patch.js'
+
+/** Changes to a file, with a name. */
+export interface Patch {
+  readonly name: string
+  readonly changes: readonly Entry[]
+}
+
+/** The entries of `variants:`. */
+export function patchesOf({ tree }: Original): Patch[] {
+  const written = entryOf(tree, 'variants')?.value
+  if (written?.kind !== 'map') return []
+  return written.entries.map(({ key, value }) => ({ name: key, changes: value.kind === 'map' ? value.entries : [] }))
+}
+
+/** Reads a file with changes. Problems are added to the list unless it has them. Null if there are errors. */
+export function readVariant(
+  original: Original,
+  { name, changes }: Patch,
+  problems: Problem[],
+): { readonly scenario: Scenario; readonly tree: MapTree } | null {
+  const found: Problem[] = []
+  const tree = patched(withoutKeys(original.tree, ['variants']), changes, found)
+  const scenario = hasErrors(found) ? null : readTree(tree, original.readFile, found).scenario
+  for (const problem of found) {
+    const { code, span } = problem
+    if (problems.some(old => old.code === code && old.span?.file === span?.file && old.span?.start === span?.start))
+      continue
+    problems.push({ ...problem, help: [...problem.help, say`this concerns the variant ${name}`] })
+  }
+  return scenario === null || hasErrors(found) ? null : { scenario, tree }
+}
