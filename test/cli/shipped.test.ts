@@ -6,9 +6,11 @@ import { type Fake, type FakeOptions, fake, nines } from './fake-world.js'
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'docs/own-protocol'].flatMap(folder => {
+  ['scenarios', 'scenarios/compare', 'docs/own-protocol'].flatMap(folder => {
     const at = new URL(`../../${folder}/`, import.meta.url)
-    return readdirSync(at).map(name => [`/nines/${folder}/${name}`, readFileSync(new URL(name, at), 'utf8')])
+    return readdirSync(at)
+      .filter(name => name.includes('.'))
+      .map(name => [`/nines/${folder}/${name}`, readFileSync(new URL(name, at), 'utf8')])
   }),
 )
 const withPackage = ({ files, ...rest }: FakeOptions = {}): Fake =>
@@ -81,6 +83,12 @@ describe('nines init --from', () => {
     const there = fake({ files: Object.fromEntries([...on.files].filter(([path]) => !path.startsWith('/nines/'))) })
     if (!name.startsWith('lease')) expect(await nines('validate new/copy.yaml', there), there.err()).toBe(0)
     else expect(next).toBe(`run new/copy.yaml --protocol ${join('new', 'majority-lease.mjs')}`)
+  })
+
+  it('proposes to compare a copy that has variants', async () => {
+    const on = withPackage()
+    expect(await nines('init --from cheapest-way', on)).toBe(0)
+    expect(on.err()).toContain('next: nines compare cheapest-way.yaml')
   })
 
   it('copies what it extends, and what that refers to', async () => {

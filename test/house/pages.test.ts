@@ -134,8 +134,10 @@ function fileOf(path: string): { file: string; text: string } | { reason: string
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'docs/own-protocol'].flatMap(folder =>
-    readdirSync(join(ROOT, folder)).map(name => [`/nines/${folder}/${name}`, read(`${folder}/${name}`)]),
+  ['scenarios', 'scenarios/compare', 'docs/own-protocol'].flatMap(folder =>
+    readdirSync(join(ROOT, folder))
+      .filter(name => name.includes('.'))
+      .map(name => [`/nines/${folder}/${name}`, read(`${folder}/${name}`)]),
   ),
 )
 

@@ -17,6 +17,12 @@ const PARTS: readonly Part[] = [
     type: 'Forecast',
   },
   { title: 'Formulas', about: '`nines solve --format json`.', type: 'SolveResult' },
+  {
+    title: 'Comparisons',
+    about: '`nines compare --format json`, and `compareFiles` in a program.',
+    type: 'CompareResult',
+  },
+  { title: 'Influences', about: '`nines compare --what-matters --format json`.', type: 'InfluenceResult' },
   { title: 'Outages', about: '`nines trace --trial N --format json`.', type: 'OutageStory' },
   { title: 'Stretches of time', about: '`nines trace --from --to --format json`.', type: 'SpaceTime' },
 ]

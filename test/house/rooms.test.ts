@@ -35,6 +35,7 @@ const ROOMS: Readonly<Record<string, Room>> = {
   models: { rank: 5, packages: [], blindTo: ['kernel'] },
   experiments: { rank: 7, packages: ['tinypool', 'node:*'] },
   report: { rank: 7, packages: [] },
+  comparison: { rank: 7.25, packages: [] },
   library: { rank: 7.5, packages: ['node:*'] },
   cli: { rank: 8, packages: ['chalk', 'commander', 'node:*'] },
 }
@@ -44,6 +45,8 @@ const SIDE_DOORS: Readonly<Record<string, readonly string[]>> = {
   analysis: ['budgets', 'expression', 'queueing'],
   models: ['outage-kinds'],
   library: ['files'],
+  scenario: ['variants'],
+  statistics: ['decisions'],
 }
 
 const sources = sourcesUnder('src')

@@ -73,7 +73,8 @@ describe('what a reader sees', () => {
     expect(new Set(names.map(([, name]) => name)).size).toBe(names.length)
   })
   it('of one outage', () => expectTranscript('outage.txt', renderStory(story)))
-  it('with --quiet', () => expect(renderVerdict(webShop)).toBe(renderText(webShop).split('\n')[0] + '\n'))
+  it('with --quiet', () =>
+    expect(renderVerdict(webShop)).toBe('FAIL  Web shop in three zones  longest-outage(shop) 3h 12m\n'))
   it('of a forecast', () => {
     const forecast = {
       trials: 200,

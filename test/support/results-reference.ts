@@ -4,9 +4,18 @@ import ts from 'typescript'
 /** The fields of results as Markdown, from the types that carry them and the comments above them. */
 
 const FILES = [
-  ...['result', 'comparison', 'sampled-traffic', 'solve', 'fault-tree', 'story', 'space-time', 'forecast'].map(
-    name => `results/${name}`,
-  ),
+  ...[
+    'result',
+    'comparison',
+    'sampled-traffic',
+    'solve',
+    'fault-tree',
+    'story',
+    'trace-line',
+    'compared',
+    'space-time',
+    'forecast',
+  ].map(name => `results/${name}`),
   ...['interval', 'quantile'].map(name => `statistics/${name}`),
   'kernel/trace',
 ]

@@ -43,6 +43,7 @@ Values have units:
 | drift | \`10ppm\` | of a clock |
 | size | \`512B\`, \`4KiB\`, \`1MB\` | of a message |
 | percentage | \`50%\`, \`150%\` | the sign is required: \`0.5\` and \`50\` are errors |
+| uncertain value | \`{ uncertain: 40d..90d }\` | in place of a duration, share, rate or decimal number that is not known exactly; see [what matters](curves.md#what-matters) |
 | name | \`web\`, \`web-3\`, \`eu/a\` | of a node, a group of nodes, a domain or a service |
 `
 
@@ -194,6 +195,7 @@ const REFERENCES: { readonly [ref: string]: string } = {
   needs: '`any`, `all`, `majority`, `2`, or `2 of 3`',
   range: 'range such as `1m..5m`',
   expectation: 'expectation',
+  patch: '[changes](compare.md#variants)',
   law: 'law of time',
   repair: 'repair',
   call: 'call',
@@ -293,7 +295,7 @@ function metricTable(): string {
   return `## Expectations
 
 An expectation is written \`metric(subject) op threshold\`, where \`op\` is \`>=\`, \`>\`, \`<=\` or \`<\`. \`at 99%\` at the end sets another level than 95%. The
-interval of the metric decides the [verdict](intervals.md).
+interval of the metric decides the [verdict](intervals.md). \`nines compare\` checks [expectations on differences](compare.md#expectations-on-differences).
 
 | metric | subject | meaning | example |
 | --- | --- | --- | --- |

@@ -1,0 +1,56 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { runStudy } from '../../src/experiments/index.js'
+import { compareFiles } from '../../src/index.js'
+import { loadScenario } from '../../src/scenario/index.js'
+import { ROOT } from '../support/sources.js'
+
+const nines = (line: string) =>
+  execFileSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], { cwd: ROOT, encoding: 'utf8' })
+const json = (line: string) => JSON.parse(nines(`${line} --format json`))
+
+const BEST = {
+  'cheapest-way.yaml': 'spare-and-standby',
+  'detect-or-repair.yaml': 'faster-repair',
+  'third-zone-cost.yaml': 'three-zones',
+  'which-balancer.yaml': 'least-connections',
+}
+
+// `-u` writes the reports and the pages again.
+it.each(readdirSync(join(ROOT, 'scenarios/compare')))(
+  '%s has its report, and its answer holds with other seeds',
+  async file => {
+    const [, line] = /^# {3}nines (.*)$/m.exec(readFileSync(join(ROOT, 'scenarios/compare', file), 'utf8'))!
+    await expect(nines(`${line} --format markdown`)).toMatchFileSnapshot(
+      `../../reports/compare/${file.replace('yaml', 'md')}`,
+    )
+    for (const seed of [1, 2, 3]) expect(json(`${line} --seed ${seed}`)).toMatchObject({ best: BEST[file], tied: [] })
+    expect(nines(`run scenarios/compare/${file} -q`)).toMatch(/^PASS/)
+  },
+)
+
+it('one zone is the cheapest where downtime is cheap', () => {
+  expect(json('compare third-zone-cost --by cost --vary costs.per-outage-hour=500').best).toMatch(/^one-zone/)
+})
+
+it('separate runs cannot decide between detection and repair', async () => {
+  const file = 'scenarios/compare/detect-or-repair.yaml'
+  const result = await compareFiles([file], { workers: 1 })
+  expect(result).toEqual(json(`compare ${file}`))
+  const runs = await Promise.all(
+    result.variants.map(({ text }) => runStudy(loadScenario(text, file).scenario!, { workers: 1, file })),
+  )
+  const [best, next] = runs.map(({ services }) => services[0].unavailability)
+  expect(best.high).toBeGreaterThan(next.low)
+})
+
+it.each(['compare.md', 'curves.md'])('docs/%s shows what its commands print', async name => {
+  const page = readFileSync(join(ROOT, 'docs', name), 'utf8')
+  const made = page.replace(
+    /^\$ nines (.*)\n[\s\S]*?^```$/gm,
+    (_, line) => `$ nines ${line}\n${nines(`${line} --color never`)}\`\`\``,
+  )
+  await expect(made).toMatchFileSnapshot(`../../docs/${name}`)
+})
