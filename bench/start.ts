@@ -1,10 +1,9 @@
 // Measures what commands take beside a bare `node`, and the shipped scenarios together; writes docs/measured/start-up.md.
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
-import { resolve } from 'node:path'
 import { median } from './machine.js'
 import { markdownTable } from './markdown-table.js'
+import { run, type Taken } from './process.js'
 
 const ROUNDS = 15
 const NINES = 'dist/cli/main.js'
@@ -15,27 +14,6 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['run', SCENARIO, '--trials', '1'],
   ['solve', SCENARIO],
 ]
-
-interface Taken {
-  /** Seconds. */
-  readonly wall: number
-  readonly cpu: number
-  /** Bytes at the peak. */
-  readonly memory: number
-}
-
-/** Runs a program in a process of its own. */
-function run(args: readonly string[]): Taken {
-  const began = process.hrtime.bigint()
-  const child = spawnSync(process.execPath, ['--require', resolve('bench/resources.cjs'), ...args], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
-  })
-  const wall = Number(process.hrtime.bigint() - began) / 1e9
-  // 1 and 3 are verdicts.
-  if (![0, 1, 3].includes(child.status ?? -1)) throw new Error(`${args.join(' ')}: ${child.stderr}`)
-  return { wall, ...JSON.parse(child.output[3] as string) }
-}
 
 const bare: Taken[] = []
 const runs: Taken[][] = COMMANDS.map(() => [])
