@@ -59,7 +59,8 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
   },
   // Least connections fails the fewest requests, by far, and has the shortest tail.
   balancers: {
-    trials: 1,
+    // With a time-out of 500 ms, round robin fails no request in about one trial of four.
+    trials: 5,
     holds: r =>
       ['turns', 'chance', 'key'].every(id => failed(r, 'load') < failed(r, id) / 4 && p99(r, 'load') < p99(r, id)),
     related: ['exponential: 10ms', 'exponential: 20ms'],
