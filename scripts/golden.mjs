@@ -146,6 +146,18 @@ async function scenarioDigest(name, workers) {
   return ofText(nines.writeResult(await nines.runStudy(scenario, { trials: TRIALS, workers, file })))
 }
 
+async function comparisonDigest(name, workers) {
+  const file = join(ROOT, 'scenarios/compare', name)
+  // The command contains the path of this checkout.
+  const { reproduce: _, ...result } = await nines.compareFiles([file], { simulate: true, maxTrials: 30, workers })
+  return ofText(JSON.stringify(result))
+}
+
+async function onBoth(digest, name) {
+  const [one, two] = [await digest(name, 1), await digest(name, 2)]
+  return one === two ? one : `${one} on one thread, ${two} on two`
+}
+
 async function compute() {
   const digests = {}
   for (const [name, values] of numericCases()) digests[`numerics ${name}`] = ofNumbers(values)
@@ -156,9 +168,10 @@ async function compute() {
   for (const name of readdirSync(join(ROOT, 'scenarios'))
     .filter(name => name.endsWith('.yaml'))
     .sort()) {
-    const [one, two] = [await scenarioDigest(name, 1), await scenarioDigest(name, 2)]
-    digests[`scenario ${name}`] = one === two ? one : `${one} on one thread, ${two} on two`
+    digests[`scenario ${name}`] = await onBoth(scenarioDigest, name)
   }
+  for (const name of readdirSync(join(ROOT, 'scenarios/compare')).sort())
+    digests[`comparison ${name}`] = await onBoth(comparisonDigest, name)
   return digests
 }
 
