@@ -6,8 +6,11 @@ export interface Checkpoint {
   readonly snapshot: WorldSnapshot
 }
 
-const most = 32
+const mostSnapshots = 32
 const firstStride = 1000
+/** A snapshot copies every node. Large fleets therefore get fewer snapshots, at a longer stride. */
+const mostNodeCopies = 200_000
+const eventsPerNode = 10
 
 /**
  * Runs a trial to its end and keeps snapshots. There are at most 32, evenly spread over its events within a factor of
@@ -20,7 +23,9 @@ export function runWithCheckpoints(
 ): { world: World; checkpoints: Checkpoint[] } {
   const world = startWorld(plan, seed, trial)
   let checkpoints: Checkpoint[] = [{ time: world.now, snapshot: world.snapshot() }]
-  let stride = firstStride
+  const { length } = plan.scenario.nodes
+  const most = Math.max(3, Math.min(mostSnapshots, mostNodeCopies / length))
+  let stride = Math.max(firstStride, eventsPerNode * length)
   while (world.run(plan.to, stride) === 'events') {
     checkpoints.push({ time: world.now, snapshot: world.snapshot() })
     if (checkpoints.length < most) continue

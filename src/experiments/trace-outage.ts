@@ -47,7 +47,7 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   const heard: TraceRecord[] = []
   const again = restoreWorld(plan, seed, checkpoint.snapshot, new Trace('story', r => heard.push(r)))
   again.run(began + record.length)
-  const lines = heard.filter(r => concerns(plan, s, r)).flatMap(r => linesOfRecord(plan, r))
+  const lines = heard.filter(concerning(plan, s)).flatMap(r => linesOfRecord(plan, r))
   const shown = withoutRepeats(withoutPast(lines, from, began))
   const kept = trim(shown, began)
   return {
@@ -135,8 +135,8 @@ function withoutRepeats(lines: readonly TraceLine[]): TraceLine[] {
   return told.map(({ line, times }) => (times === 1 ? line : { ...line, text: `${line.text} (${times} times)` }))
 }
 
-/** Whether a record concerns a service. Events of other services, and of nodes that it does not need, do not. */
-function concerns(plan: Plan, s: number, record: TraceRecord): boolean {
+/** Tests whether a record concerns a service. Events of other services, and of nodes that it does not need, do not. */
+function concerning(plan: Plan, s: number): (record: TraceRecord) => boolean {
   const { services, nodes } = plan.scenario
   const involved = new Set<number>()
   const add = (service: number): void => {
@@ -145,13 +145,17 @@ function concerns(plan: Plan, s: number, record: TraceRecord): boolean {
     for (const d of services[service].dependsOn) add(d.service)
   }
   add(s)
-  const source = plan.sources.find(one => one.label === record.source)
-  if (source !== undefined) return source.services.some(service => involved.has(service))
-  // The processes of several services may run on a node.
-  const service = services.findIndex(one => one.id === (record.fields['service'] ?? record.source))
-  if (service >= 0) return involved.has(service)
-  const node = nodes.findIndex(one => one.id === record.source)
-  return node < 0 || plan.servicesOfNode[node].some(one => involved.has(one))
+  const sources = new Map(plan.sources.toReversed().map(one => [one.label, one]))
+  const places = new Map(nodes.map(({ id }, n) => [id, n]))
+  return record => {
+    const source = sources.get(record.source)
+    if (source !== undefined) return source.services.some(service => involved.has(service))
+    // The processes of several services may run on a node.
+    const service = services.findIndex(one => one.id === (record.fields['service'] ?? record.source))
+    if (service >= 0) return involved.has(service)
+    const node = places.get(record.source) ?? -1
+    return node < 0 || plan.servicesOfNode[node].some(one => involved.has(one))
+  }
 }
 
 /** Keeps the lines nearest to the outage's beginning if there are too many. */
