@@ -42,7 +42,7 @@ export default defineConfig(({ mode }) => {
     test: {
       testTimeout: 60_000,
       hookTimeout: 60_000,
-      setupFiles: ['test/support/checked-snapshots.ts'],
+      setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
       // By default, vitest leaves one of two cores idle.
       maxWorkers: Math.max(2, availableParallelism() - 1),
       // All cores run tests, so the background threads of V8 cost time too: compile less, and collect less often.

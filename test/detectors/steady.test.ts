@@ -150,6 +150,8 @@ describe('the typical silence', () => {
       fc.property(config, options => {
         const state = started(options, Array(200).fill(period)) as PhiState
         const told = detectorFor(options).silence(options, period)
+        // A detector that suspects before every heartbeat records no interval.
+        fc.pre(silence(options, state) > period)
         const phi = options.kind === 'phi' && options.tail !== 'exponential' ? options : null
         const usual = phi === null ? 0 : period + 6 * phi.minStdDev + phi.pause
         expect(told).toBe(Math.max(usual, silence(options, state)))
