@@ -71,7 +71,7 @@ describe('a year of elections and heartbeats', () => {
     )
   })
 
-  it('is forecast by a whole trial, and as far more than anyone could wait for in full', () => {
+  it.runIf(FULL_SIZE)('is forecast by a whole trial, and as far more than anyone could wait for in full', () => {
     const told = forecast(scenario, {})
     expect(told.method).toMatch(/^from a look at 1 of the trials/)
     expect(told.eventsPerTrial).toBeLessThan(3e6)

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { RunResult } from '../../src/results/index.js'
 import type { Scenario } from '../../src/scenario/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { loadShipped } from '../support/shipped.js'
 
 // Threads run JavaScript files: these studies are those of the built package.
@@ -33,7 +34,7 @@ describe('a study', () => {
   it.each([
     // Too short for more than one thread to be started, and long enough.
     ['web-shop', 70],
-    ['lock-service', 13],
+    ...(FULL_SIZE ? [['lock-service', 13]] : []),
   ])('gives the same result on one thread and on three: %s', async (name, trials) => {
     const scenario = shipped(name)
     const alone = await experiments.runStudy(scenario, { workers: 1, trials, file })

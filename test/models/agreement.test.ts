@@ -32,7 +32,7 @@ describe('formula against simulation: the share of time, and how often', () => {
     { name: 'active-standby', trials: 4, hotter: 300, horizon: 60 * DAY, spread: 7, services: ['after-10s'] },
   ]
 
-  it.each(cases.filter((_, i) => FULL_SIZE || i % 2 === 0))('$name', async one => {
+  it.each(cases.filter((_, i) => FULL_SIZE || i % 4 === 0))('$name', async one => {
     for (const { z, zOfOutages } of await found(one)) {
       expect(Math.abs(z)).toBeLessThan(CRITICAL)
       expect(Math.abs(zOfOutages)).toBeLessThan(CRITICAL)
