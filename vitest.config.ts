@@ -38,6 +38,8 @@ const builtModules: Plugin = {
 // `npm test` builds first and uses the mode `built`. `npx vitest` runs the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
   const plugins = mode === 'built' ? [builtModules] : []
+  // House tests check the source text and the pages, like a linter. `npm run test:house` runs them.
+  const house = mode === 'built' && process.env['NINES_FULL_SIZE'] !== '1' ? ['test/house/**'] : []
   return {
     test: {
       testTimeout: 60_000,
@@ -55,11 +57,11 @@ export default defineConfig(({ mode }) => {
       server: { deps: { external: [/\/dist\/.*\.js$/] } },
       projects: [
         { extends: true, test: { name: 'mocking', include: mocking, isolate: true } },
-        { extends: true, plugins, test: { name: 'apart', include: isolated, isolate: true } },
+        { extends: true, plugins, test: { name: 'apart', include: isolated, exclude: house, isolate: true } },
         {
           extends: true,
           plugins,
-          test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [long, ...apart], isolate: false },
+          test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [long, ...house, ...apart], isolate: false },
         },
       ],
     },
