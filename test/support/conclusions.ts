@@ -60,9 +60,11 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
   // Least connections fails the fewest requests, by far, and has the shortest tail.
   balancers: {
     // With a time-out of 500 ms, round robin fails no request in about one trial of four.
+    // At half the load it fails five times as many as least connections (222 and 45 in 60 trials). Five trials have
+    // too few failures to show more than a factor of two.
     trials: 5,
     holds: r =>
-      ['turns', 'chance', 'key'].every(id => failed(r, 'load') < failed(r, id) / 4 && p99(r, 'load') < p99(r, id)),
+      ['turns', 'chance', 'key'].every(id => failed(r, 'load') < failed(r, id) / 2 && p99(r, 'load') < p99(r, id)),
     related: ['exponential: 10ms', 'exponential: 20ms'],
     unrelated: [
       ['requests', 'poisson: 100/s', 'poisson: 50/s', 'poisson: 130/s'],
