@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { sha256 } from '../numerics/index.js'
 import type { Scenario } from './scenario.js'
 
 /**
@@ -8,9 +8,8 @@ import type { Scenario } from './scenario.js'
 export function scenarioDigest(scenario: Scenario): string {
   const { description: _, schedule: _steps, ...rest } = scenario
   const expectations = rest.expectations.map(({ span: _span, ...expectation }) => expectation)
-  return createHash('sha256')
-    .update(canonical({ ...rest, expectations }))
-    .digest('hex')
+  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, expectations })))
+  return Array.from(digest, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 
 /** JSON with sorted keys. Numbers that JSON does not support are written by name. */
