@@ -44,11 +44,11 @@ export class Moments {
 
   /** Converts records in order of time. Times stay those of the simulation. */
   of(records: readonly TraceRecord[]): Moment[] {
-    const moments = records.flatMap(record => this.#moment(record) ?? []).filter(({ at }) => at >= this.#from)
+    const moments = records.flatMap(record => this.one(record) ?? []).filter(({ at }) => at >= this.#from)
     return moments.filter((moment, i) => moment.kind !== 'timer' || causes(moments, i))
   }
 
-  #moment(record: TraceRecord): Moment | null {
+  one(record: TraceRecord): Moment | null {
     const { time: at, source, what, fields } = record
     const whole = this.#ofAll(record)
     if (whole !== null) return whole

@@ -139,7 +139,7 @@ function withoutRepeats(lines: readonly TraceLine[]): TraceLine[] {
 }
 
 /** Tests whether a record concerns a service. Events of other services, and of nodes that it does not need, do not. */
-function concerning(plan: Plan, s: number): (record: TraceRecord) => boolean {
+export function concerning(plan: Plan, s: number): (record: TraceRecord) => boolean {
   const { services, nodes } = plan.scenario
   const involved = new Set<number>()
   const add = (service: number): void => {

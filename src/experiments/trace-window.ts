@@ -1,8 +1,9 @@
-import { compile, type LeapWatcher, type Plan, startWorld, type World, worldBeside } from '../cluster/index.js'
+import { compile, type LeapWatcher, type Plan, startWorld, type World } from '../cluster/index.js'
 import { NO_TRACE, Trace, type TraceRecord } from '../kernel/index.js'
 import { type Lane, operand, type SpaceTime, shellCommand, version } from '../results/index.js'
 import { kindOf, leadService, roundOf, type Scenario } from '../scenario/index.js'
 import { printDuration } from '../units/index.js'
+import { worldOfLeap } from './leapt-records.js'
 import { Moments } from './moments.js'
 import { summaryOf } from './scenario-summary.js'
 import type { TrialOptions } from './trace-trial.js'
@@ -119,18 +120,13 @@ class Window implements LeapWatcher {
     return g === this.#plan.groupOfService[this.#service] && this.#world.now <= this.#to && until >= this.#lead
   }
 
-  see(g: number, before: ReturnType<World['snapshot']>, by: readonly number[]): void {
+  see(_: number, before: ReturnType<World['snapshot']>, by: readonly number[]): void {
     const began = this.#world.now
     const lead = Math.max(began, this.#lead)
     const end = began + Math.max(...by)
     if (end <= lead) return
-    const beside = worldBeside(this.#plan, this.#seed, before, g, Math.max(began, this.#from))
-    beside.run(lead)
-    const hear = (record: TraceRecord): void => {
-      const owner = this.#owner(record)
-      if (owner >= 0 && record.time > lead && record.time <= began + by[owner]) this.#hear(record)
-    }
-    beside.trace = new Trace('detail', hear)
+    const leap = { service: this.#service, began, before, by }
+    const beside = worldOfLeap(this.#plan, this.#seed, leap, { lead, from: this.#from }, record => this.#hear(record))
     this.#run(beside, end)
   }
 
@@ -157,14 +153,6 @@ class Window implements LeapWatcher {
     if (what === 'up' || what === 'down') return source === id
     if (what === 'stopped' || what === 'started' || what === 'managed') return members.some(n => nodes[n].id === source)
     return this.#plan.sources.some(one => one.label === source && one.services.includes(this.#service))
-  }
-
-  /** The member whose cadence a record of the second world belongs to, or -1. A message belongs to its sender. */
-  #owner({ source, fields }: TraceRecord): number {
-    const { nodes, services } = this.#plan.scenario
-    const { members, id } = services[this.#service]
-    if (fields['service'] !== id) return -1
-    return members.findIndex(n => nodes[n].id === (fields['from'] ?? source))
   }
 
   /** The state at the beginning of the interval. */

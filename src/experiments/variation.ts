@@ -70,3 +70,14 @@ function withTraffic(scenario: Scenario, mode: TrafficMode): Scenario {
   if (refused !== undefined) throw new RangeError(`requests of ${refused.of} cannot be sampled: ${refused.why}`)
   return { ...scenario, traffic: sampledTraffic(scenario) }
 }
+
+/** The variation that the options of a result stand for. */
+export function variationIn(options: readonly string[]): Variation {
+  const chosen = <T extends string>(flag: string, values: readonly T[]): T | undefined =>
+    values.find(value => options.some((word, i) => word === flag && options[i + 1] === value))
+  return {
+    fidelity: chosen('--fidelity', ['leap', 'full']),
+    traffic: chosen('--traffic', ['full', 'sampled']),
+    timeOnly: options.includes('--time-only'),
+  }
+}

@@ -99,6 +99,8 @@ export interface Counterexample {
   readonly members: readonly string[]
   /** Rate error of each member's clock, in parts per million. */
   readonly drift: readonly number[]
+  /** The protocol's name for its rounds, such as term or ballot. */
+  readonly round?: string
   /** The steps. */
   readonly story: readonly StoryRow[]
   /** The status of each member at the end, if the property broke after the last step; else empty. */
@@ -118,6 +120,16 @@ export interface StoryRow {
   readonly kind: string
   /** The sender of a message; -1 for other steps. */
   readonly from: number
+  /** The step, from 1, that sent the message; 0 for the start. Absent for other steps. */
+  readonly sentIn?: number
+  /** The status of the member after the step; absent while it is down. */
+  readonly status?: {
+    readonly role: string
+    readonly round: number
+    readonly serving: boolean
+    readonly log: number
+    readonly commit: number
+  }
   /** What happened to the member. */
   readonly event: string
   /** What changed, and what the member did. */

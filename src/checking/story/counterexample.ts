@@ -109,6 +109,7 @@ export function counterexampleOf({ of, subject, played, foundSteps }: Finding): 
     message,
     help,
     foundSteps,
+    round: subject.traits.round,
     members: subject.names,
     drift: played.story.drift,
     story,

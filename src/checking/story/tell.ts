@@ -93,8 +93,15 @@ export function tell(subject: Subject, { story, host: original }: Played): Story
         : []),
     ]
     const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
-    return { at, member: m, kind, from: kind === 'receive' ? step.peer : -1, event, effects, broken }
+    const sender = kind === 'receive' ? { from: step.peer, sentIn: step.envelope!.origin + 1 } : { from: -1 }
+    return { at, member: m, kind, ...sender, ...statusField(member.status), event, effects, broken }
   })
+}
+
+function statusField(status: Status | null): Pick<StoryRow, 'status'> {
+  if (status === null) return {}
+  const { role, term: round, serving, lastIndex: log, commitIndex: commit } = status
+  return { status: { role, round, serving, log, commit } }
 }
 
 function arrivalOf({ patience }: Subject, envelope: Envelope | null, at: number): string {
