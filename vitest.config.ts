@@ -24,7 +24,7 @@ const long = 'test/long/**'
 
 /**
  * Redirects imports of `src` to `dist`, which Node loads itself. In modules that vitest loads, every use of an import
- * calls a getter, and simulations are much slower. `cli` is not redirected, because `dist/cli` is a bundle.
+ * calls a getter, and simulations are much slower. `cli` and `studio` are not redirected, because they are bundled.
  */
 const builtModules: Plugin = {
   name: 'built-modules',
@@ -32,7 +32,7 @@ const builtModules: Plugin = {
   resolveId(id, importer) {
     if (importer === undefined || !id.startsWith('.')) return null
     const [folder, ...path] = relative(import.meta.dirname, resolve(dirname(importer), id)).split(sep)
-    return folder === 'src' && path[0] !== 'cli' ? join(import.meta.dirname, 'dist', ...path) : null
+    return folder === 'src' && !['cli', 'studio'].includes(path[0]) ? join(import.meta.dirname, 'dist', ...path) : null
   },
 }
 

@@ -1,8 +1,9 @@
 // Bundles the command line into dist/cli, since hundreds of modules take several times longer to load than a few files do.
 // The other folders of dist stay as the compiler wrote them: they are what importers of the package load.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
+import { licencesOf } from './licences.mjs'
 
 const FOLDER = 'dist/cli'
 
@@ -58,32 +59,7 @@ const { output } = await bundle.write({
 })
 await bundle.close()
 
-/** The files that were bundled, by the folder of their package. */
-const packages = new Map()
-for (const id of output.flatMap(file => (file.type === 'chunk' ? file.moduleIds : []))) {
-  const folder = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(id)?.[0]
-  if (folder !== undefined) packages.set(folder, [...(packages.get(folder) ?? []), id])
-}
-
-/** The licence of a package word for word, as licences ask: from its own file, or from its page and its source. */
-function noticeOf([folder, files]) {
-  const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'))
-  const own = readdirSync(folder).find(entry => /^licen[cs]e/i.test(entry))
-  const texts =
-    own === undefined
-      ? [/^licen[cs]e.*/ims.exec(readFileSync(`${folder}/README.md`, 'utf8'))?.[0], ...files.map(copyrightIn)]
-      : [readFileSync(`${folder}/${own}`, 'utf8')]
-  const found = texts.filter(text => text !== undefined && /copyright/i.test(text))
-  if (found.length === 0) throw new Error(`${name} does not tell its licence: leave it out of the bundle`)
-  return [`${name} ${version} (${license})`, ...found.map(text => text.trim())].join('\n\n')
-}
-
-/** The comment at the head of a file that says whose it is. */
-function copyrightIn(file) {
-  const [head] = /^(\s*\/\/.*\n|\s*\n)*/.exec(readFileSync(file, 'utf8')) ?? ['']
-  return /copyright/i.test(head) ? head.replace(/^\/\/ ?/gm, '') : undefined
-}
-
-const notices = [...packages].sort(([a], [b]) => (a < b ? -1 : 1)).map(noticeOf)
-const text = ['The files beside this one contain parts of these packages.', ...notices]
-writeFileSync(`${FOLDER}/THIRD-PARTY-LICENSES.txt`, `${text.join(`\n\n${'-'.repeat(80)}\n\n`)}\n`)
+writeFileSync(
+  `${FOLDER}/THIRD-PARTY-LICENSES.txt`,
+  licencesOf(output, 'The files beside this one contain parts of these packages.'),
+)

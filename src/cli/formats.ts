@@ -1,8 +1,8 @@
 /** Formats of results. They are apart from the renderers, so that help does not load those. */
-export const FORMATS = ['text', 'json', 'markdown', 'junit', 'csv'] as const
+export const FORMATS = ['text', 'json', 'markdown', 'junit', 'csv', 'html'] as const
 export type Format = (typeof FORMATS)[number]
 
-export const COMPARE_FORMATS = ['text', 'json', 'markdown', 'csv'] as const
+export const COMPARE_FORMATS = ['text', 'json', 'markdown', 'csv', 'html'] as const
 export type CompareFormat = (typeof COMPARE_FORMATS)[number]
 
 /** Formats of the problems of a scenario. */

@@ -3,19 +3,22 @@ import type { RunResult, TrialRow } from '../results/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
 import { fileError } from './failure.js'
 import type { Format } from './formats.js'
-import type { Refused } from './load.js'
+import type { Loaded, Refused } from './load.js'
 import type { World } from './world.js'
 
 export interface OutputOptions {
   readonly format: Format
   readonly color: ColorChoice
   readonly quiet: boolean
+  readonly light?: boolean
   /** Null or `-` for standard output. */
   readonly output: string | null
 }
 
 export interface Outcome {
   readonly results: readonly RunResult[]
+  /** The scenario of each result. */
+  readonly files: readonly Loaded[]
   readonly rows: readonly TrialRow[]
   /** Files that could not run; JUnit output has an error for each. */
   readonly refused: readonly Refused[]
@@ -24,7 +27,7 @@ export interface Outcome {
 /** All results as one document in the format asked for. */
 export async function renderResults(
   world: World,
-  { results, rows, refused }: Outcome,
+  { results, files, rows, refused }: Outcome,
   options: OutputOptions,
 ): Promise<string> {
   switch (options.format) {
@@ -33,6 +36,8 @@ export async function renderResults(
       const { writeResult } = await import('../results/index.js')
       return writeResult(results.length + refused.length === 1 ? results[0] : results)
     }
+    case 'html':
+      return renderPage(world, results, { files, light: options.light, refused })
     case 'csv':
       return renderTrialsCsv(rows)
     default:
@@ -43,6 +48,10 @@ export async function renderResults(
       })
   }
 }
+
+/** Loads the charts only when a page is written. */
+export const renderPage: typeof import('./pages.js').renderPage = async (...args) =>
+  (await import('./pages.js')).renderPage(...args)
 
 /** Colours and symbols of text output. A file gets the same text on every terminal. */
 export function lookFor(world: World, color: ColorChoice, output: string | null): TextOptions {

@@ -4,11 +4,12 @@ import { calcCommand } from './commands/calc.js'
 import { addCheck } from './commands/check-forms.js'
 import { addCompare, addMerge } from './commands/compare-forms.js'
 import type { Shell } from './commands/completion.js'
+import { addPages } from './commands/page-forms.js'
 import { limitIn, limitReached } from './failure.js'
 import { FORMATS, PROBLEM_FORMATS } from './formats.js'
 import { CliExit, EXIT } from './io.js'
 import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
-import { fidelity, format, listed, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
+import { fidelity, format, light, listed, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
 import type { World } from './world.js'
 
 /**
@@ -63,6 +64,7 @@ const EXAMPLES = `Examples:
   $ nines check store.yaml           search for faults that break its protocol
   $ nines trace shop.yaml --trial 17 --outage worst
                                      the timeline of one outage
+  $ nines studio shop.yaml           edit, run and watch it in a browser
 `
 
 const EXIT_CODES = `
@@ -103,6 +105,7 @@ function commandLine(world: World, report: Report): Command {
   addCheck(program, world, report)
   addTrace(program, world, report, color)
   program.addCommand(calcCommand(world, color))
+  addPages(program, world, report)
   addMerge(program, world, report)
   addScenarioCommands(program, world, report, color)
   return program
@@ -132,6 +135,7 @@ function addRun(program: Command, world: World, report: Report, color: Color): v
     .addOption(resume())
     .addOption(workers())
     .addOption(format(FORMATS))
+    .addOption(light())
     .option('--service <id>', 'report only this service; the exit code still covers all promises')
     .option('-o, --output <file>', 'write the results to a file instead of standard output')
     .option(
@@ -144,6 +148,7 @@ function addRun(program: Command, world: World, report: Report, color: Color): v
       'before',
       `Examples:
   $ nines run shop.yaml --precision 5%
+  $ nines run shop.yaml --format html -o shop.html
   $ nines run shop.yaml pair.yaml --format junit -o results.xml
 
 Variants and baselines: nines compare --help
@@ -174,7 +179,8 @@ function addSolve(program: Command, world: World, report: Report, color: Color):
     .option('--seed <text>', 'seed of those draws; any text')
     .option('--mission-time <hours>', 'fault trees: mission time (default: 8760, a year)', hours)
     .option('--independent', 'fault trees: leave out common causes')
-    .addOption(format(['text', 'json', 'markdown']))
+    .addOption(format(['text', 'json', 'markdown', 'html']))
+    .addOption(light())
     .option('-o, --output <file>', 'write the answer to a file instead of standard output')
     .option('-q, --quiet', 'print only the verdict line of each scenario or top event')
     .addHelpText(
@@ -200,7 +206,11 @@ function addTrace(program: Command, world: World, report: Report, color: Color):
       'Runs one trial again and prints the timeline of an outage: what failed, when it was detected, and what followed. With --from and --to, prints everything the members of a service did: every message, timer, role and write.',
     )
     .argument('<file>', 'scenario file')
-    .option('--trial <n>', 'number of the trial, as reports name it (default with --from and --to: 1)', trialCount)
+    .option(
+      '--trial <n>',
+      'number of the trial, as reports name it (default with --from and --to: 1; for a picture of an outage: the worst trial)',
+      trialCount,
+    )
     .option('--outage <which>', 'worst (the default), or the number of the outage in the trial, from 1', outageChoice)
     .option('--from <time>', 'start of the interval, from the start of measuring; -2s is in the warm-up', moment)
     .option('--to <time>', 'end of the interval', moment)
@@ -209,13 +219,15 @@ function addTrace(program: Command, world: World, report: Report, color: Color):
     .addOption(fidelity())
     .addOption(traffic())
     .option('--time-only', TIME_ONLY)
-    .addOption(format(['text', 'json']))
+    .addOption(format(['text', 'json', 'html', 'svg', 'perfetto']))
+    .addOption(light())
     .option('-o, --output <file>', 'write the timeline to a file instead of standard output')
     .addHelpText(
       'before',
       `Examples:
   $ nines trace shop.yaml --trial 17 --outage worst
   $ nines trace store.yaml --from 10s --to 12s     messages between members
+  $ nines trace store.yaml --format html -o outage.html
 `,
     )
     .action(async (file: string, options) => {

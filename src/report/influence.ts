@@ -15,32 +15,32 @@ export function renderInfluenceText(
   options: TextOptions & { readonly quiet?: boolean },
 ): string {
   const page = new Page(options)
-  headline(page, null, answerOf(result), '')
+  headline(page, null, influenceAnswer(result), '')
   if (options.quiet) return page.toString()
   page.text(result.name, 6, page.paint.faint)
-  tableLines(page, tableOf(result))
+  tableLines(page, influenceTable(result))
   noteLines(page, result.notes)
   page.gap()
-  for (const { label, value } of factsOf(result)) page.field(label, value)
+  for (const { label, value } of influenceFacts(result)) page.field(label, value)
   page.command('reproduce', result.reproduce)
   return page.toString()
 }
 
 export function renderInfluenceMarkdown(result: InfluenceResult, quiet = false): string {
-  if (quiet) return summary(`${result.name}: ${answerOf(result)}`, tableOf(result), '')
+  if (quiet) return summary(`${result.name}: ${influenceAnswer(result)}`, influenceTable(result), '')
   const blocks = [
     `# ${forMarkdown(result.name)}`,
-    `**${forMarkdown(answerOf(result))}**`,
-    plainTable(tableOf(result)),
+    `**${forMarkdown(influenceAnswer(result))}**`,
+    plainTable(influenceTable(result)),
     notesList(result.notes),
-    factTable(factsOf(result)),
+    factTable(influenceFacts(result)),
     fenced(result.reproduce, 'sh'),
   ]
   return `${blocks.filter(block => block !== '').join('\n\n')}\n`
 }
 
 /** Inputs whose intervals overlap that of the first cannot be ranked against it. */
-function answerOf({ inputs, by }: InfluenceResult): string {
+export function influenceAnswer({ inputs, by }: InfluenceResult): string {
   const found = inputs.filter(({ total }) => total.low > 0)
   if (found.length === 0) return `no influence found on ${by.text}`
   const leading = found.filter(({ total }) => total.high >= found[0].total.low).length
@@ -51,7 +51,7 @@ function indexText({ low, value, high }: Estimate): string {
   return high < 0.005 ? '<1%' : `[${[low, value, high].map(share => percent(share, 1)).join(' ')}]`
 }
 
-function tableOf({ inputs }: InfluenceResult): Table {
+export function influenceTable({ inputs }: InfluenceResult): Table {
   const rows = inputs.map(({ name, range, total, first }) => [
     name,
     range,
@@ -61,7 +61,15 @@ function tableOf({ inputs }: InfluenceResult): Table {
   return { titles: ['input', 'range', 'share of variance', 'alone'], rows }
 }
 
-function factsOf({ by, mean, fromInputs, fromTrials, studyTrials, trials, points }: InfluenceResult): Fact[] {
+export function influenceFacts({
+  by,
+  mean,
+  fromInputs,
+  fromTrials,
+  studyTrials,
+  trials,
+  points,
+}: InfluenceResult): Fact[] {
   const spread = (size: number): string => `a standard deviation of ${amountText(size, by)}`
   const noise = `can reduce ${spread(fromTrials)}, which a study of ${counted(studyTrials, 'trial')} has`
   const method = trials === 0 ? 'by formula' : `${counted(trials, 'trial')} for each scenario`

@@ -30,7 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 
 describe('below cli', () => {
   it('nothing is called that could differ between machines, moments or places', () => {
-    const sources = sourcesUnder('src').filter(file => roomOf(file.path) !== 'cli')
+    const sources = sourcesUnder('src').filter(file => !['cli', 'studio'].includes(roomOf(file.path)))
     const used = new Set<string>()
     const breaches: string[] = []
     for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.text])))) {

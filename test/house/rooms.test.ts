@@ -31,16 +31,26 @@ const ROOMS: Readonly<Record<string, Room>> = {
   measures: { rank: 3, packages: [] },
   results: { rank: 3, packages: ['zod'] },
   judges: { rank: 3, packages: [] },
-  scenario: { rank: 4, packages: ['yaml', 'node:crypto'], blindTo: ['kernel'] },
+  scenario: { rank: 4, packages: ['yaml'], blindTo: ['kernel'] },
   cluster: { rank: 5, packages: [], blindTo: ['analysis', 'results'] },
   models: { rank: 5, packages: [], blindTo: ['kernel'] },
   importers: { rank: 5, packages: ['yaml'] },
   checking: { rank: 6, packages: ['tinypool', 'node:*'], blindTo: ['cluster', 'kernel'] },
   experiments: { rank: 7, packages: ['tinypool', 'node:*'] },
-  report: { rank: 7, packages: [] },
+  report: { rank: 7, packages: ['d3-scale', 'd3-shape'] },
   comparison: { rank: 7.25, packages: [] },
   library: { rank: 7.5, packages: ['node:*'] },
   testing: { rank: 7.75, packages: ['node:*'] },
+  studio: {
+    rank: 8,
+    packages: [
+      ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map(
+        name => `@codemirror/${name}`,
+      ),
+      '@lezer/highlight',
+      'zod',
+    ],
+  },
   cli: { rank: 8, packages: ['chalk', 'commander', 'node:*'] },
 }
 
@@ -51,7 +61,7 @@ const SIDE_DOORS: Readonly<Record<string, readonly string[]>> = {
   models: ['outage-kinds'],
   library: ['files', 'options'],
   protocols: ['mutants'],
-  report: ['checks', 'histories'],
+  report: ['checks', 'histories', 'html', 'timeline'],
   scenario: ['variants'],
   statistics: ['decisions'],
 }
@@ -67,7 +77,7 @@ describe('the rooms of the house', () => {
   it('each have a manifest, and nothing lies beside them but the root of the package', () => {
     const paths = new Set(sources.map(file => file.path))
     for (const room of Object.keys(ROOMS)) {
-      const door = room === 'cli' ? `src/${room}/main.ts` : `src/${room}/index.ts`
+      const door = room === 'cli' || room === 'studio' ? `src/${room}/main.ts` : `src/${room}/index.ts`
       expect(paths, `${room} has no ${door}`).toContain(door)
     }
     expect([...paths].filter(path => roomOf(path) === '')).toEqual(['src/index.ts'])

@@ -28,7 +28,7 @@ import type { ColorChoice } from '../appearance.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { type Input, nameOf, showProblems } from '../load.js'
-import { checkOutput, emit, lookFor } from '../output.js'
+import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import { progressOn } from '../progress.js'
 import type { World } from '../world.js'
 
@@ -49,7 +49,7 @@ export interface HistoryOptions {
   readonly initial?: string
   /** Microseconds for each file. */
   readonly time?: number
-  readonly format: HistoryFormat
+  readonly format: HistoryFormat | 'html'
   readonly output?: string
   readonly quiet?: boolean
   readonly color: ColorChoice
@@ -85,7 +85,11 @@ export async function checkHistories(inputs: readonly Input[], options: HistoryO
   } finally {
     release()
   }
-  await emit(world, renderHistories(all, format, { ...lookFor(world, color, output), quiet }), output)
+  const text =
+    format === 'html'
+      ? await renderPage(world, all)
+      : renderHistories(all, format, { ...lookFor(world, color, output), quiet })
+  await emit(world, text, output)
   if (all.length < inputs.length)
     world.stderr.write(`interrupted: ${counted(inputs.length - all.length, 'file')} not checked\n`)
   const some = (verdict: Judged['verdict']): boolean => all.some(one => one.verdict === verdict)

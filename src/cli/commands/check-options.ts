@@ -17,7 +17,7 @@ export interface Options extends Omit<CheckOptions, 'file'> {
   readonly model?: string
   readonly initial?: string
   readonly workers?: number
-  readonly format: 'text' | 'json' | 'markdown' | 'junit'
+  readonly format: 'text' | 'json' | 'markdown' | 'junit' | 'html'
   readonly output?: string
   readonly quiet?: boolean
   readonly color: ColorChoice

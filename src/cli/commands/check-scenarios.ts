@@ -21,7 +21,7 @@ import { executing } from '../executing.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { type Input, type Loaded, type Refused, scenarioFrom, shown, showProblems, withoutRefused } from '../load.js'
-import { checkOutput, emit, lookFor } from '../output.js'
+import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import type { World } from '../world.js'
 import { type Options, refuseUnused } from './check-options.js'
 import { refitted, saveStory } from './check-stories.js'
@@ -63,7 +63,11 @@ export async function checkScenarios(inputs: readonly Input[], given: Options, w
     return execution.stop.requested
   })
   if (results.length > 0 || format === 'junit') {
-    await emit(world, renderChecks(results, format, { ...lookFor(world, color, output), quiet, refused }), output)
+    const text =
+      format === 'html'
+        ? await renderPage(world, results, { refused })
+        : renderChecks(results, format, { ...lookFor(world, color, output), quiet, refused })
+    await emit(world, text, output)
   }
   for (const show of errors) show()
   if (interrupted) return EXIT.interrupted

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { COMPARE_FORMATS, FORMATS } from '../formats.js'
 import { factor, timeLimit, twoUpTo } from '../options.js'
-import { fidelity, format, listed, resume, shard, TIME_ONLY, traffic, workers } from '../study-options.js'
+import { fidelity, format, light, listed, resume, shard, TIME_ONLY, traffic, workers } from '../study-options.js'
 import type { World } from '../world.js'
 
 type Report = (code: number) => void
@@ -72,7 +72,8 @@ export function addCompare(program: Command, world: World, report: Report): void
     .addOption(resume())
     .addOption(workers())
     .addOption(format(COMPARE_FORMATS))
-    .option('-o, --output <file>', 'write to a file; .csv, .json and .md choose the format')
+    .addOption(light())
+    .option('-o, --output <file>', 'write to a file; .csv, .html, .json and .md choose the format')
     .option('--dry-run', 'count the variants and forecast the run time')
     .option('-q, --quiet', 'print only the answer; in Markdown, ten lines')
     .addHelpText('before', EXAMPLES)
@@ -90,7 +91,8 @@ export function addMerge(program: Command, world: World, report: Report): void {
     .argument('<file...>', 'all parts, in any order')
     .addOption(workers())
     .addOption(format(FORMATS))
-    .option('-o, --output <file>', 'write to a file; .csv, .json and .md choose the format')
+    .addOption(light())
+    .option('-o, --output <file>', 'write to a file; .csv, .html, .json and .md choose the format')
     .option('-q, --quiet', 'print only the verdict; in Markdown, ten lines')
     .action(async (files: string[], options, command: Command) => {
       const { merge } = await import('./merge.js')

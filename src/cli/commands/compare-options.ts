@@ -18,6 +18,7 @@ export interface CompareOptions extends CompareRequest {
   readonly resume?: string
   readonly workers?: number
   readonly format: CompareFormat
+  readonly light?: boolean
   readonly output?: string
   readonly dryRun?: boolean
   readonly quiet?: boolean

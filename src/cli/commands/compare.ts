@@ -25,7 +25,7 @@ import { usageError } from '../failure.js'
 import { CliExit, EXIT } from '../io.js'
 import { openJournal } from '../journal.js'
 import { type Loaded, loadAll, showProblems } from '../load.js'
-import { checkOutput, emit, lookFor, toFile } from '../output.js'
+import { checkOutput, emit, lookFor, renderPage, toFile } from '../output.js'
 import { readStored, sealed } from '../stored-file.js'
 import type { World } from '../world.js'
 import { forecastOf, paceOf } from './compare-forecast.js'
@@ -113,7 +113,7 @@ async function carryOut(
     compare(design, {
       ...execution,
       store,
-      timelines: format === 'json',
+      timelines: format === 'json' || format === 'html',
       ...(time !== undefined && { isLate: () => 1000 * world.now() >= time }),
       ...(format === 'csv' && !isCurve && { onRows: keep }),
     }),
@@ -122,13 +122,14 @@ async function carryOut(
   const renderers = {
     text: () => text(output),
     json: () => asJson(result),
+    html: () => renderPage(world, [result], { files: files.length === 1 ? files : [], light: options.light }),
     markdown: () => renderCompareMarkdown(result, quiet),
     csv: () =>
       isCurve
         ? renderCurveCsv(result)
         : renderTrialsCsv([...rows.values()].flatMap(own => own.sort((a, b) => a.trial - b.trial))),
   }
-  await emit(world, renderers[format](), output)
+  await emit(world, await renderers[format](), output)
   // CSV has no place for the answer.
   if (format === 'csv' && toFile(output)) world.stdout.write(text(null))
   if (result.stopped === 'interrupted') return EXIT.interrupted
@@ -149,9 +150,10 @@ async function influence(inquiry: Inquiry, options: CompareOptions, world: World
   const renderers = {
     text: () => renderInfluenceText(result, { ...lookFor(world, options.color, output), quiet }),
     json: () => asJson(result),
+    html: () => renderPage(world, [result], { files: inquiry.files, light: options.light }),
     markdown: () => renderInfluenceMarkdown(result, quiet),
     csv: () => renderInfluenceCsv(result),
   }
-  await emit(world, renderers[options.format](), output)
+  await emit(world, await renderers[options.format](), output)
   return EXIT.ok
 }

@@ -15,6 +15,7 @@ import { runLoaded } from './run.js'
 export interface MergeOptions {
   readonly color: ColorChoice
   readonly format: Format
+  readonly light?: boolean
   readonly output?: string
   readonly workers?: number
   readonly quiet?: boolean

@@ -31,6 +31,7 @@ export interface RunOptions {
   readonly resume?: string
   readonly service?: string
   readonly format: Format
+  readonly light?: boolean
   readonly output?: string
   readonly trace?: string
   readonly dryRun?: boolean
@@ -80,10 +81,16 @@ export async function runLoaded(
   const { results, rows, interrupted, full } = await studies(scenarios, options, world, store)
   const text = await renderResults(
     world,
-    { results: service === undefined ? results : results.map(result => limitedTo(service, result)), rows, refused },
+    {
+      results: service === undefined ? results : results.map(result => limitedTo(service, result)),
+      files: scenarios,
+      rows,
+      refused,
+    },
     {
       format: options.format,
       color: options.color,
+      light: options.light,
       quiet: options.quiet === true,
       output: options.output ?? null,
     },
@@ -158,7 +165,7 @@ async function studies(scenarios: readonly Loaded[], options: RunOptions, world:
         for (const row of all) if (row.service === (options.service ?? row.service)) rows.push(row)
       }
       const wanted = {
-        ...(options.format === 'json' && { text: original.text }),
+        ...((options.format === 'json' || options.format === 'html') && { text: original.text }),
         ...(options.format === 'csv' && { onRows }),
       }
       try {

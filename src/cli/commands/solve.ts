@@ -19,8 +19,17 @@ import { exitCode, type FaultTreeResult, type SolveResult, worst } from '../../r
 import type { ColorChoice } from '../appearance.js'
 import { usageError } from '../failure.js'
 import { CliExit, EXIT } from '../io.js'
-import { type Input, nameOf, readInput, scenarioFrom, shown, showProblems, withoutRefused } from '../load.js'
-import { checkOutput, emit, lookFor } from '../output.js'
+import {
+  type Input,
+  type LoadedFiles,
+  nameOf,
+  readInput,
+  scenarioFrom,
+  shown,
+  showProblems,
+  withoutRefused,
+} from '../load.js'
+import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import type { World } from '../world.js'
 
 export interface SolveCommandOptions {
@@ -33,7 +42,8 @@ export interface SolveCommandOptions {
   readonly seed?: string
   readonly missionTime?: number
   readonly independent?: boolean
-  readonly format: 'text' | 'json' | 'markdown'
+  readonly format: 'text' | 'json' | 'markdown' | 'html'
+  readonly light?: boolean
   readonly output?: string
   readonly quiet?: boolean
 }
@@ -77,16 +87,18 @@ async function solveScenarios(inputs: readonly Input[], options: SolveCommandOpt
   const results = scenarios.map(({ scenario, draft, file }) =>
     solveScenario(scenario, { file, draft, cutSets, reproduce: commandOf([file], options) }),
   )
-  await emit(world, await renderScenarios(results, options, world), options.output ?? null)
+  await emit(world, await renderScenarios(results, { scenarios, refused }, options, world), options.output ?? null)
   return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
 }
 
 async function renderScenarios(
   results: readonly SolveResult[],
+  { scenarios: files, refused }: LoadedFiles,
   options: SolveCommandOptions,
   world: World,
 ): Promise<string> {
   if (options.format === 'json') return (await import('../../results/index.js')).writeSolveResults(results)
+  if (options.format === 'html') return renderPage(world, results, { files, refused, light: options.light })
   return renderSolutions(results, options.format, {
     ...lookFor(world, options.color, options.output ?? null),
     quiet: options.quiet,
@@ -120,6 +132,7 @@ async function solveTrees(inputs: readonly Input[], options: SolveCommandOptions
 
 async function renderTrees(result: FaultTreeResult, options: SolveCommandOptions, world: World): Promise<string> {
   if (options.format === 'json') return (await import('../../results/index.js')).writeFaultTreeResult(result)
+  if (options.format === 'html') return renderPage(world, [result])
   if (options.format === 'markdown') return renderFaultTreeMarkdown(result)
   const render = options.quiet ? renderFaultTreeVerdict : renderFaultTreeText
   return render(result, lookFor(world, options.color, options.output ?? null))

@@ -20,7 +20,8 @@ export interface TraceCommandOptions {
   readonly fidelity?: Scenario['fidelity']
   readonly traffic?: TrafficMode
   readonly timeOnly?: boolean
-  readonly format: 'text' | 'json'
+  readonly format: 'text' | 'json' | 'html' | 'svg' | 'perfetto'
+  readonly light?: boolean
   readonly output?: string
 }
 

@@ -4,9 +4,9 @@ import { glyphsFor, paintFor } from '../appearance.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { loadAll, refuseRequests, refuseUnsampled } from '../load.js'
-import { emit } from '../output.js'
+import { checkOutput, emit } from '../output.js'
 import type { World } from '../world.js'
-import { type TraceCommandOptions, traceStretch } from './trace-window.js'
+import { stretchOf, type TraceCommandOptions, traceStretch } from './trace-window.js'
 
 /** Runs one trial again and prints the timeline of an outage, or all that happens in an interval of time. */
 export async function trace(file: string, options: TraceCommandOptions, world: World): Promise<number> {
@@ -24,12 +24,16 @@ export async function trace(file: string, options: TraceCommandOptions, world: W
     const help = meant === null ? `its services are ${services.join(', ')}` : `did you mean ${meant}?`
     throw usageError(world, `${file} has no service \`${service}\``, help)
   }
+  const pictures = options.format === 'text' || options.format === 'json' ? null : await import('./trace-picture.js')
+  await checkOutput(world, options.output ?? null)
   if (options.from !== undefined || options.to !== undefined) {
     if (options.outage !== undefined) throw usageError(world, '--outage cannot be combined with --from and --to')
-    await traceStretch(file, scenario, options, world)
+    if (pictures === null) await traceStretch(file, scenario, options, world)
+    else await pictures.tracePicture(loaded, stretchOf(options, scenario, world), options, world)
     return EXIT.ok
   }
   const { trial, outage = 'worst' } = options
+  if (pictures !== null && trial === undefined && outage === 'worst') return pictures.traceWorst(loaded, options, world)
   if (trial === undefined) {
     throw usageError(
       world,
@@ -49,6 +53,15 @@ export async function trace(file: string, options: TraceCommandOptions, world: W
     const others =
       service === undefined && services.length > 1 ? `choose another with --service: ${services.join(', ')}` : ''
     throw usageError(world, `trial ${trial} has no outage${service === undefined ? '' : ` of \`${service}\``}`, others)
+  }
+  if (pictures !== null) {
+    await pictures.tracePicture(
+      loaded,
+      { from: story.start, to: story.start + story.length, outage: true },
+      options,
+      world,
+    )
+    return EXIT.ok
   }
   const look = { paint: paintFor(options.color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
   const text = options.format === 'json' ? JSON.stringify(story, null, 2) + '\n' : renderStory(story, look)

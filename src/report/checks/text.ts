@@ -1,5 +1,6 @@
 import type { CheckResult, Counterexample, MutantsResult } from '../../results/index.js'
 import { bugCostRows } from '../bug-cost.js'
+import type { Fact } from '../fact.js'
 import { headline } from '../headline.js'
 import { padEnd } from '../layout.js'
 import { counted, grouped } from '../numbers.js'
@@ -32,11 +33,15 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   headline(page, result.verdict, result.name, how)
   page.title(result.service, `${result.protocol} of ${result.members}${mutant === null ? '' : ` · mutant ${mutant}`}`)
   propertyLines(page, result)
-  if (counterexample !== null) storyLines(page, counterexample)
+  if (counterexample !== null) {
+    if (counterexample.story.length > 0) storyLanes(page, counterexample)
+    page.gap()
+    for (const { label, value } of storyFacts(counterexample)) page.field(label, value)
+  }
   page.gap()
   for (const [label, text] of result.cost === undefined ? [] : bugCostRows(result.cost)) page.field(label, text)
   page.gap()
-  exploredLines(page, result)
+  for (const { label, value } of exploredFacts(result)) page.field(label, value)
   for (const note of result.notes) page.field('note', note)
   if (result.replay !== undefined) page.command('replay', result.replay)
   if (result.reproduce !== undefined) page.command('reproduce', result.reproduce)
@@ -57,48 +62,52 @@ function propertyLines(page: Page, { properties, counterexample }: CheckResult):
   }
 }
 
-function storyLines(page: Page, found: Counterexample): void {
+export function storyFacts(found: Counterexample): Fact[] {
+  const facts: Fact[] = []
   const { story, members, drift, ending, sibling, foundSteps } = found
-  if (story.length > 0) storyLanes(page, found)
-  page.gap()
   const length = story.length === 0 ? 'no fault is needed' : counted(story.length, 'step')
-  page.field(
-    'story',
-    foundSteps > story.length && story.length > 0 ? `${length}, shortened from ${grouped(foundSteps)}` : length,
-  )
+  facts.push({
+    label: 'story',
+    value: foundSteps > story.length && story.length > 0 ? `${length}, shortened from ${grouped(foundSteps)}` : length,
+  })
   const drifting = drift.flatMap((ppm, m) =>
     ppm === 0 ? [] : [`${members[m]} ${Math.abs(ppm) / 10_000}% ${ppm > 0 ? 'fast' : 'slow'}`],
   )
-  if (drifting.length > 0) page.field('clocks', drifting.join(' · '))
-  for (const [m, status] of ending.entries()) page.field(m === 0 ? 'at the end' : '', `${members[m]}: ${status}`)
-  if (sibling !== null) page.field('* passes if', sibling.text)
+  if (drifting.length > 0) facts.push({ label: 'clocks', value: drifting.join(' · ') })
+  for (const [m, status] of ending.entries())
+    facts.push({ label: m === 0 ? 'at the end' : '', value: `${members[m]}: ${status}` })
+  if (sibling !== null) facts.push({ label: '* passes if', value: sibling.text })
+  return facts
 }
 
-function exploredLines(page: Page, result: CheckResult): void {
+export function exploredFacts(result: CheckResult): Fact[] {
+  const facts: Fact[] = []
   const { counterexample, strategy, properties } = result
   const { faults, scope, symmetric = 0, lastNew } = result.explored
   const holding = properties
     .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress')
     .map(({ name }) => name)
-  if (counterexample !== null && holding.length > 0) page.field('still holding', holding.join(', '))
-  if (strategy !== 'replay') page.field('explored', extentOf(result))
-  else if (counterexample === null) page.field('played', extentOf(result))
+  if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
+  if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
+  else if (counterexample === null) facts.push({ label: 'played', value: extentOf(result) })
   if (scope !== undefined)
-    page.field(
-      'scope',
-      Object.entries(scope)
+    facts.push({
+      label: 'scope',
+      value: Object.entries(scope)
         .map(([bound, value]) => `${bound}=${value}`)
         .join(', '),
-    )
-  if (symmetric > 1) page.field('symmetry', `${symmetric} members are interchangeable`)
-  if (counterexample !== null || strategy === 'replay' || strategy === 'exhaustive') return
-  if (lastNew > 0) page.field('', `run ${grouped(lastNew)} was the last to reach a new state`)
-  page.field(
-    'faults',
-    Object.entries(faults)
-      .map(([kind, count]) => `${kind}×${grouped(count)}`)
-      .join(', ') || 'none',
-  )
+    })
+  if (symmetric > 1) facts.push({ label: 'symmetry', value: `${symmetric} members are interchangeable` })
+  if (counterexample !== null || strategy === 'replay' || strategy === 'exhaustive') return facts
+  if (lastNew > 0) facts.push({ label: '', value: `run ${grouped(lastNew)} was the last to reach a new state` })
+  facts.push({
+    label: 'faults',
+    value:
+      Object.entries(faults)
+        .map(([kind, count]) => `${kind}×${grouped(count)}`)
+        .join(', ') || 'none',
+  })
+  return facts
 }
 
 export function renderMutantsText(result: MutantsResult, options: TextOptions): string {

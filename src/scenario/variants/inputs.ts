@@ -24,7 +24,7 @@ export function uncertainInputs(tree: MapTree): Input[] {
 }
 
 /** Sections that describe the system. The others describe the study. */
-const SYSTEM = [
+export const SYSTEM = [
   'regions',
   'zones',
   'racks',

@@ -1,0 +1,46 @@
+import type { Command } from 'commander'
+import { usageError } from '../failure.js'
+import { light } from '../study-options.js'
+import type { World } from '../world.js'
+
+export function addPages(program: Command, world: World, report: (code: number) => void): void {
+  program
+    .command('report')
+    .summary('draw stored results as a web page')
+    .description('Writes one HTML file from results that were stored with --format json or --format html.')
+    .argument('<file...>', 'results of run, solve, compare or check; - for standard input')
+    .option('-o, --output <file>', 'the HTML file (default: standard output, unless that is a terminal)')
+    .addOption(light())
+    .addHelpText('before', 'Example:\n  $ nines report result.json -o result.html\n')
+    .action(async (files: string[], options) => {
+      const { drawStored } = await import('./report.js')
+      report(await drawStored(files, options, world))
+    })
+  program
+    .command('studio')
+    .summary('edit, run and watch a scenario in a browser')
+    .description('Serves a page with an editor and the simulator on this machine, until Ctrl-C. It changes no file.')
+    .argument('[file]', 'scenario file (default: web-shop)')
+    .option('--no-open', 'print the address without opening a browser')
+    .action(async (file: string | undefined, _options, command) => {
+      const { studio } = await import('./studio.js')
+      report(await studio(file ?? 'web-shop', command.optsWithGlobals(), world))
+    })
+  program.hook('preAction', (_, command) => checkPageOptions(command, world))
+}
+
+/** Runs before any simulation, so that a mistake costs no time. */
+function checkPageOptions(command: Command, world: World): void {
+  const { light, output, format } = command.opts()
+  const formats = command.options.find(({ long }) => long === '--format')?.argChoices ?? []
+  const isNamedSo =
+    formats.includes('html') && command.getOptionValueSource('format') === 'default' && /\.html?$/i.test(output ?? '')
+  // The other commands have always written text into a file of any name.
+  const goesByName = command.name() === 'compare' || command.name() === 'merge'
+  if (isNamedSo && goesByName) command.setOptionValueWithSource('format', 'html', 'cli')
+  else if (isNamedSo) world.stderr.write('note: the file gets plain text; --format html writes a web page\n')
+  const isPage = command.name() === 'report' || format === 'html' || (isNamedSo && goesByName)
+  if (light && !isPage) throw usageError(world, '--light needs --format html')
+  if (isPage && output === undefined && world.stdout.isTTY)
+    throw usageError(world, 'a web page is not written to a terminal', 'add -o report.html')
+}

@@ -1,0 +1,24 @@
+import { button, dataIn, download } from './elements.js'
+import { Viewer } from './viewer/viewer.js'
+
+/** Adds viewers to the timelines in a part of a page, and a button for its data. */
+export function enliven(root: HTMLElement, onViewer?: (viewer: Viewer) => void): void {
+  for (const host of root.querySelectorAll<HTMLElement>('.timeline')) {
+    const viewer = new Viewer(host, dataIn(host, 'timeline')!)
+    onViewer?.(viewer)
+  }
+  const save = (): void => download('result.json', `${JSON.stringify(dataIn(root, 'result'), null, 2)}\n`)
+  root.querySelector('[data-name="end"]')?.append(button('Save the result as JSON', save))
+}
+
+/** Paper cannot be unfolded. The tables behind charts stay closed, because they repeat the charts. */
+export function prepareForPrint(): void {
+  addEventListener('beforeprint', () => {
+    const closed = document.querySelectorAll<HTMLDetailsElement>('section > details:not([open])')
+    for (const details of closed) details.open = true
+    const restore = (): void => {
+      for (const details of closed) details.open = false
+    }
+    addEventListener('afterprint', restore, { once: true })
+  })
+}

@@ -1,0 +1,51 @@
+import { dataIn } from './elements.js'
+import type { Answer, Jobs, Question } from './worker/jobs.js'
+
+let script: string | undefined
+
+/** A web worker that starts with its first job. Browsers block worker files under `file://`, so its script is a blob. */
+export class Simulator {
+  #worker: Worker | null = null
+  #asked = 0
+  readonly #waiting = new Map<number, (answer: Answer) => void>()
+
+  ask<J extends keyof Jobs>(
+    job: J,
+    input: Parameters<Jobs[J]>[0],
+    onProgress?: (text: string) => void,
+  ): Promise<Awaited<ReturnType<Jobs[J]>>> {
+    const id = ++this.#asked
+    this.#worker ??= this.#start()
+    this.#worker.postMessage({ id, job, input } satisfies Question)
+    return new Promise((resolve, reject) => {
+      this.#waiting.set(id, answer => {
+        if ('progress' in answer) return onProgress?.(answer.progress)
+        this.#waiting.delete(id)
+        if ('error' in answer) reject(new Error(answer.error))
+        else resolve(answer.output as Awaited<ReturnType<Jobs[J]>>)
+      })
+    })
+  }
+
+  /** Ends running jobs. Their promises never settle, so a late result cannot replace a newer one. */
+  stop(): void {
+    if (this.#waiting.size === 0) return
+    this.#worker?.terminate()
+    this.#worker = null
+    this.#waiting.clear()
+  }
+
+  #start(): Worker {
+    script ??= URL.createObjectURL(new Blob([dataIn<string>(document, 'simulator')!], { type: 'text/javascript' }))
+    const worker = new Worker(script)
+    worker.onmessage = ({ data }: MessageEvent<Answer>) => this.#waiting.get(data.id)?.(data)
+    worker.onerror = ({ message = 'the browser did not start it' }) => {
+      this.#worker = null
+      for (const [id, answer] of this.#waiting) answer({ id, error: `The simulator failed: ${message}` })
+    }
+    return worker
+  }
+}
+
+/** For short jobs, which must not wait behind a study. */
+export const reader: Simulator = new Simulator()
