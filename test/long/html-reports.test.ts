@@ -1,0 +1,161 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { beforeAll, describe, expect, it } from 'vitest'
+import {
+  barriersIn,
+  browsing,
+  chromiumPath,
+  downloaded,
+  installed,
+  layoutFaults,
+  named,
+  textOf,
+  unfold,
+} from '../support/browser.js'
+import { shippedNames } from '../support/shipped.js'
+import { ROOT } from '../support/sources.js'
+import { WATCHED } from '../support/watched.js'
+
+const node = (...args: string[]) =>
+  execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
+const others = ['compare', 'check']
+  .flatMap(folder => readdirSync(join(ROOT, 'scenarios', folder)))
+  .map(file => file.replace('.yaml', ''))
+
+// `-u` writes them again.
+it.each(['web-shop', 'raft-three-or-five'])('the committed page of %s is current', async name => {
+  await expect(node('dist/cli/main.js', 'report', `reports/${name}.json`, '--light')).toMatchFileSnapshot(
+    `../../reports/${name}.html`,
+  )
+})
+
+describe.skipIf(chromiumPath === undefined)('in a browser', () => {
+  const { open, nines, path } = browsing()
+  beforeAll(() => void node('scripts/html-reports.mjs', path('')), 600_000)
+
+  it.each([...shippedNames, ...others])('the report of %s opens in silence, and fits a phone', async name => {
+    const page = await open(`${name}.html`, { viewport: { width: 360, height: 740 } })
+    await unfold(page)
+    expect(await layoutFaults(page)).toEqual([])
+    expect(await page.locator('main').innerText()).not.toMatch(/undefined|NaN|Infinity|\[object/)
+    expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
+  })
+
+  it.each(shippedNames)('a trial of %s has the bytes that it has in Node', async name => {
+    const { stdout } = nines(`run ${name} --trials 1 --format json`)
+    writeFileSync(path('one.json'), stdout)
+    nines('report one.json -o one.html')
+    const page = await open('one.html')
+    await page.getByText('Edit the scenario').click()
+    await page.getByText('Done in').waitFor({ timeout: 120_000 })
+    expect(await downloaded(page, 'Save the result')).toBe(stdout)
+  })
+
+  it.each(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])(
+    '%s has no barriers, light or dark',
+    async name => {
+      const page = await open(`${name}.html`)
+      await unfold(page)
+      for (const colorScheme of ['light', 'dark']) {
+        await page.emulateMedia({ colorScheme })
+        expect(await barriersIn(page)).toEqual([])
+      }
+    },
+  )
+
+  it('a changed report fails its proof', async () => {
+    writeFileSync(
+      path('changed.html'),
+      readFileSync(path('web-shop.html'), 'utf8').replaceAll('boot: 90s', 'boot: 91s'),
+    )
+    await (await open('changed.html')).getByText('but the report has').waitFor()
+  })
+
+  it('100,000 events can be scrubbed, zoomed, searched and clicked', async () => {
+    writeFileSync(path('store.yaml'), WATCHED.replace('horizon: 10m', 'horizon: 1h'))
+    nines('trace store.yaml --from 0s --to 11m --format html -o long.html')
+    const page = await open('long.html')
+    const step = async () =>
+      (await textOf(page, 'clock')) && Number(await named(page, 'stage').getAttribute('aria-valuenow'))
+    const drag = async (name: string, from: number, to: number) => {
+      const { x, y, width } = await named(page, name).boundingBox()
+      await page.mouse.move(x + from * width, y + 30)
+      await page.mouse.down()
+      await page.mouse.move(x + to * width, y + 30, { steps: 10 })
+      await page.mouse.up()
+    }
+    await drag('stage', 0.2, 0.99)
+    expect(await step()).toBeGreaterThan(100_000)
+    expect(await page.getByRole('option', { selected: true, name: /db-/ }).getAttribute('aria-posinset')).toBe(
+      `${await step()}`,
+    )
+    expect(await page.locator('.viewer *').count()).toBeLessThan(1000)
+    await drag('near', 0.5, 0.55)
+    expect(await textOf(page, 'clock')).toMatch(/· 3\d\.?\d?s in view/)
+
+    await named(page, 'search').fill('hiccup strikes')
+    expect(await textOf(page, 'found')).toMatch(/^1 of 1\d\d,\d{3}$/)
+    await page.getByRole('option', { name: 'hiccup' }).click()
+    expect(await textOf(page, 'members')).toContain('paused')
+    for (let i = 0; i < 16; i++) await named(page, 'stage').press('+')
+    expect(await textOf(page, 'clock')).toBe('at +3m · 4us in view')
+    const ring = await named(page, 'cursor').locator('circle[r="9"]').boundingBox()
+    await drag('stage', 0.2, 0.1)
+    expect(await textOf(page, 'why')).not.toContain('hiccup')
+    await page.mouse.click(ring.x + ring.width / 2, ring.y + ring.height / 2)
+    expect(await textOf(page, 'why')).toMatch(/^hiccup strikes\s+The scenario causes/)
+
+    await drag('far', 0.8, 0.81)
+    expect(await named(page, 'picture').textContent()).toContain('messages not recorded')
+    const command = await named(page, 'command').textContent()
+    await page.getByText('Record all messages').click()
+    await expect.poll(() => textOf(page, 'holds'), { timeout: 30_000 }).toMatch(/messages from \+4\dm/)
+    const [count] = /holds [\d,]+ events/.exec(await textOf(page, 'holds'))
+    nines(command.replace('nines ', ''))
+    expect(readFileSync(path('timeline.html'), 'utf8')).toContain(count)
+  })
+
+  it.skipIf(!installed('pdftotext'))(
+    'a PDF has the charts, the timelines and the folded figures, and no controls',
+    async () => {
+      await (await open('raft-three-or-five.html', { colorScheme: 'dark' })).pdf({ path: path('a.pdf'), format: 'A4' })
+      const text = execFileSync('pdftotext', ['-layout', path('a.pdf'), '-'], { encoding: 'utf8' })
+      for (const words of ['promises hold', '7 nines', 'candidate · term 32', 'Split vote', 'mean outage', 'nines run'])
+        expect(text).toContain(words)
+      expect(text).not.toMatch(/Step back|Replay the same|Edit the scenario/)
+    },
+  )
+
+  it.skipIf(!installed('firefox-esr'))('Firefox draws a report and gets the same fingerprint', async () => {
+    // Playwright cannot drive Debian's Firefox. A script before the policy reports through the console instead.
+    const spy = `<script>onerror = error => dump('seen: ' + error + '\\n'); onsecuritypolicyviolation = event => onerror(event.violatedDirective)
+      setInterval(() => { const proof = document.querySelector('[data-name=proof]')?.textContent ?? ''
+        if (/^[✓✗]/.test(proof) && document.querySelector('.stage svg')) onerror(proof) }, 200)</script>`
+    writeFileSync(
+      path('spied.html'),
+      readFileSync(path('web-shop.html'), 'utf8').replace('<meta http-equiv', `${spy}$&`),
+    )
+    mkdirSync(path('profile'))
+    writeFileSync(path('profile/user.js'), 'user_pref("browser.dom.window.dump.enabled", true);\n')
+    const args = [
+      '--headless',
+      '--offline',
+      '--no-remote',
+      '--profile',
+      path('profile'),
+      pathToFileURL(path('spied.html')).href,
+    ]
+    const firefox = spawn('firefox-esr', args, {
+      env: { ...process.env, HOME: path('profile') },
+      stdio: ['ignore', 'pipe', 'ignore'],
+      timeout: 120_000,
+    })
+    let output = ''
+    firefox.stdout.on('data', data => /seen: .*\n/.test((output += data)) && firefox.kill())
+    await once(firefox, 'close')
+    expect(/seen: .*/.exec(output)?.[0]).toContain('got the same fingerprint')
+  })
+})
