@@ -2,12 +2,12 @@ import type { Status } from '../protocols/index.js'
 import { isPaused } from './fleet/nodes.js'
 import { nodesOf } from './fleet/placement.js'
 import { isCut } from './network/cuts.js'
-import type { MemberIndex, ServiceIndex } from './world/indices.js'
+import type { MemberIndex, NodeIndex, ServiceIndex } from './world/indices.js'
 import type { World } from './world/world.js'
 
 /** What a picture shows of a member. */
 export interface MemberView {
-  readonly run: 'up' | 'down' | 'paused' | 'empty'
+  readonly run: 'up' | 'down' | 'paused' | 'starting' | 'not ready' | 'stopping' | 'empty'
   readonly status: Status | null
   readonly suspectedBy: readonly string[]
   readonly cutFrom: readonly string[]
@@ -25,15 +25,24 @@ export function viewOfMember(world: World, s: ServiceIndex, m: MemberIndex): Mem
   const process = first < 0 ? null : processes[first + m]
   const isApart = (other: number): boolean => other !== node && (isCut(world, node, other) || isCut(world, other, node))
   const named = (some: readonly number[]): string[] => some.map(n => world.endpointName(n))
-  const isEmpty = world.plan.scenario.services[s].pods !== undefined && nodes[node].host < 0
+  const run = runOf(world, s, node)
+  const isMarkedDown = run !== 'empty' && !nodes[node].unlisted && pools[s]?.members[m]?.eligible === false
   const apart = peers.filter(isApart)
   const suspecting = peers.filter((n, i) => i !== m && nodes[n].running && processes[first + i].peers?.[m].suspected)
   return {
-    run: isEmpty ? 'empty' : !nodes[node].running ? 'down' : isPaused(world, node) ? 'paused' : 'up',
+    run,
     status: process?.status ?? null,
-    suspectedBy: [...named(suspecting), ...(pools[s]?.members[m]?.eligible === false ? ['the balancer'] : [])],
+    suspectedBy: [...named(suspecting), ...(isMarkedDown ? ['the balancer'] : [])],
     cutFrom: [...named(apart), ...(isApart(-1) ? ['clients'] : [])],
     cutOff: isApart(-1) || (apart.length > 0 && 2 * apart.length >= peers.length),
     unsynced: process?.unsynced.map(({ token }) => token) ?? [],
   }
+}
+
+function runOf(world: World, s: ServiceIndex, node: NodeIndex): MemberView['run'] {
+  const { host, running, bootHandle, closingBy, unlisted } = world.state.nodes[node]
+  if (world.plan.scenario.services[s].pods !== undefined && host < 0) return 'empty'
+  if (!running) return bootHandle >= 0 ? 'starting' : 'down'
+  if (isPaused(world, node)) return 'paused'
+  return closingBy >= 0 ? 'stopping' : unlisted ? 'not ready' : 'up'
 }

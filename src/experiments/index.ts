@@ -10,7 +10,13 @@ export { enoughOutages, outageKindsOf } from './rare.js'
 export { type Downtimes, type Progress, runStudy, type StudyOptions } from './study.js'
 export { subjectOf } from './subject.js'
 export { eventsOfPiece } from './team.js'
-export { outagesOfTrial, recordTimeline, type TimelineOptions, worstTimelines } from './timeline/record.js'
+export {
+  outagesOfTrial,
+  recordTimeline,
+  type TimelineOptions,
+  type TrialOutages,
+  worstTimelines,
+} from './timeline/record.js'
 export { type TraceOptions, traceOutage, worstOutageIn } from './trace-outage.js'
 export { type TrialOptions, traceTrial, traceTrialInTurns } from './trace-trial.js'
 export { traceWindow, type WindowOptions } from './trace-window.js'

@@ -60,7 +60,7 @@ export interface LaneChange extends Partial<LaneState> {
 /** Lanes of services have `run` alone. Members have the fields from `role` on while they run a protocol. */
 export interface LaneState {
   /** `empty`: a slot without a pod. */
-  readonly run: 'up' | 'down' | 'paused' | 'empty'
+  readonly run: 'up' | 'down' | 'paused' | 'starting' | 'not ready' | 'stopping' | 'empty'
   /** Labels of the active faults. */
   readonly faults?: readonly string[]
   readonly suspectedBy?: readonly string[]

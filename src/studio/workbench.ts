@@ -21,7 +21,8 @@ const layout = (scenarios: readonly Carried[]): Markup => html`<main class="benc
   <section class="results" aria-label="Results" tabindex="0"><form class="tools" data-name="variants" hidden>
     <label>Vary <input data-name="path" list="paths" size="30" placeholder="the variants in the file" spellcheck="false"></label><datalist id="paths"></datalist>
     <label>over <input data-name="values" size="14" placeholder="3, 5 or 1s..9s"></label>
-    <label>by <input data-name="by" size="16" placeholder="the first promise"></label><button class="primary">Compare these</button></form>
+    <label>by <input data-name="by" size="16" placeholder="the first promise"></label><button class="primary">Compare these</button>
+    <span class="aside">Two settings vary together like this: 6,7 with shop.needs=5,5</span></form>
     <pre data-name="failure" role="alert" hidden></pre><div data-name="output"></div></section></main>`
 
 /** An editor beside the result of its scenario. */

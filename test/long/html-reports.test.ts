@@ -98,7 +98,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
 
     await named(page, 'search').fill('hiccup strikes')
     expect(await textOf(page, 'found')).toMatch(/^1 of 1\d\d,\d{3}$/)
-    await page.getByRole('option', { name: 'hiccup' }).click()
+    await page.getByRole('option', { name: 'hiccup strikes' }).click()
     expect(await textOf(page, 'members')).toContain('paused')
     for (let i = 0; i < 16; i++) await named(page, 'stage').press('+')
     expect(await textOf(page, 'clock')).toBe('at +3m · 4us in view')

@@ -117,6 +117,8 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
       expect(await downloaded(page, 'Save the result')).toBe(nines(`${command} shop.yaml --format json`).stdout)
     }
     expect(await barriersIn(page)).toEqual([])
+    await page.locator('.cm-content').press('Control+a')
+    await page.keyboard.type(' x')
     await page.setViewportSize({ width: 360, height: 740 })
     expect(await layoutFaults(page)).toEqual([])
   })

@@ -7,6 +7,7 @@ import {
   Course,
   causesOf,
   chaptersOf,
+  duration,
   explain,
   Frame,
   holdings,
@@ -117,6 +118,50 @@ describe('a recording', () => {
   })
 })
 
+describe('explanations', () => {
+  const divided = WATCHED.replace('crash-leader: store', 'partition: [[db-1, db-2], [db-3, db-4], [db-5]]')
+  const changed = (text: string, path: string, value: string) =>
+    replay({ ...worst(text), carried: { file: 'a.yaml', text, files: [] }, change: { path, value } })
+
+  it('do not take a partition for a split vote', () => {
+    const course = new Course(worst(divided))
+    expect(
+      chaptersOf(course)
+        .map(({ title }) => title)
+        .join(),
+    ).toMatch(/not available,No winner in terms 2 to \d+,loss is over/)
+    expect(explain(course, new Player(course).event)).toMatch(
+      /reaches [12] of 5 members, itself included. That is not a majority/,
+    )
+  })
+
+  it.each(['raft: { pre-vote: true }', 'etcd: {}', 'vsr: {}', 'zab: {}'])(
+    'name the silent leader with %s',
+    protocol => {
+      const course = new Course(worst(WATCHED.replace(/raft: \{.*?\}/, protocol)))
+      const timeout = course.events.findIndex(
+        ({ kind, at }, i) => kind === 'timer' && at > MINUTE && course.isDecisive(i),
+      )
+      expect(explain(course, timeout)).toMatch(/db-\d is down \(loss\)/)
+    },
+  )
+
+  it('do not take a moved fault for a cure', () => {
+    const text =
+      'version: 1\nname: x\nhorizon: 1y\nnodes: { web: { mtbf: 30d, mttr: { constant: 10m } } }\nservices: { shop: { on: web } }'
+    expect(changed(text, 'nodes.web.mttr', '{ constant: 20m }')).toMatch(
+      /moves faults.*longest outage takes 20m instead of 10m/,
+    )
+  })
+
+  it('of a replay agree with a file that has the change', () => {
+    const { outages, downtime } = outagesOfTrial(read(divided.replace('1s..2s', '30s..60s')), trial)
+    expect(changed(divided, 'election-timeout', '30s..60s')).toMatch(
+      new RegExp(`now has <b>${outages} outages? and ${duration(downtime)} `),
+    )
+  })
+})
+
 describe('the split vote of raft-three-or-five', () => {
   const text = shipped('raft-three-or-five')
   const timeline = worst(text, { trial: 42, service: 'of-five' })
@@ -170,11 +215,12 @@ describe('the split vote of raft-three-or-five', () => {
       const change = { path: 'services.of-five.protocol.raft.election-timeout', value }
       return replay({ ...timeline, carried: { file: 'a.yaml', text, files: [] }, change })
     }
-    const faultsOf = ({ events }) =>
-      events.filter(({ kind }) => kind === 'fault' || kind === 'repair').map(({ at, text }) => [at, text])
+    const faultsOf = ({ events, origin }) =>
+      events.filter(({ kind }) => kind === 'fault' || kind === 'repair').map(({ at, text }) => [at - origin, text])
     for (const value of ['300ms..600ms', '5s..9s'])
       expect(faultsOf(JSON.parse(/name="timeline">([^<]*)/.exec(again(value))[1]))).toEqual(faultsOf(timeline))
     expect(again('1s..2s')).toContain('down for 3.08s instead of 3.08s')
+    expect(again('150ms..300ms')).toContain('the replay was stopped after')
     expect(() => again('soon')).toThrow(/soon/)
     expect(() => again('1,5s')).toThrow(/one value/)
   })

@@ -1,5 +1,5 @@
 import type { ComparedFile } from '../../comparison/index.js'
-import { decodeText, escapeControls } from '../../diagnostics/index.js'
+import { decodeText, escapeControls, messageOf } from '../../diagnostics/index.js'
 import { variationIn, vary } from '../../experiments/index.js'
 import { articleOf, type Drawable } from '../../report/html/index.js'
 import type { RunResult } from '../../results/index.js'
@@ -63,8 +63,11 @@ async function resultsIn(file: string, world: World): Promise<Drawable[]> {
       // Only some formats have a schema. Drawing finds the fields that the others lack.
       articleOf({ result: document })
     } catch (error) {
-      const path = (error as { issues?: { path: unknown[] }[] }).issues?.[0].path.join('.')
-      throw refuse(`${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is missing or wrong`)
+      const [issue] = (error as { issues?: { path: unknown[]; keys?: string[] }[] }).issues ?? []
+      const path = issue && [...issue.path, ...(issue.keys?.slice(0, 1) ?? [])].join('.')
+      throw refuse(
+        `${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is ${issue?.keys ? 'unknown' : 'missing or wrong'}`,
+      )
     }
   }
   return results
@@ -89,7 +92,8 @@ async function scenarioOf(
   const at = (await shippedScenarios(world)).find(({ name }) => name === file)?.path ?? file
   const read = scenarioFrom(world, { file, at, bytes: new TextEncoder().encode(text) })
   const { scenario, original } = read
-  if (scenario === null || original === undefined) return without('a CSV file or a --protocol module is missing')
+  if (scenario === null || original === undefined)
+    return without(`in its scenario, ${messageOf(read.problems.find(({ severity }) => severity === 'error')!)}`)
   const fits = services.every(({ id }) => scenario.services.some(service => service.id === id))
   try {
     if (fits && scenarioDigest(vary(scenario, variationIn(options)).scenario) === digest)

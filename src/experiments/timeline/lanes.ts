@@ -29,8 +29,9 @@ export class Lanes {
     this.hidden = members.length - this.#members.length
     const names = this.#members.map(m => nodes[members[m]].id)
     this.#ofMember = new Map(names.map((name, i) => [name, this.#services.length + i]))
+    const hosts = new Set(plan.scenario.kubernetes?.sets[services[s].pods?.set ?? -1]?.hosts)
     this.#sources = this.#members.map(m =>
-      [...plan.sources.keys()].filter(source => plan.sources[source].nodes.includes(members[m])),
+      [...plan.sources.keys()].filter(source => plan.sources[source].nodes.some(n => n === members[m] || hosts.has(n))),
     )
     this.#matters = concerning(plan, s)
     this.all = [
@@ -83,9 +84,12 @@ export class Lanes {
     if (i === this.#members.length) return { state: { run: 'up' }, unsynced: [] }
     const { members } = this.#plan.scenario.services[this.#services[0]]
     const { status, unsynced, ...view } = viewOfMember(world, this.#services[0], this.#members[i])
+    const node = members[this.#members[i]]
     const faults = this.#sources[i].flatMap(source => {
       const { step, victims } = world.state.sources[source]
-      return step >= 0 && victims.includes(members[this.#members[i]]) ? [this.#plan.sources[source].label] : []
+      return step >= 0 && victims.some(n => n === node || n === world.state.nodes[node].host)
+        ? [this.#plan.sources[source].label]
+        : []
     })
     if (status === null) return { state: { ...view, faults, role: '', serving: false }, unsynced }
     const { role, term: round, serving, lastIndex: log, commitIndex: commit } = status

@@ -1,4 +1,5 @@
-import { compile, type Plan, runTrial, startWorld, type World } from '../../cluster/index.js'
+import { compile, type Plan, startWorld, summarise, type World } from '../../cluster/index.js'
+import { Trace } from '../../kernel/index.js'
 import { moreThanHalf } from '../../quorum/index.js'
 import {
   type OutageRef,
@@ -10,6 +11,7 @@ import {
 } from '../../results/index.js'
 import { leadService, roundOf, type Scenario } from '../../scenario/index.js'
 import { formatDuration, SECOND } from '../../units/index.js'
+import { concerning } from '../trace-outage.js'
 import type { TrialOptions } from '../trace-trial.js'
 import { variationIn, vary } from '../variation.js'
 import { eventsOf } from './events.js'
@@ -61,14 +63,16 @@ export function recordTimeline(written: Scenario, options: TimelineOptions): Tim
   })
   const clients = lanes.all.length - 1
   const count = events.some(({ lane, peer }) => lane === clients || peer === clients) ? clients + 1 : clients
-  const what = outage ? `is down for ${formatDuration(to - from)}` : `during ${formatDuration(to - from)}`
+  const what = outage
+    ? `is down for ${to === plan.to ? 'at least ' : ''}${formatDuration(to - from)}`
+    : `during ${formatDuration(to - from)}`
   const command = ['nines', 'trace', operand(options.file), '--trial', `${trial}`, '--service', service.id]
   return {
     title: `${service.id} ${what} in trial ${trial}`,
     service: service.id,
     trial,
     round,
-    votesNeeded: events.some(({ kind }) => kind === 'vote') ? votesNeeded(recorder.world, s) : null,
+    votesNeeded: events.some(({ text }) => text.startsWith('request-vote t')) ? votesNeeded(recorder.world, s) : null,
     origin: from - plan.from,
     holds: shown(recording.holds),
     detailed,
@@ -118,7 +122,11 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
 /** Known only for Raft with fixed members. In ZAB a member changes its vote, and Sentinel has two quorums. */
 function votesNeeded({ plan, state }: World, s: number): number | null {
   const { members, redundancy } = plan.scenario.services[s]
-  if (redundancy.kind !== 'raft' || plan.scenario.operations?.some(({ service }) => service === s)) return null
+  if (
+    (redundancy.kind !== 'raft' && redundancy.kind !== 'etcd') ||
+    plan.scenario.operations?.some(({ service }) => service === s)
+  )
+    return null
   const quorum = state.services[s].elects ?? { kind: 'majority', of: members }
   return quorum.kind === 'majority' ? moreThanHalf(quorum.of.length) : quorum.kind === 'count' ? quorum.needed : null
 }
@@ -144,12 +152,32 @@ export function worstTimelines(scenario: Scenario, result: RunResult): Timeline[
 export interface TrialOutages {
   readonly downtime: number
   readonly outages: number
+  readonly events: number
+  readonly horizon: number
+  /** The times of each fault that concerns the service, by its label. */
+  readonly strikes: ReadonlyMap<string, readonly number[]>
   /** Those that the limit `outages-kept` keeps. */
   readonly records: readonly Omit<OutageRef, 'trial'>[]
 }
 
-export function outagesOfTrial(written: Scenario, options: Omit<TimelineOptions, 'from' | 'to'>): TrialOutages {
+/** @param most number of events after which the trial is cut short */
+export function outagesOfTrial(
+  written: Scenario,
+  options: Omit<TimelineOptions, 'from' | 'to'>,
+  most?: number,
+): TrialOutages {
   const { scenario } = vary(written, options)
-  const { services } = runTrial(compile(scenario), options.seed ?? scenario.seed, options.trial)
-  return services[serviceIn(scenario, options.service)]
+  const [plan, s] = [compile(scenario), serviceIn(scenario, options.service)]
+  const matters = concerning(plan, s)
+  const strikes = new Map(plan.sources.map(({ label }): [string, number[]] => [label, []]))
+  const trace = new Trace('story', record => {
+    if (record.what === 'fault' && matters(record)) strikes.get(record.source)?.push(record.time - plan.from)
+  })
+  const world = startWorld(plan, options.seed ?? scenario.seed, options.trial, trace)
+  if (world.run(plan.to, most) === 'events') {
+    if (world.now <= plan.from) throw new RangeError('The warm-up alone takes too many events for a replay.')
+    return outagesOfTrial({ ...written, horizon: world.now - plan.from }, options)
+  }
+  const { services, events } = summarise(world)
+  return { ...services[s], strikes, events, horizon: scenario.horizon }
 }

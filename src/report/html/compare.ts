@@ -1,4 +1,4 @@
-import type { ComparedMetric, CompareResult, InfluenceResult } from '../../results/index.js'
+import type { ComparedMetric, CompareResult, Estimate, InfluenceResult } from '../../results/index.js'
 import { answerOf, boundsOf, costTable, methodFacts, shownVerdict, variantTable } from '../compare-facts.js'
 import { differenceText, estimateText, observedDifference, valueText } from '../compare-numbers.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -10,6 +10,7 @@ import { aside, badge, facts, figure, grid, header, method, notes, section, tabl
 import { curves } from './plots.js'
 import { bars, intervals } from './row-charts.js'
 import { ASSUMED } from './run.js'
+import { pointText } from './run-charts.js'
 import { durations, linear, ninesScale, type Scale, thinned } from './scales.js'
 
 export function compareSections(result: CompareResult): Content {
@@ -48,9 +49,13 @@ function scaleFor(by: ComparedMetric, values: readonly number[]): Scale {
 
 const MEETS = { pass: '✓ ', fail: '✗ ', unknown: '? ' }
 
+/** A simulation without an outage gives a bound, never 100%. */
+const shortText = (estimate: Estimate | undefined, by: ComparedMetric): string =>
+  by.unit === 'unavailability' && estimate?.value === 0 ? pointText(estimate) : valueText(estimate?.value, by)
+
 function rangeOf({ variants, by }: CompareResult): string {
   const rows = variants.flatMap(({ estimate }) => estimate ?? [])
-  const [least, most] = [0, -1].map(end => valueText(rows.toSorted((a, b) => a.value - b.value).at(end)?.value, by))
+  const [least, most] = [0, -1].map(end => shortText(rows.toSorted((a, b) => a.value - b.value).at(end), by))
   const range =
     least === most
       ? `is ${least}`
@@ -68,7 +73,7 @@ function valueChart(result: CompareResult): Content {
             ...estimate,
             label: name,
             isBad: meets === 'fail',
-            text: (meets === null ? '' : MEETS[meets]) + valueText(estimate.value, by),
+            text: (meets === null ? '' : MEETS[meets]) + shortText(estimate, by),
           },
         ],
   )

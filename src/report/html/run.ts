@@ -8,7 +8,7 @@ import { availabilityFacts, detectorFacts, outageFacts, workloadFacts } from '..
 import { failoverFacts, waitLines } from '../failover-facts.js'
 import { fidelityLine } from '../fidelity.js'
 import { healthFacts } from '../health-facts.js'
-import { availabilityInterval, counted, duration, grouped } from '../numbers.js'
+import { availabilityInterval, counted, duration, grouped, percent } from '../numbers.js'
 import { worstParts } from '../ranking.js'
 import { sampledFacts } from '../sampled-facts.js'
 import { callFacts, goodputFacts, memberRows, trafficFacts } from '../traffic-facts.js'
@@ -37,6 +37,7 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
     failing.map((service, i) =>
       i === 0 ? grid(charts(service)) : folded(`The same for ${service.id}`, grid(charts(service))),
     )
+  const nodes = services.length === 0 ? worstParts(result.nodes, MOST_CHARTED) : []
   const watching = timelineFigures(timelines, result.fingerprint)
   const busy = byInterest(
     workloads.filter(({ requests }) => requests > 0),
@@ -48,12 +49,16 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
       : ''
   const isAboutRequests =
     busy.length > 0 && (failing.length === 0 || /request|latency|goodput/.test(expectations[0]?.metric ?? ''))
-  const main = isAboutRequests ? inTime : services.length > 0 ? availabilitySentence(services[0]) : ''
+  const main = isAboutRequests
+    ? inTime
+    : services.length > 0
+      ? availabilitySentence(services[0])
+      : 'The scenario has no service'
   return [
     header(
       expectations.length === 0 ? null : result.verdict,
       scenario.name,
-      `${promisesText(expectations)} ${main}${main && '.'}`,
+      `${promisesText(expectations)} ${main}${main && '.'}${isAboutRequests ? '' : riskOf(services[0])}`,
       scenario.description,
     ),
     trials.incomplete &&
@@ -72,6 +77,11 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
           availabilityChart(availabilitySentence(services[0]), services, promised(expectations, 'availability')),
           budgetChart(services),
         ),
+      ),
+    nodes.length > 0 &&
+      section(
+        'Availability',
+        grid(availabilityChart(`The least available node is ${nodes[0].id}`, nodes, () => undefined)),
       ),
     section('Causes of downtime', each(causeCharts)),
     section(
@@ -151,6 +161,12 @@ function availabilitySentence({ id, unavailability: u, budget }: ServiceResult):
   return `Service ${id} is available ${pointText(u)} of the time${budget === null ? '' : `, and promises ${printAvailability(budget.objective)}`}`
 }
 
+/** A mean can keep a promise that many single months break. */
+function riskOf(service: ServiceResult | undefined): string {
+  const months = service?.months
+  return months && months.broken > 0 ? ` It misses that in ${percent(months.broken, months.total)} of months.` : ''
+}
+
 /** For a stored result whose trial cannot run again. */
 function storedOutage(outage: WorstOutage | undefined): Content {
   if (outage === undefined) return null
@@ -164,7 +180,10 @@ function storedOutage(outage: WorstOutage | undefined): Content {
 }
 
 function failoverFigures(service: ServiceResult): Content {
-  return [quantileChart('failover', [[service.id, service.failover]]), facts(failoverFacts(service))]
+  return [
+    quantileChart('failover', [[service.id, service.failover]]),
+    facts(failoverFacts(service).map(fact => ({ ...fact, label: fact.label.replace('· ', 'time to ') }))),
+  ]
 }
 
 /** A run simulates the file without its variants. */

@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale'
 import { log10 } from '../../numerics/index.js'
 import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../units/index.js'
 import { timeTicks } from '../drawing/time-ticks.js'
-import { duration } from '../numbers.js'
+import { counted, duration } from '../numbers.js'
 
 /** Maps values to percentages. Logarithms are our own, because a report must have the same bytes on every machine. */
 export interface Scale {
@@ -66,7 +66,7 @@ export function ninesScale(values: readonly number[]): Scale {
   const high = Math.floor(Math.min(16, Math.max(low, ...nines)) + (nines.length < values.length ? 1.5 : 1.05))
   const scale = scaleLinear([low, high], [0, 100]).clamp(true)
   const label = (n: number): string =>
-    high > 6 ? `${n} nines` : (['0%', '90%', '99%'][n] ?? `99.${'9'.repeat(n - 2)}%`)
+    high > 6 ? counted(n, 'nine') : (['0%', '90%', '99%'][n] ?? `99.${'9'.repeat(n - 2)}%`)
   const whole = Array.from({ length: high - low + 1 }, (_, i) => low + i)
   return {
     at: u => (u > 0 ? scale(-log10(u)) : 100),

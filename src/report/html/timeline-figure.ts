@@ -14,8 +14,8 @@ import { aside, code, table } from './blocks.js'
 export function timelineFigure(timeline: Timeline): Markup {
   const course = new Course(timeline)
   const axis = new Axis(course)
-  const rows = chaptersOf(course).map(({ from, title, text }) => [
-    timeText(course, from),
+  const rows = chaptersOf(course).map(({ from, decided = from, title, text }) => [
+    timeText(course, decided),
     text === '' ? title : `${title}. ${text}`,
   ])
   const command = timeline.command !== '' && [

@@ -15,7 +15,7 @@ export interface Chapter {
 
 const MOST_CHAPTERS = 12
 
-/** The faults, elections and recoveries within the focus. Of many, the first and the last are kept. */
+/** The faults, elections and recoveries within the focus. Of many, those at the ends of the outage are kept. */
 export function chaptersOf(course: Course): Chapter[] {
   const { events, focus, trial, changes, lanes, round } = course.timeline
   const isShown = (i: number): boolean => i >= 0 && focus[0] <= events[i].at && events[i].at <= focus[1]
@@ -38,14 +38,23 @@ export function chaptersOf(course: Course): Chapter[] {
     ...elections(course).filter(({ from }) => isShown(from)),
   ].sort((a, b) => (a.decided ?? a.from) - (b.decided ?? b.from))
   if (all.length <= MOST_CHAPTERS) return all
-  const middle = all.slice(MOST_CHAPTERS / 2, 1 - MOST_CHAPTERS / 2)
-  const more = {
-    from: middle[0].from,
-    to: middle[middle.length - 1].to,
-    title: `${middle.length} more changes`,
-    text: '',
+  const start = Math.max(
+    1,
+    all.findIndex(({ from }) => events[from].kind === 'down' && events[from].at === course.timeline.origin),
+  )
+  const end = all.findIndex(({ from }, i) => i > start && events[from].kind === 'up' && events[from].lane === 0)
+  const last = end < 0 ? all.length - 1 : end
+  const isKept = (i: number): boolean => (i >= start - 2 && i <= start + 2) || (i > last - 4 && i <= last)
+  const groups: Chapter[][] = []
+  for (const [i, chapter] of all.entries()) {
+    if (i === 0 || isKept(i) || isKept(i - 1)) groups.push([])
+    groups[groups.length - 1].push(chapter)
   }
-  return all.toSpliced(MOST_CHAPTERS / 2, middle.length, more)
+  return groups.map(group =>
+    group.length === 1
+      ? group[0]
+      : { from: group[0].from, to: group[group.length - 1].to, title: `… ${group.length} other changes`, text: '' },
+  )
 }
 
 interface Election {
@@ -58,9 +67,10 @@ interface Election {
   decided?: number
 }
 
-/** Raft's elections by term. A candidate that loses alone many times in a row gets one chapter. */
+/** Raft's elections by term. Elections that fail in a row without a split vote get one chapter. */
 function elections(course: Course): Chapter[] {
-  if (course.timeline.votesNeeded === null) return []
+  const { votesNeeded } = course.timeline
+  if (votesNeeded === null) return []
   const byRound = new Map<number | undefined, Election>()
   for (const [i, { kind, lane, peer = lane, text, cause = i }] of course.events.entries()) {
     if (kind === 'vote') byRound.get(roundOfVote(course, i))?.votes.get(peer)?.add(lane)
@@ -77,8 +87,18 @@ function elections(course: Course): Chapter[] {
     election.to = i
   }
   const runs: Election[][] = []
-  const isFutile = ({ winner, votes, from, to }: Election): boolean =>
-    winner < 0 && (votes.size === 1 || !course.isDetailed(course.timeOf(from), course.timeOf(to)))
+  // Votes are split only if the voters could have elected a leader together.
+  const isFutile = ({ winner, votes, from, to }: Election): boolean => {
+    const voters = [...votes.values()].flatMap(some => [...some])
+    const isApart = (lane: number): boolean =>
+      voters.some(other => course.stateAt(lane, to).cutFrom?.includes(course.nameOf(other)))
+    const isSplit =
+      votes.size > 1 &&
+      voters.length >= votesNeeded &&
+      [...votes.values()].every(({ size }) => size < votesNeeded) &&
+      !voters.some(isApart)
+    return winner < 0 && !(isSplit && course.isDetailed(course.timeOf(from), course.timeOf(to)))
+  }
   for (const election of byRound.values()) {
     const run = runs.at(-1)
     if (run !== undefined && isFutile(run[0]) && isFutile(election)) run.push(election)

@@ -75,6 +75,19 @@ export class Course {
     return this.events[event]?.at ?? this.timeline.holds[event < 0 ? 0 : 1]
   }
 
+  /** The last event of the step that an input begins. */
+  endOfStep(input: number): number {
+    let last = input
+    while (this.events[last + 1]?.cause === input && this.events[last + 1].at === this.events[input].at) last++
+    return last
+  }
+
+  /** Whether an input changes the role or the round of its member. */
+  isDecisive(input: number): boolean {
+    for (let i = this.endOfStep(input); i > input; i--) if (this.events[i].kind === 'status') return true
+    return false
+  }
+
   /** Whether all messages between two times were recorded. */
   isDetailed(from: number, to: number): boolean {
     return this.timeline.detailed.some(stretch => stretch[0] <= from && to <= stretch[1])
@@ -90,7 +103,7 @@ export class Course {
   #roleOf(lane: number, { run, role, round, serving }: LaneState): Look {
     const { kind } = this.timeline.lanes[lane]
     if (kind === 'clients' || run === 'empty') return { label: '', tone: 'faint' }
-    if (run !== 'up') return { label: run, tone: 'bad' }
+    if (run !== 'up') return { label: run, tone: run === 'down' || run === 'paused' ? 'bad' : 'warn' }
     if (kind === 'service') return { label: 'available', tone: 'accent' }
     if (!role) return { label: 'up', tone: 'faint' }
     const label = `${serving ? '★ ' : ''}${role} · ${this.timeline.round} ${round}`

@@ -38,3 +38,10 @@ export class Labels {
     return true
   }
 }
+
+/** Cuts out the middle, because the names of members differ at their ends. */
+export function shortened(text: string, columns: number): string {
+  if (displayWidth(text) <= columns) return text
+  const end = [...text].slice(-3).join('')
+  return cut(text, Math.max(1, columns - displayWidth(end)), '…') + end
+}

@@ -4,7 +4,7 @@ import type { Palette, Tone } from '../drawing/palette.js'
 import { cut } from '../layout.js'
 import type { Arrow } from './course.js'
 import { BAND, type Frame, LETTER } from './frame.js'
-import type { Labels } from './labels.js'
+import { type Labels, shortened } from './labels.js'
 
 export function legendOf({ round, lanes }: Timeline): string[] {
   const messages = round !== '' || lanes.some(({ kind }) => kind === 'clients') ? ['→ message', '× lost'] : []
@@ -114,7 +114,7 @@ export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Marku
   const chosen = new Int32Array(ranks.length)
   for (let i = axis.eventFrom(view[0]), last = axis.eventAt(view[1]); i <= last; i++) {
     const { kind } = events[i]
-    const rank = kind === 'timer' && events[i + 1]?.kind !== 'status' ? 1 : (RANKS.get(kind) ?? -1)
+    const rank = kind === 'timer' && !axis.course.isDecisive(i) ? 1 : (RANKS.get(kind) ?? -1)
     const cell = events[i].lane * columns + Math.floor(frame.x(i) / CELL)
     if (rank <= ranks[cell]) continue
     ranks[cell] = rank
@@ -125,9 +125,9 @@ export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Marku
     const shapes = some.map(i => {
       const { kind, lane, text } = events[i]
       const [x, y] = [tenth(frame.x(i)), frame.y(lane)]
-      const matters = kind === 'timer' ? events[i + 1]?.kind === 'status' : /vote|suspect|broken/.test(kind)
+      const matters = kind === 'timer' ? axis.course.isDecisive(i) : /vote|suspect|broken/.test(kind)
       if (matters && some.length <= MOST.labelled) {
-        const label = cut(text.split(':')[0], 40, '…')
+        const label = shortened(text.split(':')[0], 40)
         if (!labels.put(label, x + 5, y + 14, tone))
           labels.put(label, x - 5 - 0.9 * LETTER * label.length, y + 14, tone)
       }

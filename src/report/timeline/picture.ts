@@ -6,7 +6,7 @@ import { cut } from '../layout.js'
 import { Axis } from './axis.js'
 import { type Band, Course, countWhile } from './course.js'
 import { BAND, Frame, LETTER, TOP } from './frame.js'
-import { Labels } from './labels.js'
+import { Labels, shortened } from './labels.js'
 import { arrowShapes, eventMarks, legendOf } from './marks.js'
 import { originText } from './sentences.js'
 
@@ -27,7 +27,7 @@ export function picture(frame: Frame, colour: Palette = inPage): Markup {
       labels.within(label, x + 7, y + 14, length - 8, tone, 'paper')
       return html`<rect x="${x}" y="${y}" width="${Math.max(1.5, length)}" height="2.5" fill="${colour(tone)}"/>`
     })
-    return html`<text y="${y - 4}" font-size="12" font-weight="${kind === 'service' ? 700 : 400}">${cut(name, Math.floor((left - 4) / 7), '…')}</text>
+    return html`<text y="${y - 4}" font-size="12" font-weight="${kind === 'service' ? 700 : 400}">${shortened(name, Math.floor((left - 4) / 7))}</text>
       ${above}<path d="M${left} ${y}H${width}" stroke="${colour('rule')}"/>${below}`
   })
   const marks = eventMarks(frame, colour, labels)
@@ -46,7 +46,11 @@ function visible(frame: Frame, bands: readonly Band[]): (Band & { readonly x: nu
     const last = found.at(-1)
     const isSliver = last !== undefined && end - x < 2 && x - last.x - last.length < 1
     if (isSliver && last.tone === bands[i].tone)
-      found[found.length - 1] = { ...last, length: end - last.x, label: commonPart(last.label, bands[i].label) }
+      found[found.length - 1] = {
+        ...last,
+        length: end - last.x,
+        label: end - frame.x(last.to) < 6 ? last.label : commonPart(last.label, bands[i].label),
+      }
     else if (isSliver && last.length < 2 && bands[i].tone !== 'bad') last.length = end - last.x
     else found.push({ ...bands[i], x, length: end - x })
   }

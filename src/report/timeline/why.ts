@@ -98,10 +98,8 @@ function meaningOf(course: Course, i: number): string {
 
 /** A vote is recorded before the new status of the same step. */
 export function roundOfVote(course: Course, vote: number): number | undefined {
-  const { lane, cause } = course.events[vote]
-  let last = vote
-  while (cause !== undefined && course.events[last + 1]?.cause === cause) last++
-  return course.stateAt(lane, last).round
+  const { lane, cause = vote } = course.events[vote]
+  return course.stateAt(lane, course.endOfStep(cause)).round
 }
 
 /** For a timeout or a suspicion: from whom nothing was heard, and what is wrong there. */
@@ -109,13 +107,16 @@ function silenceOf(course: Course, i: number): string {
   const { lane, at, kind, text } = course.events[i]
   const name = course.nameOf(lane)
   if (text.endsWith('balancer')) return `Its checks or requests have failed. ${troubleAt(course, lane, i)}`.trim()
-  if (kind === 'timer' && course.events[i + 1]?.kind !== 'status') return `${name} set this timer earlier.`
-  const { leader, role, round } = course.stateAt(lane, i - 1)
+  if (kind === 'timer' && !course.isDecisive(i)) return `${name} set this timer earlier.`
+  const { leader, role, round, serving } = course.stateAt(lane, i - 1)
   const awaited = kind === 'suspect' && text !== 'suspects the master' ? text.replace('suspects ', '') : leader
   const other = course.timeline.lanes.findIndex(one => one.kind === 'member' && one.name === awaited)
   if (other < 0 || other === lane) {
     const term = `${course.timeline.round} ${round}`
-    if (kind !== 'timer' || other === lane) return ''
+    if (kind !== 'timer') return ''
+    if (other === lane || serving) return reachOf(course, lane, i)
+    if (/^(lead|follow)ing$/.test(course.stateAt(lane, course.endOfStep(i)).role ?? ''))
+      return 'The wait for a better vote is over.'
     return role === 'candidate'
       ? `${name} did not win ${term} before its timeout.`
       : `${name} knew no leader in ${term}.`
@@ -142,6 +143,19 @@ function missing(course: Course, i: number): string {
   const { lanes, round } = course.timeline
   if (course.events[i].lane !== 0) return `${course.nameOf(0)} depends on this service.`
   const others = [...lanes.keys()].slice(1)
-  const leaderless = round !== '' && others.every(lane => !course.stateAt(lane, i).serving) ? ['No member serves.'] : []
-  return [...others.map(lane => troubleAt(course, lane, i)).filter(text => text !== ''), ...leaderless].join(' ')
+  const serving = others.filter(lane => course.stateAt(lane, i).serving && course.stateAt(lane, i).run === 'up')
+  const leaders =
+    round === '' ? [] : serving.length === 0 ? ['No member serves.'] : serving.map(lane => reachOf(course, lane, i))
+  return [...leaders, ...others.map(lane => troubleAt(course, lane, i))].filter(text => text !== '').join(' ')
+}
+
+/** How many members a leader can work with; empty if it reaches all. */
+function reachOf(course: Course, leader: number, i: number): string {
+  const { lanes, votesNeeded } = course.timeline
+  const members = [...lanes.keys()].filter(lane => lanes[lane].kind === 'member')
+  const { cutFrom = [] } = course.stateAt(leader, i)
+  const { length } = members.filter(lane => course.stateAt(lane, i).run === 'up' && !cutFrom.includes(lanes[lane].name))
+  if (length === members.length) return ''
+  const short = votesNeeded !== null && 2 * length <= members.length ? ' That is not a majority.' : ''
+  return `${course.nameOf(leader)} leads, and reaches ${length} of ${members.length} members, itself included.${short}`
 }

@@ -34,6 +34,13 @@ const look: Extension = [
   ),
 ]
 
+/** When a browser replaces coloured text itself, it adds a `style` attribute, which violates the policy. */
+function typeOver({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+  return true
+}
+
 export class Editor {
   readonly #view: EditorView
   readonly #extensions: Extension
@@ -48,6 +55,7 @@ export class Editor {
       keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': 'Text of the scenario', tabindex: '0' }),
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && listener.changed(state.doc.toString())),
+      EditorView.domEventHandlers({ beforeinput: typeOver }),
       linter(() => listener.lint(), { delay: 400 }),
     ]
     // In a shadow root, CodeMirror adopts its style sheet. Elsewhere it adds a style element, which the policy blocks.

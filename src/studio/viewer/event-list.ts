@@ -1,4 +1,4 @@
-import { type Course, grouped, html, sentenceOf, timeText } from '../../report/timeline/index.js'
+import { type Course, grouped, html, sentenceOf, shortened, timeText } from '../../report/timeline/index.js'
 import { fill, part } from '../elements.js'
 
 /** The height of a row in pixels, as in the style sheet. */
@@ -81,7 +81,7 @@ export class EventList {
     const rows = shown.map((event, i) => {
       const isSelected = event === this.#selected
       return html`<div role="option" data-event="${event}" aria-selected="${`${isSelected}`}" aria-posinset="${first + i + 1}" aria-setsize="${this.#rows.length}"${isSelected && html` id="${this.#id}"`}>
-        <time>${timeText(this.#course, event)}</time> ${sentenceOf(this.#course, event)}</div>`
+        <time>${timeText(this.#course, event)}</time> ${sentenceOf(this.#course, event).replace(/\S{12,}/g, word => shortened(word, 24))}</div>`
     })
     fill(inner, rows)
     if (shown.includes(this.#selected)) this.#box.setAttribute('aria-activedescendant', this.#id)
