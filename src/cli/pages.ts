@@ -1,13 +1,14 @@
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+
 import type { ComparedFile } from '../comparison/index.js'
 import { type Assets, type Carried, type Drawable, reportOf, type Shown, studyOf } from '../report/html/index.js'
 import type { Refused } from './load.js'
 import type { World } from './world.js'
 
 /** The bundles that `npm run build` made of room `studio`. */
-export async function assetsOf(world: World, withSimulator: boolean): Promise<Assets> {
-  const read = (name: string): Promise<string> => readFile(join(world.home, 'dist', 'studio', name), 'utf8')
+export async function assetsOf(withSimulator: boolean): Promise<Assets> {
+  const read = (name: string): Promise<string> =>
+    readFile(new URL(`../../dist/studio/${name}`, import.meta.url), 'utf8')
   const entry = withSimulator ? 'main' : 'light'
   const [style, script, licences] = await Promise.all(['style.css', `${entry}.js`, `${entry}-licences.txt`].map(read))
   return { style, script, licences, simulator: withSimulator ? await read('worker.js') : null }
@@ -55,14 +56,7 @@ export async function renderPage(
       })
     }
   }
-  return reportOf(
-    all,
-    await assetsOf(
-      world,
-      all.some(({ carried }) => carried !== undefined),
-    ),
-    refused,
-  )
+  return reportOf(all, await assetsOf(all.some(({ carried }) => carried !== undefined)), refused)
 }
 
 /**

@@ -99,14 +99,14 @@ export class Workbench {
     const problems = await reader.ask('lint', carried)
     if (carried !== this.#draft.carried) return []
     const items = problems.map(({ printed, severity, from, fix }) => {
-      const item = element(html`<div class="problem ${severity}"><pre></pre></div>`)
-      item.firstElementChild!.textContent = printed
+      const item = element(html`<div class="problem ${severity}"></div>`)
       item.append(button('Go there', () => this.#editor.goTo(from)))
       if (fix !== null)
         item.append(
           ' ',
           button('Apply the suggestion', () => carried === this.#draft.carried && this.#editor.change(fix)),
         )
+      item.append(Object.assign(document.createElement('pre'), { textContent: printed }))
       return item
     })
     this.#part('problems').replaceChildren(...items)

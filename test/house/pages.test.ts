@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { TEMPLATE } from '../../src/cli/commands/init.js'
 import { main } from '../../src/cli/program.js'
 import { messageOf } from '../../src/diagnostics/index.js'
+import * as experiments from '../../src/experiments/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { fake } from '../cli/fake-world.js'
 import { ROOT } from '../support/sources.js'
@@ -181,8 +182,15 @@ async function understood(command: string): Promise<string> {
         .map(async word => [word, await import(pathToFileURL(join(ROOT, 'docs/own-protocol', word)).href)]),
     ),
   )
-  const on = fake({ files: { ...packaged, ...files }, modules })
-  const code = await main(rest, on.world)
+  if (rest[0] === 'report') files[rest[1]] = read('reports/web-shop.json')
+  // A picture runs the trial that a result names, so the result must be real.
+  const isPicture = /--format (html|svg|perfetto)/.test(command)
+  const on = fake({ files: { ...packaged, ...files }, modules, ...(isPicture && { experiments }) })
+  const onInterrupt = handler => {
+    if (rest[0] === 'studio') setImmediate(handler)
+    return () => {}
+  }
+  const code = await main(rest, { ...on.world, cpus: 1, onInterrupt })
   return code === 2 || code === 70 ? on.err() : ''
 }
 

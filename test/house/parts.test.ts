@@ -31,7 +31,7 @@ const USED_TOO_EARLY = [
 ]
 
 /** Files that stand above all parts. */
-const ABOVE = ['compile', 'index', 'parts', 'trial', 'visits']
+const ABOVE = ['compile', 'index', 'parts', 'trial', 'visits', 'member-view']
 
 const partOf = (path: string): string => path.slice('src/cluster/'.length).split(/[/.]/)[0]
 

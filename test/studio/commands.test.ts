@@ -19,7 +19,7 @@ function place(given = {}) {
   return {
     files,
     nines: (line, tty = false) =>
-      nines(line, {}, on => Object.assign(on.world, { home, version, stdout: { ...on.world.stdout, isTTY: tty } })),
+      nines(line, {}, on => Object.assign(on.world, { version, stdout: { ...on.world.stdout, isTTY: tty } })),
   }
 }
 

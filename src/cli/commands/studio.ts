@@ -32,7 +32,7 @@ export async function studio(file: string, options: StudioOptions, world: World)
   for (const { name, path, ownProtocol } of await shippedScenarios(world))
     if (!ownProtocol && name !== file && name !== 'mutants')
       examples.push(carry({ file: name, at: path, bytes: await readBytes(world, path, mostBytes) }, options, world))
-  const assets = await assetsOf(world, true)
+  const assets = await assetsOf(true)
   const server = await servePage(async () => {
     const scenarios = dataBlock('scenarios', [file === '-' ? first : await read(), ...examples])
     return pageOf(

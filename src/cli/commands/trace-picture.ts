@@ -31,7 +31,7 @@ export async function tracePicture(
   const study = { seed, trials: scenario.trials, options: vary(scenario, options).options }
   const body = html`<main><article><header><h1>${timeline.title}</h1><p class="aside">${scenario.name}</p></header>
     ${timelineFigure(timeline)}${carried !== undefined && dataBlock('scenario', { ...carried, study })}</article></main>`
-  await emit(world, pageOf(timeline.title, body, await assetsOf(world, carried !== undefined)), output)
+  await emit(world, pageOf(timeline.title, body, await assetsOf(carried !== undefined)), output)
 }
 
 /** Runs the study to find its longest outage, and draws that. */
