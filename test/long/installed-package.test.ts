@@ -79,6 +79,10 @@ describe('the package, installed from its archive', () => {
     expect(nines('validate', 'measured.yaml').stdout).toContain('valid')
   })
 
+  it('writes a web page with the simulator', () => {
+    expect(nines('run', 'web-shop', '--format', 'html', '-o', 'shop.html')).toMatchObject({ status: 0, stderr: '' })
+  })
+
   it('calculates, explains and shows its help', () => {
     expect(nines('calc', '99.99%').stdout).toMatch(/year.*52m 34s/)
     expect(nines('explain', 'S101').stdout).toContain('S101')
