@@ -11,18 +11,18 @@ export function bareHold(pending: number, table: Float64Array): Run {
   let draws = 0
   let sequence = 0
   for (let i = 0; i < pending; i++) {
-    tree.registers[1] = table[draws++ & TABLE_MASK]
-    tree.registers[7] = sequence++
+    tree.registers.time = table[draws++ & TABLE_MASK]
+    tree.registers.order = sequence++
     tree.insert(i)
   }
   return events => {
     let now = 0
     for (let i = 0; i < events; i++) {
       const slot = tree.top()
-      now = tree.registers[6]
-      tree.remove()
-      tree.registers[1] = now + table[draws++ & TABLE_MASK]
-      tree.registers[7] = sequence++
+      now = tree.registers.next
+      tree.remove(slot)
+      tree.registers.time = now + table[draws++ & TABLE_MASK]
+      tree.registers.order = sequence++
       tree.insert(slot)
     }
     return now

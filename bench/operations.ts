@@ -8,11 +8,11 @@ import { makeTables } from './tables.js'
 export function memory(): string[][] {
   const queue = new EventQueue(2 ** 20)
   while (queue.pending < 2 ** 20 - 8) {
-    queue.registers[1] = queue.pending
+    queue.registers.time = queue.pending
     queue.insert(1, 1, null, 0, 0)
   }
   return [
-    ['queue, for each slot of 2^20', ((queue.tree.bytes + queue.slots.bytes) / 2 ** 20).toFixed(1), '64'],
+    ['queue, for each slot of 2^20', ((queue.tree!.bytes + queue.slots.bytes) / 2 ** 20).toFixed(1), '64'],
     ['heap of V8, for each event of the hold model', bytesPerEvent().toFixed(2), '0'],
   ]
 }

@@ -1,8 +1,10 @@
 import { type KernelLimit, KernelLimitError } from './errors.js'
+import { EventList } from './event-list.js'
 import { EventSlots, MAX_SLOTS } from './event-slots.js'
 import { EventTree } from './event-tree.js'
 import type { EventView } from './event-view.js'
 import { emptyColumns, type PendingColumns } from './pending-columns.js'
+import { Registers } from './registers.js'
 
 /** 2^53 µs is 285 years. */
 const LAST_TIME = Number.MAX_SAFE_INTEGER
@@ -13,6 +15,8 @@ export const MIN_PRIORITY = -128
 export const MAX_PRIORITY = 127
 /** Half of the slots. The other half replaces slots whose generations are used up. */
 export const MAX_PENDING = MAX_SLOTS / 2 - 64
+/** A queue keeps its keys in a list until it needs more slots than these, and in a tree from then on. */
+const LIST_SLOTS = 32
 
 /** The key of a pending event, and the slot with its data. */
 export interface Entry {
@@ -22,18 +26,13 @@ export interface Entry {
   slot: number
 }
 
-/** The pending events: a tree of keys, and slots with their data. A cancelled event leaves both at once. */
+/** The pending events: their keys in order, and slots with their data. A cancelled event leaves both at once. */
 export class EventQueue {
-  /**
-   * [0] is the clock. [1], [2] and [3] are time, a and b of the event to insert. [4] is the next sequence number. [5]
-   * is the handle of the last inserted event. [6] is the time of the event that `next()` returned. [7] and [8] belong
-   * to the tree.
-   */
-  readonly registers = new Float64Array(9)
-  tree = new EventTree(this.registers)
+  readonly registers = new Registers()
+  private readonly list = new EventList(this.registers)
+  /** Replaces the list. The path of an event calls each by its own name, which V8 inlines better than `keys`. */
+  tree: EventTree | null = null
   slots = new EventSlots()
-  /** The clock as two 32-bit words. */
-  readonly clockWords = new Int32Array(this.registers.buffer, 0, 2)
   /** Number of pending events, and the number of those that do not keep a run alive. */
   pending = 0
   background = 0
@@ -48,6 +47,10 @@ export class EventQueue {
     this.maxPending = maxPending
   }
 
+  private get keys(): EventList | EventTree {
+    return this.tree ?? this.list
+  }
+
   /**
    * Inserts the event whose time, a and b are in `registers`, and leaves its handle there. `background` is 0 or 1.
    *
@@ -55,21 +58,16 @@ export class EventQueue {
    * enough to be inlined wherever a handler schedules, and no double is boxed on the way.
    */
   insert(kind: number, target: number, payload: unknown, priority: number, background: number): void {
-    const { registers, slots, tree } = this
-    const now = registers[0]
-    const time = registers[1]
-    const a = registers[2]
-    const b = registers[3]
-    const sequence = registers[4]
+    const { registers, slots } = this
+    const { now, time, a, b, sequence } = registers
     const fits =
       time >= now &&
       time <= LAST_TIME &&
       Math.floor(time) === time &&
       (kind | 0) === kind &&
       (target | 0) === target &&
-      // x - x is 0 for finite numbers only.
-      a - a === 0 &&
-      b - b === 0 &&
+      // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
+      a - a === b - b &&
       this.pending < this.maxPending &&
       sequence < SEQUENCES
     if (!fits) {
@@ -91,26 +89,31 @@ export class EventQueue {
       }
       throw refusal('max-sequence', 'more than 2^44 events scheduled', { maxSequence: SEQUENCES, now })
     }
-    registers[7] = priority === 0 ? sequence : sequence + priorityOrder(priority)
+    registers.order = priority === 0 ? sequence : sequence + priorityOrder(priority)
     const slot = slots.take()
     slots.fill(slot, kind, target, payload, background, registers)
-    registers[4] = sequence + 1
-    registers[5] = slots.handle(slot)
+    registers.sequence = sequence + 1
+    registers.handle = slots.handle(slot)
     this.pending++
-    this.background += background
-    tree.insert(slot)
+    if (background !== 0) this.background++
+    // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
+    registers.time = time + 0
+    if (this.tree !== null) this.tree.insert(slot)
+    else if (slot < LIST_SLOTS) this.list.insert(slot)
+    else this.useTree().insert(slot)
   }
 
   /** Returns the slot of the next event and puts its time into the registers, or returns -1 if none is pending. */
   next(): number {
-    return this.tree.top()
+    return this.tree === null ? this.list.top() : this.tree.top()
   }
 
   /** Removes the event that `next()` returned and copies it into the view. Its slot is free afterwards. */
   remove(slot: number, view: EventView): void {
     this.pending--
     if (this.slots.takeOut(slot, view) === 1) this.background--
-    this.tree.remove()
+    if (this.tree === null) this.list.remove()
+    else this.tree.remove(slot)
   }
 
   /** Cancels an event. Returns whether it was pending. */
@@ -121,15 +124,17 @@ export class EventQueue {
     this.pending--
     this.background -= slots.background(slot)
     slots.drop(slot)
-    this.tree.delete(slot)
+    this.keys.delete(slot)
     return true
   }
 
   clone(): EventQueue {
     const copy = new EventQueue(this.maxPending)
     copy.slots = this.slots.clone()
-    copy.registers.set(this.registers)
-    copy.tree = this.tree.clone(copy.registers)
+    copy.registers.now = this.registers.now
+    copy.registers.sequence = this.registers.sequence
+    if (this.tree !== null) copy.tree = this.tree.clone(copy.registers)
+    else copy.insertKeys(this.entries())
     copy.pending = this.pending
     copy.background = this.background
     return copy
@@ -138,21 +143,39 @@ export class EventQueue {
   /** The keys of all pending events, in the order in which they will run. */
   entries(): Entry[] {
     const entries: Entry[] = []
-    this.tree.forEach((time, order, slot) => {
+    this.keys.forEach((time, order, slot) => {
       entries.push({ time, order, slot })
     })
-    return entries.sort((x, y) => x.time - y.time || x.order - y.order)
+    return this.tree === null ? entries : entries.sort((x, y) => x.time - y.time || x.order - y.order)
   }
 
   /** Gives pending events new keys. */
   rekey(entries: readonly Entry[]): void {
-    const { tree, registers } = this
-    for (const { slot } of entries) tree.delete(slot)
-    for (const { time, order, slot } of entries) {
-      registers[1] = time
-      registers[7] = order
-      tree.insert(slot)
+    for (const { slot } of entries) this.keys.delete(slot)
+    this.insertKeys(entries)
+  }
+
+  private insertKeys(entries: readonly Entry[]): void {
+    const { keys, registers } = this
+    // The last comes first, so that a list finds each place early.
+    for (let i = entries.length - 1; i >= 0; i--) {
+      registers.time = entries[i].time
+      registers.order = entries[i].order
+      keys.insert(entries[i].slot)
     }
+  }
+
+  /** Moves the keys into a tree, unless they are in one. */
+  private useTree(): EventTree {
+    if (this.tree !== null) return this.tree
+    const { registers } = this
+    const { time, order } = registers
+    const entries = this.entries()
+    this.tree = new EventTree(registers)
+    this.insertKeys(entries)
+    registers.time = time
+    registers.order = order
+    return this.tree
   }
 
   /** The pending events in the format of a snapshot, which does not contain the layout of the tree. */
@@ -172,14 +195,15 @@ export class EventQueue {
 
   /** Restores row i of `columns()` into its slot. The caller sets the sequence. */
   place(i: number, columns: PendingColumns): void {
-    const { tree, slots, registers } = this
+    const { slots, registers } = this
     const slot = columns.slot[i]
-    slots.fromColumns(slot, i, columns)
+    slots.fromColumns(slot, i, columns, registers)
     this.pending++
     this.background += slots.background(slot)
-    registers[1] = columns.time[i]
-    registers[7] = columns.priority[i] * SEQUENCES + columns.sequence[i]
-    tree.insert(slot)
+    registers.time = columns.time[i] + 0
+    registers.order = columns.priority[i] * SEQUENCES + columns.sequence[i]
+    if (slots.count > LIST_SLOTS) this.useTree()
+    this.keys.insert(slot)
   }
 }
 

@@ -2,6 +2,7 @@ import { assert } from './errors.js'
 import type { EventView } from './event-view.js'
 import type { PendingColumns } from './pending-columns.js'
 import { copyPlain } from './plain.js'
+import type { Registers } from './registers.js'
 
 /** A handle is generation × 2^24 + slot: 16.7 million slots, each used half a billion times and then retired. */
 const SLOTS = 2 ** 24
@@ -38,7 +39,7 @@ export class EventSlots {
   /** Number of slots that were ever used. Their indices are below it. */
   count = 0
   /** First free slot, or -1. A free slot stores the next one in its KIND. */
-  #free = -1
+  private free = -1
 
   constructor(capacity: number = FIRST_CAPACITY) {
     this.doubles = new Float64Array(4 * capacity)
@@ -53,40 +54,33 @@ export class EventSlots {
 
   /** Returns a free slot with its new generation. Throws KernelAssertionError when all 2^24 are used up. */
   take(): number {
-    const slot = this.#free
-    if (slot < 0) return this.#takeNew()
+    const slot = this.free
+    if (slot < 0) return this.takeNew()
     const words = this.words
     const word = slot << 3
-    this.#free = words[word | KIND]
+    this.free = words[word | KIND]
     words[word | GENERATION]++
     return slot
   }
 
-  #takeNew(): number {
+  private takeNew(): number {
     assert(this.count < SLOTS, 'slots are not used up')
-    if (this.count === this.payloads.length) this.#grow()
+    if (this.count === this.payloads.length) this.grow()
     const slot = this.count++
     this.words[(slot << 3) | GENERATION] = 1
     return slot
   }
 
-  /** Fills a slot. a and b are in `registers[2]` and `registers[3]`, because doubles as arguments would be boxed. */
-  fill(
-    slot: number,
-    kind: number,
-    target: number,
-    payload: unknown,
-    background: number,
-    registers: Float64Array,
-  ): void {
+  /** Fills a slot. a and b are in the registers, because doubles as arguments would be boxed. */
+  fill(slot: number, kind: number, target: number, payload: unknown, background: number, registers: Registers): void {
     const word = slot << 3
     const double = slot << 2
     const { words, doubles } = this
     words[word | KIND] = kind
     words[word | TARGET] = target
     // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
-    doubles[double | A] = registers[2] + 0
-    doubles[double | B] = registers[3] + 0
+    doubles[double | A] = registers.a + 0
+    doubles[double | B] = registers.b + 0
     if (payload === null) {
       words[word | STATE] = USED + BACKGROUND * background
     } else {
@@ -113,8 +107,8 @@ export class EventSlots {
     }
     words[word | STATE] = FREE
     if (words[word | GENERATION] < MAX_GENERATION) {
-      words[word | KIND] = this.#free
-      this.#free = slot
+      words[word | KIND] = this.free
+      this.free = slot
     }
     return (state >> 1) & 1
   }
@@ -145,8 +139,8 @@ export class EventSlots {
     const words = this.words
     words[word | STATE] = FREE
     if (words[word | GENERATION] >= MAX_GENERATION) return
-    words[word | KIND] = this.#free
-    this.#free = slot
+    words[word | KIND] = this.free
+    this.free = slot
   }
 
   handle(slot: number): number {
@@ -166,7 +160,7 @@ export class EventSlots {
     copy.words = new Int32Array(copy.doubles.buffer)
     copy.payloads = this.payloads.slice()
     copy.count = this.count
-    copy.#free = this.#free
+    copy.free = this.free
     return copy
   }
 
@@ -182,8 +176,9 @@ export class EventSlots {
   }
 
   /** Restores a slot from row i of the columns. */
-  fromColumns(slot: number, i: number, columns: PendingColumns): void {
-    const registers = Float64Array.of(0, 0, columns.a[i], columns.b[i])
+  fromColumns(slot: number, i: number, columns: PendingColumns, registers: Registers): void {
+    registers.a = columns.a[i]
+    registers.b = columns.b[i]
     this.fill(slot, columns.kind[i], columns.target[i], copyPlain(columns.payload[i]), columns.background[i], registers)
   }
 
@@ -195,7 +190,7 @@ export class EventSlots {
   /** The free slots, in the order in which they will be used. */
   freeList(): number[] {
     const list: number[] = []
-    for (let slot = this.#free; slot >= 0; slot = this.words[(slot << 3) | KIND]) list.push(slot)
+    for (let slot = this.free; slot >= 0; slot = this.words[(slot << 3) | KIND]) list.push(slot)
     return list
   }
 
@@ -210,13 +205,13 @@ export class EventSlots {
     }
     for (let i = free.length - 1; i >= 0; i--) {
       assert(Number.isInteger(free[i]) && free[i] >= 0 && free[i] < slots.count, 'a free slot in range')
-      slots.words[(free[i] << 3) | KIND] = slots.#free
-      slots.#free = free[i]
+      slots.words[(free[i] << 3) | KIND] = slots.free
+      slots.free = free[i]
     }
     return slots
   }
 
-  #grow(): void {
+  private grow(): void {
     const capacity = Math.min(SLOTS, 2 * this.payloads.length)
     const doubles = new Float64Array(4 * capacity)
     doubles.set(this.doubles)

@@ -2,6 +2,7 @@ const SEED_1 = 0x243f6a88
 const SEED_2 = 0x85a308d3 | 0
 const MULTIPLIER_1 = 0x9e3779b1 | 0
 const MULTIPLIER_2 = 0x85ebca77 | 0
+const { imul } = Math
 const double = new Float64Array(1)
 const doubleWords = new Int32Array(double.buffer)
 
@@ -22,8 +23,8 @@ export class Hash64 {
   /** Adds two 32-bit integers. */
   pair(low: number, high: number): void {
     const lanes = this.lanes
-    const y = Math.imul(lanes[1] ^ high, MULTIPLIER_2)
-    const x = (Math.imul(lanes[0] ^ low, MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
+    const y = imul(lanes[1] ^ high, MULTIPLIER_2)
+    const x = (imul(lanes[0] ^ low, MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
     lanes[0] = x
     lanes[1] = y ^ ((x << 18) | (x >>> 14))
   }
@@ -33,16 +34,19 @@ export class Hash64 {
     const lanes = this.lanes
     let x = lanes[0]
     let y = lanes[1]
-    let low = clock[0]
-    let high = clock[1]
-    for (let i = at; ; i += 2) {
-      y = Math.imul(y ^ high, MULTIPLIER_2)
-      x = (Math.imul(x ^ low, MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
-      y ^= (x << 18) | (x >>> 14)
-      if (i === at + 6) break
-      low = words[i]
-      high = words[i + 1]
-    }
+    // V8 does not unroll loops.
+    y = imul(y ^ clock[1], MULTIPLIER_2)
+    x = (imul(x ^ clock[0], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
+    y ^= (x << 18) | (x >>> 14)
+    y = imul(y ^ words[at + 1], MULTIPLIER_2)
+    x = (imul(x ^ words[at], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
+    y ^= (x << 18) | (x >>> 14)
+    y = imul(y ^ words[at + 3], MULTIPLIER_2)
+    x = (imul(x ^ words[at + 2], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
+    y ^= (x << 18) | (x >>> 14)
+    y = imul(y ^ words[at + 5], MULTIPLIER_2)
+    x = (imul(x ^ words[at + 4], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
+    y ^= (x << 18) | (x >>> 14)
     lanes[0] = x
     lanes[1] = y
   }
@@ -63,7 +67,7 @@ export class Hash64 {
   /** Returns sixteen hexadecimal digits. More data may be added afterwards. */
   digest(): string {
     const [x, y] = this.lanes
-    return hex(avalanche(x ^ avalanche(y))) + hex(avalanche(y ^ avalanche(Math.imul(x, MULTIPLIER_2))))
+    return hex(avalanche(x ^ avalanche(y))) + hex(avalanche(y ^ avalanche(imul(x, MULTIPLIER_2))))
   }
 }
 
@@ -73,8 +77,8 @@ export class Hash64 {
  */
 function avalanche(word: number): number {
   let h = word ^ SEED_1
-  h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
-  h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35)
+  h = imul(h ^ (h >>> 16), 0x85ebca6b)
+  h = imul(h ^ (h >>> 13), 0xc2b2ae35)
   return h ^ (h >>> 16)
 }
 

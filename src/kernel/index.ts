@@ -6,6 +6,10 @@
  *
  * A run ends when only background events are pending, even before `until.time`. A study with a horizon therefore
  * schedules a foreground event there.
+ *
+ * Classes on the path of an event have `private` fields, which the compiler turns into assignments
+ * (`useDefineForClassFields` is off). In Node 20, V8 knows the type of an assigned field. It checks the type of a
+ * `#field` at every read, and boxes its doubles.
  */
 export { KernelAssertionError, type KernelLimit, KernelLimitError } from './errors.js'
 export { MAX_PENDING, MAX_PRIORITY, MAX_TIME, MIN_PRIORITY } from './event-queue.js'

@@ -8,22 +8,22 @@ export type ShiftBy = (kind: number, target: number, a: number, b: number, paylo
 /** Delays pending events of a queue. Returns those that moved with their new times, in their previous order. */
 export function shifted(queue: EventQueue, by: ShiftBy): Entry[] {
   const { slots, pending, registers } = queue
-  const sequence = registers[4]
+  const sequence = registers.sequence
   const view = new EventView()
   const moved: Entry[] = []
   for (const { time, order, slot } of queue.entries()) {
     slots.look(slot, view)
     const delay = by(view.kind, view.target, view.a, view.b, view.payload, time)
     if (delay === 0) continue
-    checkShift(time, delay)
+    if (!(Number.isInteger(delay) && delay > 0 && delay <= MAX_TIME - time)) refuseShift(time, delay)
     moved.push({ time: time + delay, order, slot })
   }
-  assert(queue.pending === pending && registers[4] === sequence, 'a shift that neither schedules nor cancels')
+  assert(queue.pending === pending && registers.sequence === sequence, 'a shift that neither schedules nor cancels')
   queue.rekey(moved)
   return moved
 }
 
-function checkShift(time: number, delay: number): void {
+function refuseShift(time: number, delay: number): never {
   const fields = { time, delay: String(delay) }
   if (!Number.isInteger(delay)) {
     throw new KernelLimitError(
@@ -34,7 +34,5 @@ function checkShift(time: number, delay: number): void {
   }
   if (delay < 0)
     throw new KernelLimitError('time-in-past', `an event must not move to an earlier time, by ${delay} µs`, fields)
-  if (delay > MAX_TIME - time) {
-    throw new KernelLimitError('max-time', `an event moved beyond 2^53 µs (285 years)`, fields)
-  }
+  throw new KernelLimitError('max-time', `an event moved beyond 2^53 µs (285 years)`, fields)
 }

@@ -9,6 +9,9 @@ import { NO_TRACE, type Trace } from './trace.js'
 
 const MAX_EVENTS = Number.MAX_SAFE_INTEGER
 const DEFAULT_MAX_PENDING = 2 ** 22
+/** Turns the time of an event into two 32-bit words. */
+const clock = new Float64Array(1)
+const clockWords = new Int32Array(clock.buffer)
 
 export interface SimulationOptions {
   /**
@@ -54,14 +57,14 @@ export type StopReason = 'empty' | 'background' | 'time' | 'events' | 'condition
  */
 export class Simulation {
   readonly maxEvents: number
-  readonly #trace: Trace
-  readonly #telling: number
-  readonly #freezing: number
-  readonly #view = new EventView()
-  #queue: EventQueue
-  #hash = new Hash64()
-  #dispatched = 0
-  #running = false
+  private readonly trace: Trace
+  private readonly telling: number
+  private readonly freezing: number
+  private readonly view = new EventView()
+  private queue: EventQueue
+  private hash = new Hash64()
+  private count = 0
+  private running = false
 
   constructor(options: SimulationOptions = {}) {
     this.maxEvents = options.maxEvents ?? MAX_EVENTS
@@ -70,34 +73,34 @@ export class Simulation {
         maxEvents: String(this.maxEvents),
       })
     }
-    this.#trace = options.trace ?? NO_TRACE
-    this.#telling = this.#trace.event ? 1 : 0
-    this.#freezing = options.freezePayloads === true ? 1 : 0
-    this.#queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
+    this.trace = options.trace ?? NO_TRACE
+    this.telling = this.trace.event ? 1 : 0
+    this.freezing = options.freezePayloads === true ? 1 : 0
+    this.queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
   }
 
   /** Simulated time in µs. */
   get now(): number {
-    return this.#queue.registers[0]
+    return this.queue.registers.now
   }
 
   /** Number of events dispatched since the beginning of the run. */
   get dispatched(): number {
-    return this.#dispatched
+    return this.count
   }
 
   /** Number of pending events, foreground and background. */
   get pending(): number {
-    return this.#queue.pending
+    return this.queue.pending
   }
 
   /** Number of pending events that keep the run alive. */
   get foreground(): number {
-    return this.#queue.pending - this.#queue.background
+    return this.queue.pending - this.queue.background
   }
 
   get maxPending(): number {
-    return this.#queue.maxPending
+    return this.queue.maxPending
   }
 
   /**
@@ -108,14 +111,14 @@ export class Simulation {
    * lower priority (-128 to 127) runs first, then the one scheduled first. Throws KernelLimitError.
    */
   schedule(at: number, kind: number, target: number, a = 0, b = 0, payload: unknown = null, priority = 0): number {
-    const queue = this.#queue
+    const queue = this.queue
     const registers = queue.registers
-    registers[1] = at
-    registers[2] = a
-    registers[3] = b
-    if (this.#freezing === 1) freezePlain(payload)
+    registers.time = +at
+    registers.a = +a
+    registers.b = +b
+    if (this.freezing === 1) freezePlain(payload)
     queue.insert(kind, target, payload, priority, 0)
-    return registers[5]
+    return registers.handle
   }
 
   /** Like `schedule`, for an event that does not keep the run alive: a heartbeat, a probe. */
@@ -128,23 +131,23 @@ export class Simulation {
     payload: unknown = null,
     priority = 0,
   ): number {
-    const queue = this.#queue
+    const queue = this.queue
     const registers = queue.registers
-    registers[1] = at
-    registers[2] = a
-    registers[3] = b
-    if (this.#freezing === 1) freezePlain(payload)
+    registers.time = +at
+    registers.a = +a
+    registers.b = +b
+    if (this.freezing === 1) freezePlain(payload)
     queue.insert(kind, target, payload, priority, 1)
-    return registers[5]
+    return registers.handle
   }
 
   /** Cancels a pending event. Returns false if it has run, was cancelled, or never existed. */
   cancel(handle: number): boolean {
-    return this.#queue.cancel(handle)
+    return this.queue.cancel(handle)
   }
 
   isPending(handle: number): boolean {
-    return this.#queue.slots.find(handle) >= 0
+    return this.queue.slots.find(handle) >= 0
   }
 
   /**
@@ -157,12 +160,12 @@ export class Simulation {
    * an event beyond the last time; no event has moved in that case.
    */
   shift(by: ShiftBy): number {
-    const moved = shifted(this.#queue, by)
-    this.#hash.number(this.now)
-    this.#hash.pair(moved.length, 0)
+    const moved = shifted(this.queue, by)
+    this.hash.number(this.now)
+    this.hash.pair(moved.length, 0)
     for (const { time, order } of moved) {
-      this.#hash.number(order)
-      this.#hash.number(time)
+      this.hash.number(order)
+      this.hash.number(time)
     }
     return moved.length
   }
@@ -174,41 +177,41 @@ export class Simulation {
    * Throws KernelLimitError (`max-events`) before an event beyond the limit.
    */
   run(handler: EventHandler, until: Until = {}): StopReason {
-    const end = until.time ?? MAX_TIME
+    const end = +(until.time ?? MAX_TIME)
     const when = until.when
-    const counted = this.#dispatched + (until.events ?? MAX_EVENTS)
+    const counted = this.count + (until.events ?? MAX_EVENTS)
     const last = Math.min(counted, this.maxEvents)
-    this.#enter(until)
+    this.enter(until)
     try {
-      const queue = this.#queue
+      const queue = this.queue
       while (queue.pending > queue.background) {
         const slot = queue.next()
-        const time = queue.registers[6]
-        if (time > end) return this.#stopAt(end)
-        if (this.#dispatched >= last) {
+        const time = queue.registers.next
+        if (time > end) return this.stopAt(end)
+        if (this.count >= last) {
           if (counted <= this.maxEvents) return 'events'
-          throw this.#eventsError()
+          throw this.eventsError()
         }
-        this.#dispatch(slot, handler)
+        this.dispatch(slot, handler)
         if (when?.()) return 'condition'
       }
       return queue.pending > 0 ? 'background' : 'empty'
     } finally {
-      this.#running = false
+      this.running = false
     }
   }
 
   /** Dispatches the next event, foreground or background. Returns false if none is pending. */
   step(handler: EventHandler): boolean {
-    this.#enter({})
+    this.enter({})
     try {
-      const slot = this.#queue.next()
+      const slot = this.queue.next()
       if (slot < 0) return false
-      if (this.#dispatched >= this.maxEvents) throw this.#eventsError()
-      this.#dispatch(slot, handler)
+      if (this.count >= this.maxEvents) throw this.eventsError()
+      this.dispatch(slot, handler)
       return true
     } finally {
-      this.#running = false
+      this.running = false
     }
   }
 
@@ -217,18 +220,18 @@ export class Simulation {
    * every `shift`, in order.
    */
   fingerprint(): string {
-    return this.#hash.digest()
+    return this.hash.digest()
   }
 
   /** The whole kernel as JSON-safe data. Throws KernelAssertionError if a pending payload is not JSON-safe. */
   snapshot(): KernelSnapshot {
-    const queue = this.#queue
+    const queue = this.queue
     return {
       version: 2,
       now: this.now,
-      dispatched: this.#dispatched,
-      sequence: queue.registers[4],
-      lanes: [this.#hash.lanes[0], this.#hash.lanes[1]],
+      dispatched: this.count,
+      sequence: queue.registers.sequence,
+      lanes: [this.hash.lanes[0], this.hash.lanes[1]],
       maxEvents: this.maxEvents,
       maxPending: queue.maxPending,
       pending: queue.columns(),
@@ -247,45 +250,46 @@ export class Simulation {
     const simulation = new Simulation({ ...options, maxEvents, maxPending })
     assert(Number.isSafeInteger(now) && now >= 0, 'a time that is a whole number of µs')
     assert(Number.isSafeInteger(dispatched) && dispatched >= 0, 'a count of events')
-    simulation.#dispatched = dispatched
-    simulation.#hash = new Hash64(snapshot.lanes[0], snapshot.lanes[1])
-    simulation.#queue = queueOf(snapshot)
+    simulation.count = dispatched
+    simulation.hash = new Hash64(snapshot.lanes[0], snapshot.lanes[1])
+    simulation.queue = queueOf(snapshot)
     return simulation
   }
 
   /** A copy in memory that continues exactly like this simulation. It shares only payloads, which never change. */
   fork(options: RestoreOptions = {}): Simulation {
     const copy = new Simulation({ ...options, maxEvents: this.maxEvents, maxPending: this.maxPending })
-    copy.#dispatched = this.#dispatched
-    copy.#hash = new Hash64(this.#hash.lanes[0], this.#hash.lanes[1])
-    copy.#queue = this.#queue.clone()
+    copy.count = this.count
+    copy.hash = new Hash64(this.hash.lanes[0], this.hash.lanes[1])
+    copy.queue = this.queue.clone()
     return copy
   }
 
-  #dispatch(slot: number, handler: EventHandler): void {
-    const queue = this.#queue
-    const view = this.#view
+  private dispatch(slot: number, handler: EventHandler): void {
+    const queue = this.queue
+    const view = this.view
     const registers = queue.registers
-    const time = registers[6]
-    if (time < registers[0]) throw new KernelAssertionError('kernel invariant broken: time must not go back')
-    registers[0] = time
+    const time = registers.next
+    if (time < registers.now) throw new KernelAssertionError('kernel invariant broken: time must not go back')
+    registers.now = time
     view.time = time
-    this.#dispatched++
-    this.#hash.event(queue.clockWords, queue.slots.words, slot << 3)
+    this.count++
+    clock[0] = time
+    this.hash.event(clockWords, queue.slots.words, slot << 3)
     queue.remove(slot, view)
-    if (this.#telling === 1) this.#tell(view)
+    if (this.telling === 1) this.tell(view)
     // `call` keeps V8 from inlining the handler here. It compiles the handler separately, and inlines `schedule` into
     // it.
     handler.call(undefined, view)
   }
 
-  #tell(view: EventView): void {
+  private tell(view: EventView): void {
     const { kind, target, a, b } = view
-    this.#trace.record(view.time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
+    this.trace.record(view.time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
   }
 
-  #enter(until: Until): void {
-    assert(!this.#running, 'a handler that does not call run')
+  private enter(until: Until): void {
+    assert(!this.running, 'a handler that does not call run')
     const { time = MAX_TIME, events = 0 } = until
     if (!(Number.isSafeInteger(time) && time >= this.now)) {
       throw new KernelLimitError('time-in-past', 'a run must end at a whole number of µs, not before now', {
@@ -298,15 +302,15 @@ export class Simulation {
         events: String(events),
       })
     }
-    this.#running = true
+    this.running = true
   }
 
-  #stopAt(end: number): StopReason {
-    this.#queue.registers[0] = end
+  private stopAt(end: number): StopReason {
+    this.queue.registers.now = end
     return 'time'
   }
 
-  #eventsError(): KernelLimitError {
+  private eventsError(): KernelLimitError {
     return new KernelLimitError('max-events', `more than ${this.maxEvents} events`, {
       maxEvents: this.maxEvents,
       now: this.now,

@@ -40,8 +40,8 @@ export function queueOf(snapshot: KernelSnapshot): EventQueue {
     assert(pending.priority[i] >= MIN_PRIORITY && pending.priority[i] <= MAX_PRIORITY, 'a priority in range')
     queue.place(i, pending)
   }
-  queue.registers[0] = now
-  queue.registers[4] = sequence
+  queue.registers.now = now
+  queue.registers.sequence = sequence
   return queue
 }
 

@@ -25,12 +25,13 @@ export function clearLowWord(x: number): number {
   return float[0]
 }
 
+/** A table, because a processor stalls when it reads a double that was just written as two words. */
+const POWERS = new Float64Array(2046)
+POWERS[0] = withHighWord(0, 1 << 20)
+for (let i = 1; i < POWERS.length; i++) POWERS[i] = 2 * POWERS[i - 1]
+
 /** 2^k for -1022 <= k <= 1023. */
-function powerOfTwo(k: number): number {
-  words[HIGH] = (k + 1023) << 20
-  words[LOW] = 0
-  return float[0]
-}
+const powerOfTwo = (k: number): number => POWERS[(k + 1022) | 0]
 
 /** y * 2^k for y of magnitude near 1 and any k that exp or pow need. It rounds once, if the result is subnormal. */
 export function scaleByPowerOfTwo(y: number, k: number): number {

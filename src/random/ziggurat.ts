@@ -38,7 +38,8 @@ export function normalDraw(stream: Draws): number {
     const word = stream.uint32()
     const layer = word & 255
     const x = (((word >>> 9) * TWO_30 + (stream.uint32() >>> 2)) / TWO_53) * NORMAL_X[layer]
-    const sign = word & 256 ? -1 : 1
+    // A branch on this bit would be mispredicted in every second draw.
+    const sign = 1 - ((word >>> 7) & 2)
     if (x < NORMAL_X[layer + 1]) return sign * x
     if (layer === 0) return sign * normalTail(stream)
     if (isUnder(NORMAL_Y, layer, stream.unit(), exp((-x * x) / 2))) return sign * x

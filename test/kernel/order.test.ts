@@ -118,6 +118,14 @@ describe('events run in the order of time, priority and sequence', () => {
     )
   })
 
+  it('as a sorted array has them, before, while and after the keys move from the list to the tree', () => {
+    const filling = fc.array(schedule, { minLength: 28, maxLength: 70 })
+    fc.assert(
+      fc.property(filling, ops, ops, (first, second, third) => compare([...first, ...second, ...third] as Op[])),
+      { numRuns: 150, seed: 20_260_102 },
+    )
+  })
+
   it('as a sorted array has them, when bursts of messages run among many standing timers', () => {
     let state = 1
     const below = (n: number) => {
@@ -169,8 +177,8 @@ describe('events run in the order of time, priority and sequence', () => {
     let order = 0
     let now = 0
     const put = (slot: number, time: number) => {
-      tree.registers[1] = time
-      tree.registers[7] = order
+      tree.registers.time = time
+      tree.registers.order = order
       times.set(slot, [time, order++])
       tree.insert(slot)
     }
@@ -181,14 +189,14 @@ describe('events run in the order of time, priority and sequence', () => {
       const scale = scales[Math.floor(i / 2000) % scales.length]
       const slot = tree.top()
       const [time, rank] = times.get(slot)!
-      if (time < now || tree.registers[6] !== time) wrong++
+      if (time < now || tree.registers.next !== time) wrong++
       if (i % 50 === 0) {
         for (const [otherTime, otherRank] of times.values()) {
           if (otherTime < time || (otherTime === time && otherRank < rank)) wrong++
         }
       }
       now = time
-      tree.remove()
+      tree.remove(slot)
       times.delete(slot)
       if (i % 3 === 0) {
         // Deleted while the removed entry is still in the tree.
