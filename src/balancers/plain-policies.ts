@@ -1,5 +1,6 @@
 import { type BalancerPolicy, type BalancerState, balancerFor } from './balancer-for.js'
 import type { Backend, Choice, Happening, Policy, ServerConfig } from './contract.js'
+import { noReleases } from './contract.js'
 import { type DescribedPolicy, described } from './description.js'
 import type { GenericConfig } from './generic/generic-policy.js'
 
@@ -33,7 +34,7 @@ export function plainPolicy(name: BalancerPolicy): Policy<GenericConfig, PlainSt
       if (happening.kind === 'sent') backends[happening.server].inFlight++
       else if (happening.kind === 'ended') backends[happening.server].inFlight--
       else operate(backends, happening)
-      return []
+      return noReleases
     },
   }
 }

@@ -26,7 +26,9 @@ export interface ClassTally {
 
 export function openRequests(classes = 0, charged = false): RequestTally {
   return {
-    ...openClass(),
+    answered: 0,
+    failed: 0,
+    latency: emptyHistogram(),
     errors: {},
     classes: Array.from({ length: classes }, openClass),
     charges: charged ? {} : null,
@@ -37,10 +39,11 @@ const openClass = (): ClassTally => ({ answered: 0, failed: 0, latency: emptyHis
 
 /** Counts a request that was answered in time. `of` is its class, or -1. */
 export function answered(tally: RequestTally, latency: number, of = -1): void {
-  for (const one of of < 0 ? [tally] : [tally, tally.classes[of]]) {
-    one.answered++
-    record(one.latency, latency)
-  }
+  tally.answered++
+  record(tally.latency, latency)
+  if (of < 0) return
+  tally.classes[of].answered++
+  record(tally.classes[of].latency, latency)
 }
 
 /** Counts a request without a successful answer in time. `error` is the reason. */

@@ -27,6 +27,17 @@ export function emptyHistogram(): Histogram {
 
 /** @throws RangeError unless the value is whole, not negative and at most 2^53 - 1. */
 export function record(histogram: Histogram, value: number): void {
+  const small = value & (PART - 1)
+  if (small !== value || small < histogram.min || small >= histogram.max) return recordAny(histogram, value)
+  // The bucket exists, the extremes stay, and 32-bit operations are enough.
+  const shift = 24 - Math.clz32(small | 255)
+  histogram.counts[shift * SUB_BUCKETS + (small >> shift) - histogram.first]++
+  histogram.count++
+  histogram.sumLow += small
+  if (histogram.sumLow >= PART) addSum(histogram, 0, 0)
+}
+
+function recordAny(histogram: Histogram, value: number): void {
   if (!Number.isSafeInteger(value) || value < 0)
     throw new RangeError(`a histogram value must be a whole number, not ${value}`)
   const bucket = bucketOf(value)

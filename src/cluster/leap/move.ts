@@ -122,7 +122,7 @@ export function moveLastArrivals(world: World, group: Group, { by }: Pick<Moves,
     if (by[m] === 0) continue
     for (const to of listeners) {
       const link = linkIndex(world, group.channel, from, to)
-      if (lastArrival[link] !== undefined) lastArrival[link] += by[m]
+      if (lastArrival[link] !== undefined) lastArrival[link].at += by[m]
     }
   }
 }

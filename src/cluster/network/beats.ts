@@ -11,6 +11,7 @@ import { affects } from './link-faults.js'
 import { beatStream, linkIndex, linkOf } from './links.js'
 import { inOrder, transmit } from './sending.js'
 import type { Link } from './state.js'
+import { wholeTime } from './whole-time.js'
 
 const good = 0
 const mild = 1
@@ -55,7 +56,7 @@ export function sendBeat(
   const beat = outcome(model, ahead, way, stream)
   const delay = delayOf(model, link, stream, beat)
   if (delay < 0) return -1
-  const at = link.class.overtaking ? Math.round(world.now + delay) : inOrder(world, index, delay)
+  const at = inOrder(world, link, wholeTime(world.now + delay))
   world.sim.schedule(at, kind, target, a, b, payload)
   if (beat === good && ahead.calm[way] < 0) ahead.calm[way] = at
   return at

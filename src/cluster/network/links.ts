@@ -11,17 +11,26 @@ export function linkIndex({ plan }: World, channel: ChannelIndex, from: NodeInde
 }
 
 export function linkOf(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): Link {
-  const { links } = world.tools
-  const known = links.get(index)
-  if (known !== undefined) return known
+  return world.tools.links.get(index) ?? newLink(world, index, channel, from, to)
+}
+
+function newLink(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): Link {
   const number = classBetween(world.plan, from, to)
+  const linkClass = world.plan.scenario.network.classes[number]
+  const { loss, duplicate, reorder, latency } = linkClass
   const link: Link = {
+    index,
+    from,
+    to,
+    reliable: loss === 0 && duplicate === 0 && reorder === 0,
+    latency: latency.kind === 'constant' ? latency.value : -1,
+    last: null,
     number,
-    class: world.plan.scenario.network.classes[number],
+    class: linkClass,
     stream: world.streams.of('link', ...namesOf(world, channel, from, to)),
     beats: null,
   }
-  links.set(index, link)
+  world.tools.links.set(index, link)
   return link
 }
 

@@ -1,10 +1,11 @@
 import { type Stream, sample } from '../../random/index.js'
-import type { LinkClass } from '../../scenario/index.js'
 import type { ChannelIndex, NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { isCut, linkFault } from './cuts.js'
 import { affects } from './link-faults.js'
 import { linkIndex, linkOf } from './links.js'
+import type { LastArrival, Link } from './state.js'
+import { wholeTime } from './whole-time.js'
 
 /**
  * Sends one message and schedules its arrival. Latency, loss, duplication and reordering follow from the link's class
@@ -29,43 +30,74 @@ export function transmit(
     world.sim.schedule(world.now, kind, target, a, b, payload)
     return world.now
   }
-  const link = linkIndex(world, channel, from, to)
-  const { class: linkClass, stream } = linkOf(world, link, channel, from, to)
+  const link = linkOf(world, linkIndex(world, channel, from, to), channel, from, to)
+  return transmitOn(world, link, kind, target, a, b, payload)
+}
+
+/** Like `transmit`, for a caller that knows the link. */
+export function transmitOn(
+  world: World,
+  link: Link,
+  kind: number,
+  target: number,
+  a: number,
+  b: number,
+  payload: unknown,
+): number {
+  if (!link.reliable || world.state.networkFaults.length > 0)
+    return transmitAtRisk(world, link, kind, target, a, b, payload)
+  const { sim } = world
+  const travel = link.latency >= 0 ? link.latency : sample(link.class.latency, link.stream)
+  const at = inOrder(world, link, wholeTime(sim.now + travel))
+  sim.schedule(at, kind, target, a, b, payload)
+  return at
+}
+
+/** Sends a message that may be lost, delayed, duplicated or reordered. */
+function transmitAtRisk(
+  world: World,
+  link: Link,
+  kind: number,
+  target: number,
+  a: number,
+  b: number,
+  payload: unknown,
+): number {
+  const { class: linkClass, stream, from, to } = link
   let loss = linkClass.loss
   if (world.state.networkFaults.length > 0) {
     if (isCut(world, from, to)) return -1
     loss = 1 - (1 - loss) * (1 - addedLoss(world, from, to))
   }
   if (loss > 0 && stream.unit() < loss) return -1
-  const at = arrival(world, link, from, to, linkClass, stream)
+  const at = arrival(world, link)
   world.sim.schedule(at, kind, target, a, b, payload)
   if (linkClass.duplicate > 0 && stream.unit() < linkClass.duplicate) {
-    world.sim.schedule(arrival(world, link, from, to, linkClass, stream), kind, target, a, b, payload)
+    world.sim.schedule(arrival(world, link), kind, target, a, b, payload)
   }
   return at
 }
 
-function arrival(
-  world: World,
-  link: number,
-  from: NodeIndex,
-  to: NodeIndex,
-  linkClass: LinkClass,
-  stream: Stream,
-): number {
+function arrival(world: World, link: Link): number {
+  const { class: linkClass, stream, from, to } = link
   let travel = sample(linkClass.latency, stream)
   if (world.state.networkFaults.length > 0) travel += addedDelay(world, from, to, stream)
   const reordered = linkClass.reorder > 0 && stream.unit() < linkClass.reorder
   if (reordered) travel += sample(linkClass.latency, stream)
-  return linkClass.overtaking || reordered ? Math.round(world.now + travel) : inOrder(world, link, travel)
+  const due = wholeTime(world.now + travel)
+  return reordered ? due : inOrder(world, link, due)
 }
 
-/** Returns when a message with delay `travel` arrives. It arrives after all earlier messages of the link. */
-export function inOrder(world: World, link: number, travel: number): number {
-  const at = Math.max(Math.round(world.now + travel), world.state.lastArrival[link] ?? 0)
-  world.state.lastArrival[link] = at
-  return at
+/** Returns when a message arrives that is `due`. It waits for earlier messages, unless the link allows overtaking. */
+export function inOrder(world: World, link: Link, due: number): number {
+  if (link.class.overtaking) return due
+  const last = link.last ?? findLast(world, link)
+  if (due > last.at) last.at = due
+  return last.at
 }
+
+const findLast = (world: World, link: Link): LastArrival =>
+  (link.last = world.state.lastArrival[link.index] ??= { at: 0 })
 
 function addedLoss(world: World, from: NodeIndex, to: NodeIndex): number {
   let pass = 1

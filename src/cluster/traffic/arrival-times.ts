@@ -1,6 +1,7 @@
 import type { Stream } from '../../random/index.js'
 import type { Arrivals } from '../../scenario/index.js'
 import type { World } from '../world/world.js'
+import type { Route } from './routes.js'
 
 /** Times are in microseconds and not rounded. Rates are per second. */
 const SECOND = 1e6
@@ -23,13 +24,16 @@ export function startArrivals(world: World, w: number): void {
 }
 
 /** Returns the time of the next request of an open workload, or infinity when there is none. */
-export function nextArrival(world: World, w: number): number {
-  const { rate, arrivals } = world.plan.scenario.workloads[w]
-  const state = world.state.workloads[w]
-  if (arrivals === undefined) return state.due + (world.tools.draws.arrivals(w).exponential() * 1e6) / rate
+export function nextArrival(world: World, route: Route): number {
+  const { rate, arrivals } = route.workload
+  if (arrivals !== undefined) return nextInPattern(world, route, arrivals)
+  return route.clients.due + (route.gaps.exponential() * SECOND) / rate
+}
+
+function nextInPattern(world: World, { w, workload, clients: state }: Route, arrivals: Arrivals): number {
   switch (arrivals.kind) {
     case 'regular':
-      return state.due + SECOND / rate
+      return state.due + SECOND / workload.rate
     case 'phases':
       return inPhases(world, w, arrivals)
     case 'profile': {

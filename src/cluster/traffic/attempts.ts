@@ -1,66 +1,65 @@
 import type { Happening, Release } from '../../balancers/index.js'
 import { sentUnderChecks, waited } from '../../measures/index.js'
-import { keepsLog } from '../../scenario/index.js'
-import { nodeOf } from '../fleet/placement.js'
-import { transmit } from '../network/sending.js'
+import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST, TIMEOUT } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { counts, finish } from './finishing.js'
 import { ask } from './log-clients.js'
-import { callerOf, placeOf } from './place.js'
-import { choose, notify, servePolicy } from './policy-host.js'
+import { placeOf } from './place.js'
+import { choose, hostOf, type PolicyHost, servePolicy } from './policy-host.js'
+import { type Route, routeOf, targetOf } from './routes.js'
 import type { RequestState } from './state.js'
 import { taskOf } from './task.js'
 
 /** Attempts of requests: routing by the balancer, waiting, sending and timeouts. */
 
-export function attempt(world: World, r: RequestIndex, request: RequestState): void {
-  const { service: s } = world.plan.scenario.workloads[request.workload]
+export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState): void {
   request.serial = ++world.state.attempts
-  if (keepsLog(world.plan.scenario.services[s])) {
+  if (route.host === null) {
     request.hops = 0
     request.why = ''
-    startTimer(world, r, request)
+    startTimer(world, route, r, request)
     return ask(world, r, request)
   }
   if (request.id === 0) request.id = request.serial
-  if (request.call === undefined || request.call.pinned < 0) return route(world, s, r, request)
-  startTimer(world, r, request)
-  send(world, s, r, request, request.call.pinned)
+  if (request.call === null || request.call.pinned < 0) return balance(world, route, route.host, r, request)
+  startTimer(world, route, r, request)
+  send(world, route, r, request, request.call.pinned)
 }
 
 /** Starts the timeout of an attempt. It expires at the deadline of the request if that is earlier. */
-export function startTimer(world: World, r: RequestIndex, request: RequestState): void {
-  const { timeout } = world.plan.scenario.workloads[request.workload]
-  const until = world.now + timeout
+export function startTimer({ sim }: World, route: Route, r: RequestIndex, request: RequestState): void {
+  const until = sim.now + route.workload.timeout
   const at = request.deadline < 0 ? until : Math.min(until, request.deadline)
-  request.timeout = world.sim.schedule(at, TIMEOUT, r, 0, request.serial)
+  request.timeout = sim.schedule(at, TIMEOUT, r, 0, request.serial)
 }
 
 /** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */
-function route(world: World, s: ServiceIndex, r: RequestIndex, request: RequestState): void {
-  const choice = choose(world, s, request)
-  if (choice.server < 0 && !choice.wait) {
-    stopTimer(world, request)
-    leave(world, s, request)
-    const { attempts } = world.state.pools[s]
-    if (attempts !== null && counts(world, request)) attempts.refused++
-    return finish(world, r, request, 'no-backend')
-  }
-  if (request.timeout < 0) startTimer(world, r, request)
-  if (choice.wait) {
+function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
+  const { server, wait } = choose(world, host, request)
+  if (server < 0 && !wait) return refuse(world, route, r, request)
+  if (request.timeout < 0) startTimer(world, route, r, request)
+  if (wait) {
     request.queued = true
     request.sentAt = world.now
-    world.state.pools[s].balancing.waiting[request.id] = r
+    route.pool.balancing.waiting[request.id] = r
     return
   }
-  tellBalancer(world, s, { kind: 'sent', server: choice.server, id: request.id, now: world.now })
-  send(world, s, r, request, choice.server)
+  tellPolicy(world, host, { kind: 'sent', server, id: request.id, now: world.now })
+  send(world, route, r, request, server)
+}
+
+function refuse(world: World, { s, pool }: Route, r: RequestIndex, request: RequestState): void {
+  stopTimer(world, request)
+  leave(world, s, request)
+  if (pool.attempts !== null && counts(world, request)) pool.attempts.refused++
+  finish(world, r, request, 'no-backend')
 }
 
 /** Handles a request that the balancer releases from waiting. It is sent, or routed again. */
-function sendReleased(world: World, s: ServiceIndex, { id, server }: Release): void {
+function sendReleased(world: World, host: PolicyHost, { id, server }: Release): void {
+  const { s } = host
   const { waiting } = world.state.pools[s].balancing
   const r = waiting[id]
   const request = world.state.requests[r]
@@ -68,36 +67,43 @@ function sendReleased(world: World, s: ServiceIndex, { id, server }: Release): v
   request.queued = false
   const { attempts } = world.state.pools[s]
   if (attempts !== null && counts(world, request)) waited(attempts, world.now - request.sentAt)
-  if (server < 0) route(world, s, r, request)
-  else send(world, s, r, request, server)
+  const route = routeOf(world, request.workload)
+  if (server < 0) balance(world, route, host, r, request)
+  else send(world, route, r, request, server)
 }
 
-function send(world: World, s: ServiceIndex, r: RequestIndex, request: RequestState, server: MemberIndex): void {
-  const service = world.plan.scenario.services[s]
-  const { balancer } = service
-  world.state.pools[s].members[server].inFlight++
+function send(world: World, route: Route, r: RequestIndex, request: RequestState, server: MemberIndex): void {
+  const { now } = world
+  const target = targetOf(world, route, server)
+  target.backend.inFlight++
   request.member = server
   request.last = server
   request.tried.push(server)
-  const { attempts, health } = world.state.pools[s]
+  const { attempts, health } = route.pool
   if (attempts !== null && counts(world, request)) attempts.members[server].sent++
-  if (health !== undefined) sentUnderChecks(health.tally, health.members[server].watch, world.now)
-  request.sentAt = world.now
+  if (health !== undefined) sentUnderChecks(health.tally, health.members[server].watch, now)
+  request.sentAt = now
   request.connected = false
-  if (balancer?.connectTimeout !== undefined) {
-    request.connect = world.sim.schedule(world.now + balancer.connectTimeout, CONNECT, r, 0, request.serial)
-  }
-  const caller = callerOf(request)
-  const where = placeOf(caller, request.workload, server)
-  const task = taskOf(world, service, request)
-  const at = transmit(world, s, caller, nodeOf(world, s, server), REQUEST, r, where, request.serial, task)
+  const { serial, call } = request
+  const patience = route.service.balancer?.connectTimeout
+  if (patience !== undefined) request.connect = world.sim.schedule(now + patience, CONNECT, r, 0, serial)
+  const task = taskOf(route, request)
+  const at =
+    call === null
+      ? transmitOn(world, target.inbound, REQUEST, r, target.where, serial, task)
+      : transmit(world, route.s, call.node, target.node, REQUEST, r, placeOf(call.node, route.w, server), serial, task)
   request.lost = at < 0
 }
 
 /** Notifies the balancing policy, and sends the requests that it releases, in its order. */
+export function tellPolicy(world: World, host: PolicyHost, happening: Happening): void {
+  const releases = host.policy.tell(host.config, host.state, happening)
+  for (let i = 0; i < releases.length; i++) sendReleased(world, host, releases[i])
+  if (host.active) servePolicy(world, host)
+}
+
 export function tellBalancer(world: World, s: ServiceIndex, happening: Happening): void {
-  for (const release of notify(world, s, happening)) sendReleased(world, s, release)
-  servePolicy(world, s)
+  tellPolicy(world, hostOf(world, s), happening)
 }
 
 /** Notifies the balancer that a waiting or rejected request will not return. */

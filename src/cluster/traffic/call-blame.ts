@@ -6,7 +6,7 @@ import type { RequestState } from './state.js'
  * none.
  */
 export function pendingCallOf(world: World, { calling: c, serial }: RequestState): RequestState | null {
-  if (c === undefined || world.state.callings === undefined) return null
+  if (c < 0 || world.state.callings === undefined) return null
   const calling = world.state.callings.all[c]
   if (calling.serial === 0 || calling.job.serial !== serial) return null
   for (const { requests, over } of calling.joins) {

@@ -13,6 +13,7 @@ import { callingsOf } from './joins.js'
 import { drawKey } from './keys.js'
 import { beginCall } from './opening.js'
 import { callerAt } from './place.js'
+import { targetAt } from './routes.js'
 import type { CallFailure, Calling, CallOf, Job, Join } from './state.js'
 import { accept, answer, free, scheduleEnd } from './work.js'
 
@@ -26,8 +27,14 @@ export function startCalls(world: World, s: ServiceIndex, member: MemberIndex, j
   const callings = callingsOf(world)
   const c = callings.free.pop() ?? callings.all.length
   callings.all[c] = {
-    ...{ serial: ++callings.last, service: s, member, job, stage: -1 },
-    ...{ joins: [], woken: false, failure: null },
+    serial: ++callings.last,
+    service: s,
+    member,
+    job,
+    stage: -1,
+    joins: [],
+    woken: false,
+    failure: null,
   }
   const request = world.state.requests[job.request]
   if (request.serial === job.serial) request.calling = c
@@ -100,19 +107,23 @@ function cancelRequests(world: World, { serial }: Calling, { workload, requests 
 
 /** Completes the calls of a job. It continues with its remaining work, or is answered. */
 function end(world: World, c: number, calling: Calling, what: number): void {
-  const { service: s, member, job, failure } = calling
+  const { service: s, job, failure } = calling
   const { calls } = world.plan.scenario.services[s]
-  const backend = world.state.pools[s].members[member]
+  const target = targetAt(world, job.where)
+  const { backend } = target
   close(world, c, calling)
   const held = calls?.blocking === true ? backend.working.findIndex(one => holdsSlot(one, job.serial)) : -1
   if (what === OK && calls?.after !== undefined) {
     const called = { ...job, called: true } as const
-    if (held < 0) accept(world, s, backend, { ...called, handle: -1, began: -1 })
-    else backend.working[held] = { ...called, handle: scheduleEnd(world, s, called) }
+    if (held < 0) accept(world, target, { ...called, handle: -1, began: -1 })
+    else {
+      backend.working[held] = called
+      scheduleEnd(world, target, called)
+    }
     return
   }
-  if (held >= 0) free(world, s, backend, held)
-  if (failure === null) answer(world, s, job.where, job.request, job.serial, what)
+  if (held >= 0) free(world, target, held)
+  if (failure === null) answer(world, job.where, job.request, job.serial, what)
   else answerFailed(world, s, calling, what, failure)
 }
 

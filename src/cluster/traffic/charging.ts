@@ -49,7 +49,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
     const down = service.dependsOn.find(d => d.kind === 'hard' && !world.state.services[d.service].up)
     if (down !== undefined) return world.state.services[down.service].charges
   }
-  if (request.failure !== undefined && error.startsWith('call-')) return request.failure.sets
+  if (request.failure !== null && error.startsWith('call-')) return request.failure.sets
   const caller = callerOf(request)
   const { members } = world.state.pools[s]
   const ordered = [...new Set(members.flatMap(ordersAgainst))].sort((a, b) => a - b)

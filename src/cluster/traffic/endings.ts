@@ -1,4 +1,5 @@
 import type { Ending, LoadReport, Retry } from '../../balancers/index.js'
+import type { EventView } from '../../kernel/index.js'
 import { attemptOver, wasCancelled } from '../../measures/index.js'
 import type { Plain, Reply } from '../../protocols/index.js'
 import { defer, isPaused } from '../fleet/nodes.js'
@@ -8,26 +9,63 @@ import { transmit } from '../network/sending.js'
 import { CANCEL, RESPONSE, RETRY, TIMEOUT } from '../world/events.js'
 import type { RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, RESET, silenceOf } from './answers.js'
-import { attempt, leave, startTimer, stopConnecting, stopTimer, tellBalancer } from './attempts.js'
+import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, OK, RESET, silenceOf } from './answers.js'
+import { attempt, leave, startTimer, stopConnecting, stopTimer, tellBalancer, tellPolicy } from './attempts.js'
 import { tellLoad } from './balancer-news.js'
 import { close, counts, finish } from './finishing.js'
 import { errorOfCall } from './joins.js'
 import { type Outcome, onClosed, onReply, onSilence, tellAnswer } from './log-clients.js'
 import { callerOf, isPinned, placeOf } from './place.js'
-import { balancersRetry } from './policy-host.js'
+import { balancersRetry, type PolicyHost } from './policy-host.js'
 import { afterAttempt, type Next } from './retrying.js'
+import { type Route, routeOf } from './routes.js'
 import type { CallFailure, RequestState } from './state.js'
 
 /** The end of an attempt: an answer, a timeout, or a failed connection. */
 
 /** Handles an answer that reaches the caller. Answers to abandoned attempts are dropped. */
-export function onResponse(world: World, r: RequestIndex, what: number, serial: number, reply: Plain): void {
+export function onResponse(world: World, { target: r, a: what, b: serial, payload }: EventView): void {
   const request = world.state.requests[r]
   if (request === undefined || request.serial === 0 || (request.serial !== serial && request.ask !== serial)) return
   // The network may duplicate an answer. The first copy has ended the attempt, and the balancer is about to make
   // another.
   if (request.member < 0) return
+  const route = routeOf(world, request.workload)
+  const isUndisturbed = request.call === null && world.state.networkFaults.length === 0
+  if (what === OK && payload === null && route.host !== null && isUndisturbed)
+    succeed(world, route, route.host, r, request)
+  else receive(world, r, request, what, serial, payload as Plain)
+}
+
+/** The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide. */
+function succeed(world: World, { pool }: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
+  const { member: server, id } = request
+  const { now } = world
+  const latency = now - request.sentAt
+  stopTimer(world, request)
+  stopConnecting(world, request)
+  pool.members[server].inFlight--
+  request.member = -1
+  if (pool.attempts !== null && counts(world, request)) attemptOver(pool.attempts, server, true, latency)
+  tellPolicy(world, host, {
+    kind: 'ended',
+    server,
+    id,
+    now,
+    ending: { outcome: 'ok', status: 200, latency },
+    again: false,
+  })
+  finish(world, r, request, '')
+}
+
+function receive(
+  world: World,
+  r: RequestIndex,
+  request: RequestState,
+  what: number,
+  serial: number,
+  reply: Plain,
+): void {
   const { service: s } = world.plan.scenario.workloads[request.workload]
   const caller = callerOf(request)
   const node = nodeOf(world, s, request.member)
@@ -109,7 +147,7 @@ export function onRetry(world: World, r: RequestIndex, serial: number): void {
   const request = world.state.requests[r]
   if (request === undefined || request.serial !== serial) return
   stopTimer(world, request)
-  attempt(world, r, request)
+  attempt(world, routeOf(world, request.workload), r, request)
 }
 
 /** Ends an attempt and notifies the balancer. The balancer or the client retries, or the request is over. */
@@ -151,11 +189,11 @@ function proceed(world: World, r: RequestIndex, request: RequestState, next: Nex
   if (next.kind === 'over') return finish(world, r, request, error)
   if (next.kind === 'client-retries') request.retries--
   else if (next.delay > 0) {
-    startTimer(world, r, request)
+    startTimer(world, routeOf(world, request.workload), r, request)
     world.sim.schedule(world.now + next.delay, RETRY, r, 0, request.serial)
     return
   }
-  attempt(world, r, request)
+  attempt(world, routeOf(world, request.workload), r, request)
 }
 
 function clientsRetry(world: World, r: RequestIndex, request: RequestState, error: string): void {

@@ -20,7 +20,7 @@ export function finish(world: World, r: RequestIndex, request: RequestState, err
       chargeFailure(world, request, error)
     }
   }
-  if (request.call !== undefined) noteCallOver(world, request, request.call, error)
+  if (request.call !== null) noteCallOver(world, request, request.call, error)
   close(world, r, request)
   if (request.client >= 0) nextOfClient(world, request.workload, request.client)
 }

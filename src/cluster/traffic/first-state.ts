@@ -43,6 +43,5 @@ function firstMember(): MemberState {
 
 export function firstWorkload({ classes }: Workload): WorkloadState {
   const tally = openRequests(classes?.length ?? 0, true)
-  const arrivals = { due: 0, next: 0, until: 0, visitors: [], lastVisitor: 0 }
-  return { ...arrivals, tally, open: 0, leader: -1, sessions: [] }
+  return { due: 0, next: 0, until: 0, visitors: [], lastVisitor: 0, tally, open: 0, leader: -1, sessions: [] }
 }

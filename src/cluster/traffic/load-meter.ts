@@ -12,15 +12,15 @@ export function newMeter(): LoadMeter {
   return { busy: 0, since: 0, work: 0, done: 0, last: { length: 0, work: 0, done: 0 } }
 }
 
-export function noteStart(world: World, { meter }: MemberState): void {
-  roll(meter, world.now)
+export function noteStart({ now }: World, { meter }: MemberState): void {
+  if (now - meter.since >= interval) roll(meter, now)
 }
 
-export function noteEnd(world: World, { meter }: MemberState, job: Job): void {
-  roll(meter, world.now)
-  meter.work += world.now - job.began
+export function noteEnd({ now, plan }: World, { meter }: MemberState, { began }: Job): void {
+  if (now - meter.since >= interval) roll(meter, now)
+  meter.work += now - began
   meter.done++
-  meter.busy += world.now - Math.min(world.now, Math.max(job.began, world.plan.from))
+  if (now > plan.from) meter.busy += now - Math.max(began, plan.from)
 }
 
 /** Records the busy time of each member at the end of measuring, including requests that it is working on. */
@@ -32,7 +32,6 @@ export function noteBusy(tally: BalancerTally, members: readonly MemberState[], 
 }
 
 function roll(meter: LoadMeter, now: number): void {
-  if (now - meter.since < interval) return
   meter.last = { length: now - meter.since, work: meter.work, done: meter.done }
   meter.since = now
   meter.work = 0

@@ -6,14 +6,7 @@ import { nodeOfProcess } from '../processes/plan.js'
 import { stepProcess } from '../processes/step.js'
 import { tellClient } from '../processes/trace-records.js'
 import { ASK, REQUEST, RESPONSE } from '../world/events.js'
-import type {
-  MemberIndex,
-  NodeIndex,
-  ProcessIndex,
-  RequestIndex,
-  ServiceIndex,
-  WorkloadIndex,
-} from '../world/indices.js'
+import type { MemberIndex, NodeIndex, ProcessIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { OF_PROCESS } from './answers.js'
 import { noteLostAnswer } from './charging.js'
@@ -33,10 +26,11 @@ export type Outcome =
 const waits: Outcome = { kind: 'waits' }
 
 /** Draws whether a new request reads or writes. A write takes a free session. */
-export function orderFor(world: World, w: WorkloadIndex): Pick<RequestState, 'reads' | 'session'> {
+export function drawOrder(world: World, request: RequestState): void {
+  const w = request.workload
   const { orders } = world.plan.scenario.workloads[w]
-  const reads = orders !== undefined && orders.reads > 0 && world.tools.draws.orders(w).unit() < orders.reads
-  return { reads, session: reads ? null : (world.state.workloads[w].sessions.pop() ?? null) }
+  request.reads = orders !== undefined && orders.reads > 0 && world.tools.draws.orders(w).unit() < orders.reads
+  request.session = request.reads ? null : (world.state.workloads[w].sessions.pop() ?? null)
 }
 
 /** Sends a request to the member that the clients of this workload believe to be the leader. */

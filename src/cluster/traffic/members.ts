@@ -1,3 +1,4 @@
+import type { EventView } from '../../kernel/index.js'
 import type { Plain } from '../../protocols/index.js'
 import type { Service } from '../../scenario/index.js'
 import { hangsOf } from '../faults/effects.js'
@@ -8,7 +9,7 @@ import { CANCEL, REQUEST, SERVED } from '../world/events.js'
 import type { NodeIndex, RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CLOSED, DEPENDENCY, FULL, OK, REFUSED } from './answers.js'
-import { noteConnected } from './attempts.js'
+import { noteConnected, stopConnecting } from './attempts.js'
 import { cancelCalls, loseCalls, startCalls } from './calls.js'
 import { isClosed } from './closed-ports.js'
 import { noteHealth } from './health-checks.js'
@@ -17,70 +18,119 @@ import { arrivedAt, handOver } from './log-clients.js'
 import type { Order } from './log-orders.js'
 import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
+import { type Target, targetAt } from './routes.js'
 import type { Job, Task } from './state.js'
-import { accept, answer, free } from './work.js'
+import { accept, answer, answerFrom, free } from './work.js'
 
-/** Handles an attempt that arrives at its member. */
-export function onRequest(
-  world: World,
-  r: RequestIndex,
-  where: number,
-  serial: number,
-  what: Order | Task | null,
-): void {
-  const member = memberAt(where)
-  const { service: s } = world.plan.scenario.workloads[workloadAt(where)]
-  const service = world.plan.scenario.services[s]
-  const node = nodeOf(world, s, member)
-  const caller = callerAt(where)
-  const order = what !== null && what.kind !== 'task' ? what : null
-  const task = what !== null && what.kind === 'task' ? what : null
-  const there = world.state.nodes[node].running && !isCut(world, caller, node)
-  if (order !== null && !(there && isPaused(world, node))) arrivedAt(world, s, caller, node, order, serial)
-  if (isClosed(world, s, node) && !isCut(world, caller, node)) return answer(world, s, where, r, serial, CLOSED)
-  if (!there) return
-  if (isPaused(world, node)) {
-    if (order === null && hangsOf(world, node).length > 0) noteConnected(world, r, serial)
-    return defer(world, node, { kind: REQUEST, target: r, a: where, b: serial, payload: what as Plain })
+declare module '../world/state.js' {
+  interface Tools {
+    /** Objects of finished jobs, which are used again. Their contents have no meaning. */
+    readonly spareJobs: Job[]
   }
-  const backend = world.state.pools[s].members[member]
-  const room = backend.working.length < service.concurrency || backend.waiting.length < service.queue
-  if (!room && service.whenFull === 'refuse') return answer(world, s, where, r, serial, REFUSED)
-  if (order === null) noteConnected(world, r, serial)
-  if (!room) return answer(world, s, where, r, serial, FULL)
-  const demand = order === null ? takeDemand(world, r, serial) : -1
-  accept(world, s, backend, { request: r, serial, where, order, task, demand, handle: -1, began: -1 })
 }
 
-function takeDemand(world: World, r: RequestIndex, serial: number): number {
+/** Handles an attempt that arrives at its member. */
+export function onRequest(world: World, event: EventView): void {
+  const { target: r, a: where, b: serial } = event
+  const what = event.payload as Order | Task | null
+  const target = targetAt(world, where)
+  const order = what !== null && what.kind !== 'task' ? what : null
+  if ((order !== null || !isUndisturbed(world, target)) && !reaches(world, target, event, order)) return
+  const { backend } = target
+  const { service } = target.route
+  if (backend.waiting.length >= service.queue && backend.working.length >= service.concurrency)
+    return reject(world, target, event, order)
+  const job = world.tools.spareJobs.pop() ?? emptyJob()
+  job.request = r
+  job.serial = serial
+  job.where = where
+  job.order = order
+  job.task = what?.kind === 'task' ? what : null
+  job.demand = job.handle = job.began = -1
   const request = world.state.requests[r]
   // The entry of an abandoned attempt may belong to another request by now.
-  if (request.serial !== serial) return -1
-  const { demand } = request
-  request.demand = -1
-  return demand
+  if (order === null && request.serial === serial) {
+    request.connected = true
+    stopConnecting(world, request)
+    job.demand = request.demand
+    request.demand = -1
+  }
+  accept(world, target, job)
+}
+
+const emptyJob = (): Job => ({
+  request: 0,
+  serial: 0,
+  where: 0,
+  order: null,
+  task: null,
+  demand: -1,
+  handle: -1,
+  began: -1,
+})
+
+/** Whether no fault can keep an attempt from a member. */
+const isUndisturbed = (world: World, { machine }: Target): boolean =>
+  machine.running &&
+  machine.closingBy < 0 &&
+  machine.haltedBy < 0 &&
+  machine.pauses.length === 0 &&
+  world.state.networkFaults.length === 0
+
+/** Returns whether an attempt reaches the process of its member now. Otherwise it is lost, refused or deferred. */
+function reaches(
+  world: World,
+  { route: { s }, node, machine }: Target,
+  event: EventView,
+  order: Order | null,
+): boolean {
+  const { target: r, a: where, b: serial } = event
+  const caller = callerAt(where)
+  const there = machine.running && !isCut(world, caller, node)
+  const waits = there && isPaused(world, node)
+  if (order !== null && !waits) arrivedAt(world, s, caller, node, order, serial)
+  if (isClosed(world, s, node) && !isCut(world, caller, node)) {
+    answer(world, where, r, serial, CLOSED)
+    return false
+  }
+  if (!waits) return there
+  if (order === null && hangsOf(world, node).length > 0) noteConnected(world, r, serial)
+  defer(world, node, { kind: REQUEST, target: r, a: where, b: serial, payload: event.payload as Plain })
+  return false
+}
+
+/** Answers an attempt that finds the queue full. */
+function reject(
+  world: World,
+  { route }: Target,
+  { target: r, a: where, b: serial }: EventView,
+  order: Order | null,
+): void {
+  const refuses = route.service.whenFull === 'refuse'
+  if (!refuses && order === null) noteConnected(world, r, serial)
+  answer(world, where, r, serial, refuses ? REFUSED : FULL)
 }
 
 /** Handles the end of a member's work on a request. */
-export function onServed(world: World, r: RequestIndex, where: number, serial: number): void {
-  const { service: s } = world.plan.scenario.workloads[workloadAt(where)]
-  const service = world.plan.scenario.services[s]
-  const member = memberAt(where)
-  const node = nodeOf(world, s, member)
-  if (isPaused(world, node)) return defer(world, node, { kind: SERVED, target: r, a: where, b: serial, payload: null })
-  const backend = world.state.pools[s].members[member]
+export function onServed(world: World, { target: r, a: where, b: serial }: EventView): void {
+  const target = targetAt(world, where)
+  if (target.machine.pauses.length > 0)
+    return defer(world, target.node, { kind: SERVED, target: r, a: where, b: serial, payload: null })
+  const { backend } = target
+  const { s, service } = target.route
   const done = indexOfWork(backend.working, serial)
   if (done < 0) return
   const job = backend.working[done]
-  const isAble = hasDependencies(world, service)
+  const isAble = service.dependsOn.length === 0 || hasDependencies(world, service)
   if (isAble && service.calls !== undefined && job.called === undefined && job.held !== true) {
     if (service.calls.blocking) backend.working[done] = { ...job, handle: -1 }
-    else free(world, s, backend, done)
-    return startCalls(world, s, member, job)
+    else free(world, target, done)
+    return startCalls(world, s, target.member, job)
   }
-  free(world, s, backend, done)
+  free(world, target, done)
   if (job.order !== null && isAble) handOver(world, s, job, job.order)
-  else answer(world, s, where, r, serial, isAble ? OK : DEPENDENCY)
+  else answerFrom(world, target, where, r, serial, isAble ? OK : DEPENDENCY)
+  if (job.called === undefined && job.held === undefined) world.tools.spareJobs.push(job)
 }
 
 /** Returns the index of the job with this number whose end is scheduled, or -1. */
@@ -109,7 +159,7 @@ export function onCancel(world: World, r: RequestIndex, where: number, serial: n
   const works = backend.working.findIndex(job => job.serial === serial)
   if (works < 0) return
   world.sim.cancel(backend.working[works].handle)
-  free(world, s, backend, works)
+  free(world, targetAt(world, where), works)
 }
 
 /** Drops all requests at a crashed node. Clients are not notified. */

@@ -1,29 +1,21 @@
 import { KernelLimitError } from '../../kernel/index.js'
 import { sample } from '../../random/index.js'
-import type { WorkloadIndex } from '../world/indices.js'
+import type { RequestIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { attempt } from './attempts.js'
-import { orderFor } from './log-clients.js'
+import { drawOrder } from './log-clients.js'
+import { type Route, routeOf } from './routes.js'
 import type { CallOf, RequestState } from './state.js'
 
 /** Maximum number of open requests. A system that exceeds it is hopelessly overloaded. */
 const maxRequests = 1_000_000
 
-/** The properties that the caller gives to a request. */
-export interface Opening {
-  readonly key: number | string
-  /** Index of its class, or -1. */
-  readonly class: number
-  /** Its service time in microseconds, or -1 when it is drawn. */
-  readonly work: number
-  /** The client in a closed loop, or -1. */
-  readonly client: number
-}
-
-/** Creates a request of a client. */
-export function begin(world: World, w: WorkloadIndex, opening: Opening): void {
-  const { deadline } = world.plan.scenario.workloads[w]
-  open(world, newRequest(world, w, opening, deadline === undefined ? -1 : world.now + deadline))
+/** Draws the service time of a new request and makes its first attempt. */
+export function begin(world: World, route: Route, r: RequestIndex, request: RequestState): void {
+  const { serviceTime, classes } = route.workload
+  request.demand = sample(classes?.[request.class]?.serviceTime ?? serviceTime, route.demands)
+  if (route.host === null) drawOrder(world, request)
+  attempt(world, route, r, request)
 }
 
 /**
@@ -37,61 +29,77 @@ export function beginCall(
   deadline: number,
   call: CallOf,
 ): number {
-  const { deadline: own } = world.plan.scenario.workloads[w]
-  const until = own === undefined ? deadline : deadline < 0 ? world.now + own : Math.min(deadline, world.now + own)
-  const request = newRequest(world, w, { key, class: -1, work: -1, client: -1 }, until)
+  const route = routeOf(world, w)
+  const r = newRequest(world, route)
+  const request = world.state.requests[r]
+  if (deadline >= 0 && (request.deadline < 0 || deadline < request.deadline)) request.deadline = deadline
+  request.key = key
   request.call = call
-  return open(world, request)
+  begin(world, route, r, request)
+  return r
 }
 
 /**
- * Creates the state of a request. The fields are listed individually, because spreading objects takes several times as
- * long.
+ * Opens a request and returns its index. The caller sets its key and calls `begin`. The object of an earlier request is
+ * used again, because V8 allocates each time and handle of a new object separately.
  */
-function newRequest(world: World, w: WorkloadIndex, opening: Opening, deadline: number): RequestState {
-  const { now } = world
-  const { serviceTime, classes } = world.plan.scenario.workloads[w]
-  const law = classes?.[opening.class]?.serviceTime ?? serviceTime
-  const { reads, session } = orderFor(world, w)
-  return {
-    workload: w,
-    started: now,
-    key: opening.key,
-    class: opening.class,
-    work: opening.work,
-    client: opening.client,
-    demand: sample(law, world.tools.draws.demands(w)),
-    deadline,
-    retries: world.plan.scenario.workloads[w].retries,
+export function newRequest(world: World, route: Route): RequestIndex {
+  const { now, state } = world
+  const { deadline, retries } = route.workload
+  const r = state.freeRequests.pop() ?? addEntry(world, route)
+  const request = state.requests[r]
+  route.clients.open++
+  request.workload = route.w
+  request.started = request.sentAt = now
+  request.deadline = deadline === undefined ? -1 : now + deadline
+  request.retries = retries
+  request.class = request.work = request.client = request.calling = -1
+  request.member = request.last = request.timeout = request.connect = -1
+  request.id = request.ask = request.hops = 0
+  request.queued = request.connected = request.lost = request.reads = request.doubtful = false
+  request.session = request.call = request.failure = null
+  request.why = ''
+  // Setting the length would free the storage of the array.
+  while (request.tried.length > 0) request.tried.pop()
+  return r
+}
+
+function addEntry(world: World, { workload }: Route): RequestIndex {
+  const { requests } = world.state
+  if (requests.length >= maxRequests) {
+    const message = `more than ${maxRequests} requests of ${workload.id} are open at the same time`
+    throw new KernelLimitError('max-pending', message, { maxPending: maxRequests, time: world.now })
+  }
+  requests.push({
+    workload: 0,
+    started: 0,
+    key: 0,
+    class: -1,
+    work: -1,
+    client: -1,
+    demand: -1,
+    deadline: -1,
+    retries: 0,
     serial: 0,
     id: 0,
     tried: [],
     queued: false,
     connected: false,
-    sentAt: now,
+    sentAt: 0,
     member: -1,
     last: -1,
     lost: false,
     timeout: -1,
     connect: -1,
-    reads,
-    session,
+    reads: false,
+    session: null,
     ask: 0,
     doubtful: false,
     hops: 0,
     why: '',
-  }
-}
-
-function open(world: World, request: RequestState): number {
-  const { requests, freeRequests } = world.state
-  const r = freeRequests.length > 0 ? freeRequests.pop()! : requests.length
-  if (r >= maxRequests) {
-    const message = `more than ${maxRequests} requests of ${world.plan.scenario.workloads[request.workload].id} are open at the same time`
-    throw new KernelLimitError('max-pending', message, { maxPending: maxRequests, time: world.now })
-  }
-  requests[r] = request
-  world.state.workloads[request.workload].open++
-  attempt(world, r, request)
-  return r
+    call: null,
+    calling: -1,
+    failure: null,
+  })
+  return requests.length - 1
 }

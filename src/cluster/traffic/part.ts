@@ -25,12 +25,10 @@ import {
 } from './health-checks.js'
 import { noteBusy } from './load-meter.js'
 import { answerClient, onAsk } from './log-clients.js'
-import type { Order } from './log-orders.js'
 import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed } from './members.js'
 import { channelsOf, trafficOf } from './plan.js'
 import { startBalancers } from './policy-host.js'
 import { onProbeAnswer, onProbed } from './probes.js'
-import type { Task } from './state.js'
 
 /** Requests: clients, balancers, the work of members, and calls between services. */
 export const traffic: Part = {
@@ -45,13 +43,18 @@ export const traffic: Part = {
     attempts: 0,
     ...(services.some(({ calls }) => calls !== undefined) && { callings: { all: [], free: [], last: 0 } }),
   }),
-  tools: world => ({ draws: new Draws(world), exposure: recordExposure(world) }),
+  tools: world => ({
+    draws: new Draws(world),
+    exposure: recordExposure(world),
+    routes: Array.from(world.plan.scenario.workloads, () => null),
+    policyHosts: Array.from(world.plan.scenario.services, () => null),
+    spareJobs: [],
+  }),
   events: {
-    [events.ARRIVAL]: (world, { target, a }) => onArrival(world, target, a),
-    [events.REQUEST]: (world, { target, a, b, payload }) =>
-      onRequest(world, target, a, b, payload as Order | Task | null),
-    [events.SERVED]: (world, { target, a, b }) => onServed(world, target, a, b),
-    [events.RESPONSE]: (world, { target, a, b, payload }) => onResponse(world, target, a, b, payload as Plain),
+    [events.ARRIVAL]: onArrival,
+    [events.REQUEST]: onRequest,
+    [events.SERVED]: onServed,
+    [events.RESPONSE]: onResponse,
     [events.TIMEOUT]: (world, { target, a, b }) => onTimeout(world, target, a, b),
     [events.CONNECT]: (world, { target, b }) => onConnect(world, target, b),
     [events.RETRY]: (world, { target, b }) => onRetry(world, target, b),

@@ -1,17 +1,43 @@
-import type { Choice, Ending, Happening, Release, Request, Retry } from '../../balancers/index.js'
+import type { Choice, Ending, Request, Retry } from '../../balancers/index.js'
+import type { Stream } from '../../random/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
 import { tellClient } from '../processes/trace-records.js'
 import { BALANCER_CLOCK, PROBED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { policyOf } from './policy-of.js'
+import { type Hosted, policyOf } from './policy-of.js'
 import type { RequestState } from './state.js'
 
 /**
  * The host of a balancing policy: asks it for servers, notifies it of events, and calls it at the times that it asks
  * for.
  */
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** The host of each service's policy, or null before its first use. */
+    readonly policyHosts: (PolicyHost | null)[]
+  }
+}
+
+/** A policy with its state and its stream in one world. */
+export interface PolicyHost extends Hosted {
+  readonly s: ServiceIndex
+  readonly state: object
+  readonly picks: Stream
+  /** Whether the policy may ask for calls or probes. */
+  readonly active: boolean
+}
+
+export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tools.policyHosts[s] ??= newHost(world, s))
+
+function newHost(world: World, s: ServiceIndex): PolicyHost {
+  const { policy, config, reports } = policyOf(world.plan.scenario.services[s])
+  const state = world.state.pools[s].balancer as object
+  const active = policy.due !== undefined || policy.probes !== undefined
+  return { policy, config, reports, s, state, picks: world.tools.draws.picks(s), active }
+}
 
 /**
  * Starts the balancing policies in the middle of an interval. The elapsed share is drawn for each, because balancers
@@ -28,39 +54,29 @@ export function startBalancers(world: World): void {
 }
 
 /** Asks the policy for a server. Its answer depends only on what it was notified of. */
-export function choose(world: World, s: ServiceIndex, request: RequestState): Choice {
-  const { policy, config } = policyOf(world.plan.scenario.services[s])
-  const state = world.state.pools[s]
-  const choice = policy.pick(config, state.balancer as object, askOf(world, request), world.tools.draws.picks(s))
-  servePolicy(world, s)
+export function choose(world: World, host: PolicyHost, request: RequestState): Choice {
+  const choice = host.policy.pick(host.config, host.state, askOf(world, request), host.picks)
+  if (host.active) servePolicy(world, host)
   return choice
 }
 
 /** Asks the policy whether it retries a failed attempt. Returns null when it leaves retries to the clients. */
 export function balancersRetry(world: World, s: ServiceIndex, request: RequestState, ending: Ending): Retry | null {
-  const { policy, config } = policyOf(world.plan.scenario.services[s])
-  if (policy.retry === undefined) return null
-  return policy.retry(config, world.state.pools[s].balancer as object, askOf(world, request), ending)
-}
-
-/** Notifies the policy of an event. Returns the waiting requests that it releases, in order. */
-export function notify(world: World, s: ServiceIndex, happening: Happening): readonly Release[] {
-  const { policy, config } = policyOf(world.plan.scenario.services[s])
-  return policy.tell(config, world.state.pools[s].balancer as object, happening)
+  const { policy, config, state } = hostOf(world, s)
+  return policy.retry === undefined ? null : policy.retry(config, state, askOf(world, request), ending)
 }
 
 /** Schedules the next call that the policy asks for, and sends its probes. */
-export function servePolicy(world: World, s: ServiceIndex): void {
-  scheduleClock(world, s)
-  sendProbes(world, s)
+export function servePolicy(world: World, host: PolicyHost): void {
+  scheduleClock(world, host)
+  sendProbes(world, host)
 }
 
 /** Schedules one standing event for the time that the policy asks for. An early event is harmless. */
-function scheduleClock(world: World, s: ServiceIndex): void {
-  const { policy } = policyOf(world.plan.scenario.services[s])
+function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
   if (policy.due === undefined) return
-  const { balancing, balancer } = world.state.pools[s]
-  const due = policy.due(balancer as object)
+  const { balancing } = world.state.pools[s]
+  const due = policy.due(state)
   if (due === Number.POSITIVE_INFINITY) return
   const at = Math.max(Math.ceil(due), world.now + 1)
   if (balancing.handle >= 0) {
@@ -76,28 +92,29 @@ function scheduleClock(world: World, s: ServiceIndex): void {
  * because most policies do not use them.
  */
 class Ask implements Request {
-  readonly now: number
-  readonly #request: RequestState
+  // Declared only, because V8 would call an initialiser for each request.
+  declare readonly now: number
+  declare private readonly request: RequestState
 
   constructor(now: number, request: RequestState) {
     this.now = now
-    this.#request = request
+    this.request = request
   }
 
   get id(): number {
-    return this.#request.id
+    return this.request.id
   }
 
   get tried(): readonly number[] {
-    return this.#request.tried
+    return this.request.tried
   }
 
   get key(): string {
-    return String(this.#request.key)
+    return String(this.request.key)
   }
 
   get source(): readonly number[] {
-    return addressOf(this.#request.key)
+    return addressOf(this.request.key)
   }
 
   get uri(): string {
@@ -115,11 +132,9 @@ function addressOf(key: number | string): readonly number[] {
 }
 
 /** Sends the load probes that the policy asks for. */
-function sendProbes(world: World, s: ServiceIndex): void {
-  const service = world.plan.scenario.services[s]
-  const { policy, config } = policyOf(service)
+function sendProbes(world: World, { policy, config, state, s }: PolicyHost): void {
   if (policy.probes === undefined) return
-  for (const m of policy.probes(config, world.state.pools[s].balancer as object, world.tools.draws.probes(s))) {
+  for (const m of policy.probes(config, state, world.tools.draws.probes(s))) {
     const node = nodeOf(world, s, m)
     const arrives = transmit(world, world.plan.probeChannels[s], -1, node, PROBED, s, m, 0)
     if (world.trace.detail) tellClient(world, s, 'send', -1, node, 'probe', arrives)

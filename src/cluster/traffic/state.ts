@@ -62,15 +62,15 @@ export interface MemberState {
 }
 
 export interface Job {
-  readonly request: number
-  readonly serial: number
+  request: number
+  serial: number
   /** Caller, workload and member, encoded by `placeOf`. */
-  readonly where: number
+  where: number
   /** The message for the member's process, or null when there is none. */
-  readonly order: Order | null
-  readonly task: Task | null
+  order: Order | null
+  task: Task | null
   /** The service time that the request drew, or -1. */
-  readonly demand: number
+  demand: number
   /**
    * The event that ends the work, and when it began; -1 while the job waits. A job that keeps its slot during its calls
    * has no event.
@@ -159,21 +159,22 @@ export interface WorkloadState {
   readonly sessions: Session[]
 }
 
+/** A request. The object is used again for a later request with the same index. */
 export interface RequestState {
-  readonly workload: number
-  readonly started: number
-  readonly key: number | string
+  workload: number
+  started: number
+  key: number | string
   /** Index of its class, its service time if known in advance, and its client in a closed loop; -1 for none. */
-  readonly class: number
-  readonly work: number
-  readonly client: number
+  class: number
+  work: number
+  client: number
   /**
    * The service time of its first job, or -1 when that job exists. It is drawn with the request, so that the request is
    * equally long behind every balancer. Further attempts draw at their members.
    */
   demand: number
   /** Time at which the caller abandons the request, or -1. */
-  readonly deadline: number
+  deadline: number
   retries: number
   /** Number of the current attempt, or 0 when the request is over. */
   serial: number
@@ -193,7 +194,7 @@ export interface RequestState {
   /** Event of the connect timeout, or -1. */
   connect: number
   /** For a service with a log: whether the request only reads, and the session of a write, once it has one. */
-  readonly reads: boolean
+  reads: boolean
   session: Session | null
   /** Whether an earlier attempt of a write got no answer. The write may have been carried out, or may still be. */
   doubtful: boolean
@@ -202,11 +203,11 @@ export interface RequestState {
   hops: number
   /** Reason of the last rejection in the current attempt; empty without one. */
   why: string
-  /** The call that the request belongs to; absent for requests of clients. */
-  call?: CallOf
-  /** For a request whose member calls other services: the index of these calls, and the call that failed. */
-  calling?: number
-  failure?: CallFailure
+  /** The call that the request belongs to; null for requests of clients. */
+  call: CallOf | null
+  /** For a request whose member calls other services: the index of these calls or -1, and the call that failed. */
+  calling: number
+  failure: CallFailure | null
 }
 
 /**

@@ -1,15 +1,20 @@
 import type { Service } from '../../scenario/index.js'
-import type { World } from '../world/world.js'
+import type { Route } from './routes.js'
 import type { RequestState, Task } from './state.js'
 
 /** Returns the data that a request carries to its member, or null when there is none. */
-export function taskOf(world: World, service: Service, request: RequestState): Task | null {
-  const { cancel } = world.plan.scenario.workloads[request.workload]
-  const deadline = cancel === true ? request.deadline : -1
-  const { class: of, work, key } = request
-  if (service.calls !== undefined || service.cache !== undefined) {
-    const onward = service.calls === undefined ? {} : { onward: { key, deadline: request.deadline } }
-    return { kind: 'task', class: of, work, deadline, ...onward, ...(service.cache !== undefined && { key }) }
-  }
+export function taskOf({ workload, service }: Route, request: RequestState): Task | null {
+  const deadline = workload.cancel === true ? request.deadline : -1
+  if (service.calls !== undefined || service.cache !== undefined) return taskWithKey(service, request, deadline)
+  const { class: of, work } = request
   return of < 0 && work < 0 && deadline < 0 ? null : { kind: 'task', class: of, work, deadline }
+}
+
+/** The fields are listed for each case, because spreading objects takes several times as long. */
+function taskWithKey({ calls, cache }: Service, request: RequestState, deadline: number): Task {
+  const { class: of, work, key } = request
+  if (calls === undefined) return { kind: 'task', class: of, work, deadline, key }
+  const onward = { key, deadline: request.deadline }
+  if (cache === undefined) return { kind: 'task', class: of, work, deadline, onward }
+  return { kind: 'task', class: of, work, deadline, onward, key }
 }

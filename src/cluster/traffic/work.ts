@@ -1,8 +1,10 @@
 import { lookedUp } from '../../measures/index.js'
 import { sample } from '../../random/index.js'
+import type { Service } from '../../scenario/index.js'
 import { slowness } from '../faults/slowness.js'
 import { nodeOf } from '../fleet/placement.js'
-import { transmit } from '../network/sending.js'
+import { transmit, transmitOn } from '../network/sending.js'
+import { wholeTime } from '../network/whole-time.js'
 import { RESPONSE, SERVED } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -11,25 +13,29 @@ import { noteLostAnswer } from './charging.js'
 import { noteEnd, noteStart, reportOf } from './load-meter.js'
 import { emptyCache, lookUp } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
-import { policyOf } from './policy-of.js'
+import { type Target, targetAt } from './routes.js'
 import type { Job, MemberState } from './state.js'
 
 /** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
 
 /** Starts a job, or adds it to the queue when all slots are busy. */
-export function accept(world: World, s: ServiceIndex, backend: MemberState, job: Job): void {
-  if (backend.working.length < world.plan.scenario.services[s].concurrency) work(world, s, backend, job)
+export function accept(world: World, target: Target, job: Job): void {
+  const { backend } = target
+  if (backend.working.length < target.route.service.concurrency) work(world, target, job)
   else backend.waiting.push(job)
 }
 
 /** Starts a job, unless its deadline has passed. */
-function work(world: World, s: ServiceIndex, backend: MemberState, job: Job): void {
-  if (job.task !== null && job.task.deadline >= 0 && world.now >= job.task.deadline) {
-    return answer(world, s, job.where, job.request, job.serial, EXPIRED)
+function work(world: World, target: Target, job: Job): void {
+  const { now } = world
+  const { backend } = target
+  if (job.task !== null) {
+    if (job.task.deadline >= 0 && now >= job.task.deadline)
+      return answer(world, job.where, job.request, job.serial, EXPIRED)
+    noteKey(world, target.route.s, backend, job)
   }
-  noteKey(world, s, backend, job)
-  job.handle = scheduleEnd(world, s, job)
-  job.began = world.now
+  scheduleEnd(world, target, job)
+  job.began = now
   backend.working.push(job)
   noteStart(world, backend)
 }
@@ -45,23 +51,21 @@ function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job):
 }
 
 /** Schedules the end of a job whose work begins now. */
-export function scheduleEnd(world: World, s: ServiceIndex, job: Job): number {
-  const at = Math.round(world.now + lengthOf(world, s, job))
-  return world.sim.schedule(at, SERVED, job.request, job.where, job.serial)
+export function scheduleEnd(world: World, target: Target, job: Job): void {
+  const { s, service } = target.route
+  const isDrawn = job.task === null && job.demand >= 0 && service.work === undefined
+  let length = isDrawn ? job.demand : demandOf(world, s, target.member, job)
+  if (target.machine.slows.length > 0) length *= slowness(world, target.node)
+  length /= target.speed
+  if (service.warmUp !== undefined) length *= coldness(world, target.backend, service.warmUp)
+  const { sim } = world
+  job.handle = sim.schedule(wholeTime(sim.now + length), SERVED, job.request, job.where, job.serial)
 }
 
-/** Returns the time that a job takes at this member, with slowness and warm-up. */
-function lengthOf(world: World, s: ServiceIndex, job: Job): number {
-  const { warmUp } = world.plan.scenario.services[s]
-  const member = memberAt(job.where)
-  const node = nodeOf(world, s, member)
-  const { speed } = world.plan.scenario.nodes[node]
-  const demand = demandOf(world, s, member, job)
-  const length = (demand * slowness(world, node)) / speed
-  if (warmUp === undefined) return length
-  const { upSince } = world.state.pools[s].members[member]
-  const age = upSince < 0 ? warmUp.window : world.now - upSince
-  return age >= warmUp.window ? length : length * (warmUp.factor - ((warmUp.factor - 1) * age) / warmUp.window)
+/** Returns the factor by which a member is slower during its warm-up. */
+function coldness(world: World, { upSince }: MemberState, { window, factor }: NonNullable<Service['warmUp']>): number {
+  const age = upSince < 0 ? window : world.now - upSince
+  return age >= window ? 1 : factor - ((factor - 1) * age) / window
 }
 
 /** Returns the time that a job takes at a node of speed 1. */
@@ -80,37 +84,36 @@ function demandOf(world: World, s: ServiceIndex, member: MemberIndex, job: Job):
 }
 
 /** Frees the slot of a job and starts the next one. */
-export function free(world: World, s: ServiceIndex, backend: MemberState, place: number): void {
-  const { working } = backend
+export function free(world: World, target: Target, place: number): void {
+  const { backend } = target
+  const { working, waiting } = backend
   const job = working[place]
   for (let i = place + 1; i < working.length; i++) working[i - 1] = working[i]
   working.pop()
   noteEnd(world, backend, job)
-  takeNext(world, s, backend)
-}
-
-function takeNext(world: World, s: ServiceIndex, backend: MemberState): void {
-  const { concurrency } = world.plan.scenario.services[s]
-  while (backend.working.length < concurrency) {
-    const next = backend.waiting.shift()
-    if (next === undefined) return
-    work(world, s, backend, next)
-  }
+  // The next job may belong to another workload. `work` uses only the service and the member of its target.
+  while (waiting.length > 0 && working.length < target.route.service.concurrency) work(world, target, waiting.shift()!)
 }
 
 /** Sends the answer of a member. It includes a load report if the balancer uses one. */
-export function answer(
+export function answer(world: World, where: number, r: RequestIndex, serial: number, what: number): void {
+  answerFrom(world, targetAt(world, where), where, r, serial, what)
+}
+
+/** Like `answer`, for a caller that knows the target. */
+export function answerFrom(
   world: World,
-  s: ServiceIndex,
+  target: Target,
   where: number,
   r: RequestIndex,
   serial: number,
   what: number,
 ): void {
-  const member = memberAt(where)
-  const service = world.plan.scenario.services[s]
-  const report =
-    what < CLOSED && service.balancer !== null && policyOf(service).reports ? reportOf(world, s, member) : null
-  const at = transmit(world, s, nodeOf(world, s, member), callerAt(where), RESPONSE, r, what, serial, report)
+  const { s, host } = target.route
+  const report = host?.reports === true && what < CLOSED ? reportOf(world, s, target.member) : null
+  const at =
+    where === target.where
+      ? transmitOn(world, target.outbound, RESPONSE, r, what, serial, report)
+      : transmit(world, s, target.node, callerAt(where), RESPONSE, r, what, serial, report)
   if (at < 0) noteLostAnswer(world, r, serial)
 }

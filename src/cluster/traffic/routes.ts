@@ -1,0 +1,98 @@
+import type { Stream } from '../../random/index.js'
+import { keepsLog, type Service, type Workload } from '../../scenario/index.js'
+import { nodeOf } from '../fleet/placement.js'
+import type { NodeState } from '../fleet/state.js'
+import { linkIndex, linkOf } from '../network/links.js'
+import type { Link } from '../network/state.js'
+import type { MemberIndex, NodeIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { memberAt, placeOf, workloadAt } from './place.js'
+import { hostOf, type PolicyHost } from './policy-host.js'
+import type { MemberState, PoolState, WorkloadState } from './state.js'
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** The route of each workload, or null before its first use. */
+    readonly routes: (Route | null)[]
+  }
+}
+
+/**
+ * The settings, state and streams that the requests of a workload use, looked up once. A route only refers to state, so
+ * it is not part of a snapshot. It is made at its first use, because a restored world gets its streams after its tools.
+ */
+export interface Route {
+  readonly w: WorkloadIndex
+  readonly s: ServiceIndex
+  readonly workload: Workload
+  readonly service: Service
+  readonly clients: WorkloadState
+  readonly pool: PoolState
+  /** Null for a service with a log, whose clients look for the leader themselves. */
+  readonly host: PolicyHost | null
+  readonly gaps: Stream
+  readonly keys: Stream
+  readonly demands: Stream
+  /** By member, or null before the first use. */
+  readonly targets: (Target | null)[]
+}
+
+/** A member at the end of a route. */
+export interface Target {
+  readonly route: Route
+  readonly member: MemberIndex
+  readonly node: NodeIndex
+  /** The result of `placeOf` for requests of clients. */
+  readonly where: number
+  readonly speed: number
+  readonly machine: NodeState
+  readonly backend: MemberState
+  /** The links from and to the clients. */
+  readonly inbound: Link
+  readonly outbound: Link
+}
+
+export const routeOf = (world: World, w: WorkloadIndex): Route => world.tools.routes[w] ?? newRoute(world, w)
+
+export const targetOf = (world: World, route: Route, member: MemberIndex): Target =>
+  route.targets[member] ?? newTarget(world, route, member)
+
+/** Returns the target of a number from `placeOf`. */
+export const targetAt = (world: World, where: number): Target =>
+  targetOf(world, routeOf(world, workloadAt(where)), memberAt(where))
+
+function newRoute(world: World, w: WorkloadIndex): Route {
+  const { plan, state, tools } = world
+  const workload = plan.scenario.workloads[w]
+  const s = workload.service
+  const service = plan.scenario.services[s]
+  return (tools.routes[w] = {
+    w,
+    s,
+    workload,
+    service,
+    clients: state.workloads[w],
+    pool: state.pools[s],
+    host: keepsLog(service) ? null : hostOf(world, s),
+    gaps: tools.draws.arrivals(w),
+    keys: tools.draws.keys(w),
+    demands: tools.draws.demands(w),
+    targets: Array.from(service.members, () => null),
+  })
+}
+
+function newTarget(world: World, route: Route, member: MemberIndex): Target {
+  const { s, w, pool } = route
+  const node = nodeOf(world, s, member)
+  return (route.targets[member] = {
+    route,
+    member,
+    node,
+    where: placeOf(-1, w, member),
+    speed: world.plan.scenario.nodes[node].speed,
+    machine: world.state.nodes[node],
+    backend: pool.members[member],
+    inbound: linkOf(world, linkIndex(world, s, -1, node), s, -1, node),
+    outbound: linkOf(world, linkIndex(world, s, node, -1), s, node, -1),
+  })
+}
