@@ -9,15 +9,53 @@ import { initSmooth, pickSmooth, type SmoothState } from './smooth-round-robin.j
 export const leastConnections: Balancer<SmoothState> = {
   name: 'least-connections',
   init: initSmooth,
-  pick(state, backends) {
-    let least: Backend | null = null
-    for (const backend of backends) {
-      if (backend.eligible && (least === null || compareLoad(backend, least) < 0)) least = backend
-    }
-    if (least === null) return -1
-    const lightest = least
-    return pickSmooth(state, backends, backend => backend.eligible && compareLoad(backend, lightest) === 0)
-  },
+  pick: (state, backends) => pickAmongEqual(state, backends) ?? pickByWeight(state, backends),
+}
+
+/** The rule for any weights and any number of servers. */
+export function pickByWeight(state: SmoothState, backends: readonly Backend[]): number {
+  let least: Backend | null = null
+  for (const backend of backends) {
+    if (backend.eligible && (least === null || compareLoad(backend, least) < 0)) least = backend
+  }
+  if (least === null) return -1
+  const lightest = least
+  return pickSmooth(state, backends, backend => backend.eligible && compareLoad(backend, lightest) === 0)
+}
+
+/**
+ * The same rule for 1 to 32 servers of equal weight. Returns null for others. Loads are compared by the signs of their
+ * differences, because the processor mispredicts branches on them.
+ */
+function pickAmongEqual({ current }: SmoothState, backends: readonly Backend[]): number | null {
+  if (backends.length === 0 || backends.length > 32) return null
+  const { weight } = backends[0]
+  let least = 2 ** 30
+  // One bit for each server with the least load.
+  let lightest = 0
+  for (let i = 0; i < backends.length; i++) {
+    const backend = backends[i]
+    if (backend.weight !== weight) return null
+    if (backend.eligible === false) continue
+    const excess = (backend.inFlight - least) | 0
+    const below = excess >> 31
+    const notAbove = (excess - 1) >> 31
+    lightest = (lightest & ~below) | ((1 << i) & notAbove)
+    least = (least + (excess & below)) | 0
+  }
+  if (lightest === 0) return -1
+  let best = 31 - Math.clz32(lightest)
+  let total = 0
+  // From the last server to the first, which wins among equal sums.
+  while (lightest !== 0) {
+    const i = 31 - Math.clz32(lightest)
+    lightest ^= 1 << i
+    total += weight
+    current[i] += weight
+    if (current[i] >= current[best]) best = i
+  }
+  current[best] -= total
+  return best
 }
 
 /** Compares requests in flight over weight without division. */
