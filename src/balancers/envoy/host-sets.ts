@@ -17,6 +17,8 @@ export interface Members {
   readonly all: readonly number[]
   readonly healthy: readonly number[]
   readonly degraded: readonly number[]
+  /** The healthy hosts as a set. It is kept, because a new name must be hashed before it can be a key. */
+  readonly healthySet: HostSet
 }
 
 /** These sets depend only on the states of hosts. They are cached outside of the state until a host changes. */
@@ -48,9 +50,11 @@ function membersNow(config: EnvoyConfig, { roster, outliers }: EnvoyState, level
     if ((config.servers[i].priority ?? 0) === level && !roster.away[i] && roster.weight[i] > 0) all.push(i)
   }
   const well = all.filter(i => isUsable(roster, i) && !outliers.hosts[i].ejected)
+  const healthy = well.filter(i => !config.servers[i].degraded)
   return {
     all,
-    healthy: well.filter(i => !config.servers[i].degraded),
+    healthy,
+    healthySet: { name: `${level}/healthy`, hosts: healthy },
     degraded: well.filter(i => config.servers[i].degraded),
   }
 }
@@ -112,9 +116,8 @@ export function hostSetFor(
   const { level, degraded } = choosePriority(loads, number)
   const members = membersOf(config, state, level)
   if (loads.panic[level]) return { name: `${level}/all`, hosts: config.failOnPanic ? [] : members.all }
-  if (stream === null) return { name: `${level}/healthy`, hosts: members.healthy }
-  const health = degraded ? 'degraded' : 'healthy'
-  const whole = { name: `${level}/${health}`, hosts: members[health] }
+  if (stream === null) return members.healthySet
+  const whole = degraded ? { name: `${level}/degraded`, hosts: members.degraded } : members.healthySet
   const inZone = (zone: string): HostSet => ({
     name: `${whole.name}/${zone}`,
     hosts: whole.hosts.filter(i => (config.servers[i].zone ?? '') === zone),

@@ -37,7 +37,8 @@ export const finagle: Policy<FinagleConfig, FinagleState> = {
   pick(config, state, request, stream): Choice {
     for (const accrual of state.accruals) wake(accrual, request.now)
     const { away, weight } = state.roster
-    const listed = weight.flatMap((w, i) => (away[i] || w === 0 ? [] : [i]))
+    const listed: number[] = []
+    for (let i = 0; i < weight.length; i++) if (!away[i] && weight[i] !== 0) listed.push(i)
     const server = listed.length === 0 ? -1 : choose(config, state, listed, request, stream)
     if (server === -1) return refused
     state.luck[server] = stream.unit()
@@ -59,10 +60,10 @@ function choose(
   stream: Stream,
 ): number {
   const { maxEffort = 4 } = config
-  const open = listed.filter(i => statusOf(state, i) === 2)
-  const fresh = open.filter(i => !request.tried.includes(i))
   if (isOutdated(config, state, listed)) arrange(config, state, listed, stream)
   if (maxEffort === 0) {
+    const open = listed.filter(i => statusOf(state, i) === 2)
+    const fresh = open.filter(i => !request.tried.includes(i))
     const from = fresh.length > 0 ? fresh : open
     return from.length === 0 ? -1 : pickOne(config, state, from, request, stream)
   }

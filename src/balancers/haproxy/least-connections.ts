@@ -2,7 +2,7 @@ import { type Algorithm, inUse } from './algorithm.js'
 import { type HaproxyConfig, heaviest } from './config.js'
 import { limitNow, mostAtOnce } from './limits.js'
 import { type HaproxyState, isUsable } from './state.js'
-import { enqueue, inOrder } from './tree.js'
+import { enqueue, first, inOrder } from './tree.js'
 
 /**
  * `balance leastconn` (src/lb_fwlc.c): the minimum of (requests + 1) / weight. Idle servers come first, whatever their
@@ -48,14 +48,20 @@ export function leastLoaded(config: HaproxyConfig, state: HaproxyState, avoid: n
   const use = inUse(state)
   if (use === null) return -1
   if ('lone' in use) return use.lone
+  // The first server usually takes the request, which saves sorting the others.
+  const best = first(config, state, use.backups, 'curr')
+  if (best >= 0 && best !== avoid && accepts(config, state, best, now)) return best
   let avoided = -1
   for (const i of inOrder(config, state, use.backups, 'curr')) {
-    const { maxqueue = 0 } = config.servers[i]
-    const { served, queue } = state.servers[i]
-    if (mostAtOnce(config.servers[i]) > 0 && served + queue.length >= limitNow(config, state, i, now) + maxqueue)
-      continue
+    if (!accepts(config, state, i, now)) continue
     if (i !== avoid) return i
     avoided = i
   }
   return avoided
+}
+
+function accepts(config: HaproxyConfig, state: HaproxyState, i: number, now: number): boolean {
+  const { maxqueue = 0 } = config.servers[i]
+  const { served, queue } = state.servers[i]
+  return mostAtOnce(config.servers[i]) <= 0 || served + queue.length < limitNow(config, state, i, now) + maxqueue
 }

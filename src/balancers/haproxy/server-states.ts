@@ -159,7 +159,8 @@ export function recalculate(
 /** Continues slow start: updates the weight of every server whose second is over. */
 export function warmUp(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, now: number): Release[] {
   const released: Release[] = []
-  for (const [i, server] of state.servers.entries()) {
+  for (let i = 0; i < state.servers.length; i++) {
+    const server = state.servers[i]
     while (server.warmup >= 0 && server.warmup <= now) {
       const at = server.warmup
       server.warmup = -1

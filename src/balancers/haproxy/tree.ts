@@ -32,6 +32,7 @@ function isIn(config: HaproxyConfig, state: HaproxyState, i: number, backups: bo
 }
 
 function compare(state: HaproxyState, a: number, b: number): number {
-  const [x, y] = [state.servers[a].place, state.servers[b].place]
+  const x = state.servers[a].place
+  const y = state.servers[b].place
   return x.key - y.key || x.turn - y.turn
 }

@@ -61,7 +61,7 @@ function choose(
 
 /** One attempt for every server that is not `down`, backups included, and at most `proxy_next_upstream_tries`. */
 function triesOf(config: NginxConfig): number {
-  const all = config.servers.filter(({ down = false }) => !down).length
+  const all = config.servers.reduce((count, { down }) => (down === true ? count : count + 1), 0)
   const { nextTries = 0 } = config
   return nextTries > 0 ? Math.min(all, nextTries) : all
 }

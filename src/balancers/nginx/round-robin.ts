@@ -8,10 +8,18 @@ import { give, groupOf, isSingle, mayHave, type NginxOpen, type NginxState } fro
  */
 export function byRoundRobin(config: NginxConfig, state: NginxState, open: NginxOpen, second: number): number {
   if (isSingle(config)) return single(config, state, open)
-  const candidates = groupOf(config, open.backups).filter(i => mayHave(config, state, open, i, second))
+  const candidates = candidatesOf(config, state, open, second)
   const best = smoothest(state, candidates)
   if (best !== -1) return give(config, state, open, best, second)
   return toBackups(config, open) ? byRoundRobin(config, state, open, second) : -1
+}
+
+/** The peers of its group that a request may use. */
+function candidatesOf(config: NginxConfig, state: NginxState, open: NginxOpen, second: number): number[] {
+  const found: number[] = []
+  for (let i = 0; i < config.servers.length; i++)
+    if ((config.servers[i].backup ?? false) === open.backups && mayHave(config, state, open, i, second)) found.push(i)
+  return found
 }
 
 /** The peer with the highest sum after each has gained its weight; the first if equal. */
@@ -51,7 +59,7 @@ function single(config: NginxConfig, state: NginxState, open: NginxOpen): number
  */
 export function byLeastConnections(config: NginxConfig, state: NginxState, open: NginxOpen, second: number): number {
   if (isSingle(config)) return single(config, state, open)
-  const candidates = groupOf(config, open.backups).filter(i => mayHave(config, state, open, i, second))
+  const candidates = candidatesOf(config, state, open, second)
   const load = (a: number, b: number) => state.peers[a].conns * state.peers[b].weight
   let best = -1
   for (const i of candidates) if (best === -1 || load(i, best) < load(best, i)) best = i

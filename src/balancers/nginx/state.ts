@@ -48,7 +48,7 @@ export function initState(config: NginxConfig): NginxState {
 /** The primaries, or the backups. */
 export function groupOf(config: NginxConfig, backups: boolean): number[] {
   const found: number[] = []
-  for (const [i, server] of config.servers.entries()) if ((server.backup ?? false) === backups) found.push(i)
+  for (let i = 0; i < config.servers.length; i++) if ((config.servers[i].backup ?? false) === backups) found.push(i)
   return found
 }
 
@@ -59,7 +59,7 @@ export function isSingle(config: NginxConfig): boolean {
 
 /** Whether a request may use this peer: checks `tried`, `down`, failures within `fail_timeout`, and `max_conns`. */
 export function mayHave(config: NginxConfig, state: NginxState, open: NginxOpen, i: number, second: number): boolean {
-  return !open.tried.includes(i) && isAvailable(config.servers[i], state.peers[i], second)
+  return (open.tried.length === 0 || !open.tried.includes(i)) && isAvailable(config.servers[i], state.peers[i], second)
 }
 
 function isAvailable(server: NginxServerConfig, peer: NginxPeer, second: number): boolean {

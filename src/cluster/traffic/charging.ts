@@ -52,7 +52,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
   if (request.failure !== null && error.startsWith('call-')) return request.failure.sets
   const caller = callerOf(request)
   const { members } = world.state.pools[s]
-  const ordered = [...new Set(members.flatMap(ordersAgainst))].sort((a, b) => a - b)
+  const ordered = unionOf(members.map(ordersAgainst))
   if (error === 'no-backend' && ordered.length > 0) {
     // One available member would be enough. So each member gives a set of causes that would have to be removed.
     const perMember = nodesOf(world, s).map((n, m) => [
@@ -83,7 +83,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
 
 /** Returns the faults that affect any member. */
 function faultsOfMembers(world: World, s: ServiceIndex, caller: NodeIndex): number[] {
-  return [...new Set(nodesOf(world, s).flatMap(n => faultsAffecting(world, n, caller)))].sort((a, b) => a - b)
+  return unionOf(nodesOf(world, s).map(n => faultsAffecting(world, n, caller)))
 }
 
 /** Errors of requests that receive no answer. */
@@ -102,8 +102,14 @@ function faultsAffecting(world: World, n: NodeIndex, caller: NodeIndex): number[
     const fault = linkFault(world, f)
     return affects(fault, caller, n) || affects(fault, n, caller)
   })
-  const all = [...blockersOf(world, n), ...world.state.nodes[n].slows, ...onLink]
-  return [...new Set(all)].sort((a, b) => a - b)
+  return unionOf([blockersOf(world, n), world.state.nodes[n].slows, onLink])
+}
+
+/** Returns the causes of all lists once each, ascending. Most lists are empty. */
+function unionOf(lists: readonly (readonly number[])[]): number[] {
+  const all: number[] = []
+  for (const list of lists) for (let i = 0; i < list.length; i++) all.push(list[i])
+  return all.length < 2 ? all : [...new Set(all)].sort((a, b) => a - b)
 }
 
 /** Returns a single set, whose causes share the charge equally. */
