@@ -9,7 +9,7 @@ import {
 import { checkNow } from './leap/leap.js'
 import { parts } from './parts.js'
 import { END, FAULTS_FIRST, LAST, MEASURE } from './world/events.js'
-import { merged } from './world/merged.js'
+import { mergedForTrial } from './world/merged.js'
 import type { Plan } from './world/plan.js'
 import type { WorldState } from './world/state.js'
 import { World, type WorldSnapshot } from './world/world.js'
@@ -17,7 +17,7 @@ import { World, type WorldSnapshot } from './world/world.js'
 /** Creates the world of trial `trial` at time 0. All nodes are running and no fault is active. */
 export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace = NO_TRACE): World {
   const sim = new Simulation({ maxEvents: plan.scenario.limits.eventsPerTrial })
-  const state = merged<WorldState>([{ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))])
+  const state = mergedForTrial<WorldState>([{ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))])
   const world = new World(parts, plan, seed, sim, state, trace)
   world.hooks.start?.(world)
   sim.schedule(plan.from, MEASURE, 0, 0, 0, null, FAULTS_FIRST)
@@ -96,8 +96,8 @@ export function summarise(world: World): TrialSummary {
     fingerprint: sim.fingerprint(),
     services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
       const { attempts, health } = state.pools[s]
-      return {
-        ...summariseLedger(ledger),
+      // After a leading spread, V8 would give each summary a hidden class of its own.
+      return Object.assign(summariseLedger(ledger), {
         failovers,
         ...(failoverSteps.length > 0 && { failoverSteps }),
         ...(data !== undefined && { failoverData: data }),
@@ -106,7 +106,7 @@ export function summarise(world: World): TrialSummary {
         ...(firstDual !== undefined && { firstDual }),
         ...(attempts !== null && { attempts }),
         ...(health !== undefined && { health: health.tally }),
-      }
+      })
     }),
     nodes: state.nodeLedgers.map(summariseComponent),
     domains: state.domainLedgers.map(summariseComponent),

@@ -1,5 +1,13 @@
 import type { Registers } from './registers.js'
 
+/** The key of a pending event, and the slot with its data. */
+export interface Entry {
+  time: number
+  /** Priority and sequence in one number. */
+  order: number
+  slot: number
+}
+
 class Link {
   time = Number.POSITIVE_INFINITY
   order = -0
@@ -12,7 +20,7 @@ class Link {
 }
 
 /**
- * A sorted list of (time, order, slot), with the methods of `EventTree`. It is faster than the tree for a few dozen
+ * A sorted list of (time, order, slot). It is faster than `EventTree` for a few dozen
  * entries, because most new events are among the next to run. It also has no keys to renew after a leap of the clock.
  */
 export class EventList {
@@ -64,9 +72,13 @@ export class EventList {
     before.next = link.next
   }
 
-  /** Visits every entry, the smallest first. */
-  forEach(visit: (time: number, order: number, slot: number) => void): void {
-    for (let link = this.ends.next; link.slot >= 0; link = link.next) visit(link.time, link.order, link.slot)
+  /** All entries, the smallest first. */
+  entries(): Entry[] {
+    const entries: Entry[] = []
+    for (let link = this.ends.next; link.slot >= 0; link = link.next) {
+      entries.push({ time: link.time, order: link.order, slot: link.slot })
+    }
+    return entries
   }
 
   private grow(slot: number): void {

@@ -1,5 +1,5 @@
 import { type KernelLimit, KernelLimitError } from './errors.js'
-import { EventList } from './event-list.js'
+import { type Entry, EventList } from './event-list.js'
 import { EventSlots, MAX_SLOTS } from './event-slots.js'
 import { EventTree } from './event-tree.js'
 import type { EventView } from './event-view.js'
@@ -17,14 +17,6 @@ export const MAX_PRIORITY = 127
 export const MAX_PENDING = MAX_SLOTS / 2 - 64
 /** A queue keeps its keys in a list until it needs more slots than these, and in a tree from then on. */
 const LIST_SLOTS = 32
-
-/** The key of a pending event, and the slot with its data. */
-export interface Entry {
-  time: number
-  /** Priority and sequence in one number. */
-  order: number
-  slot: number
-}
 
 /** The pending events: their keys in order, and slots with their data. A cancelled event leaves both at once. */
 export class EventQueue {
@@ -142,11 +134,12 @@ export class EventQueue {
 
   /** The keys of all pending events, in the order in which they will run. */
   entries(): Entry[] {
+    if (this.tree === null) return this.list.entries()
     const entries: Entry[] = []
-    this.keys.forEach((time, order, slot) => {
+    this.tree.forEach((time, order, slot) => {
       entries.push({ time, order, slot })
     })
-    return this.tree === null ? entries : entries.sort((x, y) => x.time - y.time || x.order - y.order)
+    return entries.sort((x, y) => x.time - y.time || x.order - y.order)
   }
 
   /** Gives pending events new keys. */

@@ -1,5 +1,6 @@
 import { assert, KernelLimitError } from './errors.js'
-import { type Entry, type EventQueue, MAX_TIME } from './event-queue.js'
+import type { Entry } from './event-list.js'
+import { type EventQueue, MAX_TIME } from './event-queue.js'
 import { EventView } from './event-view.js'
 
 /** Returns by how many µs a pending event is delayed; 0 leaves it in place. */
@@ -11,12 +12,14 @@ export function shifted(queue: EventQueue, by: ShiftBy): Entry[] {
   const sequence = registers.sequence
   const view = new EventView()
   const moved: Entry[] = []
-  for (const { time, order, slot } of queue.entries()) {
+  for (const entry of queue.entries()) {
+    const { time, slot } = entry
     slots.look(slot, view)
     const delay = by(view.kind, view.target, view.a, view.b, view.payload, time)
     if (delay === 0) continue
     if (!(Number.isInteger(delay) && delay > 0 && delay <= MAX_TIME - time)) refuseShift(time, delay)
-    moved.push({ time: time + delay, order, slot })
+    entry.time += delay
+    moved.push(entry)
   }
   assert(queue.pending === pending && registers.sequence === sequence, 'a shift that neither schedules nor cancels')
   queue.rekey(moved)

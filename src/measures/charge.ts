@@ -31,6 +31,12 @@ export function chargeOfKey(key: number): Charge {
   return { cause: Math.floor(key / phases.length), phase: phases[key % phases.length] as Phase }
 }
 
+/** A charge with its downtime. After a spread, V8 would give each of these objects a hidden class of its own. */
+export function downtimeOfKey(key: number, downtime: number): Charge & { readonly downtime: number } {
+  const { cause, phase } = chargeOfKey(key)
+  return { cause, phase, downtime }
+}
+
 /** Sets of equal size that contain each charge equally often. */
 export interface EqualShares {
   /** Ascending by key, with different causes. */

@@ -1,5 +1,5 @@
 import { emptyHistogram, type Histogram, record } from '../statistics/index.js'
-import { type ChargeSets, chargeOfKey, type Phase } from './charge.js'
+import { type ChargeSets, downtimeOfKey, type Phase } from './charge.js'
 import { splitDowntime } from './split.js'
 
 /** The state of a service from an instant on. */
@@ -207,7 +207,7 @@ function endOutage(ledger: ServiceLedger, end: number, censored: boolean): void 
     ledger.censoredDowntime += length
   }
   if (ledger.longest === null || length > ledger.longest.length) ledger.longest = { start, length, censored }
-  const charges = Object.entries(spent).map(([key, downtime]) => ({ ...chargeOfKey(Number(key)), downtime }))
+  const charges = Object.keys(spent).map(key => downtimeOfKey(Number(key), spent[Number(key)]))
   countCauses(ledger, charges)
   ledger.records.push({ start, length, censored, charges })
   if (ledger.records.length >= 2 * ledger.keep) keepLongest(ledger)

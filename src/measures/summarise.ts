@@ -1,4 +1,4 @@
-import { chargeOfKey } from './charge.js'
+import { downtimeOfKey } from './charge.js'
 import type { ComponentLedger } from './component-ledger.js'
 import type { DetectionTally } from './detection.js'
 import type { ServiceLedger } from './ledger.js'
@@ -15,7 +15,7 @@ import type {
 export function summariseLedger(ledger: ServiceLedger): LedgerSummary {
   if (!ledger.closed) throw new Error('a ledger must be closed before it is summarised')
   const charges = Object.entries(ledger.tallies)
-    .map(([key, { downtime }]) => ({ ...chargeOfKey(Number(key)), downtime }))
+    .map(([key, { downtime }]) => downtimeOfKey(Number(key), downtime))
     .filter(charge => charge.downtime > 0)
   return {
     measured: ledger.since,

@@ -35,7 +35,10 @@ const powerOfTwo = (k: number): number => POWERS[(k + 1022) | 0]
 
 /** y * 2^k for y of magnitude near 1 and any k that exp or pow need. It rounds once, if the result is subnormal. */
 export function scaleByPowerOfTwo(y: number, k: number): number {
+  return k >= -1021 && k <= 1023 ? y * powerOfTwo(k) : scaleAtEdge(y, k)
+}
+
+function scaleAtEdge(y: number, k: number): number {
   if (k > 1023) return y * 2 * powerOfTwo(Math.min(k - 1, 1023))
-  if (k >= -1021) return y * powerOfTwo(k)
   return y * powerOfTwo(Math.max(k + 1000, -1022)) * powerOfTwo(-1000)
 }

@@ -12,15 +12,15 @@ interface Redundancy {
 /** A protocol for callers that know neither its configuration nor its state. */
 export type AnyProtocol = Protocol<unknown, unknown, unknown>
 
-const known = new Map<string, AnyBuiltInProtocol>(Object.entries(builtIn))
+const known: { readonly [kind: string]: AnyBuiltInProtocol | undefined } = builtIn
 
 /** Null for a service without a protocol, and for a user's protocol that was not loaded. */
 export function protocolFor({ kind, name = '' }: Redundancy): AnyProtocol | null {
   if (kind === 'own') return (ownProtocol(name)?.protocol as AnyProtocol | undefined) ?? null
-  return known.get(kind)?.protocol ?? null
+  return known[kind]?.protocol ?? null
 }
 
 /** Null for a service without a protocol. */
 export function traitsFor({ kind, name = '' }: Redundancy): Traits<unknown> | null {
-  return kind === 'own' ? traitsOfOwn(name) : (known.get(kind)?.traits ?? null)
+  return kind === 'own' ? traitsOfOwn(name) : (known[kind]?.traits ?? null)
 }

@@ -32,8 +32,9 @@ export function hashText([seedA, seedB, seedC, seedD]: Words, text: string): Wor
   return mixed(a ^ (2 * length), b ^ (2 * length), c ^ (2 * length), d ^ (2 * length))
 }
 
-/** Two code units as one word. A unit beyond the end counts as 0, because NaN becomes 0 in bitwise operations. */
-const pair = (text: string, at: number): number => text.charCodeAt(at) | (text.charCodeAt(at + 1) << 16)
+/** Two code units as one word. A unit beyond the end counts as 0. */
+const pair = (text: string, at: number): number => unit(text, at) | (unit(text, at + 1) << 16)
+const unit = (text: string, at: number): number => (at < text.length ? text.charCodeAt(at) : 0)
 
 const rotate = (word: number, by: number): number => (word << by) | (word >>> (32 - by))
 

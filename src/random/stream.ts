@@ -39,25 +39,31 @@ export class Stream {
 
   /** A whole number from 0 to 2^32 - 1. */
   uint32(): number {
-    const word = (this.a + this.b + this.d) | 0
-    this.d = (this.d + 1) | 0
-    this.a = this.b ^ (this.b >>> 9)
-    this.b = (this.c + (this.c << 3)) | 0
-    this.c = (((this.c << 21) | (this.c >>> 11)) + word) | 0
-    return word >>> 0
+    return this.int32() >>> 0
+  }
+
+  /** The same bits with a sign. Where V8 does not inline a call, it would box every second result without one. */
+  int32(): number {
+    const { b, c, d } = this
+    const word = (this.a + b + d) | 0
+    this.d = (d + 1) | 0
+    this.a = b ^ (b >>> 9)
+    this.b = (c + (c << 3)) | 0
+    this.c = (((c << 21) | (c >>> 11)) + word) | 0
+    return word
   }
 
   /** Uniform on [0, 1), a multiple of 2^-53. */
   unit(): number {
-    const high = this.uint32() >>> 5
-    const low = this.uint32() >>> 6
+    const high = this.int32() >>> 5
+    const low = this.int32() >>> 6
     return (high * 67108864 + low) / TWO_53
   }
 
   /** Uniform on (0, 1) without the ends: the middle of one of 2^52 equal cells, for inversion. */
   openUnit(): number {
-    const high = this.uint32() >>> 6
-    const low = this.uint32() >>> 6
+    const high = this.int32() >>> 6
+    const low = this.int32() >>> 6
     return (high * 67108864 + low + 0.5) / 4503599627370496
   }
 
@@ -101,7 +107,7 @@ export class Stream {
 
   private belowByRemainder(n: number): number {
     for (;;) {
-      const word = (this.uint32() >>> 11) * TWO_32 + this.uint32()
+      const word = (this.int32() >>> 11) * TWO_32 + this.uint32()
       const rest = word % n
       // A draw from the last, incomplete run of n is repeated.
       if (word - rest <= TWO_53 - n) return rest

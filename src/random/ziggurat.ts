@@ -7,7 +7,7 @@ import { EXPONENTIAL_HEIGHTS, EXPONENTIAL_WIDTHS, NORMAL_HEIGHTS, NORMAL_WIDTHS 
 
 /** The two draws of a stream that the ziggurat uses. */
 export interface Draws {
-  uint32(): number
+  int32(): number
   unit(): number
 }
 
@@ -24,9 +24,9 @@ export function exponentialDraw(stream: Draws): number {
   // Beyond the base an exponential starts again, so the tail is a further draw with an offset.
   let offset = 0
   for (;;) {
-    const word = stream.uint32()
+    const word = stream.int32()
     const layer = word & 255
-    const x = (((word >>> 8) * TWO_29 + (stream.uint32() >>> 3)) / TWO_53) * EXPONENTIAL_X[layer]
+    const x = (((word >>> 8) * TWO_29 + (stream.int32() >>> 3)) / TWO_53) * EXPONENTIAL_X[layer]
     if (x < EXPONENTIAL_X[layer + 1]) return offset + x
     if (layer === 0) offset += EXPONENTIAL_X[1]
     else if (isUnder(EXPONENTIAL_Y, layer, stream.unit(), exp(-x))) return offset + x
@@ -34,16 +34,18 @@ export function exponentialDraw(stream: Draws): number {
 }
 
 export function normalDraw(stream: Draws): number {
-  for (;;) {
-    const word = stream.uint32()
-    const layer = word & 255
-    const x = (((word >>> 9) * TWO_30 + (stream.uint32() >>> 2)) / TWO_53) * NORMAL_X[layer]
-    // A branch on this bit would be mispredicted in every second draw.
-    const sign = 1 - ((word >>> 7) & 2)
-    if (x < NORMAL_X[layer + 1]) return sign * x
-    if (layer === 0) return sign * normalTail(stream)
-    if (isUnder(NORMAL_Y, layer, stream.unit(), exp((-x * x) / 2))) return sign * x
-  }
+  const word = stream.int32()
+  const layer = word & 255
+  const x = (((word >>> 9) * TWO_30 + (stream.int32() >>> 2)) / TWO_53) * NORMAL_X[layer]
+  // A branch on this bit would be mispredicted in every second draw.
+  const sign = 1 - ((word >>> 7) & 2)
+  return x < NORMAL_X[layer + 1] ? sign * x : +normalAtEdge(stream, layer, x, sign)
+}
+
+/** The rare rest of a draw. It is apart, so that V8 can inline the usual case. */
+function normalAtEdge(stream: Draws, layer: number, x: number, sign: number): number {
+  if (layer === 0) return sign * normalTail(stream)
+  return isUnder(NORMAL_Y, layer, stream.unit(), exp((-x * x) / 2)) ? sign * x : normalDraw(stream)
 }
 
 function isUnder(heights: Float64Array, layer: number, u: number, height: number): boolean {

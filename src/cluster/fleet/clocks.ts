@@ -1,5 +1,6 @@
 import { sample } from '../../random/index.js'
 import type { NodeIndex } from '../world/indices.js'
+import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
 
 /** Draws the clock rate error of every node, uniformly within the bound of the scenario. */
@@ -23,7 +24,7 @@ export function monotonic(world: World, node: NodeIndex, time: number): number {
  */
 export function trueTime(world: World, node: NodeIndex, local: number): number {
   const exact = node < 0 ? local : local / (1 + world.state.nodes[node].drift)
-  return Math.max(world.now, Math.round(exact))
+  return Math.max(world.now, wholeTime(exact))
 }
 
 /** Returns the wall clock of a node, in whole microseconds. */

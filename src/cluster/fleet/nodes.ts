@@ -62,8 +62,8 @@ function endProcesses(world: World, n: NodeIndex): void {
   node.running = false
   node.closingBy = -1
   node.incarnation++
-  node.deferred.length = 0
-  node.stalled.length = 0
+  if (node.deferred.length > 0) node.deferred.length = 0
+  if (node.stalled.length > 0) node.stalled.length = 0
   node.thisSync = 0
   node.nextSync = 0
   world.hooks.nodeStopped?.(world, n)

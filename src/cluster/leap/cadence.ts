@@ -31,11 +31,13 @@ function ofService(world: World, group: Group, mask: number): Cadence[] | null {
   const members = nodesOf(world, group.index)
   const first = world.plan.firstProcess[group.index]
   const cadences: Cadence[] = []
-  for (const [member, node] of members.entries()) {
+  for (let member = 0; member < members.length; member++) {
     if (!bit(mask, member)) continue
-    const timers = world.state.processes[first + member].timers.filter(isCadence)
-    if (timers.length > 1) return null
-    for (const rounds of timers) {
+    const node = members[member]
+    const before = cadences.length
+    for (const rounds of world.state.processes[first + member].timers) {
+      if (!isCadence(rounds)) continue
+      if (cadences.length > before) return null
       const { due, period: interval, name } = rounds
       cadences.push({ member, node, tick: due, period: truePeriod(world, node, interval), interval, rounds, name })
     }

@@ -63,8 +63,9 @@ function leap(world: World, g: GroupIndex, group: Group, mask: number): number {
   const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
   const before = Math.min(boundary, world.tools.leapsUntil) - group.guard * group.period
   const until = Math.min(before, limitOfBeats(world, g, group, cadences))
-  const rounds = cadences.map(cadence => roundsUntil(cadence, until))
-  if (Math.max(0, ...rounds) >= minRounds) {
+  const rounds: number[] = []
+  for (const cadence of cadences) rounds.push(roundsUntil(cadence, until))
+  if (rounds.some(count => count >= minRounds)) {
     const seen = world.tools.leapWatcher?.wants(g, until) ? world.snapshot() : null
     const by = carryOut(world, g, group, mask, cadences, rounds)
     if (seen !== null) world.tools.leapWatcher?.see(g, seen, by)

@@ -34,7 +34,7 @@ export function carryOut(
 ): readonly number[] {
   const state = world.state.groups[g]
   const moves = moveRounds(world, group, cadences, rounds)
-  const least = Math.min(...cadences.map(({ member }) => moves.by[member]))
+  const least = cadences.reduce((by, { member }) => Math.min(by, moves.by[member]), Number.POSITIVE_INFINITY)
   if (state.left.length > 0) {
     for (const cadence of cadences) {
       eachWay(world, group, cadence, way => {
@@ -52,9 +52,13 @@ export function carryOut(
 }
 
 function moveRounds(world: World, group: Group, cadences: readonly Cadence[], rounds: readonly number[]): Moves {
-  const none = () => new Array<number>(membersOf(world, group).length).fill(0)
-  const moves = { by: none(), rounds: none() }
-  for (const [i, { member, node, tick, interval, rounds: counter }] of cadences.entries()) {
+  const moves: Moves = { by: [], rounds: [] }
+  for (let m = membersOf(world, group).length; m > 0; m--) {
+    moves.by.push(0)
+    moves.rounds.push(0)
+  }
+  for (let i = 0; i < cadences.length; i++) {
+    const { member, node, tick, interval, rounds: counter } = cadences[i]
     counter.count += rounds[i]
     moves.rounds[member] = rounds[i]
     moves.by[member] = trueTime(world, node, counter.base + counter.count * interval) - tick
@@ -84,18 +88,19 @@ function moveService(world: World, group: Group, mask: number, cadences: readonl
   const protocol = protocolOf(service)
   const monitor = monitorOf(world, group.index)
   const last = first + service.members.length - 1
-  const names = new Map(cadences.map(({ member, name }) => [member, name]))
+  const names = new Array<string | undefined>(service.members.length)
+  for (const { member, name } of cadences) names[member] = name
   for (let m = 0; m < service.members.length; m++) {
-    if (!bit(mask, m) || names.has(m)) continue
+    if (!bit(mask, m) || names[m] !== undefined) continue
     const { leader } = world.state.processes[first + m].status!
     moves.by[m] = moves.by[leader]
     moves.rounds[m] = moves.rounds[leader]
-    names.set(m, names.get(leader) ?? '')
+    names[m] = names[leader] ?? ''
   }
   for (let m = 0; m < service.members.length; m++) {
     if (!bit(mask, m)) continue
     const process = world.state.processes[first + m]
-    protocol.advance(configOf(service), process.state!, names.get(m)!, moves.rounds[m])
+    protocol.advance(configOf(service), process.state!, names[m]!, moves.rounds[m])
     for (const timer of process.timers) {
       timer.armedAt += moves.by[m]
       if (timer.due >= 0) timer.due += moves.by[m]
@@ -118,7 +123,9 @@ function moveService(world: World, group: Group, mask: number, cadences: readonl
 export function moveLastArrivals(world: World, group: Group, { by }: Pick<Moves, 'by'>): void {
   const { lastArrival } = world.state
   const listeners = listenersOf(world, group)
-  for (const [m, from] of membersOf(world, group).entries()) {
+  const members = membersOf(world, group)
+  for (let m = 0; m < members.length; m++) {
+    const from = members[m]
     if (by[m] === 0) continue
     for (const to of listeners) {
       const link = linkIndex(world, group.channel, from, to)

@@ -25,7 +25,7 @@ export function leapPlan(plan: Plan): Groups {
 
 export function firstGroup(plan: Plan, group: Group): GroupState {
   const ways = plan.scenario.fidelity === 'leap' && group.treatment !== 'simulated' ? waysOf(plan, group) : 0
-  const none = (length: number) => Array.from({ length }, () => 0)
+  const none = (length: number) => new Array<number>(length).fill(0)
   const drawn = group.treatment === 'drawn' ? ways : 0
   return { steady: 0, leapt: 0, leaps: 0, run: none(drawn), left: none(drawn), calm: none(ways) }
 }

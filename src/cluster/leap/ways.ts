@@ -25,7 +25,9 @@ export function eachWay(
   visit: (way: number, from: number, to: number) => void,
 ): void {
   const members = membersOf(world, group).length
-  for (const [o, other] of listenersOf(world, group).entries()) {
+  const listeners = listenersOf(world, group)
+  for (let o = 0; o < listeners.length; o++) {
+    const other = listeners[o]
     if (other !== node && isUndisturbed(world, node, other)) visit(o * members + member, node, other)
   }
 }

@@ -3,6 +3,7 @@ import type { Law } from '../../laws/index.js'
 import { type Stream, sample } from '../../random/index.js'
 import { isLive } from '../fleet/nodes.js'
 import type { GroupIndex, NodeIndex } from '../world/indices.js'
+import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
 import { type BeatModel, graveDelay, lateDelay } from './beat-model.js'
 import type { BeatsAhead } from './beats-ahead.js'
@@ -11,7 +12,6 @@ import { affects } from './link-faults.js'
 import { beatStream, linkIndex, linkOf } from './links.js'
 import { inOrder, transmit } from './sending.js'
 import type { Link } from './state.js'
-import { wholeTime } from './whole-time.js'
 
 const good = 0
 const mild = 1
@@ -60,6 +60,15 @@ export function sendBeat(
   world.sim.schedule(at, kind, target, a, b, payload)
   if (beat === good && ahead.calm[way] < 0) ahead.calm[way] = at
   return at
+}
+
+/** Whether `sendBeat` would only transmit a heartbeat to node `to`, because there is nothing to draw or record. */
+export function isPlainBeat(world: World, g: GroupIndex, way: number, to: NodeIndex): boolean {
+  const { state } = world
+  const { calm, left } = state.groups[g]
+  if (calm.length === 0) return true
+  const isCalm = calm[way] >= 0
+  return left.length === 0 && state.networkFaults.length === 0 && isCalm === isLive(world, to)
 }
 
 /** Records a heartbeat whose outcome depends on a fault instead of the link's law. It counts as missed. */

@@ -1,11 +1,11 @@
 import { type Stream, sample } from '../../random/index.js'
 import type { ChannelIndex, NodeIndex } from '../world/indices.js'
+import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
 import { isCut, linkFault } from './cuts.js'
 import { affects } from './link-faults.js'
 import { linkIndex, linkOf } from './links.js'
 import type { LastArrival, Link } from './state.js'
-import { wholeTime } from './whole-time.js'
 
 /**
  * Sends one message and schedules its arrival. Latency, loss, duplication and reordering follow from the link's class

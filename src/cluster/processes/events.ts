@@ -8,7 +8,6 @@ import { CLOCK, MESSAGE, PEER_CHECK, REFUSAL, SYNC_SEEN, SYNCED, TIMER } from '.
 import type { MemberIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { heardPeer, onPeerCheck } from './peers.js'
-import { nodeOfProcess } from './plan.js'
 import { refusePeer } from './refusals.js'
 import { stepProcess } from './step.js'
 import { applySync } from './storage.js'
@@ -21,10 +20,10 @@ import { tellArrival, tellSynced } from './trace-records.js'
  */
 export function onProcess(world: World, event: EventView): void {
   const p = event.target
-  const node = nodeOfProcess(world, p)
-  const { incarnation, stalls, stalled } = world.state.nodes[node]
+  const { node, machine, state: process } = world.tools.hosts[p]
+  const { incarnation, stalls, stalled } = machine
   const isCurrent = event.kind === MESSAGE || event.b === incarnation
-  if (!isCurrent || world.state.processes[p].state === null) {
+  if (!isCurrent || process.state === null) {
     if (event.kind === MESSAGE) refusePeer(world, p, event.a)
     return dropped(world, event, 'down')
   }
@@ -34,7 +33,7 @@ export function onProcess(world: World, event: EventView): void {
       return
     }
     if (world.trace.detail) tellSynced(world, p, event.a)
-    applySync(world.state.processes[p], event.a)
+    applySync(process, event.a)
   }
   if (event.kind === MESSAGE && event.b === 0 && isCut(world, senderOf(world, p, event.a), node)) {
     return dropped(world, event, 'cut')
@@ -47,9 +46,9 @@ export function onProcess(world: World, event: EventView): void {
   }
   switch (event.kind) {
     case MESSAGE:
-      return onMessage(world, p, event.a, event.payload as Plain)
+      return onMessage(world, p, event.a | 0, event.payload as Plain)
     case TIMER:
-      return onTimer(world, p, event.a)
+      return onTimer(world, p, event.a | 0)
     case SYNCED:
     case SYNC_SEEN:
       return stepProcess(world, p, { kind: 'stored', token: event.a })
@@ -60,6 +59,14 @@ export function onProcess(world: World, event: EventView): void {
     case CLOCK:
       return stepProcess(world, p, { kind: 'clock', reading: event.a })
   }
+}
+
+/** Like `onProcess`, with a short path for a message that nothing can hold back, watch or trace. */
+export function onArrival(world: World, event: EventView): void {
+  const { machine, state: process } = world.tools.hosts[event.target]
+  const isHeld = process.state === null || machine.pauses.length > 0 || world.state.networkFaults.length > 0
+  if (isHeld || process.peers !== null || world.trace.detail) onProcess(world, event)
+  else stepProcess(world, event.target, { kind: 'message', from: event.a | 0, message: event.payload as Plain })
 }
 
 /** Records dropped messages in the trace; drops other events of a stopped process silently. */

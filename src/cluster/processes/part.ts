@@ -1,7 +1,7 @@
 import { assertSame } from '../world/assert-same.js'
 import { CLOCK, MESSAGE, PEER_CHECK, REFUSAL, SYNC_SEEN, SYNCED, TIMER } from '../world/events.js'
 import type { Part } from '../world/part.js'
-import { onProcess } from './events.js'
+import { onArrival, onProcess } from './events.js'
 import { HostEffects } from './host-effects.js'
 import { leaderOf } from './leader.js'
 import { haltProcess, startProcess } from './lifecycle.js'
@@ -13,9 +13,9 @@ export const processes: Part = {
   name: 'processes',
   plan: processesOf,
   state: plan => ({ processes: plan.processes.map(firstProcess) }),
-  tools: world => ({ effects: new HostEffects(world), beating: false }),
+  tools: world => ({ hosts: world.plan.processes.map((_, p) => new HostEffects(world, p)), beating: false }),
   events: {
-    [MESSAGE]: onProcess,
+    [MESSAGE]: onArrival,
     [TIMER]: onProcess,
     [SYNCED]: onProcess,
     [SYNC_SEEN]: onProcess,

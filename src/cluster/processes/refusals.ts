@@ -22,6 +22,7 @@ export function refusePeer(world: World, p: ProcessIndex, peer: MemberIndex): vo
 
 /** Resets the connections of a process that has ended. */
 export function resetPeers(world: World, p: ProcessIndex): void {
+  if (world.tools.hosts[p].protocol.seesRefusals !== true) return
   for (const peer of nodesOf(world, world.plan.processes[p].service).keys()) refusePeer(world, p, peer)
 }
 

@@ -1,5 +1,4 @@
 import type { Input, Plain, Status } from '../../protocols/index.js'
-import { configOf, protocolOf } from '../services/protocols.js'
 import { sameQuorum } from '../services/service-quorum.js'
 import { touch } from '../services/touch.js'
 import type { ProcessIndex } from '../world/indices.js'
@@ -15,15 +14,12 @@ declare module '../world/part.js' {
 
 /** Steps a process with one input, and marks its service when its status changed. */
 export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>): void {
-  const { service } = world.plan.processes[p]
-  const process = world.state.processes[p]
-  const definition = world.plan.scenario.services[service]
-  const protocol = protocolOf(definition)
-  const config = configOf(definition)
-  protocol.step(config, process.state as Plain, input, world.tools.effects.of(p))
+  const host = world.tools.hosts[p]
+  const { protocol, config, state: process } = host
+  protocol.step(config, process.state as Plain, input, host)
   const status = protocol.status(config, process.state as Plain)
   if (world.trace.detail) tellStatus(world, p, process.status, status)
-  if (hasChanged(process.status, status)) touch(world, service)
+  if (hasChanged(process.status, status)) touch(world, host.process.service)
   process.status = status
   if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)
 }
@@ -38,7 +34,7 @@ function hasChanged(before: Status | null, after: Status): boolean {
     before.leader !== after.leader ||
     before.recovering !== after.recovering ||
     before.leftLeader !== after.leftLeader ||
-    !sameQuorum(before.quorum, after.quorum) ||
-    !sameQuorum(before.elects, after.elects)
+    (before.quorum !== after.quorum && !sameQuorum(before.quorum, after.quorum)) ||
+    (before.elects !== after.elects && !sameQuorum(before.elects, after.elects))
   )
 }

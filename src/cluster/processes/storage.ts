@@ -16,7 +16,7 @@ export function applySync(process: ProcessState, token: number): void {
 }
 
 function replaceFrom({ log }: ProcessState, index: number, entries: readonly Plain[]): void {
-  log.length = index
+  if (log.length !== index) log.length = index
   for (const entry of entries) log.push(entry)
 }
 

@@ -1,8 +1,7 @@
 import { lateness, nextTick, trueTime } from '../fleet/clocks.js'
 import { TIMER } from '../world/events.js'
-import type { ProcessIndex } from '../world/indices.js'
+import type { NodeIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { nodeOfProcess } from './plan.js'
 import type { TimerState } from './state.js'
 import { stepProcess } from './step.js'
 import { tellTimer } from './trace-records.js'
@@ -20,22 +19,23 @@ export function setTimer(world: World, p: ProcessIndex, timer: TimerState, due: 
 }
 
 function arm(world: World, p: ProcessIndex, timer: TimerState): void {
-  const node = nodeOfProcess(world, p)
-  const index = world.state.processes[p].timers.indexOf(timer)
+  const { machine, state } = world.tools.hosts[p]
+  const index = state.timers.indexOf(timer)
   timer.armedAt = timer.due
-  timer.handle = world.sim.schedule(timer.due, TIMER, p, index, world.state.nodes[node].incarnation)
+  timer.handle = world.sim.schedule(timer.due, TIMER, p, index, machine.incarnation)
 }
 
 /** Handles the standing event of a timer. */
 export function onTimer(world: World, p: ProcessIndex, index: number): void {
-  const timer = world.state.processes[p].timers[index]
+  const { node, state } = world.tools.hosts[p]
+  const timer = state.timers[index]
   timer.handle = -1
   if (timer.due < 0) return
-  if (world.now < timer.due || postpone(world, p, timer)) return arm(world, p, timer)
+  if (world.now < timer.due || postpone(world, node, timer)) return arm(world, p, timer)
   if (timer.period > 0) {
-    timer.count = nextTick(world, nodeOfProcess(world, p), timer, timer.period)
+    timer.count = nextTick(world, node, timer, timer.period)
     const local = timer.base + timer.count * timer.period
-    timer.due = trueTime(world, nodeOfProcess(world, p), local)
+    timer.due = trueTime(world, node, local)
     arm(world, p, timer)
   } else {
     timer.due = -1
@@ -50,9 +50,9 @@ export function onTimer(world: World, p: ProcessIndex, index: number): void {
  * Delays a due timer once by the timer slack of its node. Returns false when the timer fires now. During the delay the
  * protocol can still set the timer again. A cadence is never delayed.
  */
-function postpone(world: World, p: ProcessIndex, timer: TimerState): boolean {
+function postpone(world: World, node: NodeIndex, timer: TimerState): boolean {
   if (timer.period > 0 || timer.late) return false
-  const late = lateness(world, nodeOfProcess(world, p))
+  const late = lateness(world, node)
   if (late === 0) return false
   timer.due = world.now + late
   timer.late = true

@@ -15,7 +15,9 @@ import { bit, type View } from './views.js'
 export function noteDual(world: World, s: ServiceIndex, service: Service, view: View, statuses: Statuses): void {
   const state = world.state.services[s]
   settleDual(world, state, world.now)
-  if (protocolOf(service).leaders === 'several') return
+  let claims = 0
+  for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true) claims++
+  if (claims < 2 || protocolOf(service).leaders === 'several') return
   const serving: number[] = []
   for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true && bit(view.live, m)) serving.push(m)
   if (serving.length < 2) return

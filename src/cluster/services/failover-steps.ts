@@ -16,10 +16,11 @@ export function enterStep(world: World, { failoverSince, step: current }: Servic
 /** Returns the furthest step that a member in `mask` reports, or null if the protocol reports none. */
 export function reportedStep(statuses: Statuses, mask: number): FailoverStep | null {
   let furthest = -1
-  for (const [m, status] of statuses.entries()) {
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
     if (status?.step !== undefined && bit(mask, m)) furthest = Math.max(furthest, failoverSteps.indexOf(status.step))
   }
-  return failoverSteps[furthest] ?? null
+  return furthest < 0 ? null : failoverSteps[furthest]
 }
 
 /**

@@ -18,7 +18,7 @@ export const services: Part = {
   causes: () => causes,
   channels: ({ scenario }) => scenario.services.map(({ id }) => ['service', id] as const),
   state: plan => ({ services: plan.scenario.services.map(service => firstService(plan, service)) }),
-  tools: ({ plan }) => ({ touched: plan.scenario.services.map(() => false) }),
+  tools: ({ plan }) => ({ views: [], touched: plan.scenario.services.map(() => false) }),
   hooks: {
     start(world) {
       for (const s of world.plan.scenario.services.keys()) touch(world, s)

@@ -34,7 +34,7 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   learnQuorums(state, statuses)
   noteDual(world, s, service, view, statuses)
   const leader = leaderOf(service, state, view, statuses)
-  const electable = canElect(service, state, view)
+  const electable = leader < 0 && canElect(service, state, view)
   if (leader >= 0 || (electable && !hasLeader(service))) {
     endFailover(world, state)
     if (leader !== state.leader) state.movedBy = state.ownUp ? initiators(world, s) : state.initiators
@@ -43,6 +43,18 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
     state.termAtStart = statuses[leader]?.term ?? 0
     return { up: true, sets: [] }
   }
+  return outageCondition(world, s, view, statuses, electable)
+}
+
+function outageCondition(
+  world: World,
+  s: ServiceIndex,
+  view: View,
+  statuses: Statuses,
+  electable: boolean,
+): OwnCondition {
+  const service = world.plan.scenario.services[s]
+  const state = world.state.services[s]
   if (state.ownUp) state.lostAt = world.now
   if (!electable) {
     // A failover that needs a repair is not measured as a failover.
@@ -119,8 +131,8 @@ function leadersOf(service: Service): number {
 export function statusesOf(world: World, s: ServiceIndex, service: Service): Statuses {
   const first = world.plan.firstProcess[s]
   // `map` returns another kind of array once V8 has optimised it, and all readers would be compiled again.
-  const statuses: Statuses[number][] = []
-  for (let m = 0; m < service.members.length; m++) statuses.push(world.state.processes[first + m].status)
+  const statuses: Statuses[number][] = new Array(service.members.length)
+  for (let m = 0; m < statuses.length; m++) statuses[m] = world.state.processes[first + m].status
   return statuses
 }
 

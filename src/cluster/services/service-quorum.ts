@@ -48,7 +48,9 @@ export function commits(view: View, m: number, statuses: Statuses, quorum: Quoru
     return status === null || (status.term <= term && status.leftLeader !== true)
   }
   if (quorum !== null) return isQuorum(quorum, follows)
-  return 2 * statuses.filter((_, other) => follows(other)).length > statuses.length
+  let followers = 0
+  for (let other = 0; other < statuses.length; other++) if (follows(other)) followers++
+  return 2 * followers > statuses.length
 }
 
 /**

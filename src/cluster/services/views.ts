@@ -1,8 +1,15 @@
-import { blockersOf, isPaused } from '../fleet/nodes.js'
+import { blockersOf, isLive, isPaused } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import { cuts } from '../network/cuts.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** For each service, its last view at a time without network faults. */
+    readonly views: View[]
+  }
+}
 
 /**
  * The members of a protocol service at one moment, as bit masks over at most 31 members. Computed from the actual state
@@ -20,6 +27,17 @@ export interface View {
 export const noFaults: ReadonlySet<number> = new Set()
 
 export function viewOf(world: World, s: ServiceIndex, without: ReadonlySet<number> = noFaults): View {
+  if (without !== noFaults || world.state.networkFaults.length > 0) return viewWithFaults(world, s, without)
+  const members = nodesOf(world, s)
+  let live = 0
+  for (let m = 0; m < members.length; m++) if (isLive(world, members[m])) live |= 1 << m
+  // Without network faults a view depends on the live members alone.
+  const { views } = world.tools
+  if (views[s]?.live !== live) views[s] = viewWithFaults(world, s, without)
+  return views[s]
+}
+
+function viewWithFaults(world: World, s: ServiceIndex, without: ReadonlySet<number>): View {
   const members = nodesOf(world, s)
   let live = 0
   for (let m = 0; m < members.length; m++) if (wouldRun(world, members[m], without)) live |= 1 << m

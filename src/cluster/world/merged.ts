@@ -6,3 +6,23 @@
 export function merged<T extends object>(shares: readonly (Partial<T> | undefined)[]): T {
   return Object.fromEntries(shares.flatMap(share => Object.entries(share ?? {}))) as T
 }
+
+/**
+ * Like `merged`, but copies arrays of objects. `map` returns another kind of array once V8 has optimised it, and all
+ * readers would be compiled again in the middle of a study.
+ */
+export function mergedForTrial<T extends object>(shares: readonly (Partial<T> | undefined)[]): T {
+  const fields: [string, unknown][] = []
+  for (const share of shares) {
+    for (const [key, value] of Object.entries(share ?? {})) {
+      fields.push([key, Array.isArray(value) && typeof value[0] === 'object' ? packed(value) : value])
+    }
+  }
+  return Object.fromEntries(fields) as T
+}
+
+function packed(items: readonly unknown[]): unknown[] {
+  const copy: unknown[] = []
+  for (let i = 0; i < items.length; i++) copy.push(items[i])
+  return copy
+}

@@ -7,7 +7,7 @@ import {
   type Trace,
 } from '../../kernel/index.js'
 import { SeedTree } from '../../random/index.js'
-import { merged } from './merged.js'
+import { mergedForTrial } from './merged.js'
 import type { Hooks, Parts } from './part.js'
 import type { Plan } from './plan.js'
 import type { Tools, WorldState } from './state.js'
@@ -53,14 +53,17 @@ export class World {
     this.state = state
     this.trace = trace
     this.streams = new Streams(new SeedTree(seed), state.trial)
-    this.tools = merged<Tools>(parts.list.map(part => part.tools?.(this)))
+    this.tools = mergedForTrial<Tools>(parts.list.map(part => part.tools?.(this)))
     const { handlers } = parts
-    this.#handler = event => {
+    // V8 allocates a function that is assigned straight to a field as long-lived. It would keep the whole world alive
+    // until the next full garbage collection.
+    const handler = (event: EventView): void => {
       handlers[event.kind](this, event)
       if (this.unsettled) this.settle()
       for (let i = 0; i < this.observers.length; i++) this.observers[i](event.kind)
       this.currentSource = -1
     }
+    this.#handler = handler
   }
 
   /** Computes the consequences of the changes of this event. */

@@ -171,5 +171,8 @@ export function leaseDuration(config: RaftConfig): number {
 
 /** The first voters. */
 export function firstVoters({ members, voters, learners = [] }: RaftConfig): readonly number[] {
-  return voters ?? Array.from({ length: members }, (_, member) => member).filter(member => !learners.includes(member))
+  if (voters !== undefined) return voters
+  const others: number[] = []
+  for (let member = 0; member < members; member++) if (!learners.includes(member)) others.push(member)
+  return others
 }

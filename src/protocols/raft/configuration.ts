@@ -86,6 +86,7 @@ function without(from: Configuration, member: number): Configuration {
 }
 
 function ascending(members: readonly number[]): readonly number[] {
+  if (members.every((member, i) => i === 0 || member > members[i - 1])) return members.slice()
   return [...new Set(members)].sort((a, b) => a - b)
 }
 
@@ -94,7 +95,8 @@ function differing(a: readonly number[], b: readonly number[]): number {
 }
 
 export function isVoter({ voters, outgoing }: Configuration, member: number): boolean {
-  return voters.includes(member) || outgoing.includes(member)
+  // Voters are usually numbered without gaps.
+  return voters[member] === member || voters.includes(member) || outgoing.includes(member)
 }
 
 export function isLearner({ learners }: Configuration, member: number): boolean {
@@ -103,7 +105,7 @@ export function isLearner({ learners }: Configuration, member: number): boolean 
 
 /** All members that receive the log, ascending. */
 export function membersOf({ voters, outgoing, learners }: Configuration): readonly number[] {
-  return ascending([...voters, ...outgoing, ...learners])
+  return ascending(outgoing.length + learners.length === 0 ? voters : [...voters, ...outgoing, ...learners])
 }
 
 export function votersOf({ voters, outgoing }: Configuration): readonly number[] {

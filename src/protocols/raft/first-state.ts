@@ -38,7 +38,7 @@ export function init(config: RaftConfig, self: number, stored: Stored): RaftStat
     baseTerm: base?.term ?? 0,
     commitIndex: snapshot?.index ?? 0,
     lastApplied: snapshot?.index ?? 0,
-    votes: Array.from({ length: config.members }, () => 0),
+    votes: [],
     told: false,
     sticky: false,
     stickyArmed: false,
@@ -46,7 +46,7 @@ export function init(config: RaftConfig, self: number, stored: Stored): RaftStat
     configuration: configurations[0].configuration,
     peers: [],
     changeIndex: 0,
-    progress: Array.from({ length: config.members }, newProgress),
+    progress: [],
     termStart: 0,
     uncommitted: 0,
     waiting: [],
@@ -61,6 +61,10 @@ export function init(config: RaftConfig, self: number, stored: Stored): RaftStat
     snapshot,
     outbox: newOutbox(),
     byHand: false,
+  }
+  for (let member = 0; member < config.members; member++) {
+    state.votes.push(0)
+    state.progress.push(newProgress())
   }
   useLast(state)
   if (config.configurationWhen !== 'applied') for (const entry of log) noteChange(state, entry)

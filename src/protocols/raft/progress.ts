@@ -1,13 +1,19 @@
 import { defaultWindow, type RaftConfig } from './config.js'
-import { newProgress } from './first-state.js'
 import type { Progress } from './state.js'
 
 // Flow control to one follower, with the rules of etcd's `tracker.Progress` and `Inflights`.
 
 /** Resets the progress of a process of which only `next` is known. */
 export function resetProgress(progress: Progress, next: number): void {
-  const { member, handed, handedBefore } = progress
-  Object.assign(progress, newProgress(), { member, handed, handedBefore, next })
+  become(progress, 'probe')
+  progress.match = 0
+  progress.next = next
+  progress.sentCommit = 0
+  progress.active = false
+  progress.silent = 0
+  progress.waited = 0
+  progress.round = 0
+  progress.reading = -1
 }
 
 export function isFull(config: RaftConfig, progress: Progress): boolean {
