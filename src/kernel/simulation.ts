@@ -141,6 +141,28 @@ export class Simulation {
     return registers.handle
   }
 
+  /** Takes the next sequence number, for an event that may be scheduled later by `scheduleReserved`. */
+  reserve(): number {
+    return this.queue.registers.sequence++
+  }
+
+  /**
+   * Like `schedule`, with a number from `reserve`, which must be used only once. Among events of the same time, the event
+   * runs as if it had been scheduled when the number was taken. `at` must be after `now`.
+   */
+  scheduleReserved(sequence: number, at: number, kind: number, target: number, a = 0, b = 0): number {
+    const { registers } = this.queue
+    const next = registers.sequence
+    assert(Number.isInteger(sequence) && sequence >= 0 && sequence < next, 'a sequence number that was reserved')
+    assert(at !== this.now, 'a reserved event that is not at the present time')
+    registers.sequence = sequence
+    try {
+      return this.schedule(at, kind, target, a, b)
+    } finally {
+      registers.sequence = next
+    }
+  }
+
   /** Cancels a pending event. Returns false if it has run, was cancelled, or never existed. */
   cancel(handle: number): boolean {
     return this.queue.cancel(handle)

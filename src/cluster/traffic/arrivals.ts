@@ -9,6 +9,7 @@ import { nextOfClient } from './closed-loop.js'
 import { drawKey } from './keys.js'
 import { begin, newRequest } from './opening.js'
 import { type Route, routeOf } from './routes.js'
+import { wakeTimers } from './timeouts.js'
 
 /** Starts all workloads at time 0, so that queues have filled when measuring begins. */
 export function startWorkloads(world: World): void {
@@ -27,6 +28,7 @@ function schedule(world: World, route: Route): void {
   const { sim } = world
   const at = Math.max(sim.now, wholeTime(due))
   if (at <= world.plan.to) sim.schedule(at, ARRIVAL, route.w)
+  if (at > route.clients.dormantAfter) wakeTimers(world, route, at)
 }
 
 /** Schedules the first request of a client in a closed loop, after a random share of its think time. */

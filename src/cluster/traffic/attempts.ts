@@ -1,7 +1,7 @@
 import type { Happening, Release } from '../../balancers/index.js'
 import { sentUnderChecks, waited } from '../../measures/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
-import { CONNECT, REQUEST, TIMEOUT } from '../world/events.js'
+import { CONNECT, REQUEST } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { counts, finish } from './finishing.js'
@@ -11,8 +11,9 @@ import { choose, hostOf, type PolicyHost, servePolicy } from './policy-host.js'
 import { type Route, routeOf, targetOf } from './routes.js'
 import type { RequestState } from './state.js'
 import { taskOf } from './task.js'
+import { hasTimer, startTimer, stopTimer } from './timeouts.js'
 
-/** Attempts of requests: routing by the balancer, waiting, sending and timeouts. */
+/** Attempts of requests: routing by the balancer, waiting and sending. */
 
 export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState): void {
   request.serial = ++world.state.attempts
@@ -28,18 +29,11 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
   send(world, route, r, request, request.call.pinned)
 }
 
-/** Starts the timeout of an attempt. It expires at the deadline of the request if that is earlier. */
-export function startTimer({ sim }: World, route: Route, r: RequestIndex, request: RequestState): void {
-  const until = sim.now + route.workload.timeout
-  const at = request.deadline < 0 ? until : Math.min(until, request.deadline)
-  request.timeout = sim.schedule(at, TIMEOUT, r, 0, request.serial)
-}
-
 /** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */
 function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
   const { server, wait } = choose(world, host, request)
   if (server < 0 && !wait) return refuse(world, route, r, request)
-  if (request.timeout < 0) startTimer(world, route, r, request)
+  if (!hasTimer(request)) startTimer(world, route, r, request)
   if (wait) {
     request.queued = true
     request.sentAt = world.now
@@ -111,11 +105,6 @@ export function leave(world: World, s: ServiceIndex, request: RequestState): voi
   tellBalancer(world, s, { kind: 'gone', id: request.id, now: world.now })
   request.id = 0
   request.tried.length = 0
-}
-
-export function stopTimer(world: World, request: RequestState): void {
-  if (request.timeout >= 0) world.sim.cancel(request.timeout)
-  request.timeout = -1
 }
 
 export function stopConnecting(world: World, request: RequestState): void {

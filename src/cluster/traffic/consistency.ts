@@ -19,6 +19,7 @@ export function checkRequests(world: World): void {
   )
   for (const [w, { id }] of world.plan.scenario.workloads.entries())
     assertSame(`the number of open requests of ${id}`, workloads[w].open, open[w])
+  checkTimeouts(world)
   for (const [s, { members, asks }] of pools.entries()) {
     const { id, concurrency, queue } = services[s]
     assertSame(`whether the number of messages in flight to ${id} is negative`, asks < 0, false)
@@ -34,6 +35,17 @@ export function checkRequests(world: World): void {
         waiting.length > queue,
         false,
       )
+    }
+  }
+}
+
+function checkTimeouts({ state: { requests, workloads }, now }: World): void {
+  for (const [w, { dormant }] of workloads.entries()) {
+    for (const [place, r] of dormant.entries()) {
+      const request = requests[r]
+      assertSame(`the place of the dormant timeout of request ${r}`, request.dormant, place)
+      const isRunning = request.workload === w && request.serial > 0 && request.timeout < 0 && request.expires > now
+      assertSame(`whether the dormant timeout of request ${r} is running`, isRunning, true)
     }
   }
 }

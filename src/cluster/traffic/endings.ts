@@ -10,7 +10,7 @@ import { CANCEL, RESPONSE, RETRY, TIMEOUT } from '../world/events.js'
 import type { RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, OK, RESET, silenceOf } from './answers.js'
-import { attempt, leave, startTimer, stopConnecting, stopTimer, tellBalancer, tellPolicy } from './attempts.js'
+import { attempt, leave, stopConnecting, tellBalancer, tellPolicy } from './attempts.js'
 import { tellLoad } from './balancer-news.js'
 import { close, counts, finish } from './finishing.js'
 import { errorOfCall } from './joins.js'
@@ -20,6 +20,7 @@ import { balancersRetry, type PolicyHost } from './policy-host.js'
 import { afterAttempt, type Next } from './retrying.js'
 import { type Route, routeOf } from './routes.js'
 import type { CallFailure, RequestState } from './state.js'
+import { hasTimer, startTimer, stopTimer } from './timeouts.js'
 
 /** The end of an attempt: an answer, a timeout, or a failed connection. */
 
@@ -110,7 +111,7 @@ function afterAsk(world: World, r: RequestIndex, request: RequestState, outcome:
 /** Handles the timeout of an attempt. `held` is 1 when a pause of the caller delayed it. */
 export function onTimeout(world: World, r: RequestIndex, held: number, serial: number): void {
   const request = world.state.requests[r]
-  if (request === undefined || request.serial !== serial || (held === 1 && request.timeout >= 0)) return
+  if (request === undefined || request.serial !== serial || (held === 1 && hasTimer(request))) return
   const { service: s } = world.plan.scenario.workloads[request.workload]
   request.timeout = -1
   const caller = callerOf(request)

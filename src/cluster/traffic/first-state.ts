@@ -41,7 +41,21 @@ function firstMember(): MemberState {
   return { eligible: true, inFlight: 0, working: [], waiting: [], meter: newMeter(), upSince: -1 }
 }
 
-export function firstWorkload({ classes }: Workload): WorkloadState {
+export function firstWorkload({ classes, arrivals, caller }: Workload): WorkloadState {
   const tally = openRequests(classes?.length ?? 0, true)
-  return { due: 0, next: 0, until: 0, visitors: [], lastVisitor: 0, tally, open: 0, leader: -1, sessions: [] }
+  // Calls and closed loops have no next arrival that could wake a timeout.
+  const dormantAfter = caller === undefined && arrivals?.kind !== 'clients' ? 0 : Number.MAX_SAFE_INTEGER
+  return {
+    due: 0,
+    next: 0,
+    until: 0,
+    visitors: [],
+    lastVisitor: 0,
+    tally,
+    open: 0,
+    leader: -1,
+    sessions: [],
+    dormant: [],
+    dormantAfter,
+  }
 }

@@ -157,6 +157,10 @@ export interface WorkloadState {
   leader: number
   /** Free sessions. The one used last is at the end. */
   readonly sessions: Session[]
+  /** The requests whose timeouts have no event yet. */
+  readonly dormant: number[]
+  /** Timeouts after this time are dormant. It is not before the next arrival. */
+  dormantAfter: number
 }
 
 /** A request. The object is used again for a later request with the same index. */
@@ -190,7 +194,12 @@ export interface RequestState {
   /** The member that the request was last sent to, or -1, and whether the network lost that message or its answer. */
   last: number
   lost: boolean
+  /** Event of the timeout, or -1. */
   timeout: number
+  /** For a dormant timeout: its index in the workload's list, otherwise -1; its time; its reserved sequence number. */
+  dormant: number
+  expires: number
+  sequence: number
   /** Event of the connect timeout, or -1. */
   connect: number
   /** For a service with a log: whether the request only reads, and the session of a write, once it has one. */
