@@ -52,7 +52,7 @@ function pickAmongEqual({ current }: SmoothState, backends: readonly Backend[]):
     lightest ^= 1 << i
     total += weight
     current[i] += weight
-    if (current[i] >= current[best]) best = i
+    best ^= (best ^ i) * Number(current[i] >= current[best])
   }
   current[best] -= total
   return best

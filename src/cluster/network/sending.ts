@@ -92,7 +92,9 @@ function arrival(world: World, link: Link): number {
 export function inOrder(world: World, link: Link, due: number): number {
   if (link.class.overtaking) return due
   const last = link.last ?? findLast(world, link)
-  if (due > last.at) last.at = due
+  // The later of both times. A branch would often be mispredicted on a busy link.
+  const gap = due - last.at
+  last.at += (gap + Math.abs(gap)) / 2
   return last.at
 }
 

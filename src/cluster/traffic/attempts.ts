@@ -24,9 +24,16 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
     return ask(world, r, request)
   }
   if (request.id === 0) request.id = request.serial
-  if (request.call === null || request.call.pinned < 0) return balance(world, route, route.host, r, request)
+  let server = request.call === null ? -1 : request.call.pinned
+  if (server < 0) {
+    const { plain, picks } = route.host
+    if (plain === null) return balance(world, route, route.host, r, request)
+    server = plain.rule.pick(plain.own, plain.backends, 0, picks)
+    if (server < 0) return refuse(world, route, r, request)
+    plain.backends[server].inFlight++
+  }
   startTimer(world, route, r, request)
-  send(world, route, r, request, request.call.pinned)
+  send(world, route, r, request, server)
 }
 
 /** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */
@@ -81,7 +88,7 @@ function send(world: World, route: Route, r: RequestIndex, request: RequestState
   const { serial, call } = request
   const patience = route.service.balancer?.connectTimeout
   if (patience !== undefined) request.connect = world.sim.schedule(now + patience, CONNECT, r, 0, serial)
-  const task = taskOf(route, request)
+  const task = route.hasTasks ? taskOf(route.workload, route.service, request) : null
   const at =
     call === null
       ? transmitOn(world, target.inbound, REQUEST, r, target.where, serial, task)

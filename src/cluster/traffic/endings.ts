@@ -1,6 +1,6 @@
 import type { Ending, LoadReport, Retry } from '../../balancers/index.js'
 import type { EventView } from '../../kernel/index.js'
-import { attemptOver, wasCancelled } from '../../measures/index.js'
+import { answered, attemptOver, wasCancelled } from '../../measures/index.js'
 import type { Plain, Reply } from '../../protocols/index.js'
 import { defer, isPaused } from '../fleet/nodes.js'
 import { nodeOf } from '../fleet/placement.js'
@@ -12,13 +12,14 @@ import type { World } from '../world/world.js'
 import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, OK, RESET, silenceOf } from './answers.js'
 import { attempt, leave, stopConnecting, tellBalancer, tellPolicy } from './attempts.js'
 import { tellLoad } from './balancer-news.js'
+import { nextOfClient } from './closed-loop.js'
 import { close, counts, finish } from './finishing.js'
 import { errorOfCall } from './joins.js'
 import { type Outcome, onClosed, onReply, onSilence, tellAnswer } from './log-clients.js'
 import { callerOf, isPinned, placeOf } from './place.js'
-import { balancersRetry, type PolicyHost } from './policy-host.js'
+import { balancersRetry } from './policy-host.js'
 import { afterAttempt, type Next } from './retrying.js'
-import { type Route, routeOf } from './routes.js'
+import { routeOf } from './routes.js'
 import type { CallFailure, RequestState } from './state.js'
 import { hasTimer, startTimer, stopTimer } from './timeouts.js'
 
@@ -31,32 +32,25 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
   // The network may duplicate an answer. The first copy has ended the attempt, and the balancer is about to make
   // another.
   if (request.member < 0) return
-  const route = routeOf(world, request.workload)
-  const isUndisturbed = request.call === null && world.state.networkFaults.length === 0
-  if (what === OK && payload === null && route.host !== null && isUndisturbed)
-    succeed(world, route, route.host, r, request)
-  else receive(world, r, request, what, serial, payload as Plain)
-}
-
-/** The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide. */
-function succeed(world: World, { pool }: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
+  const { pool, host, clients } = routeOf(world, request.workload)
+  if (what !== OK || payload !== null || host === null || request.call !== null || world.state.networkFaults.length > 0)
+    return receive(world, r, request, what, serial, payload as Plain)
+  // The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide.
   const { member: server, id } = request
   const { now } = world
   const latency = now - request.sentAt
   stopTimer(world, request)
-  stopConnecting(world, request)
+  if (request.connect >= 0) stopConnecting(world, request)
   pool.members[server].inFlight--
   request.member = -1
-  if (pool.attempts !== null && counts(world, request)) attemptOver(pool.attempts, server, true, latency)
-  tellPolicy(world, host, {
-    kind: 'ended',
-    server,
-    id,
-    now,
-    ending: { outcome: 'ok', status: 200, latency },
-    again: false,
-  })
-  finish(world, r, request, '')
+  if (counts(world, request)) {
+    if (pool.attempts !== null) attemptOver(pool.attempts, server, true, latency)
+    answered(clients.tally, now - request.started, request.class)
+  }
+  if (host.plain !== null) host.plain.backends[server].inFlight--
+  else tellPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
+  close(world, r, request)
+  if (request.client >= 0) nextOfClient(world, request.workload, request.client)
 }
 
 function receive(

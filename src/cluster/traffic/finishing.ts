@@ -28,7 +28,7 @@ export function finish(world: World, r: RequestIndex, request: RequestState, err
 export function close(world: World, r: RequestIndex, request: RequestState): void {
   const workload = world.state.workloads[request.workload]
   workload.open--
-  freeSession(workload, request)
+  if (request.session !== null) freeSession(workload, request)
   request.serial = 0
   world.state.freeRequests.push(r)
 }

@@ -20,7 +20,7 @@ import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { type Target, targetAt } from './routes.js'
 import type { Job, Task } from './state.js'
-import { accept, answer, answerFrom, free } from './work.js'
+import { accept, answer, answerFrom, append, free } from './work.js'
 
 declare module '../world/state.js' {
   interface Tools {
@@ -51,7 +51,7 @@ export function onRequest(world: World, event: EventView): void {
   // The entry of an abandoned attempt may belong to another request by now.
   if (order === null && request.serial === serial) {
     request.connected = true
-    stopConnecting(world, request)
+    if (request.connect >= 0) stopConnecting(world, request)
     job.demand = request.demand
     request.demand = -1
   }
@@ -130,7 +130,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
   free(world, target, done)
   if (job.order !== null && isAble) handOver(world, s, job, job.order)
   else answerFrom(world, target, where, r, serial, isAble ? OK : DEPENDENCY)
-  if (job.called === undefined && job.held === undefined) world.tools.spareJobs.push(job)
+  if (job.called === undefined && job.held === undefined) append(world.tools.spareJobs, job)
 }
 
 /** Returns the index of the job with this number whose end is scheduled, or -1. */

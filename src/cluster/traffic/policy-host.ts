@@ -1,4 +1,5 @@
 import type { Choice, Ending, Request, Retry } from '../../balancers/index.js'
+import { type Balancer, type BalancerState, balancerFor, type PlainState } from '../../balancers/index.js'
 import type { Stream } from '../../random/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
@@ -28,6 +29,16 @@ export interface PolicyHost extends Hosted {
   readonly picks: Stream
   /** Whether the policy may ask for calls or probes. */
   readonly active: boolean
+  /** Null unless the policy is a plain rule that ignores keys. */
+  readonly plain: PlainRule | null
+}
+
+/**
+ * A plain rule with the state of its policy. It needs no description of a request, and only counts attempts. So the
+ * path of a good request uses it directly.
+ */
+interface PlainRule extends PlainState {
+  readonly rule: Balancer<BalancerState>
 }
 
 export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tools.policyHosts[s] ??= newHost(world, s))
@@ -36,7 +47,22 @@ function newHost(world: World, s: ServiceIndex): PolicyHost {
   const { policy, config, reports } = policyOf(world.plan.scenario.services[s])
   const state = world.state.pools[s].balancer as object
   const active = policy.due !== undefined || policy.probes !== undefined
-  return { policy, config, reports, s, state, picks: world.tools.draws.picks(s), active }
+  return {
+    policy,
+    config,
+    reports,
+    s,
+    state,
+    picks: world.tools.draws.picks(s),
+    active,
+    plain: plainRuleOf(policy.name, state),
+  }
+}
+
+function plainRuleOf(name: string, state: object): PlainRule | null {
+  if (name !== 'round-robin' && name !== 'least-connections' && name !== 'random') return null
+  const { own, backends } = state as PlainState
+  return { rule: balancerFor({ policy: name }), own, backends }
 }
 
 /**

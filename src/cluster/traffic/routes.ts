@@ -9,6 +9,7 @@ import type { World } from '../world/world.js'
 import { memberAt, placeOf, workloadAt } from './place.js'
 import { hostOf, type PolicyHost } from './policy-host.js'
 import type { MemberState, PoolState, WorkloadState } from './state.js'
+import { hasTasks } from './task.js'
 
 declare module '../world/state.js' {
   interface Tools {
@@ -30,6 +31,8 @@ export interface Route {
   readonly pool: PoolState
   /** Null for a service with a log, whose clients look for the leader themselves. */
   readonly host: PolicyHost | null
+  /** Whether a request may carry data to its member. */
+  readonly hasTasks: boolean
   readonly gaps: Stream
   readonly keys: Stream
   readonly demands: Stream
@@ -44,7 +47,8 @@ export interface Target {
   readonly node: NodeIndex
   /** The result of `placeOf` for requests of clients. */
   readonly where: number
-  readonly speed: number
+  /** Whether the member has speed 1, no warm-up, and no service time of its own. */
+  readonly nominal: boolean
   readonly machine: NodeState
   readonly backend: MemberState
   /** The links from and to the clients. */
@@ -74,6 +78,7 @@ function newRoute(world: World, w: WorkloadIndex): Route {
     clients: state.workloads[w],
     pool: state.pools[s],
     host: keepsLog(service) ? null : hostOf(world, s),
+    hasTasks: hasTasks(workload, service),
     gaps: tools.draws.arrivals(w),
     keys: tools.draws.keys(w),
     demands: tools.draws.demands(w),
@@ -82,14 +87,14 @@ function newRoute(world: World, w: WorkloadIndex): Route {
 }
 
 function newTarget(world: World, route: Route, member: MemberIndex): Target {
-  const { s, w, pool } = route
+  const { s, w, pool, service } = route
   const node = nodeOf(world, s, member)
   return (route.targets[member] = {
     route,
     member,
     node,
     where: placeOf(-1, w, member),
-    speed: world.plan.scenario.nodes[node].speed,
+    nominal: world.plan.scenario.nodes[node].speed === 1 && service.warmUp === undefined && !service.work?.[member],
     machine: world.state.nodes[node],
     backend: pool.members[member],
     inbound: linkOf(world, linkIndex(world, s, -1, node), s, -1, node),

@@ -1,9 +1,12 @@
-import type { Service } from '../../scenario/index.js'
-import type { Route } from './routes.js'
+import type { Service, Workload } from '../../scenario/index.js'
 import type { RequestState, Task } from './state.js'
 
+/** Whether `taskOf` may return data for a request of this workload. */
+export const hasTasks = ({ cancel, classes, arrivals }: Workload, { calls, cache }: Service): boolean =>
+  cancel === true || classes !== undefined || arrivals?.kind === 'replay' || calls !== undefined || cache !== undefined
+
 /** Returns the data that a request carries to its member, or null when there is none. */
-export function taskOf({ workload, service }: Route, request: RequestState): Task | null {
+export function taskOf(workload: Workload, service: Service, request: RequestState): Task | null {
   const deadline = workload.cancel === true ? request.deadline : -1
   if (service.calls !== undefined || service.cache !== undefined) return taskWithKey(service, request, deadline)
   const { class: of, work } = request

@@ -1,6 +1,5 @@
 import { lookedUp } from '../../measures/index.js'
 import { sample } from '../../random/index.js'
-import type { Service } from '../../scenario/index.js'
 import { slowness } from '../faults/slowness.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit, transmitOn } from '../network/sending.js'
@@ -14,7 +13,7 @@ import { noteEnd, noteStart, reportOf } from './load-meter.js'
 import { emptyCache, lookUp } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { type Target, targetAt } from './routes.js'
-import type { Job, MemberState } from './state.js'
+import type { Job, MemberState, Task } from './state.js'
 
 /** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
 
@@ -22,22 +21,29 @@ import type { Job, MemberState } from './state.js'
 export function accept(world: World, target: Target, job: Job): void {
   const { backend } = target
   if (backend.working.length < target.route.service.concurrency) work(world, target, job)
-  else backend.waiting.push(job)
+  else append(backend.waiting, job)
 }
 
 /** Starts a job, unless its deadline has passed. */
 function work(world: World, target: Target, job: Job): void {
-  const { now } = world
-  const { backend } = target
-  if (job.task !== null) {
-    if (job.task.deadline >= 0 && now >= job.task.deadline)
-      return answer(world, job.where, job.request, job.serial, EXPIRED)
-    noteKey(world, target.route.s, backend, job)
-  }
+  if (job.task !== null && !takeTask(world, target, job, job.task)) return
   scheduleEnd(world, target, job)
-  job.began = now
-  backend.working.push(job)
-  noteStart(world, backend)
+  job.began = world.now
+  append(target.backend.working, job)
+  noteStart(world, target.backend)
+}
+
+/** Like `push`, which V8 stops inlining once it has seen both an array that was never used and one with objects. */
+export function append(jobs: Job[], job: Job): void {
+  jobs[jobs.length] = job
+}
+
+/** Prepares the work on a task. Returns false, and answers, when its deadline has passed. */
+function takeTask(world: World, { route, backend }: Target, job: Job, { deadline }: Task): boolean {
+  const isLate = deadline >= 0 && world.now >= deadline
+  if (isLate) answer(world, job.where, job.request, job.serial, EXPIRED)
+  else noteKey(world, route.s, backend, job)
+  return !isLate
 }
 
 /** Looks up the key of a job in the member's cache, which then contains it. */
@@ -52,20 +58,20 @@ function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job):
 
 /** Schedules the end of a job whose work begins now. */
 export function scheduleEnd(world: World, target: Target, job: Job): void {
-  const { s, service } = target.route
-  const isDrawn = job.task === null && job.demand >= 0 && service.work === undefined
-  let length = isDrawn ? job.demand : demandOf(world, s, target.member, job)
-  if (target.machine.slows.length > 0) length *= slowness(world, target.node)
-  length /= target.speed
-  if (service.warmUp !== undefined) length *= coldness(world, target.backend, service.warmUp)
+  const isAsDrawn = target.nominal && job.task === null && job.demand >= 0 && target.machine.slows.length === 0
+  const length = isAsDrawn ? job.demand : lengthOf(world, target, job)
   const { sim } = world
   job.handle = sim.schedule(wholeTime(sim.now + length), SERVED, job.request, job.where, job.serial)
 }
 
-/** Returns the factor by which a member is slower during its warm-up. */
-function coldness(world: World, { upSince }: MemberState, { window, factor }: NonNullable<Service['warmUp']>): number {
-  const age = upSince < 0 ? window : world.now - upSince
-  return age >= window ? 1 : factor - ((factor - 1) * age) / window
+/** Returns the time that a job takes at this member, with slowness and warm-up. */
+function lengthOf(world: World, { route, member, node, backend }: Target, job: Job): number {
+  const { warmUp } = route.service
+  const { speed } = world.plan.scenario.nodes[node]
+  const length = (demandOf(world, route.s, member, job) * slowness(world, node)) / speed
+  if (warmUp === undefined) return length
+  const age = backend.upSince < 0 ? warmUp.window : world.now - backend.upSince
+  return age >= warmUp.window ? length : length * (warmUp.factor - ((warmUp.factor - 1) * age) / warmUp.window)
 }
 
 /** Returns the time that a job takes at a node of speed 1. */
