@@ -2,6 +2,7 @@
 const { writeSync } = require('node:fs')
 
 process.on('exit', () => {
+  if (!require('node:worker_threads').isMainThread) return
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
   writeSync(3, JSON.stringify({ cpu: (userCPUTime + systemCPUTime) / 1e6, memory: maxRSS * 1024 }))
 })

@@ -4,7 +4,7 @@ import { beginStudy } from './pace.js'
 import { Plans } from './plans.js'
 import { secondPass } from './second-pass.js'
 import type { Study } from './study-trials.js'
-import { eventsOfPiece, rangeSize, Team } from './team.js'
+import { eventsOfPiece, rangeSize, shortRanges, Team } from './team.js'
 import type { TrialStore } from './trial-store.js'
 import { localRunner, type TrialRange } from './trials.js'
 
@@ -72,12 +72,15 @@ export class Batches {
   async run(ranges: Iterator<Range>, trials: number, sink: Sink): Promise<void> {
     this.#announced += trials
     this.#team.expect(this.#announced, this.#announced * this.eventsPerTrial(0))
+    let taken = 0
+    const left = (): number => shortRanges(trials - taken, this.eventsPerTrial(0))
     await this.#team.share(async runner => {
       const { done, value: range } = ranges.next()
       if (done) return false
+      taken += range.count
       sink(range.variant, await runner.run({ ...range, seed: this.#options.seed }))
       return true
-    })
+    }, left)
   }
 
   /** An estimate from the variant that is asked for first. */

@@ -1,6 +1,6 @@
 import type { Plan } from '../cluster/index.js'
 import { fingerprintOf } from '../kernel/index.js'
-import type { ComponentSummary, TrialSummary } from '../measures/index.js'
+import type { TrialSummary } from '../measures/index.js'
 import {
   type ComponentResult,
   type DetectionResult,
@@ -66,6 +66,8 @@ export function collect(
   const missed = how.stopped === 'precision' ? 0 : how.precision
   const ofNodes = seen ? nodeUnavailabilities(study, level) : []
   const ofDomains = seen ? domainUnavailabilities(study, level) : []
+  const nodeFailures = failuresOf(trials, 'nodes')
+  const domainFailures = failuresOf(trials, 'domains')
   const called = ofWorkloads(({ caller }) => caller !== undefined)
   return {
     format: 'nines.run/1',
@@ -82,24 +84,10 @@ export function collect(
     expectations,
     services: seen ? scenario.services.map((_, s) => serviceResult(study, s, level)) : [],
     nodes: seen
-      ? machinesOf(scenario).map(({ id, group }, n) =>
-          component(
-            id,
-            group,
-            ofNodes[n],
-            trials.map(t => t.nodes[n]),
-          ),
-        )
+      ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, ofNodes[n], nodeFailures[n]))
       : [],
     domains: seen
-      ? scenario.domains.map(({ id, kind }, d) =>
-          component(
-            id,
-            kind,
-            ofDomains[d],
-            trials.map(t => t.domains[d]),
-          ),
-        )
+      ? scenario.domains.map(({ id, kind }, d) => component(id, kind, ofDomains[d], domainFailures[d]))
       : [],
     detectors: seen ? scenario.detectors.map((_, d) => detection(study, d)) : [],
     workloads: seen ? ofWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level)) : [],
@@ -117,13 +105,17 @@ function verdictOf(expectations: readonly ExpectationResult[]): RunResult['verdi
   return worst(expectations.map(e => e.verdict))
 }
 
-function component(
-  id: string,
-  kind: string,
-  unavailability: Estimate,
-  summaries: readonly ComponentSummary[],
-): ComponentResult {
-  return { id, kind, unavailability, failures: summaries.reduce((sum, s) => sum + s.failures, 0) }
+function component(id: string, kind: string, unavailability: Estimate, failures: number): ComponentResult {
+  return { id, kind, unavailability, failures }
+}
+
+/** The failures of each node or domain in all trials. A packed trial is read once. */
+function failuresOf(trials: readonly TrialSummary[], of: 'nodes' | 'domains'): number[] {
+  const sums: number[] = []
+  for (const { [of]: parts } of trials) {
+    for (let i = 0; i < parts.length; i++) sums[i] = (sums[i] ?? 0) + parts[i].failures
+  }
+  return sums
 }
 
 function detection({ plan, trials }: Study, d: number): DetectionResult {

@@ -76,10 +76,10 @@ const heavySpread = 3
 /** Whether repairs have a heavy tail by the laws in the scenario. A sample may miss such a tail. */
 function repairsAreHeavy({ plan, trials }: Study, s: number): boolean {
   return plan.sources.some((source, cause) => {
-    if (!trials.some(t => t.services[s].causes.some(c => c.cause === cause && c.downtime > 0))) return false
     const length = source.repair.reduce((sum, step) => sum + mean(step.law), 0)
     const spread = source.repair.reduce((sum, step) => sum + variance(step.law), 0)
-    return !(spread <= heavySpread * length * length)
+    if (spread <= heavySpread * length * length) return false
+    return trials.some(t => t.services[s].causes.some(c => c.cause === cause && c.downtime > 0))
   })
 }
 

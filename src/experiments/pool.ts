@@ -18,7 +18,7 @@ function modulesOf(scenarios: readonly Scenario[]): WorkerData['modules'] {
   })
 }
 
-/** Worker threads, each of which runs one task at a time. */
+/** Worker threads, each of which runs one task at a time and can hold the next. */
 export interface Pool extends TrialRunner {
   readonly threads: number
   /** Resolves when the first worker has loaded the simulator. */
@@ -55,6 +55,7 @@ async function start(scenarios: readonly Scenario[], workers: number): Promise<T
     filename: new URL('./worker.js', import.meta.url).href,
     minThreads: workers,
     maxThreads: workers,
+    concurrentTasksPerWorker: 2,
     workerData: { scenarios, modules: modulesOf(scenarios) } satisfies WorkerData,
   })
 }

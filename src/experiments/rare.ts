@@ -86,7 +86,8 @@ export function rareBehind(study: Study, expectation: Expectation): Rare {
 
 function rareOf({ plan, trials, seenOnly }: Study, s: number, kinds: readonly OutageKind[]): Rare {
   if (seenOnly === true) return none
-  const failovers = s < 0 ? [] : trials.flatMap(({ services }) => services[s].failovers)
+  const failovers =
+    s < 0 || !kinds.some(kind => kind.failover) ? [] : trials.flatMap(({ services }) => services[s].failovers)
   const mean = failovers.reduce((sum, length) => sum + length, 0) / Math.max(1, failovers.length)
   return rareAmong(kinds, trials.length * plan.scenario.horizon, mean)
 }
@@ -117,13 +118,14 @@ export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { 
   const lengthOf = commonLengths(plan, common)
   const few = summaries.length < manyTrials
   return summaries.map(summary => {
-    let [downtime, outages] = [summary.downtime, summary.outages]
-    const records = summary.records.flatMap((record): OutageRecord[] => {
+    let { downtime, outages } = summary
+    const records: OutageRecord[] = []
+    for (const record of summary.records) {
       const length = lengthOf(record)
       downtime -= record.length - length
       if (length === 0) outages--
-      return length === 0 || !few ? [] : [{ ...record, length }]
-    })
+      else if (few) records.push({ ...record, length })
+    }
     return { measured: summary.measured, downtime, outages, records }
   })
 }

@@ -38,13 +38,14 @@ function workOf({ team, variant, seed, stop }: Pass): Work {
     const done: Done<(typeof tasks)[number]>[] = []
     let next = 0
     team.expect(tasks.length, tasks.length * eventsInTask)
+    const left = (): number => tasks.length - next
     await team.share(async runner => {
       if (next >= tasks.length) return false
       if (stop.requested) throw new Stopped()
       const place = next++
       done[place] = await runner.sample(variant, seed, tasks[place])
       return true
-    })
+    }, left)
     return done
   }
 }

@@ -103,9 +103,9 @@ function worstOf({ plan, trials }: Study, s: number): OutageDetail[] {
   const worst: { readonly trial: number; readonly record: OutageRecord }[] = []
   for (const { trial, services } of trials) {
     for (const record of services[s].records) {
+      if (worst.length === worstShown && record.length <= worst[worstShown - 1].record.length) continue
       const shorter = worst.findIndex(other => other.record.length < record.length)
       const place = shorter < 0 ? worst.length : shorter
-      if (place === worstShown) continue
       worst.splice(place, 0, { trial, record })
       worst.length = Math.min(worst.length, worstShown)
     }

@@ -16,7 +16,7 @@ import { PackedTrials } from './packed-trials.js'
 import { Plans } from './plans.js'
 import { isPrecise } from './precision.js'
 import { secondPass } from './second-pass.js'
-import { rangeSize, Team } from './team.js'
+import { rangeSize, shortRanges, Team } from './team.js'
 import { worstOutageIn } from './trace-outage.js'
 import { rowsOf } from './trial-rows.js'
 import type { TrialStore } from './trial-store.js'
@@ -180,6 +180,7 @@ async function extend(
   // With a precision the number of further trials is unknown. It is assumed to equal the number so far.
   const ahead = Math.max(until - next, next)
   team.expect(ahead, ahead * eventsPerTrial)
+  const left = (): number => shortRanges(until - next, eventsPerTrial)
   await team.share(async runner => {
     if (next >= until || stop.requested || failures.length > 0) return false
     const first = next + 1
@@ -193,7 +194,7 @@ async function extend(
     events += trials.reduce((sum, trial) => sum + trial.events, 0)
     report(running, finished)
     return true
-  })
+  }, left)
   // Ranges are handed out in order, so the first trial that fails has run by now, even if a later one failed before it.
   if (failures.length > 0) throw failures.sort((a, b) => a.first - b.first)[0].error
   return withoutGap(finished)

@@ -17,6 +17,10 @@ export function rangeSize(events: number, trials: number): number {
   return Math.max(1, Math.min(mostInRange, Math.floor((eventsInRange * trials) / Math.max(1, events))))
 }
 
+/** The number of ranges for this many trials, or 0 if one trial is longer than a range should be. */
+export const shortRanges = (trials: number, eventsPerTrial: number): number =>
+  eventsPerTrial > eventsInRange ? 0 : trials / rangeSize(eventsPerTrial, 1)
+
 /**
  * The threads of a study. The main thread works from the beginning. Others start once there is enough work to repay
  * their start. This decision is based on events and never on a clock, although no result depends on it.
@@ -52,10 +56,12 @@ export class Team {
    * Runs tasks on all threads until there are none left.
    *
    * @param take runs one task and returns false if none was left. It must choose the task before it waits for anything.
+   * @param shortTasks the number of tasks that are left, or 0 if they are long. While there are many, each worker holds
+   *   a second task, so that it does not wait for this thread.
    */
-  async share(take: (runner: TrialRunner) => Promise<boolean>): Promise<void> {
-    const work = async (runner: TrialRunner): Promise<void> => {
-      while (this.#failure === null && (await take(this.#storing(runner))));
+  async share(take: (runner: TrialRunner) => Promise<boolean>, shortTasks: () => number): Promise<void> {
+    const work = async (runner: TrialRunner, isWanted = () => true): Promise<void> => {
+      while (this.#failure === null && isWanted() && (await take(this.#storing(runner))));
     }
     const joined: Promise<void>[] = []
     let over = false
@@ -63,6 +69,8 @@ export class Team {
     pool?.ready.then(
       () => {
         for (let i = 0; i < pool.threads && !over; i++) joined.push(work(pool).catch(this.#fail))
+        const areMany = (): boolean => shortTasks() > 2 * pool.threads
+        for (let i = 0; i < pool.threads && !over; i++) joined.push(work(pool, areMany).catch(this.#fail))
       },
       () => {},
     )

@@ -29,6 +29,14 @@ it('plain data comes back as it was packed', () => {
   )
 })
 
+it.each([0, 1, 65_534, 65_535, 65_536])('a list of %i bytes is skipped', length => {
+  const packer = new Packer([next => ({ list: next(), after: next() })])
+  const value = { list: new Array(length).fill(1), after: 'end' }
+  packer.write(value)
+  expect(packer.readPart(packer.written, 0, 'after')).toBe('end')
+  expect(JSON.stringify(packer.read(packer.written, 0))).toBe(JSON.stringify(value))
+})
+
 it.each(['web-shop', 'lock-service', 'balancers'])('trials of %s say the same when they are packed', name => {
   const packed = new PackedTrials(0)
   const summaries = trialsOf(

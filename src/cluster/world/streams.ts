@@ -7,9 +7,9 @@ export type StreamEntry = readonly [path: readonly string[], state: ReturnType<S
  * A node in the tree of stream names. Looking up one segment at a time avoids building a long string for every look-up.
  */
 interface Branch {
-  readonly path: readonly string[]
   readonly seeds: SeedTree
-  readonly branches: Map<string, Branch>
+  /** Null in a leaf. */
+  branches: Map<string, Branch> | null
   stream: Stream | null
 }
 
@@ -21,7 +21,7 @@ export class Streams {
   #root: Branch
 
   constructor(tree: SeedTree, trial: number) {
-    this.#root = branchAt([], tree.branch('trial', String(trial)))
+    this.#root = branchAt(tree.branch('trial', String(trial)))
   }
 
   /** Returns the stream `trial/<n>/<path…>`. */
@@ -34,25 +34,26 @@ export class Streams {
   /** Returns all streams created so far, ordered by name. The result is JSON-safe. */
   snapshot(): StreamEntry[] {
     const named: { readonly key: string; readonly entry: StreamEntry }[] = []
-    const collect = ({ path, stream, branches }: Branch): void => {
+    const collect = (path: readonly string[], { stream, branches }: Branch): void => {
       if (stream !== null) named.push({ key: keyOf(path), entry: [path, stream.state()] })
-      for (const branch of branches.values()) collect(branch)
+      for (const [segment, branch] of branches ?? []) collect([...path, segment], branch)
     }
-    collect(this.#root)
+    collect([], this.#root)
     return named.sort((x, y) => (x.key < y.key ? -1 : x.key > y.key ? 1 : 0)).map(({ entry }) => entry)
   }
 
   restore(entries: readonly StreamEntry[]): void {
-    this.#root = branchAt([], this.#root.seeds)
+    this.#root = branchAt(this.#root.seeds)
     for (const [path, state] of entries) this.#branch(path).stream = Stream.from(state)
   }
 
   #branch(path: readonly string[]): Branch {
     let branch = this.#root
     for (const segment of path) {
+      branch.branches ??= new Map()
       let next = branch.branches.get(segment)
       if (next === undefined) {
-        next = branchAt([...branch.path, segment], branch.seeds.branch(segment))
+        next = branchAt(branch.seeds.branch(segment))
         branch.branches.set(segment, next)
       }
       branch = next
@@ -61,12 +62,7 @@ export class Streams {
   }
 }
 
-const branchAt = (path: readonly string[], seeds: SeedTree): Branch => ({
-  path,
-  seeds,
-  branches: new Map(),
-  stream: null,
-})
+const branchAt = (seeds: SeedTree): Branch => ({ seeds, branches: null, stream: null })
 
 /** Contains the length of every segment, so that different paths have different keys. */
 const keyOf = (path: readonly string[]): string => path.map(segment => `${segment.length}:${segment}`).join('')

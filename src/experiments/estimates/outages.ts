@@ -14,9 +14,12 @@ import { exactly, manyTrials } from './trials.js'
 
 /** Lengths of all outages that ended and have a record. */
 export function endedLengths(summaries: readonly ServiceSummary[]): number[] {
-  return summaries.flatMap(s =>
-    s.records.filter(r => !r.censored && !(s.downAtStart && r.start === 0)).map(r => r.length),
-  )
+  const lengths: number[] = []
+  for (const { records, downAtStart } of summaries) {
+    for (const { censored, start, length } of records)
+      if (!censored && !(downAtStart && start === 0)) lengths.push(length)
+  }
+  return lengths
 }
 
 /**
@@ -45,7 +48,8 @@ export function outageLength(summaries: readonly ServiceSummary[], p: number, le
 
 /** The distribution of the lengths of outages, with those still open at the end as censored values. */
 export function outageLengths(summaries: readonly ServiceSummary[]): QuantileTable | null {
-  return lengthTable(summaries.map(lengthsOf), meanOf(summaries)?.mean ?? 0)
+  const byTrial = summaries.map(lengthsOf)
+  return lengthTable(byTrial, meanOf(summaries, byTrial)?.mean ?? 0)
 }
 
 /**
@@ -55,7 +59,7 @@ export function outageLengths(summaries: readonly ServiceSummary[]): QuantileTab
  * 2.1).
  */
 export function meanOutage(summaries: readonly ServiceSummary[], level: number): Estimate | null {
-  const found = meanOf(summaries)
+  const found = meanOf(summaries, summaries.map(lengthsOf))
   if (found === null) return null
   const { mean, part, lengths } = found
   if (summaries.length >= manyTrials) {
@@ -81,8 +85,9 @@ interface MeanLength {
 }
 
 /** Null if no outage ended. */
-function meanOf(summaries: readonly ServiceSummary[]): MeanLength | null {
-  const lengths = summaries.flatMap(lengthsOf)
+function meanOf(summaries: readonly ServiceSummary[], byTrial: readonly Lengths[][]): MeanLength | null {
+  const lengths: Lengths[] = []
+  for (const ofTrial of byTrial) for (const length of ofTrial) lengths.push(length)
   const part = missingPart(lengths)
   const count = summaries.reduce((sum, s) => sum + countOf(s, part), 0)
   const downtime = summaries.reduce((sum, s) => sum + s.downtime, 0)

@@ -28,12 +28,14 @@ export function periodsBroken(
 ): Periods | null {
   const places = new Map(windows.map((boundary, place) => [boundary, place]))
   const edges = periods.map(boundary => places.get(boundary)!)
-  const perTrial = summaries.map(summary => {
-    const broken = edges.slice(1).filter((end, p) => {
-      const downtime = summary.windows.slice(edges[p], end).reduce((sum, time) => sum + time, 0)
-      return downtime > objective * (periods[p + 1] - periods[p])
-    })
-    return { numerator: broken.length, denominator: edges.length - 1 }
+  const perTrial = summaries.map(({ windows: downtimes }) => {
+    let broken = 0
+    for (let p = 0; p + 1 < edges.length; p++) {
+      let downtime = 0
+      for (let w = edges[p]; w < edges[p + 1]; w++) downtime += downtimes[w]
+      if (downtime > objective * (periods[p + 1] - periods[p])) broken++
+    }
+    return { numerator: broken, denominator: edges.length - 1 }
   })
   const total = perTrial.reduce((sum, t) => sum + t.denominator, 0)
   const broken = perTrial.reduce((sum, t) => sum + t.numerator, 0)

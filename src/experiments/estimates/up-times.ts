@@ -57,10 +57,13 @@ function perOutage(
   const from = youth?.from ?? 0
   // Shortly after `from` the rate still oscillates, so the remaining time must be long enough to average over it.
   if (summaries.some(({ measured }) => from * 1.5 > measured)) return null
-  const shares = summaries.map(summary => cyclesFrom(summary, from).map(cycle => shareOf(cycle, times)))
+  const sharesOf = (summary: ServiceSummary): Share[] => cyclesFrom(summary, from).map(cycle => shareOf(cycle, times))
   return summaries.length >= manyTrials
-    ? ratioInterval(shares.map(together), level)
-    : ratioInterval(inGroups(shares).map(together), level, 'groups of outages')
+    ? ratioInterval(
+        summaries.map(summary => together(sharesOf(summary))),
+        level,
+      )
+    : ratioInterval(inGroups(summaries.map(sharesOf)).map(together), level, 'groups of outages')
 }
 
 function wholeShare({ measured, downtime, outages, downAtStart }: ServiceSummary, times: Times): Share {
@@ -89,6 +92,11 @@ function shareOf(cycle: Cycle, times: Times): Share {
 }
 
 function together(shares: readonly Share[]): Share {
-  const total = (pick: (share: Share) => number): number => shares.reduce((sum, share) => sum + pick(share), 0)
-  return { numerator: total(s => s.numerator), denominator: total(s => s.denominator) }
+  let numerator = 0
+  let denominator = 0
+  for (const share of shares) {
+    numerator += share.numerator
+    denominator += share.denominator
+  }
+  return { numerator, denominator }
 }
