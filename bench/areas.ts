@@ -9,7 +9,7 @@ export interface CpuProfile {
 const areas: readonly (readonly [RegExp, string])[] = [
   [/\/src\/kernel\//, 'kernel: queue, dispatch, fingerprint, shift'],
   [
-    /\/src\/(random|laws|numerics)\/|\/cluster\/streams|seedrandom/,
+    /\/src\/(random|laws|numerics)\/|\/world\/streams|seedrandom/,
     'chance: streams and their seeding, latencies, timeouts',
   ],
   [/\/src\/protocols\//, 'protocol: Raft'],
@@ -18,9 +18,9 @@ const areas: readonly (readonly [RegExp, string])[] = [
   [/\/src\/cluster\/leap\//, 'leap: certificates, cadences, moving'],
   [/\/src\/cluster\/(network|sides)/, 'network: transmit, links, order'],
   [/\/src\/cluster\/(host-effects|processes|timers|dispatch|world|clocks|peers)/, 'hosts: dispatch, effects, timers'],
-  [/\/src\/cluster\/monitors/, 'watches: heartbeats and standing checks'],
-  [/\/src\/cluster\/(protocol-service|conditions|views|minimal-sets|component-service)/, 'conditions of services'],
-  [/\/src\/cluster\/(faults|fault-effects|nodes|domains|sources)/, 'faults and boots'],
+  [/\/src\/cluster\/watches/, 'watches: heartbeats and standing checks'],
+  [/\/src\/cluster\/services/, 'conditions of services'],
+  [/\/src\/cluster\/(faults|fleet)/, 'faults and boots'],
   [/\/src\/cluster\//, 'the rest of the world'],
   [/\/src\/measures\//, 'ledgers'],
 ]

@@ -33,15 +33,15 @@ const rest = { pending: 0, events: 500_000, warmUp: 2_000_000, simpy: true }
 
 export const FIGURES: Figure[] = [
   ...holds('bare queue', [1, 0.95, 0.7]),
-  ...holds('kernel', [0.7, 0.65, 0.5]),
+  ...holds('kernel', [0.8, 1.1, 0.7]),
   {
     ...rest,
     name: 'mixture 10^4, kernel',
     model: 'mixture',
     pending: 10_000,
-    target: 0.8,
+    target: 0.9,
     make: tables => hold(10_000, tables.mixture),
   },
-  { ...rest, name: 'M/M/1, kernel', model: 'mm1', make: queueing },
-  { ...rest, name: 'heartbeats of 50, kernel', model: 'heartbeats', target: 0.5, make: heartbeats },
+  { ...rest, name: 'M/M/1, kernel', model: 'mm1', target: 0.4, make: queueing },
+  { ...rest, name: 'heartbeats of 50, kernel', model: 'heartbeats', target: 0.9, make: heartbeats },
 ]

@@ -1,5 +1,4 @@
-// Measures how fast quiet time is leapt over, and how trials spread over threads; writes docs/measured/leap-speed.md.
-// usage: node leap.js [PAIRS]
+// Measures how fast quiet time is leapt over; writes docs/measured/leap-speed.md.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
@@ -14,14 +13,10 @@ const TABLES = `${WORK}/increments.bin`
 const CPP = `${WORK}/queue`
 const RAFT = 'bench/scenarios/five-node-raft.yaml'
 const FIFTY = 'bench/scenarios/fifty-nodes.yaml'
-const WEB_SHOP = 'scenarios/web-shop.yaml'
 /** Figures wanted are for a machine on which C++ holds 10^4 events at this pace. */
 const REFERENCE = 13e6
 const TIMES = 3
 const HOURS = 100
-const PAIRS = Number(process.argv[2] ?? 7)
-/** Others' share of the machine up to which a pair of runs counts as undisturbed. */
-const QUIET = 0.05
 const YEAR = 365 * 86_400
 
 mkdirSync(WORK, { recursive: true })
@@ -74,44 +69,6 @@ const [[counted], [inFull], [inLeaps]] = await inTurns(
   1,
 )
 
-interface SpeedUp {
-  readonly trials: number
-  /** Seconds on one thread. */
-  readonly wall: number
-  readonly ratios: readonly number[]
-  /** Of the pairs that others left alone. */
-  readonly quiet: readonly number[]
-  /** CPU on two threads over CPU on one. */
-  readonly cpu: number
-}
-
-/** Two threads against one. */
-async function speedUp(file: string, trials: number): Promise<SpeedUp> {
-  const pairs: { readonly one: Measured; readonly two: Measured }[] = []
-  for (let i = 0; i < PAIRS; i++) {
-    const workers = i % 2 === 0 ? [1, 2] : [2, 1]
-    const runs = await inTurns(
-      workers.map((w): Job => ({ kind: 'study', file, trials, workers: w })),
-      1,
-    )
-    const one = runs[workers.indexOf(1)][0]
-    const two = runs[workers.indexOf(2)][0]
-    if (one.fingerprint !== two.fingerprint) throw new Error(`${file}: the result depends on the threads`)
-    pairs.push({ one, two })
-  }
-  const undisturbed = pairs.filter(({ one, two }) => one.others < QUIET && two.others < QUIET)
-  return {
-    trials,
-    wall: median(pairs.map(({ one }) => one.wall)),
-    ratios: pairs.map(({ one, two }) => one.wall / two.wall),
-    quiet: undisturbed.map(({ one, two }) => one.wall / two.wall),
-    cpu: median(pairs.map(({ one, two }) => two.cpu / one.cpu)),
-  }
-}
-
-const ofRaft = await speedUp(RAFT, 5000)
-const ofShop = await speedUp(WEB_SHOP, 40_000)
-const short = await speedUp(RAFT, 400)
 cpp.close()
 
 const hold = median(holds)
@@ -158,17 +115,6 @@ const areas = (run: Measured): string =>
     ['where', 'share of the time'],
     ...run.areas.filter(([, part]) => part >= 0.001).map(([area, part]) => [area, `${fixed(100 * part)} %`]),
   ])
-const spread = (ratios: readonly number[]): string =>
-  ratios.length === 0
-    ? 'none'
-    : `${fixed(median(ratios), 2)} [${fixed(Math.min(...ratios), 2)} ${fixed(Math.max(...ratios), 2)}] of ${ratios.length}`
-const speedUpRow = (name: string, { trials, wall, ratios, quiet, cpu }: SpeedUp): string[] => [
-  `${name}, ${count(trials)} trials`,
-  `${fixed(wall)} s`,
-  spread(ratios),
-  spread(quiet),
-  fixed(cpu, 2),
-]
 
 const text = `# Speed of the leap
 
@@ -204,19 +150,6 @@ ${table(pace)}
 
 ${areas(inFull)}
 
-## Two threads against one
-
-Pairs of whole studies on one thread and on two, in alternating order. The target is 1.8. A pair is undisturbed when other processes took less than
-${fixed(100 * QUIET, 0)} % of the machine in either run.
-
-On two threads V8 compiles everything twice, and has no idle core for compiling and garbage collection. The last column shows that cost. It is the
-reason why studies of a second or two gain nothing.
-
-${table([
-  ['study', 'one thread', 'speed-up, all pairs', 'undisturbed pairs', 'CPU, two to one'],
-  speedUpRow('five-node Raft', ofRaft),
-  speedUpRow('web-shop', ofShop),
-  speedUpRow('five-node Raft', short),
-])}
+[Speed and memory of the simulator](engine-speed.md) compares two threads with one.
 `
 writeFileSync('docs/measured/leap-speed.md', text)

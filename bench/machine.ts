@@ -9,8 +9,7 @@ export interface Measured extends Done {
 }
 
 /** Does a job in a process of its own, so that it starts with nothing compiled, as on the command line. */
-export function measure(job: Job): Measured {
-  const script = new URL('leap-job.js', import.meta.url).pathname
+export function measure(job: Job, script = new URL('leap-job.js', import.meta.url).pathname): Measured {
   const before = busy()
   const start = process.hrtime.bigint()
   const child = spawnSync(process.execPath, [script, JSON.stringify(job)], { encoding: 'utf8' })

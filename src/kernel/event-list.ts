@@ -20,8 +20,8 @@ class Link {
 }
 
 /**
- * A sorted list of (time, order, slot). It is faster than `EventTree` for a few dozen
- * entries, because most new events are among the next to run. It also has no keys to renew after a leap of the clock.
+ * A sorted list of (time, order, slot). It is faster than `EventTree` for a few dozen entries, because most new
+ * events are among the next to run. It also has no keys to renew after a leap of the clock.
  */
 export class EventList {
   private readonly registers: Registers

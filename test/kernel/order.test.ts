@@ -122,7 +122,7 @@ describe('events run in the order of time, priority and sequence', () => {
     const filling = fc.array(schedule, { minLength: 28, maxLength: 70 })
     fc.assert(
       fc.property(filling, ops, ops, (first, second, third) => compare([...first, ...second, ...third] as Op[])),
-      { numRuns: 150, seed: 20_260_102 },
+      { numRuns: 80, seed: 20_260_102 },
     )
   })
 

@@ -79,7 +79,7 @@ export class HostEffects implements Effects<Plain> {
     const { member } = this.process
     const receiver = this.p - member + to
     const way = to * members.length + member
-    const link = this.links[to]
+    const link = this.links[to] ?? null
     const arrives =
       link !== null && (!world.tools.beating || isPlainBeat(world, this.group, way, link.to))
         ? transmitOn(world, link, MESSAGE, receiver, member, 0, message)

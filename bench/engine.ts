@@ -1,0 +1,131 @@
+// Measures the kernel, years of Raft, threads and memory against their targets; writes docs/measured/engine-speed.md.
+// usage: node engine.js [JOB], where JOB is the compiled bench/leap-job.js of commit 65ce72d
+import { execFileSync } from 'node:child_process'
+import { readdirSync, writeFileSync } from 'node:fs'
+import { cpus } from 'node:os'
+import { FIGURES } from './figures.js'
+import type { Job } from './leap-jobs.js'
+import { type Measured, measure, median } from './machine.js'
+import { markdownTable } from './markdown-table.js'
+import { run } from './process.js'
+import { makeTables, writeTables } from './tables.js'
+
+const TABLES = '.cache/bench/increments.bin'
+const CPP = '.cache/bench/queue'
+const RAFT = 'bench/scenarios/five-node-raft.yaml'
+const TIMES = 3
+const released: string | undefined = process.argv[2]
+const loads: number[] = []
+
+const spread = (values: readonly number[]): string =>
+  `${median(values).toFixed(2)} [${Math.min(...values).toFixed(2)} ${Math.max(...values).toFixed(2)}]`
+
+function printed(rows: string[][]): string {
+  const table = markdownTable(rows)
+  console.log(`${table}\n`)
+  return table
+}
+
+/** Runs two jobs in pairs. Each comes first in turn. */
+function pairs(one: () => Measured, other: () => Measured): Measured[][] {
+  const all = Array.from({ length: TIMES }, (_, i) => (i % 2 === 0 ? [one(), other()] : [other(), one()].reverse()))
+  loads.push(...all.flat().map(({ others }) => others))
+  return all
+}
+
+function kernel(): string[][] {
+  writeTables(TABLES, makeTables())
+  execFileSync('g++', ['-std=c++17', '-O3', 'bench/cpp/queue.cpp', '-o', CPP])
+  const script = new URL('figure.js', import.meta.url).pathname
+  return FIGURES.filter(({ name }) => name.endsWith(', kernel')).map(({ name, pending, target }) => {
+    // The target for 10^2 holds for every process, so it gets more of them.
+    const runs = Array.from({ length: pending === 100 ? 7 : TIMES }, (): { ratio: number; perSecond: number } =>
+      JSON.parse(execFileSync(process.execPath, [script, name, TABLES, CPP], { encoding: 'utf8' })),
+    )
+    const speed = (median(runs.map(one => one.perSecond)) / 1e6).toFixed(1)
+    return [
+      name.replace(', kernel', ''),
+      String(runs.length),
+      speed,
+      spread(runs.map(one => one.ratio)),
+      String(target),
+    ]
+  })
+}
+
+function raft(): string[] {
+  const job: Job = { kind: 'study', file: RAFT, trials: 1000 }
+  if (released === undefined) return [spread(Array.from({ length: TIMES }, () => measure(job).cpu)), '', '', '0.5']
+  const runs = pairs(
+    () => measure(job),
+    () => measure(job, released),
+  )
+  const seconds = [0, 1].map(side => spread(runs.map(pair => pair[side].cpu)))
+  return [...seconds, spread(runs.map(([now, then]) => now.cpu / then.cpu)), '0.5']
+}
+
+function threads(name: string, file: string, trials: number): string[] {
+  const on = (workers: number) => () => measure({ kind: 'study', file, trials, workers })
+  const runs = pairs(on(1), on(2))
+  if (runs.some(([one, two]) => one.fingerprint !== two.fingerprint)) throw new Error(`${file}: results differ`)
+  return [
+    `${name}, ${trials.toLocaleString('en')} trials`,
+    median(runs.map(([one]) => one.wall)).toFixed(1),
+    spread(runs.map(([one, two]) => one.wall / two.wall)),
+    '1.7',
+    median(runs.map(([one, two]) => two.cpu / one.cpu)).toFixed(2),
+  ]
+}
+
+function memory(command: string, folder: string): string[] {
+  const files = readdirSync(folder).filter(file => file.endsWith('.yaml'))
+  const peaks = files.map(
+    file => run(['dist/cli/main.js', command, `${folder}/${file}`, '--workers', '2']).memory / 1e6,
+  )
+  const most = Math.max(...peaks)
+  const largest = `${most.toFixed(0)} (${files[peaks.indexOf(most)]})`
+  return [`\`nines ${command}\``, String(files.length), median(peaks).toFixed(0), largest, '300']
+}
+
+const text = `# Speed and memory of the simulator
+
+Written by \`npm run bench:engine -- JOB\`. \`JOB\` is the compiled \`bench/leap-job.js\` of version 0.1.0 (commit 65ce72d), and is optional. Every run is a
+separate process. Figures are medians, with the minimum and maximum in brackets.
+
+## Kernel
+
+Events per second of processor time through the public interface, with the fingerprint. [Kernel benchmarks](bench.md) describes the models and the C++ side.
+
+${printed([['model', 'processes', 'million events/s', 'ratio to C++', 'wanted, at least'], ...kernel()])}
+
+## 1,000 cluster-years of Raft
+
+Seconds of processor time for [five nodes](../../${RAFT}) on one thread, in ${TIMES} runs of each version. They include compilation by V8 and the
+merging of trials.
+
+${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()])}
+
+## Two threads against one
+
+Whole studies by the clock, in ${TIMES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
+once for each thread, so studies of a second or two gain nothing.
+
+${printed([
+  ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'processor time, two to one'],
+  threads('five-node Raft', RAFT, 5000),
+  threads('web-shop', 'scenarios/web-shop.yaml', 40_000),
+])}
+
+## Memory
+
+Peak resident memory in MB, in one run of each shipped scenario on two threads. Each further thread has a heap of its own.
+
+${printed([
+  ['command', 'scenarios', 'median', 'maximum', 'wanted, below'],
+  memory('run', 'scenarios'),
+  memory('compare', 'scenarios/compare'),
+])}
+
+Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Other work took ${(100 * median(loads)).toFixed(0)} % of it (median over the studies). Speed-ups are valid only below 5 %.
+`
+writeFileSync('docs/measured/engine-speed.md', text)
