@@ -2,7 +2,7 @@ const SEED_1 = 0x243f6a88
 const SEED_2 = 0x85a308d3 | 0
 const MULTIPLIER_1 = 0x9e3779b1 | 0
 const MULTIPLIER_2 = 0x85ebca77 | 0
-const { imul } = Math
+const imul = Math.imul
 const double = new Float64Array(1)
 const doubleWords = new Int32Array(double.buffer)
 
