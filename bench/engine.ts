@@ -126,6 +126,7 @@ ${printed([
   memory('compare', 'scenarios/compare'),
 ])}
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Other work took ${(100 * median(loads)).toFixed(0)} % of it (median over the studies). Speed-ups are valid only below 5 %.
+Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Other work took ${(100 * median(loads)).toFixed(0)} % of it (median over the studies). Above 5 % the machine is busy,
+and only the figures for memory are reliable.
 `
 writeFileSync('docs/measured/engine-speed.md', text)

@@ -27,8 +27,8 @@ faults:
   cut: { ${when()}, partition: [[n-1], [n-2, n-3]] }
   paused: { ${when()}, pause: n-2 }
 `
-  const { scenario, diagnostics } = loadScenario(text, 'generated.yaml')
-  if (scenario === null) throw new Error(JSON.stringify(diagnostics))
+  const { scenario, problems } = loadScenario(text, 'generated.yaml')
+  if (scenario === null) throw new Error(JSON.stringify(problems))
   return scenario
 }
 
