@@ -52,6 +52,7 @@ function pickAmongEqual({ current }: SmoothState, backends: readonly Backend[]):
     lightest ^= 1 << i
     total += weight
     current[i] += weight
+    // Takes `i` if its sum is not lower.
     best ^= (best ^ i) * Number(current[i] >= current[best])
   }
   current[best] -= total

@@ -5,12 +5,14 @@ import { hangsOf } from '../faults/effects.js'
 import { defer, isPaused } from '../fleet/nodes.js'
 import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
-import { CANCEL, REQUEST, SERVED } from '../world/events.js'
+import { transmitOn } from '../network/sending.js'
+import { CANCEL, REQUEST, RESPONSE, SERVED } from '../world/events.js'
 import type { NodeIndex, RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CLOSED, DEPENDENCY, FULL, OK, REFUSED } from './answers.js'
 import { noteConnected, stopConnecting } from './attempts.js'
 import { cancelCalls, loseCalls, startCalls } from './calls.js'
+import { noteLostAnswer } from './charging.js'
 import { isClosed } from './closed-ports.js'
 import { noteHealth } from './health-checks.js'
 import { noteEnd } from './load-meter.js'
@@ -20,7 +22,7 @@ import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { type Target, targetAt } from './routes.js'
 import type { Job, Task } from './state.js'
-import { accept, answer, answerFrom, append, free } from './work.js'
+import { accept, answer, append, free } from './work.js'
 
 declare module '../world/state.js' {
   interface Tools {
@@ -129,7 +131,10 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
   }
   free(world, target, done)
   if (job.order !== null && isAble) handOver(world, s, job, job.order)
-  else answerFrom(world, target, where, r, serial, isAble ? OK : DEPENDENCY)
+  else if (!isAble || where !== target.where || target.route.host?.reports === true)
+    answer(world, where, r, serial, isAble ? OK : DEPENDENCY)
+  else if (transmitOn(world, target.outbound, RESPONSE, r, OK, serial, null) < 0) noteLostAnswer(world, r, serial)
+  // Optional fields cannot be reset, so jobs that have them are not used again.
   if (job.called === undefined && job.held === undefined) append(world.tools.spareJobs, job)
 }
 

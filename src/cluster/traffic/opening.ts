@@ -13,7 +13,9 @@ const maxRequests = 1_000_000
 /** Draws the service time of a new request and makes its first attempt. */
 export function begin(world: World, route: Route, r: RequestIndex, request: RequestState): void {
   const { serviceTime, classes } = route.workload
-  request.demand = sample(classes?.[request.class]?.serviceTime ?? serviceTime, route.demands)
+  const law = classes?.[request.class]?.serviceTime ?? serviceTime
+  // `sample` also draws latencies, and its choice of the law would be mispredicted.
+  request.demand = law.kind === 'exponential' ? law.mean * route.demands.exponential() : sample(law, route.demands)
   if (route.host === null) drawOrder(world, request)
   attempt(world, route, r, request)
 }

@@ -118,8 +118,7 @@ function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
  * because most policies do not use them.
  */
 class Ask implements Request {
-  // Declared only, because V8 would call an initialiser for each request.
-  declare readonly now: number
+  readonly now: number
   declare private readonly request: RequestState
 
   constructor(now: number, request: RequestState) {

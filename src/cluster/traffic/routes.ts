@@ -62,8 +62,10 @@ export const targetOf = (world: World, route: Route, member: MemberIndex): Targe
   route.targets[member] ?? newTarget(world, route, member)
 
 /** Returns the target of a number from `placeOf`. */
-export const targetAt = (world: World, where: number): Target =>
-  targetOf(world, routeOf(world, workloadAt(where)), memberAt(where))
+export function targetAt(world: World, where: number): Target {
+  const known = world.tools.routes[workloadAt(where)]?.targets[memberAt(where)]
+  return known ?? targetOf(world, routeOf(world, workloadAt(where)), memberAt(where))
+}
 
 function newRoute(world: World, w: WorkloadIndex): Route {
   const { plan, state, tools } = world

@@ -2,7 +2,7 @@ import { lookedUp } from '../../measures/index.js'
 import { sample } from '../../random/index.js'
 import { slowness } from '../faults/slowness.js'
 import { nodeOf } from '../fleet/placement.js'
-import { transmit, transmitOn } from '../network/sending.js'
+import { transmit } from '../network/sending.js'
 import { RESPONSE, SERVED } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import { wholeTime } from '../world/whole-time.js'
@@ -103,23 +103,8 @@ export function free(world: World, target: Target, place: number): void {
 
 /** Sends the answer of a member. It includes a load report if the balancer uses one. */
 export function answer(world: World, where: number, r: RequestIndex, serial: number, what: number): void {
-  answerFrom(world, targetAt(world, where), where, r, serial, what)
-}
-
-/** Like `answer`, for a caller that knows the target. */
-export function answerFrom(
-  world: World,
-  target: Target,
-  where: number,
-  r: RequestIndex,
-  serial: number,
-  what: number,
-): void {
-  const { s, host } = target.route
-  const report = host?.reports === true && what < CLOSED ? reportOf(world, s, target.member) : null
-  const at =
-    where === target.where
-      ? transmitOn(world, target.outbound, RESPONSE, r, what, serial, report)
-      : transmit(world, s, target.node, callerAt(where), RESPONSE, r, what, serial, report)
+  const { route, member, node } = targetAt(world, where)
+  const report = route.host?.reports === true && what < CLOSED ? reportOf(world, route.s, member) : null
+  const at = transmit(world, route.s, node, callerAt(where), RESPONSE, r, what, serial, report)
   if (at < 0) noteLostAnswer(world, r, serial)
 }
