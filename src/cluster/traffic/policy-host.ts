@@ -119,7 +119,7 @@ function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
  */
 class Ask implements Request {
   readonly now: number
-  declare private readonly request: RequestState
+  private readonly request: RequestState
 
   constructor(now: number, request: RequestState) {
     this.now = now
