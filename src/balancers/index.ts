@@ -85,7 +85,6 @@ export type { NginxConfig, NginxNextOn, NginxServerConfig } from './nginx/config
 export { nginxConfig } from './nginx/config-text.js'
 export { nginx } from './nginx/nginx.js'
 export type { NginxState } from './nginx/state.js'
-export type { PlainState } from './plain-policies.js'
 export type { Played, PlayedPick } from './playing.js'
 export { playPicks } from './playing.js'
 export { policies, policyNamed } from './policies.js'

@@ -1,5 +1,5 @@
 import type { Choice, Ending, Request, Retry } from '../../balancers/index.js'
-import { type Balancer, type BalancerState, balancerFor, type PlainState } from '../../balancers/index.js'
+import { type Backend, type Balancer, type BalancerState, balancerFor } from '../../balancers/index.js'
 import type { Stream } from '../../random/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
@@ -37,7 +37,9 @@ export interface PolicyHost extends Hosted {
  * A plain rule with the state of its policy. It needs no description of a request, and only counts attempts. So the
  * path of a good request uses it directly.
  */
-interface PlainRule extends PlainState {
+interface PlainRule {
+  readonly own: BalancerState
+  readonly backends: readonly (Backend & { inFlight: number })[]
   readonly rule: Balancer<BalancerState>
 }
 
@@ -61,7 +63,7 @@ function newHost(world: World, s: ServiceIndex): PolicyHost {
 
 function plainRuleOf(name: string, state: object): PlainRule | null {
   if (name !== 'round-robin' && name !== 'least-connections' && name !== 'random') return null
-  const { own, backends } = state as PlainState
+  const { own, backends } = state as Omit<PlainRule, 'rule'>
   return { rule: balancerFor({ policy: name }), own, backends }
 }
 
