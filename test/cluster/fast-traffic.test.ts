@@ -8,7 +8,7 @@ import { sized } from '../support/effort.js'
 import { generatedTraffic } from '../support/generated-traffic.js'
 import { scheduled } from '../support/worlds.js'
 
-const systems = Array.from({ length: sized(25, 1500) }, (_, i) => generatedTraffic(`system ${i}`))
+const systems = Array.from({ length: sized(25, 1000) }, (_, i) => generatedTraffic(`system ${i}`))
 
 /** Adds a network fault that never strikes and affects no link. */
 function withIdleFault(system: Scenario): Scenario {

@@ -32,7 +32,8 @@ export function checkRequests(world: World): void {
       )
       assertSame(
         `whether more requests wait for member ${m} of ${id} than its queue holds`,
-        waiting.length > queue,
+        // A job that returns from its calls was accepted before, and waits even when the queue is full.
+        waiting.filter(({ called }) => called === undefined).length > queue,
         false,
       )
     }

@@ -1,5 +1,13 @@
-import type { Choice, Ending, Request, Retry } from '../../balancers/index.js'
-import { type Backend, type Balancer, type BalancerState, balancerFor } from '../../balancers/index.js'
+import {
+  type Backend,
+  type Balancer,
+  type BalancerState,
+  balancerFor,
+  type Choice,
+  type Ending,
+  type Request,
+  type Retry,
+} from '../../balancers/index.js'
 import type { Stream } from '../../random/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
