@@ -66,6 +66,12 @@ export function newRequest(world: World, route: Route): RequestIndex {
   return r
 }
 
+/**
+ * The first value of times and handles. V8 stores a fraction as a double. A field that began as an integer would change
+ * its layout at the first large value, and all handlers would be compiled again.
+ */
+const unset = -0.5
+
 function addEntry(world: World, { workload }: Route): RequestIndex {
   const { requests } = world.state
   if (requests.length >= maxRequests) {
@@ -74,28 +80,28 @@ function addEntry(world: World, { workload }: Route): RequestIndex {
   }
   requests.push({
     workload: 0,
-    started: 0,
+    started: unset,
     key: 0,
     class: -1,
     work: -1,
     client: -1,
-    demand: -1,
-    deadline: -1,
+    demand: unset,
+    deadline: unset,
     retries: 0,
     serial: 0,
     id: 0,
     tried: [],
     queued: false,
     connected: false,
-    sentAt: 0,
+    sentAt: unset,
     member: -1,
     last: -1,
     lost: false,
-    timeout: -1,
+    timeout: unset,
     dormant: -1,
-    expires: 0,
-    sequence: 0,
-    connect: -1,
+    expires: unset,
+    sequence: unset,
+    connect: unset,
     reads: false,
     session: null,
     ask: 0,
