@@ -41,6 +41,7 @@ export {
 export {
   type AnalysisLimits,
   type BasicEvent,
+  type BoundLimits,
   type CutSet,
   type CutSets,
   compileDiagram,
@@ -55,7 +56,9 @@ export {
   minCutUpperBound,
   minimalCutSets,
   mostProbable,
+  type ProbabilityBounds,
   primeImplicants,
+  probabilityBounds,
   rareEvent,
   topProbability,
   type Uncertainty,

@@ -37,7 +37,7 @@ export const trialTooLarge: LimitMet = {
 /** The limit that an error reports, with what to do; null for other errors. */
 export function limitIn(error: unknown): LimitMet | null {
   if (error instanceof Error && error.name === 'AnalysisLimitError') {
-    const help = 'use fewer components or share fewer; for a fault tree, leave out --cut-sets'
+    const help = 'use fewer components or share fewer; for a fault tree, leave out --cut-sets and --trials'
     return { code: 'R420', message: `too large to solve exactly: ${error.message}`, help }
   }
   if (error instanceof Error && error.name === 'NoFormulaError') {

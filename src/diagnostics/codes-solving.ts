@@ -13,7 +13,7 @@ export const solvingPages: readonly Page[] = [
   errorPage(
     'R420',
     'too large to solve exactly',
-    'The exact answer is computed on decision diagrams. These can become very large if many parts share many others without a regular order. The limit in the message was reached. For a fault tree the probability needs far less than the cut sets, so leave out `--cut-sets`. A scenario can still be simulated with `nines run`.',
+    'The exact answer is computed on decision diagrams. These can become very large if many parts share many others without a regular order. The limit in the message was reached. For a fault tree the probability needs far less than the cut sets, so leave out `--cut-sets`. Without `--cut-sets` and `--trials`, a tree that is too large gets bounds. A scenario can still be simulated with `nines run`.',
   ),
   notePage(
     'R421',

@@ -5,12 +5,14 @@ import {
   type CutSets,
   compileDiagram,
   type Diagram,
+  type FaultTree,
   importance,
   minCutUpperBound,
   minimalCutSets,
   mostProbable,
   type OpenPsaModel,
   primeImplicants,
+  probabilityBounds,
   rareEvent,
   sampler,
   topProbability,
@@ -40,13 +42,16 @@ export interface FaultTreeOptions {
   /** Number of draws of uncertain probabilities; null for none. */
   readonly trials: number | null
   readonly seed: string
+  /** Maximum number of diagram nodes for the probability; 16 million by default. */
+  readonly maxNodes?: number
   readonly reproduce: string
 }
 
 /**
- * Solves fault trees. The probability of each top event is computed by diagrams, and cut sets only on request.
+ * Solves fault trees. The probability of each top event is computed by diagrams, and cut sets only on request. A tree
+ * that is too large for an exact diagram gets bounds.
  *
- * @throws {AnalysisLimitError} if a diagram grows too large
+ * @throws {AnalysisLimitError} if a diagram grows too large for cut sets, for trials or even for bounds
  * @throws {RangeError} if there is no such gate
  */
 export function solveFaultTrees(model: OpenPsaModel, options: FaultTreeOptions): FaultTreeResult {
@@ -62,7 +67,13 @@ function topsOf({ faultTrees }: OpenPsaModel, top: string | undefined): { tree: 
 function solvedTop(model: OpenPsaModel, name: string, gate: string, options: FaultTreeOptions): SolvedTop {
   const cut = treeOf(model, gate)
   const { tree } = cut
-  const diagram = compileDiagram(tree)
+  let diagram: Diagram
+  try {
+    diagram = compileDiagram(tree, { maxNodes: options.maxNodes })
+  } catch (error) {
+    if (!(error instanceof AnalysisLimitError) || options.cutSets !== null || options.trials !== null) throw error
+    return boundedTop(tree, name, gate, options)
+  }
   return {
     tree: name,
     gate,
@@ -74,6 +85,23 @@ function solvedTop(model: OpenPsaModel, name: string, gate: string, options: Fau
     cutSets: options.cutSets === null ? null : solvedCutSets(diagram, options.cutSets, options.primeImplicants),
     importance: importances(diagram),
     uncertainty: options.trials === null ? null : solvedUncertainty(model, cut, diagram, options),
+  }
+}
+
+function boundedTop(tree: FaultTree, name: string, gate: string, { maxNodes }: FaultTreeOptions): SolvedTop {
+  const { lower, upper, coherent, nodes } = probabilityBounds(tree, { maxNodes })
+  return {
+    tree: name,
+    gate,
+    probability: upper,
+    bounds: { lower, upper },
+    coherent,
+    events: tree.events.length,
+    gates: tree.gates.length,
+    diagramNodes: nodes,
+    cutSets: null,
+    importance: [],
+    uncertainty: null,
   }
 }
 

@@ -1,7 +1,7 @@
 import type { FaultTreeResult, SolvedTop } from '../results/index.js'
 import { countText } from './cut-set-text.js'
 import { fenced, forMarkdown } from './escape.js'
-import { topFacts } from './fault-tree-text.js'
+import { topFacts, topText } from './fault-tree-text.js'
 import { factTable, table } from './markdown-blocks.js'
 import { percent } from './numbers.js'
 import { probabilityText, worth } from './solve-facts.js'
@@ -24,7 +24,7 @@ function topBlocks(top: SolvedTop): string[] {
     ])
   const { cutSets } = top
   return [
-    `# ${forMarkdown(top.gate)}: ${probabilityText(top.probability)}`,
+    `# ${forMarkdown(top.gate)}: ${topText(top)}`,
     top.tree === '' ? '' : `Fault tree ${forMarkdown(top.tree)}.`,
     factTable(topFacts(top)),
     cutSets === null ? '' : `${cutSets.kind[0].toUpperCase()}${cutSets.kind.slice(1)}: ${countText(cutSets)}.`,

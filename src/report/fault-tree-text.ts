@@ -32,8 +32,24 @@ export function renderFaultTreeVerdict(result: FaultTreeResult, options: TextOpt
     .join('')
 }
 
-function title(page: Page, { probability, gate, tree }: SolvedTop): void {
-  page.title(`${probabilityText(probability)}  ${gate}`, tree === '' ? '' : `fault tree ${tree}`)
+function title(page: Page, top: SolvedTop): void {
+  page.title(`${topText(top)}  ${top.gate}`, top.tree === '' ? '' : `fault tree ${top.tree}`)
+}
+
+/** The probability of a top event for a heading. Bounds keep their digits, because rounding could make them false. */
+export function topText({ probability, bounds }: SolvedTop): string {
+  return bounds === undefined
+    ? probabilityText(probability)
+    : `${boundText(bounds.lower)} to ${boundText(bounds.upper)}`
+}
+
+const boundText = (bound: number): string => (bound > 0 && bound < 0.001 ? bound.toExponential() : `${bound}`)
+
+function boundFacts({ lower, upper }: NonNullable<SolvedTop['bounds']>): Fact[] {
+  return [
+    { label: 'probability', value: `at least ${boundText(lower)}, at most ${boundText(upper)}` },
+    { label: '', value: 'too large for an exact value and for importance' },
+  ]
 }
 
 function section(page: Page, top: SolvedTop): void {
@@ -46,6 +62,7 @@ function section(page: Page, top: SolvedTop): void {
 /** The facts about a top event. Text and Markdown show the same. */
 export function topFacts({
   probability,
+  bounds,
   coherent,
   events,
   gates,
@@ -54,7 +71,7 @@ export function topFacts({
   uncertainty,
 }: SolvedTop): Fact[] {
   const facts: Fact[] = [
-    { label: 'probability', value: `${probability} · exact` },
+    ...(bounds === undefined ? [{ label: 'probability', value: `${probability} · exact` }] : boundFacts(bounds)),
     {
       label: 'size',
       value: `${counted(events, 'event')}, ${counted(gates, 'gate')}, ${counted(diagramNodes, 'diagram node')}${coherent ? '' : '; not coherent'}`,

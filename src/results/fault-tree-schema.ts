@@ -58,6 +58,7 @@ export const faultTreeResultSchema: z.ZodType<FaultTreeResult> = z.strictObject(
       tree: z.string(),
       gate: z.string(),
       probability: share,
+      bounds: z.strictObject({ lower: share, upper: share }).optional(),
       coherent: z.boolean(),
       events: count,
       gates: count,

@@ -16,7 +16,10 @@ export interface SolvedTop {
   readonly tree: string
   /** Id of the gate. */
   readonly gate: string
+  /** The exact probability, or the upper bound if there are `bounds`. */
   readonly probability: number
+  /** Present if the tree is too large for an exact diagram. The probability is between them, and `importance` is empty. */
+  readonly bounds?: { readonly lower: number; readonly upper: number }
   /** Whether the top event is monotone: no further basic event can make it false. */
   readonly coherent: boolean
   /** Number of basic events and gates below it. */

@@ -11,6 +11,8 @@ import { type SiftOptions, sift } from './sifting.js'
 
 /** With fewer nodes, tidying is not worth the time. */
 const FEW_NODES = 1 << 15
+/** A collection also empties the cache. So it waits for this many nodes, unless the limit is near. */
+const CHEAP_NODES = 1 << 19
 
 /**
  * Boolean functions as reduced ordered binary decision diagrams with complement edges (Bryant 1986; Brace, Rudell and
@@ -164,6 +166,7 @@ export class BddManager {
    */
   tidy(options: { readonly reorder?: SiftOptions } = {}): void {
     if (this.nodes < Math.max(FEW_NODES, 2 * this.#nodesCollected)) return
+    if (!options.reorder && this.nodes < Math.min(CHEAP_NODES, this.store.table.maxNodes / 2)) return
     this.gc()
     if (options.reorder && this.nodes > Math.max(FEW_NODES / 4, 2 * this.#nodesSifted)) this.reorder(options.reorder)
   }

@@ -2,7 +2,7 @@
 export const UNKNOWN = -1
 
 const ENTRY_WORDS = 4
-const FIRST_ENTRIES = 1 << 12
+const FIRST_ENTRIES = 1 << 8
 const MOST_ENTRIES = 1 << 22
 
 /**

@@ -39,13 +39,14 @@ export function linearDiagram(store: BddStore, edges: readonly number[]): Linear
 /** The nodes of some functions without the constant, each after its children. */
 export function nodesBelow(store: BddStore, edges: readonly number[]): Int32Array {
   const seen = new Uint8Array(store.table.end)
-  const found: number[] = []
+  const found = new Int32Array(store.table.count)
+  let count = 0
   // A negated entry marks a node whose children are already queued.
   const waiting: number[] = []
   for (const root of edges) {
     if (root > FALSE) waiting.push(root >> 1)
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-      if (node < 0) found.push(-node)
+      if (node < 0) found[count++] = -node
       else if (seen[node] === 0) {
         seen[node] = 1
         waiting.push(-node)
@@ -56,5 +57,5 @@ export function nodesBelow(store: BddStore, edges: readonly number[]): Int32Arra
       }
     }
   }
-  return Int32Array.from(found)
+  return found.subarray(0, count)
 }

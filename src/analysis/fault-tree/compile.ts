@@ -1,12 +1,13 @@
-import { BddManager, FALSE, type LinearDiagram, type SiftOptions } from '../diagrams/index.js'
-import { AnalysisLimitError, tooManyNodes } from '../limit-error.js'
+import type { BddManager, LinearDiagram } from '../diagrams/index.js'
+import { tooManyNodes } from '../limit-error.js'
 import { type CountedGate, countedGate } from './counted-gate.js'
-import type { FaultTree, Gate } from './fault-tree.js'
+import type { FaultTree } from './fault-tree.js'
 import { type LargeGate, largestGate, pivotOf, withKnown } from './large-gate.js'
 import { findModules } from './modules.js'
+import { quickDiagram, searchedDiagram } from './order-search.js'
+import { rewritten } from './rewrite.js'
 import { type Section, sectionsOf } from './section.js'
 import { type Structure, structureOf } from './structure.js'
-import { ORDERINGS, type Ordering } from './variable-order.js'
 
 /** Limits of an analysis. Beyond them it throws an `AnalysisLimitError`. */
 export interface AnalysisLimits {
@@ -58,11 +59,7 @@ export interface Diagram {
   readonly coherent: boolean
 }
 
-const DEFAULT_MAX_NODES = 16_000_000
-/**
- * Maximum number of nodes for the attempts with each ordering, before the full limit. Most trees need only the first.
- */
-const BUDGETS = [20_000, 1_500_000]
+export const DEFAULT_MAX_NODES = 16_000_000
 const COUNTED_FROM = 5_000
 /** If counting requires a split by a shared event, a diagram of up to this many times the size is faster. */
 const SPLIT_FROM = 10
@@ -70,8 +67,8 @@ const SPLIT_FROM = 10
 const MOST_SPLITS = 100
 
 /**
- * Compiles a tree. Modules are found and solved separately, and for each the ordering of variables that needs the least
- * effort is used.
+ * Compiles a tree. Modules are found and solved separately. If one has no small diagram, the tree is rewritten and
+ * several orders of variables are tried.
  *
  * @throws {AnalysisLimitError} if the limit is too low for every order
  * @throws {RangeError} if the tree is not well formed
@@ -82,6 +79,21 @@ export function compileDiagram(tree: FaultTree, limits: AnalysisLimits = {}): Di
 
 function compileTree(tree: FaultTree, limits: AnalysisLimits, splits: { left: number }): Diagram {
   const structure = structureOf(tree)
+  const diagram =
+    compileStructure(tree, structure, limits, splits, quickDiagram) ??
+    compileStructure(tree, rewritten(tree, structure), limits, splits, searchedDiagram)
+  if (diagram === null) throw tooManyNodes(limits.maxNodes ?? DEFAULT_MAX_NODES)
+  return diagram
+}
+
+/** Null if `diagramOf` finds no diagram for some section. */
+function compileStructure(
+  tree: FaultTree,
+  structure: Structure,
+  limits: AnalysisLimits,
+  splits: { left: number },
+  diagramOf: typeof quickDiagram,
+): Diagram | null {
   const { top, events, coherent } = structure
   if (typeof top === 'boolean' || Math.abs(top) <= events) return { tree, modules: [], top, nodes: 0, coherent }
   const sections = sectionsOf(structure, limits.modules ? findModules(structure) : wholeOnly(structure))
@@ -102,11 +114,17 @@ function compileTree(tree: FaultTree, limits: AnalysisLimits, splits: { left: nu
   }
   const numberOf = new Map(sections.map((section, i) => [section.module, i]))
   let left = limits.maxNodes ?? DEFAULT_MAX_NODES
-  const modules = sized.map(one => {
-    const module = compileSection(structure, one, numberOf, left)
-    left -= nodesOf(module)
-    return module
-  })
+  const modules: CompiledModule[] = []
+  for (const { section, largest, counted } of sized) {
+    if (counted !== null) modules.push({ variables: variablesOf(structure, section.leaves, numberOf), counted })
+    else {
+      const built = diagramOf(structure, section, largest?.leastNodes ?? 0, left)
+      if (built === null) return null
+      const { leaves, manager, root } = built
+      modules.push({ variables: variablesOf(structure, leaves, numberOf), manager, root, linear: manager.linear(root) })
+    }
+    left -= nodesOf(modules[modules.length - 1])
+  }
   const node = events + modules.length
   const nodes = modules.reduce((total, module) => total + nodesOf(module), 0)
   return { tree, modules, top: top > 0 ? node : -node, nodes, coherent }
@@ -121,7 +139,7 @@ interface SizedSection {
   readonly counted: CountedGate | null
 }
 
-function sizedSection(
+export function sizedSection(
   structure: Structure,
   section: Section,
   { countedFrom = COUNTED_FROM }: AnalysisLimits,
@@ -147,118 +165,10 @@ function wholeOnly({ events, gates, top }: Structure): Uint8Array {
   return isModule
 }
 
-function compileSection(
-  structure: Structure,
-  { section, largest, counted }: SizedSection,
-  numberOf: ReadonlyMap<number, number>,
-  maxNodes: number,
-): CompiledModule {
-  if (counted !== null) return { variables: variablesOf(structure, section.leaves, numberOf), counted }
-  const least = largest?.leastNodes ?? 0
-  if (least > maxNodes) throw tooManyNodes(maxNodes)
-  const attempt = (ordering: Ordering, budget: number, reorder?: SiftOptions): DiagramModule | null => {
-    try {
-      return build(structure, section, ordering, numberOf, Math.min(budget, maxNodes), reorder)
-    } catch (error) {
-      if (error instanceof AnalysisLimitError) return null
-      throw error
-    }
-  }
-  for (const budget of BUDGETS.filter((most, i) => most >= least && (i === 0 || BUDGETS[i - 1] < maxNodes))) {
-    for (const ordering of ORDERINGS) {
-      const module = attempt(ordering, budget)
-      if (module !== null) return module
-    }
-  }
-  // Sifting finds the smallest diagrams, but takes the most time.
-  const sifted = attempt(ORDERINGS[0], maxNodes, { maxVariables: 30 })
-  if (sifted !== null) return sifted
-  return build(structure, section, ORDERINGS[0], numberOf, maxNodes)
-}
-
-function build(
-  structure: Structure,
-  section: Section,
-  ordering: Ordering,
-  numberOf: ReadonlyMap<number, number>,
-  maxNodes: number,
-  reorder?: SiftOptions,
-): DiagramModule {
-  const { events } = structure
-  const leaves = ordering(structure, section)
-  const manager = new BddManager({ variables: leaves.length, maxNodes })
-  const edgeOf = new Map<number, number>()
-  leaves.forEach((leaf, variable) => {
-    edgeOf.set(leaf, manager.protect(manager.var(variable)))
-  })
-  const uses = usesWithin(structure, section)
-  for (const node of section.gates) {
-    const gate = structure.gates[node - events]!
-    const args = gate.args.map(arg => edgeOf.get(Math.abs(arg) - 1)! ^ (arg > 0 ? 0 : 1))
-    edgeOf.set(node, manager.protect(gateEdge(manager, gate, args)))
-    for (const arg of gate.args) {
-      const child = Math.abs(arg) - 1
-      if (uses.get(child) === undefined) continue
-      uses.set(child, uses.get(child)! - 1)
-      if (uses.get(child) === 0) manager.release(edgeOf.get(child)!)
-    }
-    manager.tidy({ reorder })
-  }
-  const root = edgeOf.get(section.module)!
-  return { variables: variablesOf(structure, leaves, numberOf), manager, root, linear: manager.linear(root) }
-}
-
 function variablesOf(
   { events }: Structure,
   leaves: readonly number[],
   numberOf: ReadonlyMap<number, number>,
 ): readonly number[] {
   return leaves.map(leaf => (leaf < events ? leaf : ~numberOf.get(leaf)!))
-}
-
-/** For each gate, how often it is an argument within its section. Leaves are never dropped. */
-function usesWithin({ events, gates }: Structure, section: Section): Map<number, number> {
-  const uses = new Map<number, number>(section.gates.map(node => [node, 0]))
-  for (const node of section.gates) {
-    for (const arg of gates[node - events]!.args) {
-      const child = Math.abs(arg) - 1
-      const count = uses.get(child)
-      if (count !== undefined) uses.set(child, count + 1)
-    }
-  }
-  return uses
-}
-
-function gateEdge(manager: BddManager, { op, k }: Gate, args: readonly number[]): number {
-  switch (op) {
-    case 'and':
-      return joined(manager, args)
-    case 'or':
-      return (
-        joined(
-          manager,
-          args.map(arg => arg ^ 1),
-        ) ^ 1
-      )
-    case 'xor':
-      return args.reduce((f, g) => manager.xor(f, g), FALSE)
-    case 'atleast':
-      return manager.atLeast(args, k)
-    case 'true':
-      return manager.constant(true)
-  }
-}
-
-/** The conjunction, built from the arguments deepest in the order up, so that the diagram grows at its root. */
-function joined(manager: BddManager, args: readonly number[]): number {
-  const { store } = manager
-  const sorted = args
-    .map((edge, i) => ({ edge, i, level: store.levelOf[store.variableOf(edge)] }))
-    .sort((a, b) => b.level - a.level || a.i - b.i)
-  let result = manager.constant(true)
-  for (const { edge } of sorted) {
-    result = manager.and(edge, result)
-    if (result === FALSE) return FALSE
-  }
-  return result
 }

@@ -1,4 +1,6 @@
 /** Fault trees: their probability, cut sets and importance measures. */
+
+export { type BoundLimits, type ProbabilityBounds, probabilityBounds } from './bounds.js'
 export { type AnalysisLimits, compileDiagram, type Diagram } from './compile.js'
 export { conditionals } from './conditionals.js'
 export { type CutSet, type CutSets, minimalCutSets, mostProbable, primeImplicants, rareEvent } from './cut-sets.js'

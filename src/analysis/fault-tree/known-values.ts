@@ -22,28 +22,47 @@ const MOST_VISITS = 30_000_000
  * @returns whether some gate has a constant argument now
  */
 export function putKnownValues(gates: (Gate | null)[], order: readonly number[], events: number, top: number): boolean {
-  const uses = new Int32Array(events + gates.length)
+  const parents = Array.from({ length: events + gates.length }, (): number[] => [])
   /** For each node, whether it is an argument beside a gate, below which its value may be known. */
-  const tells = new Uint8Array(uses.length)
+  const tells = new Uint8Array(parents.length)
   for (const node of order) {
     const { op, args } = gates[node - events]!
     const besideGate = (op === 'and' || op === 'or') && args.some(arg => Math.abs(arg) > events)
     for (const arg of args) {
-      uses[Math.abs(arg) - 1]++
+      parents[Math.abs(arg) - 1].push(node)
       if (besideGate) tells[Math.abs(arg) - 1] = 1
     }
   }
   const known = new Uint8Array(gates.length)
   let changed = false
   let visits = 0
-  for (let x = 0; x < uses.length; x++) {
-    if (uses[x] < 2 || tells[x] === 0) continue
+  for (let x = 0; x < parents.length; x++) {
+    if (parents[x].length < 2 || tells[x] === 0) continue
     if ((visits += order.length) > MOST_VISITS) break
+    if (isNeverKnown(parents, x, Math.abs(top) - 1)) continue
     known.fill(UNMET)
     known[Math.abs(top) - 1 - events] = UNKNOWN
     for (let i = order.length - 1; i >= 0; i--) changed = visit(gates, order[i] - events, events, x, known) || changed
+    parents[x] = parents[x].filter(node => gates[node - events]!.args.some(arg => Math.abs(arg) === x + 1))
   }
   return changed
+}
+
+/**
+ * Whether each parent of x has a path to the top that meets no other parent of x. Only one path is tried for each,
+ * which saves the pass through all gates for most nodes.
+ */
+function isNeverKnown(parents: readonly (readonly number[])[], x: number, top: number): boolean {
+  const own = new Set(parents[x])
+  const reachesTop = new Set([top])
+  for (const parent of own) {
+    for (let node: number | undefined = parent; !reachesTop.has(node); ) {
+      reachesTop.add(node)
+      node = parents[node].find(above => !own.has(above))
+      if (node === undefined) return false
+    }
+  }
+  return true
 }
 
 /** Passes the known value of x to the gates below, and replaces x in this gate if its value is known. */

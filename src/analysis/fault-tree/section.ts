@@ -37,3 +37,12 @@ function section({ gates }: Structure, isModule: Uint8Array, module: number, eve
   }
   return { module, gates: inside, leaves }
 }
+
+/** For each gate of a section, in their order, the gates that are not needed after it. */
+export function lastUses({ events, gates }: Structure, section: Section): number[][] {
+  const unmet = new Set(section.gates)
+  return [...section.gates]
+    .reverse()
+    .map(node => gates[node - events]!.args.map(arg => Math.abs(arg) - 1).filter(child => unmet.delete(child)))
+    .reverse()
+}

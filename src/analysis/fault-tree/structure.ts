@@ -95,7 +95,7 @@ function negated(value: number): number {
 }
 
 /** The gates that the top needs, each after those it depends on. */
-function gatesBelow(tree: FaultTree): number[] {
+export function gatesBelow(tree: FaultTree): number[] {
   const events = tree.events.length
   const order: number[] = []
   const state = new Uint8Array(tree.gates.length)

@@ -1,3 +1,4 @@
+import { annealedOrder } from './annealed-order.js'
 import type { Section } from './section.js'
 import type { Structure } from './structure.js'
 
@@ -23,14 +24,26 @@ function asListed(_: Structure, { leaves }: Section): number[] {
 }
 
 /** Depth first, with events before gates and small gates before large ones. */
-function smallPartsFirst(structure: Structure, section: Section): number[] {
+export function smallPartsFirst(structure: Structure, section: Section): number[] {
+  const size = sizesOf(structure, section)
+  return depthFirst(structure, section, node => size.get(node) ?? 0)
+}
+
+/** Depth first, with large gates before small ones and events last. */
+export function largePartsFirst(structure: Structure, section: Section): number[] {
+  const size = sizesOf(structure, section)
+  return depthFirst(structure, section, node => -(size.get(node) ?? 0))
+}
+
+/** For each gate, the number of nodes that it would have without sharing. */
+function sizesOf(structure: Structure, section: Section): Map<number, number> {
   const size = new Map<number, number>()
   for (const node of section.gates) {
     let sum = 1
     for (const arg of argsOf(structure, node)) sum += size.get(arg) ?? 1
     size.set(node, Math.min(sum, 1e15))
   }
-  return depthFirst(structure, section, node => size.get(node) ?? 0)
+  return size
 }
 
 /**
@@ -38,14 +51,51 @@ function smallPartsFirst(structure: Structure, section: Section): number[] {
  * the reassignment). The heaviest leaf comes first, followed by its neighbours.
  */
 function byWeight(structure: Structure, section: Section): number[] {
+  const weight = weightsOf(structure, section, new Set())
+  return depthFirst(structure, section, node => -weight.get(node)!)
+}
+
+/** Maximum number of visits of nodes for all reassignments. Beyond it, several leaves are placed at once. */
+const MOST_VISITS = 1_000_000
+
+/** The same with the reassignment: the heaviest leaf is removed, and the weight is divided again among the rest. */
+export function byReassignedWeight(structure: Structure, section: Section): number[] {
+  const { gates, leaves } = section
+  const atOnce = Math.ceil((leaves.length * (gates.length + leaves.length)) / MOST_VISITS)
+  const removed = new Set<number>()
+  const order: number[] = []
+  while (order.length < leaves.length) {
+    const weight = weightsOf(structure, section, removed)
+    const rest = leaves.filter(leaf => !removed.has(leaf)).sort((a, b) => weight.get(b)! - weight.get(a)!)
+    for (const leaf of rest.slice(0, atOnce)) {
+      order.push(leaf)
+      removed.add(leaf)
+    }
+    for (const node of gates) if (argsOf(structure, node).every(arg => removed.has(arg))) removed.add(node)
+  }
+  return order
+}
+
+function weightsOf(structure: Structure, section: Section, removed: ReadonlySet<number>): Map<number, number> {
   const weight = new Map<number, number>([[section.module, 1]])
   for (let i = section.gates.length - 1; i >= 0; i--) {
     const node = section.gates[i]
-    const args = argsOf(structure, node)
+    if (removed.has(node)) continue
+    const args = argsOf(structure, node).filter(arg => !removed.has(arg))
     const share = weight.get(node)! / args.length
     for (const arg of args) weight.set(arg, (weight.get(arg) ?? 0) + share)
   }
-  return depthFirst(structure, section, node => -weight.get(node)!)
+  return weight
+}
+
+/** Annealing gives a line without a direction. Diagrams were mostly smaller with the heavy end last. */
+export function byAnnealing(sweeps: number): Ordering {
+  return (structure, section) => {
+    const order = annealedOrder(structure, section, largePartsFirst(structure, section), sweeps)
+    const weight = weightsOf(structure, section, new Set())
+    const centre = order.reduce((sum, leaf, level) => sum + level * weight.get(leaf)!, 0)
+    return 2 * centre < order.length - 1 ? order.reverse() : order
+  }
 }
 
 /** Depth first, with arguments of smaller `rank` first and equal ones in the given order. */

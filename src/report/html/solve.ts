@@ -2,7 +2,7 @@ import type { FaultTreeResult, SolvedService, SolvedTop, SolveResult } from '../
 import { type Calendar, yearLength } from '../../units/index.js'
 import { countText } from '../cut-set-text.js'
 import type { Content } from '../drawing/markup.js'
-import { topFacts } from '../fault-tree-text.js'
+import { topFacts, topText } from '../fault-tree-text.js'
 import { priceOfChange } from '../money.js'
 import { duration, percent } from '../numbers.js'
 import {
@@ -160,7 +160,7 @@ export function faultTreeSections({ tops, reproduce }: FaultTreeResult): Content
       header(
         null,
         top.gate,
-        `The top event has a probability of ${probabilityText(top.probability)}.`,
+        `The top event has a probability of ${topText(top)}.`,
         top.tree && `Fault tree ${top.tree}`,
       ),
       facts(topFacts(top)),
