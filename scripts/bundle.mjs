@@ -23,6 +23,16 @@ const leaner = {
   load: id => (id.startsWith('\0instead:') ? INSTEAD[id.slice('\0instead:'.length)] : null),
 }
 
+/** Node scans an imported CommonJS package for its exports, which takes longer than reading most fault trees. */
+const requiredSaxes = {
+  name: 'required-saxes',
+  resolveId: id => (id === 'saxes' ? '\0saxes' : null),
+  load: id =>
+    id === '\0saxes'
+      ? "import { createRequire } from 'node:module'; export const { SaxesParser } = createRequire(import.meta.url)('saxes')"
+      : null,
+}
+
 const bundle = await rolldown({
   input: {
     main: 'src/cli/main.ts',
@@ -30,13 +40,13 @@ const bundle = await rolldown({
     'search-worker': 'src/checking/search-worker.ts',
   },
   platform: 'node',
-  // The first starts its threads from a file of its own. The others are loaded for a few scenarios and files only.
-  external: ['tinypool', 'papaparse', 'saxes'],
+  // The first starts its threads from a file of its own. The other is loaded for a few scenarios and files only.
+  external: ['tinypool', 'papaparse'],
   // The same code as modules, of which the unused ones can be left out.
   resolve: {
     alias: { yaml: fileURLToPath(new URL('browser/dist/index.js', import.meta.resolve('yaml/package.json'))) },
   },
-  plugins: [leaner],
+  plugins: [leaner, requiredSaxes],
 })
 const { output } = await bundle.write({
   dir: FOLDER,
