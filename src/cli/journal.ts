@@ -2,7 +2,7 @@ import type { ComparedFile } from '../comparison/index.js'
 import type { TrialStore } from '../experiments/index.js'
 import { scenarioDigest } from '../scenario/index.js'
 import { fileError, usageError } from './failure.js'
-import { readBytes } from './load.js'
+import { readBytes } from './input.js'
 import { checksumOf, objectIn } from './stored-file.js'
 import type { World } from './world.js'
 

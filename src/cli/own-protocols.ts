@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url'
 import { adoptProtocol, readOwnProtocol } from '../protocols/index.js'
 import { wrongDefault } from '../scenario/index.js'
 import { usageError } from './failure.js'
+import { readBytes } from './input.js'
 import type { CliExit } from './io.js'
-import { readBytes } from './load.js'
 import type { World } from './world.js'
 
 const MOST_BYTES = 16 * 1024 * 1024

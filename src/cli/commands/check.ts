@@ -1,6 +1,6 @@
 import { usageError } from '../failure.js'
+import { type Input, readInput } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
-import { type Input, readInput } from '../load.js'
 import type { World } from '../world.js'
 import { checkHistories, looksLikeHistory, MOST_HISTORY_BYTES } from './check-histories.js'
 import { type Options, refuseUnused } from './check-options.js'

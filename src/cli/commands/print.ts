@@ -1,7 +1,8 @@
 import { printResolved, scenarioJsonSchema } from '../../scenario/index.js'
 import type { ColorChoice } from '../appearance.js'
+import { showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
-import { readScenario, showProblems } from '../load.js'
+import { readScenario } from '../load.js'
 import { emit } from '../output.js'
 import type { World } from '../world.js'
 

@@ -1,52 +1,14 @@
 import { type OpenPsaModel, readOpenPsa } from '../../analysis/index.js'
-import {
-  decodeText,
-  hasErrors,
-  makeSource,
-  operand,
-  type Source,
-  shellCommand,
-  suggest,
-} from '../../diagnostics/index.js'
-import { type CutSetsAsked, solveFaultTrees, solveScenario } from '../../models/index.js'
-import {
-  renderFaultTreeMarkdown,
-  renderFaultTreeText,
-  renderFaultTreeVerdict,
-  renderSolutions,
-} from '../../report/index.js'
-import { exitCode, type FaultTreeResult, type SolveResult, worst } from '../../results/index.js'
-import type { ColorChoice } from '../appearance.js'
+import { decodeText, hasErrors, makeSource, type Source, suggest } from '../../diagnostics/index.js'
+import { solveFaultTrees } from '../../models/index.js'
+import { renderFaultTreeMarkdown, renderFaultTreeText, renderFaultTreeVerdict } from '../../report/index.js'
+import type { FaultTreeResult } from '../../results/index.js'
 import { usageError } from '../failure.js'
+import { type Input, nameOf, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
-import {
-  type Input,
-  type LoadedFiles,
-  nameOf,
-  readInput,
-  scenarioFrom,
-  shown,
-  showProblems,
-  withoutRefused,
-} from '../load.js'
 import { checkOutput, emit, lookFor, renderPage } from '../output.js'
+import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-options.js'
 import type { World } from '../world.js'
-
-export interface SolveCommandOptions {
-  readonly color: ColorChoice
-  readonly cutSets?: number
-  readonly maxOrder?: number
-  readonly primeImplicants?: boolean
-  readonly top?: string
-  readonly trials?: number
-  readonly seed?: string
-  readonly missionTime?: number
-  readonly independent?: boolean
-  readonly format: 'text' | 'json' | 'markdown' | 'html'
-  readonly light?: boolean
-  readonly output?: string
-  readonly quiet?: boolean
-}
 
 /** Fault trees of thousands of events take a few megabytes. */
 const MOST_READ = 64 * 1024 * 1024
@@ -64,7 +26,9 @@ export async function solve(files: readonly string[], options: SolveCommandOptio
     throw usageError(world, `${about} needs --cut-sets`, 'add --cut-sets 10')
   }
   await checkOutput(world, options.output ?? null)
-  return trees.length > 0 ? solveTrees(inputs, options, world) : solveScenarios(inputs, options, world)
+  if (trees.length > 0) return solveTrees(inputs, options, world)
+  // Loading the scenario language takes longer than solving most fault trees.
+  return (await import('./solve-scenarios.js')).solveScenarios(inputs, options, world)
 }
 
 /** Byte-order marks and white space that may precede the text, in UTF-8 and UTF-16. */
@@ -73,36 +37,6 @@ const BEFORE_TEXT = new Set([0xef, 0xbb, 0xbf, 0xfe, 0xff, 0x00, 0x20, 0x09, 0x0
 /** XML is recognised by its first character. */
 function isXml({ bytes }: Input): boolean {
   return bytes.find(byte => !BEFORE_TEXT.has(byte)) === 0x3c
-}
-
-async function solveScenarios(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<number> {
-  for (const name of ['top', 'trials', 'seed', 'missionTime', 'independent', 'primeImplicants'] as const) {
-    if (options[name] === undefined) continue
-    const flag = name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
-    throw usageError(world, `--${flag} applies only to fault trees, and this is a scenario`, 'leave it out')
-  }
-  const loaded = inputs.map(input => shown(world, scenarioFrom(world, input), options.color))
-  const cutSets = cutSetsAsked(options)
-  const { scenarios, refused } = withoutRefused(loaded)
-  const results = scenarios.map(({ scenario, draft, file }) =>
-    solveScenario(scenario, { file, draft, cutSets, reproduce: commandOf([file], options) }),
-  )
-  await emit(world, await renderScenarios(results, { scenarios, refused }, options, world), options.output ?? null)
-  return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
-}
-
-async function renderScenarios(
-  results: readonly SolveResult[],
-  { scenarios: files, refused }: LoadedFiles,
-  options: SolveCommandOptions,
-  world: World,
-): Promise<string> {
-  if (options.format === 'json') return (await import('../../results/index.js')).writeSolveResults(results)
-  if (options.format === 'html') return renderPage(world, results, { files, refused, light: options.light })
-  return renderSolutions(results, options.format, {
-    ...lookFor(world, options.color, options.output ?? null),
-    quiet: options.quiet,
-  })
 }
 
 async function solveTrees(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<number> {
@@ -157,22 +91,4 @@ function sourceOf({ file, bytes }: Input, world: World): Source {
   if (!decoded.ok) throw usageError(world, `\`${file}\` ${decoded.why}`, decoded.help)
   if (decoded.codePage !== null && !LATIN.test(decoded.text)) throw usageError(world, `\`${file}\` is not UTF-8 text`)
   return makeSource(nameOf(file), decoded.text)
-}
-
-function cutSetsAsked({ cutSets, maxOrder }: SolveCommandOptions): CutSetsAsked | null {
-  return cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null }
-}
-
-function commandOf(files: readonly string[], options: SolveCommandOptions): string {
-  const { cutSets, maxOrder, primeImplicants, top, trials, seed, missionTime, independent } = options
-  const flags = [
-    ...(cutSets === undefined ? [] : ['--cut-sets', `${cutSets}`]),
-    ...(cutSets === undefined || maxOrder === undefined ? [] : ['--max-order', `${maxOrder}`]),
-    ...(primeImplicants === true ? ['--prime-implicants'] : []),
-    ...(top === undefined ? [] : ['--top', top]),
-    ...(trials === undefined ? [] : ['--trials', `${trials}`, '--seed', seed ?? '0']),
-    ...(missionTime === undefined ? [] : ['--mission-time', `${missionTime}`]),
-    ...(independent === true ? ['--independent'] : []),
-  ]
-  return shellCommand(['nines', 'solve', ...files.map(operand), ...flags])
 }

@@ -3,8 +3,9 @@ import { counted } from '../../report/index.js'
 import { patchesOf, readVariant } from '../../scenario/variants/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { ProblemFormat } from '../formats.js'
+import { showProblems, tally } from '../input.js'
 import { EXIT } from '../io.js'
-import { type Read, readScenario, showProblems, tally } from '../load.js'
+import { type Read, readScenario } from '../load.js'
 import type { World } from '../world.js'
 
 export interface ValidateOptions {

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { decodeText, reasonOf } from '../../diagnostics/index.js'
 import { decodeScenario, type LoadedScenario, loadScenario, type ReadFile } from '../../scenario/index.js'
+import { STDIN } from './stdin.js'
 
 /** Maximum size of a file beside a scenario, which may contain many measured values. */
 const MOST_BESIDE = 64 * 1024 * 1024
@@ -15,9 +16,6 @@ export function scenarioIn(bytes: Uint8Array, from: string, read: ReadBytes): Lo
     return { scenario: null, problems: [decoded.problem], sources: () => undefined, tree: null, draft: null }
   return loadScenario(decoded.text, from, { readFile: (path, file) => readBeside(path, file, read) })
 }
-
-/** The name of standard input in diagnostics. */
-export const STDIN = '<stdin>'
 
 /** A file that a scenario names, relative to the file that names it. */
 export function readBeside(path: string, from: string, read: ReadBytes): ReturnType<ReadFile> {

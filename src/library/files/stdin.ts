@@ -1,0 +1,2 @@
+/** The name of standard input in diagnostics. */
+export const STDIN = '<stdin>'
