@@ -1,6 +1,7 @@
 /**
  * Fault trees side by side with SCRAM 0.16 (Debian package `scram`): `npm run bench:fault-trees`. Every run is a process of
  * its own, from file to answer, the two tools in turns. Writes docs/measured/fault-trees.md.
+ * With a folder as its argument, it measures the trees in that folder instead.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,6 +9,7 @@ import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { generatedTree, type TreeShape, toOpenPsa } from '../test/support/generated-trees.js'
+import { measureLargeTrees } from './large-fault-trees.js'
 
 const PUBLIC = '/usr/share/scram/input'
 const TIME_LIMIT = 20
@@ -217,21 +219,26 @@ more, g8 one (e11) or more. The 48 · 6 · 8 = 2304 cut sets of seven events hav
 measure of 0 as about 1e-15. The tests of \`test/analysis/open-psa/scram.test.ts\` allow only for that.`,
 ]
 
-const folder = mkdtempSync(join(tmpdir(), 'fault-trees-'))
-try {
-  const shapes = GENERATED.map(([events, gates, sharedEvents, sharedGates, window]): TreeShape => {
-    const name = [events, gates, sharedEvents, sharedGates, window].join('-')
-    return { name, events, gates, sharedEvents, sharedGates, window, atleast: 0.15 }
-  })
-  const generated = shapes.map((shape): Case => {
-    const file = join(folder, `${shape.name}.xml`)
-    writeFileSync(file, toOpenPsa(generatedTree(shape)))
-    return { name: shape.name, files: [file] }
-  })
-  const known = PUBLIC_TREES.map(([name, ...files]): Case => ({ name, files: files.map(file => join(PUBLIC, file)) }))
-  const missing = known.flatMap(({ files }) => files).filter(file => !existsSync(file))
-  if (missing.length > 0) throw new Error(`apt-get install scram: there is no ${missing[0]}`)
-  writeFileSync(PAGE, page([...known, ...generated].map(each => measure(each, folder))))
-} finally {
-  rmSync(folder, { recursive: true })
+function measureOwnTrees(): void {
+  const folder = mkdtempSync(join(tmpdir(), 'fault-trees-'))
+  try {
+    const shapes = GENERATED.map(([events, gates, sharedEvents, sharedGates, window]): TreeShape => {
+      const name = [events, gates, sharedEvents, sharedGates, window].join('-')
+      return { name, events, gates, sharedEvents, sharedGates, window, atleast: 0.15 }
+    })
+    const generated = shapes.map((shape): Case => {
+      const file = join(folder, `${shape.name}.xml`)
+      writeFileSync(file, toOpenPsa(generatedTree(shape)))
+      return { name: shape.name, files: [file] }
+    })
+    const known = PUBLIC_TREES.map(([name, ...files]): Case => ({ name, files: files.map(file => join(PUBLIC, file)) }))
+    const missing = known.flatMap(({ files }) => files).filter(file => !existsSync(file))
+    if (missing.length > 0) throw new Error(`apt-get install scram: there is no ${missing[0]}`)
+    writeFileSync(PAGE, page([...known, ...generated].map(each => measure(each, folder))))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
 }
+
+if (process.argv.length > 2) measureLargeTrees(process.argv[2])
+else measureOwnTrees()
