@@ -74,6 +74,6 @@ function spread(position: Float64Array, keys: Float64Array): void {
   const nodes = position.length
   // A key holds position and node, because sorting without a comparison function is faster.
   for (let node = 0; node < nodes; node++) keys[node] = Math.floor(STEPS * position[node]) * nodes + node
-  keys.sort()
-  for (let rank = 0; rank < nodes; rank++) position[keys[rank] - Math.floor(keys[rank] / nodes) * nodes] = rank
+  const sorted = Float64Array.from(keys).sort()
+  for (let rank = 0; rank < nodes; rank++) position[sorted[rank] - Math.floor(sorted[rank] / nodes) * nodes] = rank
 }

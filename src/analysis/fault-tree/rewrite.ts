@@ -45,7 +45,7 @@ class GateTable {
   }
 
   add(op: Gate['op'], k: number, args: readonly number[]): number {
-    const key = `${op} ${k} ${new Int32Array(args).sort().join()}`
+    const key = `${op} ${k} ${Float64Array.from(args).sort().join()}`
     if (!this.#literals.has(key)) this.#literals.set(key, this.#events + this.gates.push({ id: '', op, k, args }))
     return this.#literals.get(key)!
   }
