@@ -86,7 +86,8 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
 
 describe('every function gives the bits it always gave', () => {
   it('covers every export', () => {
-    expect(GOLDEN.map(([name]) => name).sort()).toEqual(Object.keys(numerics).sort())
+    // sha-256.test.ts compares the bits of that function with OpenSSL's.
+    expect([...GOLDEN.map(([name]) => name), 'sha256'].sort()).toEqual(Object.keys(numerics).sort())
   })
 
   it.each(GOLDEN)('%s', (_name, count, f, hash) => {
