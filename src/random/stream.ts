@@ -1,4 +1,4 @@
-import { exponentialDraw, normalDraw } from './ziggurat.js'
+import { type Draws, exponentialDraw, normalDraw } from './ziggurat.js'
 
 /** The complete state of a stream: four signed 32-bit integers. */
 export type StreamState = readonly [a: number, b: number, c: number, d: number]
@@ -43,7 +43,7 @@ export class Stream {
   }
 
   /** The same bits with a sign. Where V8 does not inline a call, it would box every second result without one. */
-  int32(): number {
+  private int32(): number {
     const { b, c, d } = this
     const word = (this.a + b + d) | 0
     this.d = (d + 1) | 0
@@ -83,12 +83,12 @@ export class Stream {
 
   /** Exponential with mean one, by a ziggurat. */
   exponential(): number {
-    return exponentialDraw(this)
+    return exponentialDraw(this as unknown as Draws)
   }
 
   /** Normal with mean zero and standard deviation one, by a ziggurat. */
   normal(): number {
-    return normalDraw(this)
+    return normalDraw(this as unknown as Draws)
   }
 
   /** Lemire, Fast random integer generation in an interval, 2019, algorithm 5. */

@@ -5,7 +5,7 @@ import { EXPONENTIAL_HEIGHTS, EXPONENTIAL_WIDTHS, NORMAL_HEIGHTS, NORMAL_WIDTHS 
 // layer and the place in it use different bits (Doornik 2005). Layer 0 is the base with the tail. Layer i has the width
 // X[i], the part left of X[i + 1] is below the curve, and the curve runs from height Y[i] to Y[i + 1].
 
-/** The two draws of a stream that the ziggurat uses. */
+/** The two draws of a stream that the ziggurat uses. `int32` is private there, so that the released type does not grow. */
 export interface Draws {
   int32(): number
   unit(): number
