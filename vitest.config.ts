@@ -43,7 +43,8 @@ export default defineConfig(({ mode }) => {
   const house = mode === 'built' && process.env['NINES_FULL_SIZE'] !== '1' ? ['test/house/**'] : []
   return {
     test: {
-      testTimeout: 60_000,
+      // Cases at full size share two cores with other long tests.
+      testTimeout: process.env['NINES_FULL_SIZE'] === '1' ? 600_000 : 60_000,
       hookTimeout: 60_000,
       setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
       // By default, vitest leaves one of two cores idle.
