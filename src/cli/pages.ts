@@ -25,6 +25,9 @@ export function carriedOf(
     world.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
     return undefined
   }
+  // An export of incidents may have columns that the readers of a report should not see.
+  if (original.tables.size > 0)
+    world.stderr.write('note: the page contains the CSV files with all columns; --light leaves them out\n')
   return { file, text: original.text, files: [...original.tables].map(([path, text]) => ({ path, file: path, text })) }
 }
 

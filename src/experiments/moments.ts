@@ -52,7 +52,7 @@ export class Moments {
     const { time: at, source, what, fields } = record
     const whole = this.#ofAll(record)
     if (whole !== null) return whole
-    const lane = this.#lanes.get(source)
+    const lane = 'message' in fields ? this.#endpoint(source) : this.#lanes.get(source)
     if (lane === undefined) return null
     if ('value' in fields) {
       return silent.has(what) ? null : { kind: 'note', at, lane, text: `${what} ${plain(fields['value'])}` }
@@ -77,14 +77,19 @@ export class Moments {
     return { kind: line.kind === 'fault' ? 'fault' : 'repair', at, lane: -1, text: `${source} ${line.text}` }
   }
 
+  /** A node of a calling service is one of the clients. */
+  #endpoint(name: unknown): number {
+    return this.#lanes.get(String(name)) ?? this.#lanes.get('') ?? 0
+  }
+
   #sent(at: number, lane: number, { to, message, arrives, lost }: Fields): Moment {
-    const entry = { at, lane, to: this.#lanes.get(String(to)) ?? 0, text: String(message) }
+    const entry = { at, lane, to: this.#endpoint(to), text: String(message) }
     const due = arrives === undefined ? -1 : Number(arrives)
     return this.#book.send(entry, due, lost === 'cut' ? 'cut' : 'lost', at >= this.#from)
   }
 
   #arrived(at: number, lane: number, kind: 'receive' | 'held' | 'dropped', { from, message, why }: Fields): Moment {
-    const sender = this.#lanes.get(String(from)) ?? 0
+    const sender = this.#endpoint(from)
     const text = String(message)
     const reason = why === 'down' || why === 'cut' ? why : null
     const fate = kind === 'receive' ? 'arrives' : (reason ?? 'held')

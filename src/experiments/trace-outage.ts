@@ -31,11 +31,7 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   const { scenario, options: words } = vary(written, options)
   const plan = compile(scenario)
   const seed = options.seed ?? scenario.seed
-  const s =
-    options.service === undefined
-      ? leadService(scenario)
-      : scenario.services.findIndex(service => service.id === options.service)
-  if (s < 0 || scenario.services.length === 0) throw new Error(`no service ${options.service ?? ''}`)
+  const s = serviceIn(scenario, options.service)
   const { world, checkpoints } = runWithCheckpoints(plan, seed, options.trial)
   const { outages, records } = summarise(world).services[s]
   const found = find(records, options.outage)
@@ -174,4 +170,11 @@ function trim(lines: readonly TraceLine[], began: number): TraceLine[] {
 function command({ file, trial, outage }: TraceOptions, seed: string, service: string): string[] {
   const words = ['nines', 'trace', operand(file), '--trial', String(trial)]
   return [...words, '--outage', String(outage), '--service', service, '--seed', seed]
+}
+
+/** The index of a service; without an id, that of the main service. */
+export function serviceIn(scenario: Scenario, id: string | undefined): number {
+  const s = id === undefined ? leadService(scenario) : scenario.services.findIndex(service => service.id === id)
+  if (scenario.services[s] === undefined) throw new Error(`no service ${id ?? ''}`)
+  return s
 }

@@ -1,11 +1,12 @@
 import { compile, type LeapWatcher, type Plan, startWorld, type World } from '../cluster/index.js'
 import { NO_TRACE, Trace, type TraceRecord } from '../kernel/index.js'
 import { type Lane, operand, type SpaceTime, shellCommand, version } from '../results/index.js'
-import { kindOf, leadService, roundOf, type Scenario } from '../scenario/index.js'
+import { kindOf, roundOf, type Scenario } from '../scenario/index.js'
 import { printDuration } from '../units/index.js'
 import { worldOfLeap } from './leapt-records.js'
 import { Moments } from './moments.js'
 import { summaryOf } from './scenario-summary.js'
+import { serviceIn } from './trace-outage.js'
 import type { TrialOptions } from './trace-trial.js'
 import { vary } from './variation.js'
 
@@ -36,9 +37,7 @@ export function traceWindow(written: Scenario, options: WindowOptions): SpaceTim
   const plan = compile(scenario)
   const seed = options.seed ?? scenario.seed
   const { services } = scenario
-  const named = services.findIndex(({ id }) => id === options.service)
-  const s = options.service === undefined ? leadService(scenario) : named
-  if (s < 0) throw new Error(`no service ${options.service ?? ''}`)
+  const s = serviceIn(scenario, options.service)
   if (!(options.from >= -plan.from && options.from <= options.to && options.to <= scenario.horizon)) {
     throw new RangeError('the interval must be within the trial')
   }
@@ -66,8 +65,9 @@ function command({ file, trial, from, to }: WindowOptions, seed: string, service
 
 const clients: Lane = { id: 'clients', kind: 'clients', first: null }
 
-const isOfClients = ({ source, fields }: TraceRecord): boolean =>
-  source === '' || fields['from'] === '' || fields['to'] === ''
+const isOfClients = ({ source, fields }: TraceRecord, members: readonly Lane[]): boolean =>
+  source === '' ||
+  ('message' in fields && [source, fields['from'] ?? fields['to']].some(name => members.every(({ id }) => id !== name)))
 
 /** An interval of a trial, with times as in the simulation. */
 class Window implements LeapWatcher {
@@ -104,7 +104,7 @@ class Window implements LeapWatcher {
     const { lanes: members, up, faults } = this.#first()
     this.#run(this.#world)
     const records = this.#records.sort((a, b) => a.time - b.time)
-    const lanes = records.some(isOfClients) ? [...members, clients] : members
+    const lanes = records.some(record => isOfClients(record, members)) ? [...members, clients] : members
     const moments = new Moments(this.#plan, lanes, this.#round(), this.#from).of(records)
     if (moments.length > mostMoments) this.#told = Math.min(this.#told, moments[mostMoments].at - 1)
     const told = moments.filter(({ at }) => at <= this.#told)

@@ -9,7 +9,7 @@
  *
  * Classes on the path of an event have `private` fields, which the compiler turns into assignments
  * (`useDefineForClassFields` is off). In Node 20, V8 knows the type of an assigned field. It checks the type of a
- * `#field` at every read, and boxes its doubles.
+ * `#field` at every read, and boxes its doubles. `Simulation` has `#fields` all the same, because programs extend it.
  */
 export { KernelAssertionError, type KernelLimit, KernelLimitError } from './errors.js'
 export { MAX_PENDING, MAX_PRIORITY, MAX_TIME, MIN_PRIORITY } from './event-queue.js'

@@ -57,14 +57,14 @@ export type StopReason = 'empty' | 'background' | 'time' | 'events' | 'condition
  */
 export class Simulation {
   readonly maxEvents: number
-  private readonly trace: Trace
-  private readonly telling: number
-  private readonly freezing: number
-  private readonly view = new EventView()
-  private queue: EventQueue
-  private hash = new Hash64()
-  private count = 0
-  private running = false
+  readonly #trace: Trace
+  readonly #telling: number
+  readonly #freezing: number
+  readonly #view = new EventView()
+  #queue: EventQueue
+  #hash = new Hash64()
+  #dispatched = 0
+  #running = false
 
   constructor(options: SimulationOptions = {}) {
     this.maxEvents = options.maxEvents ?? MAX_EVENTS
@@ -73,34 +73,34 @@ export class Simulation {
         maxEvents: String(this.maxEvents),
       })
     }
-    this.trace = options.trace ?? NO_TRACE
-    this.telling = this.trace.event ? 1 : 0
-    this.freezing = options.freezePayloads === true ? 1 : 0
-    this.queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
+    this.#trace = options.trace ?? NO_TRACE
+    this.#telling = this.#trace.event ? 1 : 0
+    this.#freezing = options.freezePayloads === true ? 1 : 0
+    this.#queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
   }
 
   /** Simulated time in µs. */
   get now(): number {
-    return this.queue.registers.now
+    return this.#queue.registers.now
   }
 
   /** Number of events dispatched since the beginning of the run. */
   get dispatched(): number {
-    return this.count
+    return this.#dispatched
   }
 
   /** Number of pending events, foreground and background. */
   get pending(): number {
-    return this.queue.pending
+    return this.#queue.pending
   }
 
   /** Number of pending events that keep the run alive. */
   get foreground(): number {
-    return this.queue.pending - this.queue.background
+    return this.#queue.pending - this.#queue.background
   }
 
   get maxPending(): number {
-    return this.queue.maxPending
+    return this.#queue.maxPending
   }
 
   /**
@@ -111,12 +111,12 @@ export class Simulation {
    * lower priority (-128 to 127) runs first, then the one scheduled first. Throws KernelLimitError.
    */
   schedule(at: number, kind: number, target: number, a = 0, b = 0, payload: unknown = null, priority = 0): number {
-    const queue = this.queue
+    const queue = this.#queue
     const registers = queue.registers
     registers.time = +at
     registers.a = +a
     registers.b = +b
-    if (this.freezing === 1) freezePlain(payload)
+    if (this.#freezing === 1) freezePlain(payload)
     queue.insert(kind, target, payload, priority, 0)
     return registers.handle
   }
@@ -131,19 +131,19 @@ export class Simulation {
     payload: unknown = null,
     priority = 0,
   ): number {
-    const queue = this.queue
+    const queue = this.#queue
     const registers = queue.registers
     registers.time = +at
     registers.a = +a
     registers.b = +b
-    if (this.freezing === 1) freezePlain(payload)
+    if (this.#freezing === 1) freezePlain(payload)
     queue.insert(kind, target, payload, priority, 1)
     return registers.handle
   }
 
   /** Takes the next sequence number, for an event that may be scheduled later by `scheduleReserved`. */
   reserve(): number {
-    return this.queue.registers.sequence++
+    return this.#queue.registers.sequence++
   }
 
   /**
@@ -151,7 +151,7 @@ export class Simulation {
    * runs as if it had been scheduled when the number was taken. `at` must be after `now`.
    */
   scheduleReserved(sequence: number, at: number, kind: number, target: number, a = 0, b = 0): number {
-    const { registers } = this.queue
+    const { registers } = this.#queue
     const next = registers.sequence
     assert(Number.isInteger(sequence) && sequence >= 0 && sequence < next, 'a sequence number that was reserved')
     assert(at !== this.now, 'a reserved event that is not at the present time')
@@ -165,11 +165,11 @@ export class Simulation {
 
   /** Cancels a pending event. Returns false if it has run, was cancelled, or never existed. */
   cancel(handle: number): boolean {
-    return this.queue.cancel(handle)
+    return this.#queue.cancel(handle)
   }
 
   isPending(handle: number): boolean {
-    return this.queue.slots.find(handle) >= 0
+    return this.#queue.slots.find(handle) >= 0
   }
 
   /**
@@ -182,12 +182,12 @@ export class Simulation {
    * an event beyond the last time; no event has moved in that case.
    */
   shift(by: ShiftBy): number {
-    const moved = shifted(this.queue, by)
-    this.hash.number(this.now)
-    this.hash.pair(moved.length, 0)
+    const moved = shifted(this.#queue, by)
+    this.#hash.number(this.now)
+    this.#hash.pair(moved.length, 0)
     for (const { time, order } of moved) {
-      this.hash.number(order)
-      this.hash.number(time)
+      this.#hash.number(order)
+      this.#hash.number(time)
     }
     return moved.length
   }
@@ -201,39 +201,39 @@ export class Simulation {
   run(handler: EventHandler, until: Until = {}): StopReason {
     const end = +(until.time ?? MAX_TIME)
     const when = until.when
-    const counted = this.count + (until.events ?? MAX_EVENTS)
+    const counted = this.#dispatched + (until.events ?? MAX_EVENTS)
     const last = Math.min(counted, this.maxEvents)
-    this.enter(until)
+    this.#enter(until)
     try {
-      const queue = this.queue
+      const queue = this.#queue
       while (queue.pending > queue.background) {
         const slot = queue.next()
         const time = queue.registers.next
-        if (time > end) return this.stopAt(end)
-        if (this.count >= last) {
+        if (time > end) return this.#stopAt(end)
+        if (this.#dispatched >= last) {
           if (counted <= this.maxEvents) return 'events'
-          throw this.eventsError()
+          throw this.#eventsError()
         }
-        this.dispatch(slot, handler)
+        this.#dispatch(slot, handler)
         if (when?.()) return 'condition'
       }
       return queue.pending > 0 ? 'background' : 'empty'
     } finally {
-      this.running = false
+      this.#running = false
     }
   }
 
   /** Dispatches the next event, foreground or background. Returns false if none is pending. */
   step(handler: EventHandler): boolean {
-    this.enter({})
+    this.#enter({})
     try {
-      const slot = this.queue.next()
+      const slot = this.#queue.next()
       if (slot < 0) return false
-      if (this.count >= this.maxEvents) throw this.eventsError()
-      this.dispatch(slot, handler)
+      if (this.#dispatched >= this.maxEvents) throw this.#eventsError()
+      this.#dispatch(slot, handler)
       return true
     } finally {
-      this.running = false
+      this.#running = false
     }
   }
 
@@ -242,18 +242,18 @@ export class Simulation {
    * every `shift`, in order.
    */
   fingerprint(): string {
-    return this.hash.digest()
+    return this.#hash.digest()
   }
 
   /** The whole kernel as JSON-safe data. Throws KernelAssertionError if a pending payload is not JSON-safe. */
   snapshot(): KernelSnapshot {
-    const queue = this.queue
+    const queue = this.#queue
     return {
       version: 2,
       now: this.now,
-      dispatched: this.count,
+      dispatched: this.#dispatched,
       sequence: queue.registers.sequence,
-      lanes: [this.hash.lanes[0], this.hash.lanes[1]],
+      lanes: [this.#hash.lanes[0], this.#hash.lanes[1]],
       maxEvents: this.maxEvents,
       maxPending: queue.maxPending,
       pending: queue.columns(),
@@ -272,46 +272,46 @@ export class Simulation {
     const simulation = new Simulation({ ...options, maxEvents, maxPending })
     assert(Number.isSafeInteger(now) && now >= 0, 'a time that is a whole number of µs')
     assert(Number.isSafeInteger(dispatched) && dispatched >= 0, 'a count of events')
-    simulation.count = dispatched
-    simulation.hash = new Hash64(snapshot.lanes[0], snapshot.lanes[1])
-    simulation.queue = queueOf(snapshot)
+    simulation.#dispatched = dispatched
+    simulation.#hash = new Hash64(snapshot.lanes[0], snapshot.lanes[1])
+    simulation.#queue = queueOf(snapshot)
     return simulation
   }
 
   /** A copy in memory that continues exactly like this simulation. It shares only payloads, which never change. */
   fork(options: RestoreOptions = {}): Simulation {
     const copy = new Simulation({ ...options, maxEvents: this.maxEvents, maxPending: this.maxPending })
-    copy.count = this.count
-    copy.hash = new Hash64(this.hash.lanes[0], this.hash.lanes[1])
-    copy.queue = this.queue.clone()
+    copy.#dispatched = this.#dispatched
+    copy.#hash = new Hash64(this.#hash.lanes[0], this.#hash.lanes[1])
+    copy.#queue = this.#queue.clone()
     return copy
   }
 
-  private dispatch(slot: number, handler: EventHandler): void {
-    const queue = this.queue
-    const view = this.view
+  #dispatch(slot: number, handler: EventHandler): void {
+    const queue = this.#queue
+    const view = this.#view
     const registers = queue.registers
     const time = registers.next
     if (time < registers.now) throw new KernelAssertionError('kernel invariant broken: time must not go back')
     registers.now = time
     view.time = time
-    this.count++
+    this.#dispatched++
     clock[0] = time
-    this.hash.event(clockWords, queue.slots.words, slot << 3)
+    this.#hash.event(clockWords, queue.slots.words, slot << 3)
     queue.remove(slot, view)
-    if (this.telling === 1) this.tell(view)
+    if (this.#telling === 1) this.#tell(view)
     // `call` keeps V8 from inlining the handler here. It compiles the handler separately, and inlines `schedule` into
     // it.
     handler.call(undefined, view)
   }
 
-  private tell(view: EventView): void {
+  #tell(view: EventView): void {
     const { kind, target, a, b } = view
-    this.trace.record(view.time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
+    this.#trace.record(view.time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
   }
 
-  private enter(until: Until): void {
-    assert(!this.running, 'a handler that does not call run')
+  #enter(until: Until): void {
+    assert(!this.#running, 'a handler that does not call run')
     const { time = MAX_TIME, events = 0 } = until
     if (!(Number.isSafeInteger(time) && time >= this.now)) {
       throw new KernelLimitError('time-in-past', 'a run must end at a whole number of µs, not before now', {
@@ -324,15 +324,15 @@ export class Simulation {
         events: String(events),
       })
     }
-    this.running = true
+    this.#running = true
   }
 
-  private stopAt(end: number): StopReason {
-    this.queue.registers.now = end
+  #stopAt(end: number): StopReason {
+    this.#queue.registers.now = end
     return 'time'
   }
 
-  private eventsError(): KernelLimitError {
+  #eventsError(): KernelLimitError {
     return new KernelLimitError('max-events', `more than ${this.maxEvents} events`, {
       maxEvents: this.maxEvents,
       now: this.now,

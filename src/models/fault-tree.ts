@@ -64,14 +64,21 @@ function topsOf({ faultTrees }: OpenPsaModel, top: string | undefined): { tree: 
   return faultTrees.flatMap(({ name, tops }) => tops.map(gate => ({ tree: name, gate })))
 }
 
+/** Beyond this many nodes, bounds are found sooner than a better order of variables. */
+const MOST_SIFTED = 2_000_000
+
 function solvedTop(model: OpenPsaModel, name: string, gate: string, options: FaultTreeOptions): SolvedTop {
   const cut = treeOf(model, gate)
   const { tree } = cut
+  const boundsSuffice = options.cutSets === null && options.trials === null
   let diagram: Diagram
   try {
-    diagram = compileDiagram(tree, { maxNodes: options.maxNodes })
+    diagram = compileDiagram(tree, {
+      maxNodes: options.maxNodes,
+      maxSiftedNodes: boundsSuffice ? MOST_SIFTED : undefined,
+    })
   } catch (error) {
-    if (!(error instanceof AnalysisLimitError) || options.cutSets !== null || options.trials !== null) throw error
+    if (!(error instanceof AnalysisLimitError) || !boundsSuffice) throw error
     return boundedTop(tree, name, gate, options)
   }
   return {

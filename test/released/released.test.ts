@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { Simulation } from '../../src/kernel/index.js'
 import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
 import { fieldsMissing } from '../support/fields.js'
 import { keysMissing } from '../support/scenario-keys.js'
@@ -10,6 +11,17 @@ describe('what worked with version 0.1.0', () => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../house/public-exports.txt', import.meta.url), 'utf8')))
     expect(exportsIn(kept('exports.txt')).filter(name => !now.has(name))).toEqual([])
+  })
+
+  it('a subclass of Simulation has its own fields, and can be written as JSON', () => {
+    class Shop extends Simulation {
+      queue = []
+      count = 0
+    }
+    const shop = new Shop({ maxEvents: 9 })
+    shop.schedule(1, 0, 7)
+    shop.run(({ target }) => shop.queue.push(target))
+    expect(JSON.stringify(shop)).toBe('{"maxEvents":9,"queue":[7],"count":0}')
   })
 
   it('every flag of every command is understood', async () => {

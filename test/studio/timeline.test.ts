@@ -95,6 +95,18 @@ describe('a recording', () => {
     expect(statesAt(3 * MINUTE + 9).map(({ run }) => run)).toEqual(['up', 'paused', 'up', 'up', 'up'])
   })
 
+  it('has the requests of a calling service in the lane of the clients, as the text trace has', () => {
+    const text = WATCHED.replace(
+      'services:',
+      '  web: {}\nworkload: { w: { to: front, arrivals: 5/s, service: 1ms } }\nservices:\n  front: { on: web, calls: [store] }',
+    )
+    const options = { ...trial, service: 'store', from: 10 * SECOND, to: 13 * SECOND }
+    const [page, plain] = [recordTimeline(read(text), options), traceWindow(read(text), options)]
+    const writes = all => all.filter(({ kind, text }) => kind === 'receive' && text.startsWith('write'))
+    expect(new Set(writes(page.events).map(({ peer }) => page.lanes[peer].kind))).toEqual(new Set(['clients']))
+    expect(new Set(writes(plain.moments).map(({ from }) => plain.lanes[from].kind))).toEqual(new Set(['clients']))
+  })
+
   it('shows suspicions in the lane of the suspect', () => {
     const { troubles } = new Course(worst(shipped('active-standby')))
     expect(troubles.flat().map(({ label }) => label)).toContainEqual(expect.stringMatching(/^suspected · .*pause/))

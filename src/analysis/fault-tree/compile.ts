@@ -13,6 +13,8 @@ import { type Structure, structureOf } from './structure.js'
 export interface AnalysisLimits {
   /** Maximum number of diagram nodes of all modules together; by default 16 million, about 400 MB. */
   readonly maxNodes?: number
+  /** A lower limit for the last attempt, which reorders variables and is slow. By default there is none. */
+  readonly maxSiftedNodes?: number
   /** Whether modules are solved separately; true by default. */
   readonly modules?: boolean
   /**
@@ -92,7 +94,7 @@ function compileStructure(
   structure: Structure,
   limits: AnalysisLimits,
   splits: { left: number },
-  diagramOf: typeof quickDiagram,
+  diagramOf: typeof searchedDiagram,
 ): Diagram | null {
   const { top, events, coherent } = structure
   if (typeof top === 'boolean' || Math.abs(top) <= events) return { tree, modules: [], top, nodes: 0, coherent }
@@ -118,7 +120,7 @@ function compileStructure(
   for (const { section, largest, counted } of sized) {
     if (counted !== null) modules.push({ variables: variablesOf(structure, section.leaves, numberOf), counted })
     else {
-      const built = diagramOf(structure, section, largest?.leastNodes ?? 0, left)
+      const built = diagramOf(structure, section, largest?.leastNodes ?? 0, left, limits.maxSiftedNodes)
       if (built === null) return null
       const { leaves, manager, root } = built
       modules.push({ variables: variablesOf(structure, leaves, numberOf), manager, root, linear: manager.linear(root) })

@@ -57,6 +57,7 @@ export function searchedDiagram(
   section: Section,
   least: number,
   maxNodes: number,
+  maxSifted: number = maxNodes,
 ): SectionDiagram | null {
   if (least > maxNodes) throw tooManyNodes(maxNodes)
   let failed: Unfinished[] = []
@@ -80,6 +81,8 @@ export function searchedDiagram(
     firstOf(leading(1), maxNodes)
   if (found !== null) return found
   // Sifting finds the smallest diagrams, but takes the most time for a node.
-  const sifted = sectionDiagram(structure, section, failed[0].leaves, Math.min(LARGE, maxNodes), { maxVariables: 30 })
+  const sifted = sectionDiagram(structure, section, failed[0].leaves, Math.min(maxSifted, maxNodes), {
+    maxVariables: 30,
+  })
   return 'root' in sifted ? sifted : null
 }

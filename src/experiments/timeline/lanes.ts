@@ -17,6 +17,7 @@ export class Lanes {
   /** For each member, the sources of faults that may strike it. */
   readonly #sources: readonly (readonly number[])[]
   readonly #ofMember: ReadonlyMap<string, number>
+  readonly #allMembers: ReadonlySet<string>
   readonly #matters: (record: TraceRecord) => boolean
 
   /** @param atOrigin the trial at the moment of interest. Of a large service, the members that are down then are shown. */
@@ -29,6 +30,7 @@ export class Lanes {
     this.hidden = members.length - this.#members.length
     const names = this.#members.map(m => nodes[members[m]].id)
     this.#ofMember = new Map(names.map((name, i) => [name, this.#services.length + i]))
+    this.#allMembers = new Set(members.map(n => nodes[n].id))
     const hosts = new Set(plan.scenario.kubernetes?.sets[services[s].pods?.set ?? -1]?.hosts)
     this.#sources = this.#members.map(m =>
       [...plan.sources.keys()].filter(source => plan.sources[source].nodes.some(n => n === members[m] || hosts.has(n))),
@@ -48,7 +50,7 @@ export class Lanes {
     if (fields['service'] !== undefined) {
       if (fields['service'] !== this.all[0].name) return -1
       if (what === 'operation') return 0
-      return source === '' && this.ofEndpoint(fields['to'] ?? fields['from']) < 0 ? -1 : this.ofEndpoint(source)
+      return 'message' in fields && this.ofEndpoint(fields['to'] ?? fields['from']) < 0 ? -1 : this.ofEndpoint(source)
     }
     if (what === 'up' || what === 'down') return this.#services.findIndex(s => services[s].id === source)
     if (what === 'suspect' || what === 'trust') {
@@ -60,8 +62,9 @@ export class Lanes {
     return this.#ofMember.get(source) ?? (what === 'managed' && this.#matters(record) ? 0 : -1)
   }
 
+  /** -1 for a hidden member. A node of a calling service is one of the clients. */
   ofEndpoint(name: unknown): number {
-    return name === '' ? this.all.length - 1 : (this.#ofMember.get(String(name)) ?? -1)
+    return this.#ofMember.get(String(name)) ?? (this.#allMembers.has(String(name)) ? -1 : this.all.length - 1)
   }
 
   ofMember(m: number): number {

@@ -11,7 +11,7 @@ import {
 } from '../../results/index.js'
 import { leadService, roundOf, type Scenario } from '../../scenario/index.js'
 import { formatDuration, SECOND } from '../../units/index.js'
-import { concerning } from '../trace-outage.js'
+import { concerning, serviceIn } from '../trace-outage.js'
 import type { TrialOptions } from '../trace-trial.js'
 import { variationIn, vary } from '../variation.js'
 import { eventsOf } from './events.js'
@@ -83,12 +83,6 @@ export function recordTimeline(written: Scenario, options: TimelineOptions): Tim
     changes: changes.filter(({ lane }) => lane < count),
     command: shellCommand([...command, '--seed', seed, ...words]),
   }
-}
-
-function serviceIn(scenario: Scenario, id: string | undefined): number {
-  const s = id === undefined ? leadService(scenario) : scenario.services.findIndex(service => service.id === id)
-  if (s < 0) throw new Error(`no service ${id ?? ''}`)
-  return s
 }
 
 const within = (plan: Plan, time: number): number => Math.max(0, Math.min(plan.to, time))

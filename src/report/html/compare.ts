@@ -118,7 +118,9 @@ function differenceChart(result: CompareResult): Content {
   return figure(
     {
       finding:
-        found.length === 0 ? `No difference to ${all[0].to} was found` : `${found.join(' and ')} than ${all[0].to}`,
+        found.length === 0
+          ? `No variant is shown to be better or worse than ${all[0].to}`
+          : `${found.join(' and ')} than ${all[0].to}`,
       key: `Difference in ${by.metric === 'availability' ? 'downtime a month' : by.text}. The upright line is no difference.`,
       ...variantTable(result),
     },

@@ -49,16 +49,13 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
       : ''
   const isAboutRequests =
     busy.length > 0 && (failing.length === 0 || /request|latency|goodput/.test(expectations[0]?.metric ?? ''))
-  const main = isAboutRequests
-    ? inTime
-    : services.length > 0
-      ? availabilitySentence(services[0])
-      : 'The scenario has no service'
+  const nothing = trials.done === 0 ? 'No trial has finished' : 'The scenario has no service'
+  const main = isAboutRequests ? inTime : services.length > 0 ? availabilitySentence(services[0]) : nothing
   return [
     header(
       expectations.length === 0 ? null : result.verdict,
       scenario.name,
-      `${promisesText(expectations)} ${main}${main && '.'}${isAboutRequests ? '' : riskOf(services[0])}`,
+      `${promisesText(expectations)} ${main}.${isAboutRequests ? '' : riskOf(services[0])}`,
       scenario.description,
     ),
     trials.incomplete &&
@@ -130,7 +127,8 @@ export const promiseText = ({ name, text }: Promised): Content =>
 
 /** The subjects of promises come first, in the order of the promises. */
 export function byInterest<T extends { readonly id: string }>(all: readonly T[], promises: readonly Promised[]): T[] {
-  const rank = ({ id }: T): number => promises.findIndex(({ subject }) => subject === id) >>> 0
+  const subjects = promises.map(({ subject }) => subject)
+  const rank = ({ id }: T): number => (subjects.includes(id) ? subjects.indexOf(id) : subjects.length)
   return all.toSorted((a, b) => rank(a) - rank(b))
 }
 

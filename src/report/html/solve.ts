@@ -94,7 +94,7 @@ function changeChart({ changes, total }: SolvedService, year: number): Content {
   )
   return figure(
     {
-      finding: `What helps most: ${changes[0].what}`,
+      finding: `What helps most${changes[0].cost === undefined ? '' : ' for its cost'}: ${changes[0].what}`,
       key: 'Downtime in a year after each change.',
       titles: ['change', 'downtime a year', 'availability', 'cost'],
       rows: rows.map(({ label, text, value, price }) => [label, text, availabilityText(value), price]),

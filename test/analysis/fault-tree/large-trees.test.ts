@@ -17,6 +17,7 @@ import { AnalysisLimitError, readOpenPsa } from '../../../src/analysis/index.js'
 import { makeSource } from '../../../src/diagnostics/index.js'
 import { solveFaultTrees } from '../../../src/models/index.js'
 import { SeedTree } from '../../../src/random/index.js'
+import { articleOf } from '../../../src/report/html/index.js'
 import { renderFaultTreeMarkdown, renderFaultTreeText, renderFaultTreeVerdict } from '../../../src/report/index.js'
 import { writeFaultTreeResult } from '../../../src/results/index.js'
 import { sized } from '../../support/effort.js'
@@ -177,6 +178,7 @@ describe('bounds', () => {
       expect({ lower, upper }).toEqual(top.bounds)
       expect(render(result)).not.toContain('· exact')
     }
+    expect(articleOf({ result }, 0).text).toContain(/\S+ to \S+/.exec(renderFaultTreeVerdict(result))![0])
     expect(() => solveFaultTrees(model!, { ...options, trials: 10 })).toThrow(AnalysisLimitError)
     expect(() => solveFaultTrees(model!, { ...options, cutSets: { most: 1, maxOrder: null } })).toThrow(
       AnalysisLimitError,
