@@ -1,4 +1,4 @@
-import { bareHold, heartbeats, hold, queueing, type Run } from './models.js'
+import { heartbeats, hold, queueing, type Run } from './models.js'
 import type { Tables } from './tables.js'
 
 /** One line of the table. */
@@ -16,24 +16,23 @@ export interface Figure {
   make(tables: Tables): Run
 }
 
-function holds(kind: 'bare queue' | 'kernel', targets: number[]): Figure[] {
+function holds(targets: number[]): Figure[] {
   return [100, 10_000, 1_000_000].map((pending, i) => ({
-    name: `hold 10^${Math.round(2 * (i + 1))}, ${kind}`,
+    name: `hold 10^${Math.round(2 * (i + 1))}, kernel`,
     model: 'hold' as const,
     pending,
     events: 500_000,
     warmUp: Math.max(2_000_000, 2 * pending),
     target: targets[i],
-    simpy: kind === 'kernel' && pending <= 10_000,
-    make: tables => (kind === 'kernel' ? hold(pending, tables.hold) : bareHold(pending, tables.hold)),
+    simpy: pending <= 10_000,
+    make: tables => hold(pending, tables.hold),
   }))
 }
 
 const rest = { pending: 0, events: 500_000, warmUp: 2_000_000, simpy: true }
 
 export const FIGURES: Figure[] = [
-  ...holds('bare queue', [1, 0.95, 0.7]),
-  ...holds('kernel', [0.8, 1.1, 0.7]),
+  ...holds([0.8, 1.1, 0.7]),
   {
     ...rest,
     name: 'mixture 10^4, kernel',

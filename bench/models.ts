@@ -1,35 +1,10 @@
-import { EventTree } from '../src/kernel/event-tree.js'
 import { type EventView, Simulation } from '../src/kernel/index.js'
 import { TABLE_MASK, type Tables } from './tables.js'
 
 /** A model that runs so many more events and says what time it is then. */
 export type Run = (events: number) => number
 
-/** Pop one, push one at an increment: on the tree of keys alone. */
-export function bareHold(pending: number, table: Float64Array): Run {
-  const tree = new EventTree()
-  let draws = 0
-  let sequence = 0
-  for (let i = 0; i < pending; i++) {
-    tree.registers.time = table[draws++ & TABLE_MASK]
-    tree.registers.order = sequence++
-    tree.insert(i)
-  }
-  return events => {
-    let now = 0
-    for (let i = 0; i < events; i++) {
-      const slot = tree.top()
-      now = tree.registers.next
-      tree.remove(slot)
-      tree.registers.time = now + table[draws++ & TABLE_MASK]
-      tree.registers.order = sequence++
-      tree.insert(slot)
-    }
-    return now
-  }
-}
-
-/** The same through the public interface: dispatch, cancellable handles, fingerprint. */
+/** Every event schedules one other, so the number of pending events stays the same. */
 export function hold(pending: number, table: Float64Array): Run {
   const simulation = new Simulation()
   let draws = 0

@@ -1,5 +1,5 @@
 import { Bench } from 'tinybench'
-import { EventQueue } from '../src/kernel/event-queue.js'
+import { EventQueue, NUMBERS } from '../src/kernel/event-queue.js'
 import { fingerprintOf, Simulation } from '../src/kernel/index.js'
 import { hold } from './models.js'
 import { makeTables } from './tables.js'
@@ -7,12 +7,13 @@ import { makeTables } from './tables.js'
 /** Bytes of the queue's arrays for each slot, and of V8's heap for each event. */
 export function memory(): string[][] {
   const queue = new EventQueue(2 ** 20)
-  while (queue.pending < 2 ** 20 - 8) {
-    queue.registers.time = queue.pending
+  const { hold: times } = makeTables()
+  for (let i = 0; i < 2 ** 20 - 8; i++) {
+    NUMBERS[0] = times[i % times.length] + (i >> 10)
     queue.insert(1, 1, null, 0, 0)
   }
   return [
-    ['queue, for each slot of 2^20', ((queue.tree!.bytes + queue.slots.bytes) / 2 ** 20).toFixed(1), '64'],
+    ['queue, for each slot of 2^20', (queue.bytes / 2 ** 20).toFixed(1), '64'],
     ['heap of V8, for each event of the hold model', bytesPerEvent().toFixed(2), '0'],
   ]
 }

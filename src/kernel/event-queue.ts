@@ -1,10 +1,22 @@
 import { type KernelLimit, KernelLimitError } from './errors.js'
-import { type Entry, EventList } from './event-list.js'
-import { EventSlots, MAX_SLOTS } from './event-slots.js'
-import { EventTree } from './event-tree.js'
-import type { EventView } from './event-view.js'
+import { EventCalendar } from './event-calendar.js'
+import { MAX_SLOTS } from './event-slots.js'
+import { type EventHandler, EventView } from './event-view.js'
+import { Hash64, MULTIPLIERS } from './hash.js'
 import { emptyColumns, type PendingColumns } from './pending-columns.js'
-import { Registers } from './registers.js'
+import { copyPlain } from './plain.js'
+import { LAYOUT } from './slot-layout.js'
+
+const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET } = LAYOUT
+const { BACKGROUND, USED, WITH_PAYLOAD, FLAGS } = LAYOUT
+
+/** Time, a and b of the event to insert. V8 would box them on its heap if they were arguments. */
+const given = new Float64Array(new ArrayBuffer(24))
+export const NUMBERS = given
+/** Turns time, a and b into the words of the fingerprint. */
+const hashed = new Float64Array(3)
+const bits = new Int32Array(hashed.buffer)
+const [M1, M2] = MULTIPLIERS
 
 /** 2^53 µs is 285 years. */
 const LAST_TIME = Number.MAX_SAFE_INTEGER
@@ -15,43 +27,67 @@ export const MIN_PRIORITY = -128
 export const MAX_PRIORITY = 127
 /** Half of the slots. The other half replaces slots whose generations are used up. */
 export const MAX_PENDING = MAX_SLOTS / 2 - 64
-/** A queue keeps its keys in a list until it needs more slots than these, and in a tree from then on. */
-const LIST_SLOTS = 32
 
-/** The pending events: their keys in order, and slots with their data. A cancelled event leaves both at once. */
-export class EventQueue {
-  readonly registers = new Registers()
-  private readonly list = new EventList(this.registers)
-  /** Replaces the list. The path of an event calls each by its own name, which V8 inlines better than `keys`. */
-  tree: EventTree | null = null
-  slots = new EventSlots()
-  /** Number of pending events, and the number of those that do not keep a run alive. */
-  pending = 0
+/**
+ * The pending events, and their dispatch. Slots, calendar and queue are layers of one object, because V8 checks the
+ * type of every further object on the path of an event.
+ */
+export class EventQueue extends EventCalendar {
+  /** Number of pending events that keep a run alive, and the number of the others. */
+  foreground = 0
   background = 0
+  /** The generation of the slot that `insert` returned last. */
+  generation = 0
+  /** The state of the fingerprint. */
+  private lane1 = 0
+  private lane2 = 0
+  private end = -0
+  /** `dispatch` counts down a small integer. `counted` is the number of dispatched events when that is 0. */
+  counted = -0
+  private left = 0
+  private view = new EventView()
   readonly maxPending: number
 
   constructor(maxPending: number) {
+    super()
     if (!(Number.isInteger(maxPending) && maxPending >= 1 && maxPending <= MAX_PENDING)) {
       throw new KernelLimitError('bad-option', `maxPending must be an integer from 1 to ${MAX_PENDING}`, {
         maxPending: String(maxPending),
       })
     }
     this.maxPending = maxPending
+    this.now = 0
+    this.sequence = 0
+    this.counted = 0
+    this.setHistory(new Hash64())
   }
 
-  private get keys(): EventList | EventTree {
-    return this.tree ?? this.list
+  /** A copy of the fingerprint's state. */
+  history(): Hash64 {
+    return new Hash64(this.lane1, this.lane2)
+  }
+
+  setHistory({ lanes }: Hash64): void {
+    this.lane1 = lanes[0]
+    this.lane2 = lanes[1]
+  }
+
+  get dispatched(): number {
+    return this.counted - this.left
   }
 
   /**
-   * Inserts the event whose time, a and b are in `registers`, and leaves its handle there. `background` is 0 or 1.
+   * Inserts the event whose time, a and b are in NUMBERS, and returns its slot. `background` is 0 or 1.
    *
    * Its checks make it too long for V8 to inline (460 bytes of bytecode), which is intended. Its caller is then short
    * enough to be inlined wherever a handler schedules, and no double is boxed on the way.
    */
-  insert(kind: number, target: number, payload: unknown, priority: number, background: number): void {
-    const { registers, slots } = this
-    const { now, time, a, b, sequence } = registers
+  insert(kind: number, target: number, payload: unknown, priority: number, background: number): number {
+    const { now, sequence } = this
+    // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
+    const time = given[0] + 0
+    const a = given[1] + 0
+    const b = given[2] + 0
     const fits =
       time >= now &&
       time <= LAST_TIME &&
@@ -60,7 +96,6 @@ export class EventQueue {
       (target | 0) === target &&
       // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
       a - a === b - b &&
-      this.pending < this.maxPending &&
       sequence < SEQUENCES
     if (!fits) {
       const at = { time: String(time), now }
@@ -75,128 +110,137 @@ export class EventQueue {
       if (!Number.isFinite(a) || !Number.isFinite(b)) {
         throw refusal('not-finite', 'a and b must be finite numbers', { a: String(a), b: String(b) })
       }
-      const { maxPending } = this
-      if (this.pending >= maxPending) {
-        throw refusal('max-pending', `more than ${maxPending} events pending`, { maxPending, now })
-      }
       throw refusal('max-sequence', 'more than 2^44 events scheduled', { maxSequence: SEQUENCES, now })
     }
-    registers.order = priority === 0 ? sequence : sequence + priorityOrder(priority)
-    const slot = slots.take()
-    slots.fill(slot, kind, target, payload, background, registers)
-    registers.sequence = sequence + 1
-    registers.handle = slots.handle(slot)
-    this.pending++
-    if (background !== 0) this.background++
-    // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
-    registers.time = time + 0
-    if (this.tree !== null) this.tree.insert(slot)
-    else if (slot < LIST_SLOTS) this.list.insert(slot)
-    else this.useTree().insert(slot)
+    const order = priority === 0 ? sequence : sequence + priorityOrder(priority)
+    if (this.free < 0) this.addSlot()
+    const { doubles, words } = this
+    const slot = this.free & SLOT_MASK
+    const word = slot * WORDS
+    const double = slot * DOUBLES
+    let state = (words[word + STATE] + (FLAGS + 1 + USED)) | background
+    if (payload !== null) {
+      this.payloads[slot] = payload
+      state |= WITH_PAYLOAD
+    }
+    const free = words[word + NEXT]
+    words[word + STATE] = state
+    words[word + KIND] = kind
+    words[word + TARGET] = target
+    doubles[double + TIME] = time
+    doubles[double + ORDER] = order
+    doubles[double + A] = a
+    doubles[double + B] = b
+    this.free = free
+    this.sequence = sequence + 1
+    this.generation = state >>> 3
+    if (background === 0) this.foreground++
+    else this.background++
+    this.enter(slot, time)
+    return slot
   }
 
-  /** Returns the slot of the next event and puts its time into the registers, or returns -1 if none is pending. */
-  next(): number {
-    return this.tree === null ? this.list.top() : this.tree.top()
+  /** Only a new slot can exceed the limit, because every free one was pending together with all others. */
+  protected override addSlot(): void {
+    const { maxPending, now } = this
+    if (this.foreground + this.background >= maxPending) {
+      throw refusal('max-pending', `more than ${maxPending} events pending`, { maxPending, now })
+    }
+    super.addSlot()
   }
 
-  /** Removes the event that `next()` returned and copies it into the view. Its slot is free afterwards. */
-  remove(slot: number, view: EventView): void {
-    this.pending--
-    if (this.slots.takeOut(slot, view) === 1) this.background--
-    if (this.tree === null) this.list.remove()
-    else this.tree.remove(slot)
+  /**
+   * Dispatches the first event of the front, which must be prepared. Continues up to `count` events in all, until the
+   * next is after `end`, or until only background events are pending.
+   */
+  dispatch(handler: EventHandler, count: number, end: number): void {
+    this.counted += count - this.left
+    this.left = count | 0
+    this.end = end
+    do {
+      const { doubles, words, view } = this
+      const slot = this.front & SLOT_MASK
+      const word = slot * WORDS
+      const state = words[word + STATE]
+      const kind = words[word + KIND]
+      const target = words[word + TARGET]
+      const next = words[word + NEXT]
+      this.release(slot, state)
+      hashed[0] = view.time = this.now = this.frontTime
+      hashed[1] = view.a = doubles[slot * DOUBLES + A]
+      hashed[2] = view.b = doubles[slot * DOUBLES + B]
+      this.frontTime = next < 0 ? Infinity : doubles[(next & SLOT_MASK) * DOUBLES + TIME]
+      this.front = next
+      view.kind = kind
+      view.target = target
+      if ((state & WITH_PAYLOAD) === 0) {
+        view.payload = null
+      } else {
+        view.payload = this.payloads[slot]
+        this.payloads[slot] = null
+      }
+      if ((state & BACKGROUND) === 0) this.foreground--
+      else this.background--
+      this.left--
+
+      // Four steps of `Hash64.pair`. As a call they would use up what V8 inlines into one function.
+      let y = Math.imul(this.lane2 ^ bits[1], M2)
+      let x = (Math.imul(this.lane1 ^ bits[0], M1) + ((y << 13) | (y >>> 19))) | 0
+      y = Math.imul(y ^ target ^ ((x << 18) | (x >>> 14)), M2)
+      x = (Math.imul(x ^ kind, M1) + ((y << 13) | (y >>> 19))) | 0
+      y = Math.imul(y ^ bits[3] ^ ((x << 18) | (x >>> 14)), M2)
+      x = (Math.imul(x ^ bits[2], M1) + ((y << 13) | (y >>> 19))) | 0
+      y = Math.imul(y ^ bits[5] ^ ((x << 18) | (x >>> 14)), M2)
+      x = (Math.imul(x ^ bits[4], M1) + ((y << 13) | (y >>> 19))) | 0
+      this.lane1 = x
+      this.lane2 = y ^ ((x << 18) | (x >>> 14))
+
+      handler(view)
+      if (this.left === 0 || this.foreground === 0) return
+      if (this.frontTime >= this.heap.earliest) this.refill()
+    } while (this.frontTime <= this.end)
   }
 
   /** Cancels an event. Returns whether it was pending. */
   cancel(handle: number): boolean {
-    const { slots } = this
-    const slot = slots.find(handle)
+    const slot = this.find(handle)
     if (slot < 0) return false
-    this.pending--
-    this.background -= slots.background(slot)
-    slots.drop(slot)
-    this.keys.delete(slot)
+    const state = this.words[slot * WORDS + STATE]
+    if ((state & BACKGROUND) === 0) this.foreground--
+    else this.background--
+    this.delete(slot)
+    this.payloads[slot] = null
+    this.release(slot, state)
     return true
   }
 
   clone(): EventQueue {
     const copy = new EventQueue(this.maxPending)
-    copy.slots = this.slots.clone()
-    copy.registers.now = this.registers.now
-    copy.registers.sequence = this.registers.sequence
-    if (this.tree !== null) copy.tree = this.tree.clone(copy.registers)
-    else copy.insertKeys(this.entries())
-    copy.pending = this.pending
-    copy.background = this.background
+    copy.copy(this)
+    copy.view = new EventView()
     return copy
   }
 
-  /** The keys of all pending events, in the order in which they will run. */
-  entries(): Entry[] {
-    if (this.tree === null) return this.list.entries()
-    const entries: Entry[] = []
-    this.tree.forEach((time, order, slot) => {
-      entries.push({ time, order, slot })
-    })
-    return entries.sort((x, y) => x.time - y.time || x.order - y.order)
-  }
-
-  /** Gives pending events new keys. */
-  rekey(entries: readonly Entry[]): void {
-    for (const { slot } of entries) this.keys.delete(slot)
-    this.insertKeys(entries)
-  }
-
-  private insertKeys(entries: readonly Entry[]): void {
-    const { keys, registers } = this
-    // The last comes first, so that a list finds each place early.
-    for (let i = entries.length - 1; i >= 0; i--) {
-      registers.time = entries[i].time
-      registers.order = entries[i].order
-      keys.insert(entries[i].slot)
-    }
-  }
-
-  /** Moves the keys into a tree, unless they are in one. */
-  private useTree(): EventTree {
-    if (this.tree !== null) return this.tree
-    const { registers } = this
-    const { time, order } = registers
-    const entries = this.entries()
-    this.tree = new EventTree(registers)
-    this.insertKeys(entries)
-    registers.time = time
-    registers.order = order
-    return this.tree
-  }
-
-  /** The pending events in the format of a snapshot, which does not contain the layout of the tree. */
+  /** The pending events in the format of a snapshot. */
   columns(): PendingColumns {
-    const { slots } = this
     const columns = emptyColumns()
-    for (const { time, order, slot } of this.entries()) {
+    const view = new EventView()
+    for (const slot of this.sorted()) {
+      const order = this.order(slot)
       const priority = Math.floor(order / SEQUENCES)
-      columns.time.push(time)
+      this.look(slot, view)
+      columns.time.push(view.time)
       columns.priority.push(priority)
       columns.sequence.push(order - priority * SEQUENCES)
       columns.slot.push(slot)
-      slots.toColumns(slot, columns)
+      columns.kind.push(view.kind)
+      columns.target.push(view.target)
+      columns.a.push(view.a)
+      columns.b.push(view.b)
+      columns.background.push(this.words[slot * WORDS + STATE] & BACKGROUND)
+      columns.payload.push(copyPlain(view.payload))
     }
     return columns
-  }
-
-  /** Restores row i of `columns()` into its slot. The caller sets the sequence. */
-  place(i: number, columns: PendingColumns): void {
-    const { slots, registers } = this
-    const slot = columns.slot[i]
-    slots.fromColumns(slot, i, columns, registers)
-    this.pending++
-    this.background += slots.background(slot)
-    registers.time = columns.time[i] + 0
-    registers.order = columns.priority[i] * SEQUENCES + columns.sequence[i]
-    if (slots.count > LIST_SLOTS) this.useTree()
-    this.keys.insert(slot)
   }
 }
 

@@ -1,31 +1,13 @@
 import { assert } from './errors.js'
 import type { EventView } from './event-view.js'
-import type { PendingColumns } from './pending-columns.js'
-import { copyPlain } from './plain.js'
-import type { Registers } from './registers.js'
+import { LAYOUT } from './slot-layout.js'
+
+const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET, USED, FLAGS } = LAYOUT
 
 /** A handle is generation × 2^24 + slot: 16.7 million slots, each used half a billion times and then retired. */
-const SLOTS = 2 ** 24
+const SLOTS = SLOT_MASK + 1
 export const MAX_SLOTS = SLOTS
 const MAX_GENERATION = 2 ** 29 - 1
-
-/** Flags of a slot's state. V8 folds constants of this file but not imported ones, hence the methods below. */
-const FREE = 0
-const USED = 1
-const BACKGROUND = 2
-const WITH_PAYLOAD = 4
-
-/**
- * A slot has 32 bytes, 8 words or 4 doubles, so that it fits in one cache line: kind, target, a (a double), b (a
- * double), generation, state. A free slot stores the next free one in place of its kind.
- */
-const KIND = 0
-const TARGET = 1
-const GENERATION = 6
-const STATE = 7
-const A = 1
-const B = 2
-
 const FIRST_CAPACITY = 64
 
 /**
@@ -33,187 +15,110 @@ const FIRST_CAPACITY = 64
  * with each use, so no two events of a run have the same handle.
  */
 export class EventSlots {
-  doubles: Float64Array
-  words: Int32Array
-  payloads: unknown[]
+  doubles = new Float64Array(DOUBLES * FIRST_CAPACITY)
+  words = new Int32Array(this.doubles.buffer)
+  payloads: unknown[] = new Array(FIRST_CAPACITY).fill(null)
   /** Number of slots that were ever used. Their indices are below it. */
   count = 0
-  /** First free slot, or -1. A free slot stores the next one in its KIND. */
-  private free = -1
-
-  constructor(capacity: number = FIRST_CAPACITY) {
-    this.doubles = new Float64Array(4 * capacity)
-    this.words = new Int32Array(this.doubles.buffer)
-    this.payloads = new Array(capacity).fill(null)
-  }
+  /** First slot of the list of free ones, or -1. */
+  free = -1
 
   /** Size of the arrays in bytes. A reference to a payload counts as eight. */
   get bytes(): number {
     return this.doubles.byteLength + 8 * this.payloads.length
   }
 
-  /** Returns a free slot with its new generation. Throws KernelAssertionError when all 2^24 are used up. */
-  take(): number {
-    const slot = this.free
-    if (slot < 0) return this.takeNew()
-    const words = this.words
-    const word = slot << 3
-    this.free = words[word | KIND]
-    words[word | GENERATION]++
-    return slot
-  }
-
-  private takeNew(): number {
+  /** Makes a new slot the only free one. Throws KernelAssertionError when all 2^24 are used up. */
+  protected addSlot(): void {
     assert(this.count < SLOTS, 'slots are not used up')
     if (this.count === this.payloads.length) this.grow()
-    const slot = this.count++
-    this.words[(slot << 3) | GENERATION] = 1
-    return slot
+    this.free = this.count++
+    this.words[this.free * WORDS + NEXT] = -1
   }
 
-  /** Fills a slot. a and b are in the registers, because doubles as arguments would be boxed. */
-  fill(slot: number, kind: number, target: number, payload: unknown, background: number, registers: Registers): void {
-    const word = slot << 3
-    const double = slot << 2
-    const { words, doubles } = this
-    words[word | KIND] = kind
-    words[word | TARGET] = target
-    // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
-    doubles[double | A] = registers.a + 0
-    doubles[double | B] = registers.b + 0
-    if (payload === null) {
-      words[word | STATE] = USED + BACKGROUND * background
-    } else {
-      this.payloads[slot] = payload
-      words[word | STATE] = USED + WITH_PAYLOAD + BACKGROUND * background
-    }
-  }
-
-  /** Copies a slot into the view, except its time, and frees it. Returns 1 for a background event, otherwise 0. */
-  takeOut(slot: number, view: EventView): number {
-    const word = slot << 3
-    const double = slot << 2
-    const { words, doubles } = this
-    const state = words[word | STATE]
-    view.kind = words[word | KIND]
-    view.target = words[word | TARGET]
-    view.a = doubles[double | A]
-    view.b = doubles[double | B]
-    if ((state & WITH_PAYLOAD) === 0) {
-      view.payload = null
-    } else {
-      view.payload = this.payloads[slot]
-      this.payloads[slot] = null
-    }
-    words[word | STATE] = FREE
-    if (words[word | GENERATION] < MAX_GENERATION) {
-      words[word | KIND] = this.free
-      this.free = slot
-    }
-    return (state >> 1) & 1
-  }
-
-  /** Copies a slot into the view, except its time. */
-  look(slot: number, view: EventView): void {
-    view.kind = this.words[(slot << 3) | KIND]
-    view.target = this.words[(slot << 3) | TARGET]
-    view.a = this.doubles[(slot << 2) | A]
-    view.b = this.doubles[(slot << 2) | B]
-    view.payload = this.payloads[slot]
-  }
-
-  /** Returns 1 for a background event, otherwise 0. */
-  background(slot: number): number {
-    return (this.words[(slot << 3) | STATE] >> 1) & 1
-  }
-
-  /** Frees a slot, and drops its payload. */
-  drop(slot: number): void {
-    if ((this.words[(slot << 3) | STATE] & WITH_PAYLOAD) !== 0) this.payloads[slot] = null
-    this.release(slot)
-  }
-
-  /** Frees a slot without a payload. */
-  release(slot: number): void {
-    const word = slot << 3
-    const words = this.words
-    words[word | STATE] = FREE
-    if (words[word | GENERATION] >= MAX_GENERATION) return
-    words[word | KIND] = this.free
+  /** Frees a slot that has this state, and no payload. */
+  protected release(slot: number, state: number): void {
+    const { words } = this
+    const generation = state & ~FLAGS
+    words[slot * WORDS + STATE] = generation
+    // All bits of the last generation are set.
+    if (generation === ~FLAGS) return
+    words[slot * WORDS + NEXT] = this.free
     this.free = slot
   }
 
-  handle(slot: number): number {
-    return this.words[(slot << 3) | GENERATION] * SLOTS + slot
+  /** Copies a slot into the view. */
+  look(slot: number, view: EventView): void {
+    const { words, doubles } = this
+    view.time = doubles[slot * DOUBLES + TIME]
+    view.kind = words[slot * WORDS + KIND]
+    view.target = words[slot * WORDS + TARGET]
+    view.a = doubles[slot * DOUBLES + A]
+    view.b = doubles[slot * DOUBLES + B]
+    view.payload = this.payloads[slot]
+  }
+
+  order(slot: number): number {
+    return this.doubles[slot * DOUBLES + ORDER]
+  }
+
+  /** Returns -1 if the event of `slot` runs before that of `other`, otherwise 1. */
+  compare(slot: number, other: number): number {
+    const { doubles } = this
+    const later = doubles[slot * DOUBLES + TIME] - doubles[other * DOUBLES + TIME]
+    return later < 0 || (later === 0 && this.order(slot) < this.order(other)) ? -1 : 1
   }
 
   /** The slot of a pending event, or -1 if the handle's event has run, was cancelled or never existed. */
   find(handle: number): number {
-    const slot = handle & (SLOTS - 1)
-    if (slot >= this.count || this.handle(slot) !== handle) return -1
-    return this.words[(slot << 3) | STATE] === FREE ? -1 : slot
+    const slot = handle & SLOT_MASK
+    if (slot >= this.count) return -1
+    const state = this.words[slot * WORDS + STATE]
+    return (state & USED) !== 0 && (state >>> 3) * SLOTS + slot === handle ? slot : -1
   }
 
-  clone(): EventSlots {
-    const copy = new EventSlots(0)
-    copy.doubles = this.doubles.slice()
-    copy.words = new Int32Array(copy.doubles.buffer)
-    copy.payloads = this.payloads.slice()
-    copy.count = this.count
-    copy.free = this.free
-    return copy
+  /** The slots of all pending events, by number. */
+  protected used(): number[] {
+    const used: number[] = []
+    for (let slot = 0; slot < this.count; slot++) if ((this.words[slot * WORDS + STATE] & USED) !== 0) used.push(slot)
+    return used
   }
 
-  /** Appends a slot to the columns of a snapshot. */
-  toColumns(slot: number, columns: PendingColumns): void {
-    const word = slot << 3
-    columns.kind.push(this.words[word | KIND])
-    columns.target.push(this.words[word | TARGET])
-    columns.a.push(this.doubles[(slot << 2) | A])
-    columns.b.push(this.doubles[(slot << 2) | B])
-    columns.background.push(this.background(slot))
-    columns.payload.push(copyPlain(this.payloads[slot]))
+  /** Appends the slots of the list that begins with `first` to an array, and returns the array. */
+  appendList(first: number, all: number[]): number[] {
+    for (let slot = first; slot >= 0; slot = this.words[slot * WORDS + NEXT]) all.push(slot)
+    return all
   }
 
-  /** Restores a slot from row i of the columns. */
-  fromColumns(slot: number, i: number, columns: PendingColumns, registers: Registers): void {
-    registers.a = columns.a[i]
-    registers.b = columns.b[i]
-    this.fill(slot, columns.kind[i], columns.target[i], copyPlain(columns.payload[i]), columns.background[i], registers)
+  protected copySlots(from: EventSlots): void {
+    this.doubles = from.doubles.slice()
+    this.words = new Int32Array(this.doubles.buffer)
+    this.payloads = from.payloads.slice()
   }
 
   /** The generation of every slot that was ever used. */
   generations(): number[] {
-    return Array.from({ length: this.count }, (_, slot) => this.words[(slot << 3) | GENERATION])
+    return Array.from({ length: this.count }, (_, slot) => this.words[slot * WORDS + STATE] >>> 3)
   }
 
-  /** The free slots, in the order in which they will be used. */
-  freeList(): number[] {
-    const list: number[] = []
-    for (let slot = this.free; slot >= 0; slot = this.words[(slot << 3) | KIND]) list.push(slot)
-    return list
-  }
-
-  /** Restores slots with these generations and none in use. `free` has the order in which they will be used. */
-  static restore(generations: readonly number[], free: readonly number[]): EventSlots {
-    const slots = new EventSlots(Math.max(FIRST_CAPACITY, generations.length))
-    slots.count = generations.length
-    for (let slot = 0; slot < generations.length; slot++) {
-      const generation = generations[slot]
+  /**
+   * Restores slots with these generations and none in use. The next events get the slots of `pending` with their
+   * generations, and later ones get the slots of `free`.
+   */
+  restoreSlots(generations: readonly number[], pending: readonly number[], free: readonly number[]): void {
+    for (const generation of generations) {
       assert(Number.isInteger(generation) && generation >= 1 && generation <= MAX_GENERATION, 'a generation in range')
-      slots.words[(slot << 3) | GENERATION] = generation
+      this.addSlot()
+      this.words[this.free * WORDS + STATE] = generation << 3
     }
-    for (let i = free.length - 1; i >= 0; i--) {
-      assert(Number.isInteger(free[i]) && free[i] >= 0 && free[i] < slots.count, 'a free slot in range')
-      slots.words[(free[i] << 3) | KIND] = slots.free
-      slots.free = free[i]
-    }
-    return slots
+    this.free = -1
+    for (const slot of pending) this.words[slot * WORDS + STATE] -= 1 << 3
+    for (const slot of pending.concat(free).reverse()) this.release(slot, this.words[slot * WORDS + STATE])
   }
 
   private grow(): void {
     const capacity = Math.min(SLOTS, 2 * this.payloads.length)
-    const doubles = new Float64Array(4 * capacity)
+    const doubles = new Float64Array(DOUBLES * capacity)
     doubles.set(this.doubles)
     this.doubles = doubles
     this.words = new Int32Array(doubles.buffer)

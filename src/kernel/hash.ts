@@ -2,6 +2,7 @@ const SEED_1 = 0x243f6a88
 const SEED_2 = 0x85a308d3 | 0
 const MULTIPLIER_1 = 0x9e3779b1 | 0
 const MULTIPLIER_2 = 0x85ebca77 | 0
+export const MULTIPLIERS = [MULTIPLIER_1, MULTIPLIER_2] as const
 const imul = Math.imul
 const double = new Float64Array(1)
 const doubleWords = new Int32Array(double.buffer)
@@ -17,7 +18,9 @@ export class Hash64 {
   readonly lanes: Int32Array
 
   constructor(lane1: number = SEED_1, lane2: number = SEED_2) {
-    this.lanes = Int32Array.of(lane1, lane2)
+    this.lanes = new Int32Array(2)
+    this.lanes[0] = lane1
+    this.lanes[1] = lane2
   }
 
   /** Adds two 32-bit integers. */
@@ -31,24 +34,8 @@ export class Hash64 {
 
   /** Adds the eight words of an event as `pair` does: two from `clock`, and six from `words` at `at`. */
   event(clock: Int32Array, words: Int32Array, at: number): void {
-    const lanes = this.lanes
-    let x = lanes[0]
-    let y = lanes[1]
-    // V8 does not unroll loops.
-    y = imul(y ^ clock[1], MULTIPLIER_2)
-    x = (imul(x ^ clock[0], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
-    y ^= (x << 18) | (x >>> 14)
-    y = imul(y ^ words[at + 1], MULTIPLIER_2)
-    x = (imul(x ^ words[at], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
-    y ^= (x << 18) | (x >>> 14)
-    y = imul(y ^ words[at + 3], MULTIPLIER_2)
-    x = (imul(x ^ words[at + 2], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
-    y ^= (x << 18) | (x >>> 14)
-    y = imul(y ^ words[at + 5], MULTIPLIER_2)
-    x = (imul(x ^ words[at + 4], MULTIPLIER_1) + ((y << 13) | (y >>> 19))) | 0
-    y ^= (x << 18) | (x >>> 14)
-    lanes[0] = x
-    lanes[1] = y
+    this.pair(clock[0], clock[1])
+    for (let i = at; i < at + 6; i += 2) this.pair(words[i], words[i + 1])
   }
 
   /** Adds the 64 bits of a double. -0 differs from 0, and all NaNs are equal. */

@@ -1,29 +1,37 @@
 import { assert, KernelLimitError } from './errors.js'
-import type { Entry } from './event-list.js'
 import { type EventQueue, MAX_TIME } from './event-queue.js'
 import { EventView } from './event-view.js'
 
 /** Returns by how many µs a pending event is delayed; 0 leaves it in place. */
 export type ShiftBy = (kind: number, target: number, a: number, b: number, payload: unknown, time: number) => number
 
-/** Delays pending events of a queue. Returns those that moved with their new times, in their previous order. */
-export function shifted(queue: EventQueue, by: ShiftBy): Entry[] {
-  const { slots, pending, registers } = queue
-  const sequence = registers.sequence
+/** Delays pending events of a queue, and adds their new times to its fingerprint. Returns the number that moved. */
+export function shift(queue: EventQueue, by: ShiftBy): number {
+  const { foreground, background, sequence } = queue
   const view = new EventView()
-  const moved: Entry[] = []
-  for (const entry of queue.entries()) {
-    const { time, slot } = entry
-    slots.look(slot, view)
+  const slots = queue.sorted()
+  const times: number[] = []
+  const moved: number[] = []
+  for (let i = 0; i < slots.length; i++) {
+    queue.look(slots[i], view)
+    const { time } = view
     const delay = by(view.kind, view.target, view.a, view.b, view.payload, time)
-    if (delay === 0) continue
-    if (!(Number.isInteger(delay) && delay > 0 && delay <= MAX_TIME - time)) refuseShift(time, delay)
-    entry.time += delay
-    moved.push(entry)
+    if (!(Number.isInteger(delay) && delay >= 0 && delay <= MAX_TIME - time)) refuseShift(time, delay)
+    times.push(time + delay)
+    if (delay > 0) moved.push(i)
   }
-  assert(queue.pending === pending && registers.sequence === sequence, 'a shift that neither schedules nor cancels')
-  queue.rekey(moved)
-  return moved
+  const isSame = queue.foreground === foreground && queue.background === background && queue.sequence === sequence
+  assert(isSame, 'a shift that neither schedules nor cancels')
+  if (moved.length > 0) queue.retime(slots, times)
+  const history = queue.history()
+  history.number(queue.now)
+  history.pair(moved.length, 0)
+  for (const i of moved) {
+    history.number(queue.order(slots[i]))
+    history.number(times[i])
+  }
+  queue.setHistory(history)
+  return moved.length
 }
 
 function refuseShift(time: number, delay: number): never {

@@ -1,17 +1,22 @@
-import { assert, KernelAssertionError, KernelLimitError } from './errors.js'
-import { EventQueue, MAX_TIME } from './event-queue.js'
-import { type EventHandler, EventView } from './event-view.js'
-import { Hash64 } from './hash.js'
+import { assert, KernelLimitError } from './errors.js'
+import { EventQueue, MAX_TIME, NUMBERS } from './event-queue.js'
+import { MAX_SLOTS } from './event-slots.js'
+import type { EventHandler } from './event-view.js'
 import { freezePlain } from './plain.js'
-import { type ShiftBy, shifted } from './shift.js'
+import { type ShiftBy, shift } from './shift.js'
 import { type KernelSnapshot, queueOf } from './snapshot.js'
 import { NO_TRACE, type Trace } from './trace.js'
 
 const MAX_EVENTS = Number.MAX_SAFE_INTEGER
 const DEFAULT_MAX_PENDING = 2 ** 22
-/** Turns the time of an event into two 32-bit words. */
-const clock = new Float64Array(1)
-const clockWords = new Int32Array(clock.buffer)
+/**
+ * Calls of `dispatch` alternate between this many events and one. V8 makes slower code for a loop that is running, and
+ * replaces it only if some calls return without repeating the loop.
+ */
+const BATCH = 256
+// V8 folds the constants of this file, but not imported ones.
+const numbers = NUMBERS
+const SLOTS = MAX_SLOTS
 
 export interface SimulationOptions {
   /**
@@ -58,12 +63,8 @@ export type StopReason = 'empty' | 'background' | 'time' | 'events' | 'condition
 export class Simulation {
   readonly maxEvents: number
   readonly #trace: Trace
-  readonly #telling: number
-  readonly #freezing: number
-  readonly #view = new EventView()
+  readonly #freezing: boolean
   #queue: EventQueue
-  #hash = new Hash64()
-  #dispatched = 0
   #running = false
 
   constructor(options: SimulationOptions = {}) {
@@ -74,29 +75,28 @@ export class Simulation {
       })
     }
     this.#trace = options.trace ?? NO_TRACE
-    this.#telling = this.#trace.event ? 1 : 0
-    this.#freezing = options.freezePayloads === true ? 1 : 0
+    this.#freezing = options.freezePayloads === true
     this.#queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
   }
 
   /** Simulated time in µs. */
   get now(): number {
-    return this.#queue.registers.now
+    return this.#queue.now
   }
 
   /** Number of events dispatched since the beginning of the run. */
   get dispatched(): number {
-    return this.#dispatched
+    return this.#queue.dispatched
   }
 
   /** Number of pending events, foreground and background. */
   get pending(): number {
-    return this.#queue.pending
+    return this.#queue.foreground + this.#queue.background
   }
 
   /** Number of pending events that keep the run alive. */
   get foreground(): number {
-    return this.#queue.pending - this.#queue.background
+    return this.#queue.foreground
   }
 
   get maxPending(): number {
@@ -111,14 +111,12 @@ export class Simulation {
    * lower priority (-128 to 127) runs first, then the one scheduled first. Throws KernelLimitError.
    */
   schedule(at: number, kind: number, target: number, a = 0, b = 0, payload: unknown = null, priority = 0): number {
+    if (payload !== null && this.#freezing) freezePlain(payload)
     const queue = this.#queue
-    const registers = queue.registers
-    registers.time = +at
-    registers.a = +a
-    registers.b = +b
-    if (this.#freezing === 1) freezePlain(payload)
-    queue.insert(kind, target, payload, priority, 0)
-    return registers.handle
+    numbers[0] = at
+    numbers[1] = a
+    numbers[2] = b
+    return queue.insert(kind, target, payload, priority, 0) + queue.generation * SLOTS
   }
 
   /** Like `schedule`, for an event that does not keep the run alive: a heartbeat, a probe. */
@@ -131,19 +129,17 @@ export class Simulation {
     payload: unknown = null,
     priority = 0,
   ): number {
+    if (payload !== null && this.#freezing) freezePlain(payload)
     const queue = this.#queue
-    const registers = queue.registers
-    registers.time = +at
-    registers.a = +a
-    registers.b = +b
-    if (this.#freezing === 1) freezePlain(payload)
-    queue.insert(kind, target, payload, priority, 1)
-    return registers.handle
+    numbers[0] = at
+    numbers[1] = a
+    numbers[2] = b
+    return queue.insert(kind, target, payload, priority, 1) + queue.generation * SLOTS
   }
 
   /** Takes the next sequence number, for an event that may be scheduled later by `scheduleReserved`. */
   reserve(): number {
-    return this.#queue.registers.sequence++
+    return this.#queue.sequence++
   }
 
   /**
@@ -151,15 +147,15 @@ export class Simulation {
    * runs as if it had been scheduled when the number was taken. `at` must be after `now`.
    */
   scheduleReserved(sequence: number, at: number, kind: number, target: number, a = 0, b = 0): number {
-    const { registers } = this.#queue
-    const next = registers.sequence
+    const queue = this.#queue
+    const next = queue.sequence
     assert(Number.isInteger(sequence) && sequence >= 0 && sequence < next, 'a sequence number that was reserved')
     assert(at !== this.now, 'a reserved event that is not at the present time')
-    registers.sequence = sequence
+    queue.sequence = sequence
     try {
       return this.schedule(at, kind, target, a, b)
     } finally {
-      registers.sequence = next
+      queue.sequence = next
     }
   }
 
@@ -169,7 +165,7 @@ export class Simulation {
   }
 
   isPending(handle: number): boolean {
-    return this.#queue.slots.find(handle) >= 0
+    return this.#queue.find(handle) >= 0
   }
 
   /**
@@ -182,14 +178,7 @@ export class Simulation {
    * an event beyond the last time; no event has moved in that case.
    */
   shift(by: ShiftBy): number {
-    const moved = shifted(this.#queue, by)
-    this.#hash.number(this.now)
-    this.#hash.pair(moved.length, 0)
-    for (const { time, order } of moved) {
-      this.#hash.number(order)
-      this.#hash.number(time)
-    }
-    return moved.length
+    return shift(this.#queue, by)
   }
 
   /**
@@ -201,23 +190,23 @@ export class Simulation {
   run(handler: EventHandler, until: Until = {}): StopReason {
     const end = +(until.time ?? MAX_TIME)
     const when = until.when
-    const counted = this.#dispatched + (until.events ?? MAX_EVENTS)
+    const counted = this.#queue.dispatched + (until.events ?? MAX_EVENTS)
     const last = Math.min(counted, this.maxEvents)
     this.#enter(until)
     try {
       const queue = this.#queue
-      while (queue.pending > queue.background) {
-        const slot = queue.next()
-        const time = queue.registers.next
-        if (time > end) return this.#stopAt(end)
-        if (this.#dispatched >= last) {
+      const traced = tracing(handler, this.#trace)
+      for (let batch = BATCH; queue.foreground > 0; batch = BATCH + 1 - batch) {
+        queue.prepare()
+        if (queue.frontTime > end) return this.#stopAt(end)
+        if (queue.dispatched >= last) {
           if (counted <= this.maxEvents) return 'events'
           throw this.#eventsError()
         }
-        this.#dispatch(slot, handler)
+        queue.dispatch(traced, when ? 1 : Math.min(batch, last - queue.dispatched), end)
         if (when?.()) return 'condition'
       }
-      return queue.pending > 0 ? 'background' : 'empty'
+      return queue.background > 0 ? 'background' : 'empty'
     } finally {
       this.#running = false
     }
@@ -227,10 +216,10 @@ export class Simulation {
   step(handler: EventHandler): boolean {
     this.#enter({})
     try {
-      const slot = this.#queue.next()
-      if (slot < 0) return false
-      if (this.#dispatched >= this.maxEvents) throw this.#eventsError()
-      this.#dispatch(slot, handler)
+      if (this.pending === 0) return false
+      if (this.#queue.dispatched >= this.maxEvents) throw this.#eventsError()
+      this.#queue.prepare()
+      this.#queue.dispatch(tracing(handler, this.#trace), 1, 0)
       return true
     } finally {
       this.#running = false
@@ -242,23 +231,24 @@ export class Simulation {
    * every `shift`, in order.
    */
   fingerprint(): string {
-    return this.#hash.digest()
+    return this.#queue.history().digest()
   }
 
   /** The whole kernel as JSON-safe data. Throws KernelAssertionError if a pending payload is not JSON-safe. */
   snapshot(): KernelSnapshot {
     const queue = this.#queue
+    const { lanes } = queue.history()
     return {
       version: 2,
       now: this.now,
-      dispatched: this.#dispatched,
-      sequence: queue.registers.sequence,
-      lanes: [this.#hash.lanes[0], this.#hash.lanes[1]],
+      dispatched: this.#queue.dispatched,
+      sequence: queue.sequence,
+      lanes: [lanes[0], lanes[1]],
       maxEvents: this.maxEvents,
       maxPending: queue.maxPending,
       pending: queue.columns(),
-      generations: queue.slots.generations(),
-      free: queue.slots.freeList(),
+      generations: queue.generations(),
+      free: queue.appendList(queue.free, []),
     }
   }
 
@@ -272,8 +262,6 @@ export class Simulation {
     const simulation = new Simulation({ ...options, maxEvents, maxPending })
     assert(Number.isSafeInteger(now) && now >= 0, 'a time that is a whole number of µs')
     assert(Number.isSafeInteger(dispatched) && dispatched >= 0, 'a count of events')
-    simulation.#dispatched = dispatched
-    simulation.#hash = new Hash64(snapshot.lanes[0], snapshot.lanes[1])
     simulation.#queue = queueOf(snapshot)
     return simulation
   }
@@ -281,33 +269,8 @@ export class Simulation {
   /** A copy in memory that continues exactly like this simulation. It shares only payloads, which never change. */
   fork(options: RestoreOptions = {}): Simulation {
     const copy = new Simulation({ ...options, maxEvents: this.maxEvents, maxPending: this.maxPending })
-    copy.#dispatched = this.#dispatched
-    copy.#hash = new Hash64(this.#hash.lanes[0], this.#hash.lanes[1])
     copy.#queue = this.#queue.clone()
     return copy
-  }
-
-  #dispatch(slot: number, handler: EventHandler): void {
-    const queue = this.#queue
-    const view = this.#view
-    const registers = queue.registers
-    const time = registers.next
-    if (time < registers.now) throw new KernelAssertionError('kernel invariant broken: time must not go back')
-    registers.now = time
-    view.time = time
-    this.#dispatched++
-    clock[0] = time
-    this.#hash.event(clockWords, queue.slots.words, slot << 3)
-    queue.remove(slot, view)
-    if (this.#telling === 1) this.#tell(view)
-    // `call` keeps V8 from inlining the handler here. It compiles the handler separately, and inlines `schedule` into
-    // it.
-    handler.call(undefined, view)
-  }
-
-  #tell(view: EventView): void {
-    const { kind, target, a, b } = view
-    this.#trace.record(view.time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
   }
 
   #enter(until: Until): void {
@@ -328,7 +291,7 @@ export class Simulation {
   }
 
   #stopAt(end: number): StopReason {
-    this.#queue.registers.now = end
+    this.#queue.now = end
     return 'time'
   }
 
@@ -337,5 +300,15 @@ export class Simulation {
       maxEvents: this.maxEvents,
       now: this.now,
     })
+  }
+}
+
+/** A handler that first records the event, if the trace wants events. */
+function tracing(handler: EventHandler, trace: Trace): EventHandler {
+  if (!trace.event) return handler
+  return event => {
+    const { time, kind, target, a, b } = event
+    trace.record(time, 'event', 'kernel', 'dispatch', { kind, target, a, b })
+    handler(event)
   }
 }

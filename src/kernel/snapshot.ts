@@ -1,7 +1,8 @@
 import { assert } from './errors.js'
-import { EventQueue, MAX_PRIORITY, MIN_PRIORITY } from './event-queue.js'
-import { EventSlots } from './event-slots.js'
+import { EventQueue, MAX_PRIORITY, MIN_PRIORITY, NUMBERS } from './event-queue.js'
+import { Hash64 } from './hash.js'
 import type { PendingColumns } from './pending-columns.js'
+import { copyPlain } from './plain.js'
 
 /** The complete state of a kernel as JSON-safe data. Equal histories give equal snapshots. */
 export interface KernelSnapshot {
@@ -26,10 +27,11 @@ export function queueOf(snapshot: KernelSnapshot): EventQueue {
   assert(isInt32(snapshot.lanes[0]) && isInt32(snapshot.lanes[1]), 'a fingerprint of two 32-bit integers')
   assert(Number.isSafeInteger(sequence) && sequence >= 0, 'a sequence number')
   for (const column of Object.values(pending)) assert(column.length === count, 'columns of equal length')
-  const queue = new EventQueue(snapshot.maxPending)
-  queue.slots = EventSlots.restore(generations, free)
   const taken = new Uint8Array(generations.length)
-  for (const slot of free) assert(taken[slot]++ === 0, 'a slot that is listed as free once')
+  for (const slot of free) {
+    assert(Number.isInteger(slot) && slot >= 0 && slot < taken.length, 'a free slot in range')
+    assert(taken[slot]++ === 0, 'a slot that is listed as free once')
+  }
   for (let i = 0; i < count; i++) {
     const slot = pending.slot[i]
     assert(taken[slot]++ === 0, 'a slot that has one event or is free')
@@ -38,10 +40,21 @@ export function queueOf(snapshot: KernelSnapshot): EventQueue {
     assert(isInt32(pending.kind[i]) && isInt32(pending.target[i]), 'kind and target that are 32-bit integers')
     assert(Number.isFinite(pending.a[i]) && Number.isFinite(pending.b[i]), 'finite a and b')
     assert(pending.priority[i] >= MIN_PRIORITY && pending.priority[i] <= MAX_PRIORITY, 'a priority in range')
-    queue.place(i, pending)
   }
-  queue.registers.now = now
-  queue.registers.sequence = sequence
+  const queue = new EventQueue(snapshot.maxPending)
+  queue.restoreSlots(generations, pending.slot, free)
+  queue.setHistory(new Hash64(snapshot.lanes[0], snapshot.lanes[1]))
+  queue.counted = snapshot.dispatched
+  queue.now = now
+  for (let i = 0; i < count; i++) {
+    NUMBERS[0] = pending.time[i]
+    NUMBERS[1] = pending.a[i]
+    NUMBERS[2] = pending.b[i]
+    queue.sequence = pending.sequence[i]
+    const payload = copyPlain(pending.payload[i])
+    queue.insert(pending.kind[i], pending.target[i], payload, pending.priority[i], pending.background[i] & 1)
+  }
+  queue.sequence = sequence
   return queue
 }
 

@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { EventTree } from '../../src/kernel/event-tree.js'
 import { Simulation } from '../../src/kernel/index.js'
 import { type OracleEvent, SortedQueue } from './sorted-queue.js'
 
@@ -14,7 +13,7 @@ type Op =
 
 const schedule = fc.record({
   op: fc.constant('schedule' as const),
-  // Those of hours and years have blurred keys in the tree, those of 0.1 s repeat.
+  // Those of hours and years are beyond the buckets, those of 0.1 s repeat.
   delay: fc.oneof(
     fc.constantFrom(0, 100_000, 3_600_000_000),
     fc.integer({ min: 0, max: 5 }),
@@ -118,7 +117,7 @@ describe('events run in the order of time, priority and sequence', () => {
     )
   })
 
-  it('as a sorted array has them, before, while and after the keys move from the list to the tree', () => {
+  it('as a sorted array has them, before, while and after the queue gets buckets', () => {
     const filling = fc.array(schedule, { minLength: 28, maxLength: 70 })
     fc.assert(
       fc.property(filling, ops, ops, (first, second, third) => compare([...first, ...second, ...third] as Op[])),
@@ -161,59 +160,6 @@ describe('events run in the order of time, priority and sequence', () => {
     const order: number[] = []
     simulation.run(event => order.push(event.kind))
     expect(order).toEqual([3, 5, 0, 2, 1, 4])
-  })
-
-  it('in the tree, at every scale of time from µs to years, while the clock passes through all of them', () => {
-    let state = 1
-    const below = (n: number) => {
-      state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
-      return Math.floor((state / 2 ** 32) * n)
-    }
-    const pending = 300
-    const tree = new EventTree()
-    const scales = [1, 3, 1000, 1e6, 1e9, 2 ** 30, 2 ** 31, 2 ** 34, 1e12, 1e14]
-    const times = new Map<number, [time: number, order: number]>()
-    let wrong = 0
-    let order = 0
-    let now = 0
-    const put = (slot: number, time: number) => {
-      tree.registers.time = time
-      tree.registers.order = order
-      times.set(slot, [time, order++])
-      tree.insert(slot)
-    }
-    // Slots not in sequence, so that the tree grows under those that are in it.
-    for (let i = 0; i < pending; i++) put((i * 7) % 1000, below(scales[i % scales.length]))
-    for (let i = 0; i < 60_000; i++) {
-      // Some thousand steps among microseconds, then among days, and so on: the base is left behind and follows.
-      const scale = scales[Math.floor(i / 2000) % scales.length]
-      const slot = tree.top()
-      const [time, rank] = times.get(slot)!
-      if (time < now || tree.registers.next !== time) wrong++
-      if (i % 50 === 0) {
-        for (const [otherTime, otherRank] of times.values()) {
-          if (otherTime < time || (otherTime === time && otherRank < rank)) wrong++
-        }
-      }
-      now = time
-      tree.remove(slot)
-      times.delete(slot)
-      if (i % 3 === 0) {
-        // Deleted while the removed entry is still in the tree.
-        const other = times.keys().next().value!
-        times.delete(other)
-        tree.delete(other)
-        put(other, now + below(scale))
-      }
-      put(slot, now + below(scale))
-    }
-    let left = 0
-    tree.forEach((time, rank, slot) => {
-      const known = times.get(slot)
-      if (known?.[0] !== time || known[1] !== rank) wrong++
-      left++
-    })
-    expect([wrong, left]).toEqual([0, pending])
   })
 })
 
