@@ -2,6 +2,7 @@ import { shapeFor } from './calendar-shape.js'
 import { EventHeap } from './event-heap.js'
 import { EventSlots } from './event-slots.js'
 import { LAYOUT } from './slot-layout.js'
+import { Ties } from './ties.js'
 
 const { SLOT_MASK, DOUBLES, TIME, ORDER, WORDS, NEXT } = LAYOUT
 const NEVER = Number.POSITIVE_INFINITY
@@ -12,9 +13,11 @@ const MOST_STEPS = 24
 /** The cost of an event in the heap, in steps through a list. */
 const HEAP_STEPS = 8
 /** Up to this many pending events need no buckets. */
-const FEW = 20
+const FEW = 8
+/** A short run ends before it takes this many steps, and never pays for buckets. */
+const LEAST_ALLOWANCE = 2048
 /** The mean number of steps for an event above which the shape is chosen again, without buckets and with them. */
-const LIST_TOLERANCE = 4
+const LIST_TOLERANCE = 2.5
 const TOLERANCE = 0.4
 
 /**
@@ -24,7 +27,7 @@ const TOLERANCE = 0.4
  * - The front is a sorted list of events before `limit`. With few events it is all there is.
  * - Buckets of equal width cover the time from `limit` to `horizon`, as a ring. Each is a sorted list. The first that
  *   has events becomes the front when that is empty.
- * - The heap has events that were beyond the horizon or met a long list. So many equal times cost O(log n) each.
+ * - The heap has events that were beyond the horizon or met a long list.
  *
  * The shape affects only speed, and is not part of a snapshot.
  */
@@ -48,10 +51,11 @@ export class EventCalendar extends EventSlots {
   private cursor = 0
   private filled = 0
   /** Steps that may be taken between two reviews of the shape, those left, and the sequence number at the last. */
-  private allowance = 256
-  private credit = 256
+  private allowance = LEAST_ALLOWANCE
+  private credit = LEAST_ALLOWANCE
   private reviewed = -0
   protected heap = new EventHeap(this)
+  private ties = new Ties(this)
 
   override get bytes(): number {
     return super.bytes + this.table.byteLength + 8 * this.heap.items.length
@@ -151,10 +155,10 @@ export class EventCalendar extends EventSlots {
 
   /** Takes the state of another calendar, including the fields of a subclass, and shares no array with it. */
   protected copy(from: this): void {
-    const { heap } = this
+    const { heap, ties } = this
     heap.items = from.heap.items.slice()
     heap.earliest = from.heap.earliest
-    Object.assign(this, from, { heap, table: from.table.slice() })
+    Object.assign(this, from, { heap, ties, table: from.table.slice() })
     this.copySlots(from)
   }
 
@@ -165,15 +169,17 @@ export class EventCalendar extends EventSlots {
     let before = -1
     let after = first
     let steps = 0
+    let passed = -1
     do {
-      const other = after & SLOT_MASK
+      let other = after & SLOT_MASK
       const otherTime = doubles[other * DOUBLES + TIME]
-      if (otherTime >= time && (otherTime > time || doubles[other * DOUBLES + ORDER] > doubles[slot * DOUBLES + ORDER]))
-        break
+      if (otherTime > time || (otherTime === time && this.order(other) > this.order(slot))) break
+      if (otherTime === passed) other = this.ties.skip(other, slot) & SLOT_MASK
+      else if (otherTime < time) this.credit--
+      passed = otherTime
       before = other * WORDS + NEXT
       after = words[before]
     } while (++steps < MOST_STEPS && after >= 0)
-    this.credit -= steps
     if (steps === MOST_STEPS) {
       this.overflow(slot)
       return first
@@ -181,6 +187,7 @@ export class EventCalendar extends EventSlots {
     words[slot * WORDS + NEXT] = after
     if (before < 0) return slot
     words[before] = slot
+    if (passed === time) this.ties.note(slot)
     return first
   }
 
@@ -269,7 +276,7 @@ export class EventCalendar extends EventSlots {
     const tolerance = this.mask < 0 ? LIST_TOLERANCE : TOLERANCE
     if (this.allowance > tolerance * (sequence - this.reviewed)) this.reshape()
     this.reviewed = sequence
-    this.allowance = 256 + 16 * this.count
+    this.allowance = LEAST_ALLOWANCE + 16 * this.count
     this.credit = this.allowance
   }
 
@@ -301,6 +308,7 @@ export class EventCalendar extends EventSlots {
     this.setFront(-1)
     this.filled = 0
     this.heap.clear()
+    this.ties.clear()
     for (let i = slots.length - 1; i >= 0; i--) {
       this.credit = MOST_STEPS + HEAP_STEPS
       this.enter(slots[i], this.doubles[slots[i] * DOUBLES + TIME])

@@ -92,6 +92,18 @@ describe('the calendar queue', () => {
     expect(queue.filled).toBeGreaterThan(700)
   })
 
+  it('keeps 1,000 events with a constant delay out of the heap', () => {
+    const queue = new EventQueue(1000)
+    const put = () => {
+      NUMBERS.set([queue.now + 500, 0, 0])
+      queue.insert(0, 0, null, 0, 0)
+    }
+    for (let i = 0; i < 1000; i++) put()
+    queue.prepare()
+    queue.dispatch(put, 10_500, MAX_TIME)
+    expect([queue.now, queue.heap.items.length]).toEqual([5500, 0])
+  })
+
   it('adds an event to the fingerprint as Hash64 does', () => {
     const simulation = new Simulation()
     simulation.schedule(2 ** 40 + 1, -7, 9, 0.1, -1e300)
