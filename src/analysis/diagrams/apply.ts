@@ -19,8 +19,34 @@ const SIGNED_VARIABLE = 3
 const LOW_F = 4
 const HIGH_RESULT = 7
 
+/** Up to this many variables, a call for each fits on the machine's stack. */
+const SHALLOW = 1000
+
 export function and(store: BddStore, f: number, g: number): number {
-  return apply(store, f, g, AND)
+  return store.levelOf.length <= SHALLOW ? shallowAnd(store, f, g) : apply(store, f, g, AND)
+}
+
+/** `apply` for "f and g" on the machine's stack. It makes the same nodes, and V8 compiles it much sooner. */
+const shallowAnd = (store: BddStore, x: number, y: number): number => {
+  const f = Math.min(x, y)
+  const g = Math.max(x, y)
+  if (f <= FALSE) return f === TRUE ? g : FALSE
+  if ((f ^ g) <= 1) return f === g ? f : FALSE
+  const { cache, levelOf } = store
+  const known = cache.get(f, g, AND)
+  if (known >= 0) return known
+  const { words } = store.table
+  const fAt = NODE_WORDS * (f >> 1)
+  const gAt = NODE_WORDS * (g >> 1)
+  const below = levelOf[words[fAt + VARIABLE]] - levelOf[words[gAt + VARIABLE]]
+  const variable = words[(below > 0 ? gAt : fAt) + VARIABLE]
+  const fLow = below > 0 ? f : words[fAt + LOW] ^ (f & 1)
+  const gLow = below < 0 ? g : words[gAt + LOW] ^ (g & 1)
+  const fHigh = below > 0 ? f : words[fAt + HIGH] ^ (f & 1)
+  const gHigh = below < 0 ? g : words[gAt + HIGH] ^ (g & 1)
+  const edge = store.edge(variable, shallowAnd(store, fHigh, gHigh), shallowAnd(store, fLow, gLow))
+  cache.put(f, g, AND, edge)
+  return edge
 }
 
 export function xor(store: BddStore, f: number, g: number): number {

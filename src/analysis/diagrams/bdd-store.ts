@@ -45,8 +45,8 @@ export class BddStore {
   /** The edge of "high if the variable is true, otherwise low". Both must be below the variable. */
   edge(variable: number, high: number, low: number): number {
     if (high === low) return high
-    if ((high & 1) === 1) return (this.table.find(variable, high ^ 1, low ^ 1) << 1) | 1
-    return this.table.find(variable, high, low) << 1
+    const sign = high & 1
+    return (this.table.find(variable, high ^ sign, low ^ sign) << 1) | sign
   }
 
   /** The variable of an edge's node; `variables` for constants. */

@@ -29,12 +29,12 @@ const FIRST_CAPACITY = 256
  */
 export class NodeTable {
   words: Int32Array
-  #buckets: Int32Array
-  #mask: number
+  private buckets: Int32Array
+  private mask: number
   /** The first node that was never used. All others are below it. */
   end: number
   /** The first freed node. Freed nodes are linked like a bucket. */
-  #free = 0
+  private firstFree = 0
   /** Number of nodes in use, with terminals. */
   count: number
   readonly terminals: number
@@ -44,8 +44,8 @@ export class NodeTable {
     this.terminals = terminals
     this.maxNodes = Math.min(maxNodes, MOST_NODES)
     this.words = new Int32Array(NODE_WORDS * FIRST_CAPACITY)
-    this.#buckets = new Int32Array(FIRST_CAPACITY)
-    this.#mask = FIRST_CAPACITY - 1
+    this.buckets = new Int32Array(FIRST_CAPACITY)
+    this.mask = FIRST_CAPACITY - 1
     this.end = terminals
     this.count = terminals
     for (let node = 0; node < terminals; node++) this.words[NODE_WORDS * node + VARIABLE] = terminalVariable
@@ -61,21 +61,21 @@ export class NodeTable {
    */
   find(variable: number, high: number, low: number): number {
     const words = this.words
-    const bucket = hash(variable, high, low) & this.#mask
-    for (let node = this.#buckets[bucket]; node !== 0; node = words[NODE_WORDS * node + NEXT]) {
+    const bucket = hash(variable, high, low) & this.mask
+    for (let node = this.buckets[bucket]; node !== 0; node = words[NODE_WORDS * node + NEXT]) {
       const at = NODE_WORDS * node
       if (words[at + HIGH] === high && words[at + LOW] === low && words[at + VARIABLE] === variable) return node
     }
-    return this.#make(variable, high, low)
+    return this.make(variable, high, low)
   }
 
-  #make(variable: number, high: number, low: number): number {
+  private make(variable: number, high: number, low: number): number {
     if (this.count >= this.maxNodes) throw tooManyNodes(this.maxNodes)
-    let node = this.#free
+    let node = this.firstFree
     if (node !== 0) {
-      this.#free = this.words[NODE_WORDS * node + NEXT]
+      this.firstFree = this.words[NODE_WORDS * node + NEXT]
     } else {
-      if (this.end === this.capacity) this.#grow()
+      if (this.end === this.capacity) this.grow()
       node = this.end++
     }
     this.count++
@@ -92,19 +92,19 @@ export class NodeTable {
     this.words[at + VARIABLE] = variable
     this.words[at + HIGH] = high
     this.words[at + LOW] = low
-    this.#link(node)
+    this.link(node)
   }
 
   /** Removes a node from its bucket. */
   unlink(node: number): void {
     const words = this.words
-    const bucket = this.#bucketOf(node)
+    const bucket = this.bucketOf(node)
     const after = words[NODE_WORDS * node + NEXT]
-    if (this.#buckets[bucket] === node) {
-      this.#buckets[bucket] = after
+    if (this.buckets[bucket] === node) {
+      this.buckets[bucket] = after
       return
     }
-    let before = this.#buckets[bucket]
+    let before = this.buckets[bucket]
     while (words[NODE_WORDS * before + NEXT] !== node) before = words[NODE_WORDS * before + NEXT]
     words[NODE_WORDS * before + NEXT] = after
   }
@@ -112,8 +112,8 @@ export class NodeTable {
   /** Frees a node that is in no bucket. */
   free(node: number): void {
     this.words[NODE_WORDS * node + VARIABLE] = FREE
-    this.words[NODE_WORDS * node + NEXT] = this.#free
-    this.#free = node
+    this.words[NODE_WORDS * node + NEXT] = this.firstFree
+    this.firstFree = node
     this.count--
   }
 
@@ -123,38 +123,38 @@ export class NodeTable {
 
   /** Frees every node that is not marked. */
   sweep(marked: Uint8Array): void {
-    this.#buckets.fill(0)
-    this.#free = 0
+    this.buckets.fill(0)
+    this.firstFree = 0
     this.count = this.terminals
     for (let node = this.end - 1; node >= this.terminals; node--) {
       this.count++
       if (marked[node] === 0) this.free(node)
-      else this.#link(node)
+      else this.link(node)
     }
   }
 
-  #grow(): void {
+  private grow(): void {
     const words = new Int32Array(2 * this.words.length)
     words.set(this.words)
     this.words = words
-    this.#buckets = new Int32Array(this.capacity)
-    this.#mask = this.capacity - 1
-    for (let node = this.terminals; node < this.end; node++) if (!this.isFree(node)) this.#link(node)
+    this.buckets = new Int32Array(this.capacity)
+    this.mask = this.capacity - 1
+    for (let node = this.terminals; node < this.end; node++) if (!this.isFree(node)) this.link(node)
   }
 
-  #link(node: number): void {
-    const bucket = this.#bucketOf(node)
-    this.words[NODE_WORDS * node + NEXT] = this.#buckets[bucket]
-    this.#buckets[bucket] = node
+  private link(node: number): void {
+    const bucket = this.bucketOf(node)
+    this.words[NODE_WORDS * node + NEXT] = this.buckets[bucket]
+    this.buckets[bucket] = node
   }
 
-  #bucketOf(node: number): number {
+  private bucketOf(node: number): number {
     const at = NODE_WORDS * node
-    return hash(this.words[at + VARIABLE], this.words[at + HIGH], this.words[at + LOW]) & this.#mask
+    return hash(this.words[at + VARIABLE], this.words[at + HIGH], this.words[at + LOW]) & this.mask
   }
 }
 
-function hash(variable: number, high: number, low: number): number {
+const hash = (variable: number, high: number, low: number): number => {
   const mixed = Math.imul(variable, 0x27d4eb2f) + Math.imul(high, 0x9e3779b1) + Math.imul(low, 0x85ebca6b)
   return Math.imul(mixed ^ (mixed >>> 15), 0x2c1b3c6d) >>> 7
 }
