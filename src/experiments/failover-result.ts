@@ -4,18 +4,19 @@ import { failoverSteps } from '../protocols/index.js'
 import type { FailoverData, Lengths, ServiceResult, StepResult } from '../results/index.js'
 import { ownersOf, presetOf } from '../scenario/index.js'
 import { halvingOf } from './halving.js'
+import { joined } from './study-trials.js'
 
 type Fields = Pick<ServiceResult, 'preset' | 'failoverSteps' | 'failoverData'>
 
 /** The failovers of service `s` in detail. */
 export function failoverFields(plan: Plan, s: number, summaries: readonly ServiceSummary[]): Fields {
   const preset = presetOf(plan.scenario.services[s])
-  const spent = summaries.flatMap(t => t.failoverSteps ?? [])
+  const spent = joined(summaries, t => t.failoverSteps ?? [])
   const data = summaries.flatMap(t => t.failoverData ?? [])
   return {
     ...(preset !== null && { preset: { name: preset.name, product: preset.product, version: preset.version } }),
     ...(spent.length > 0 && {
-      failoverSteps: { whole: lengthsOf(summaries.flatMap(t => t.failovers)), steps: stepsOf(plan, s, spent) },
+      failoverSteps: { whole: lengthsOf(joined(summaries, t => t.failovers)), steps: stepsOf(plan, s, spent) },
     }),
     ...(data.length > 0 && { failoverData: data.reduce(sumOf) }),
   }
@@ -24,7 +25,8 @@ export function failoverFields(plan: Plan, s: number, summaries: readonly Servic
 function stepsOf(plan: Plan, s: number, spent: readonly number[]): StepResult[] {
   const owners = ownersOf(plan.scenario.services[s])
   return failoverSteps.flatMap((step, index): StepResult[] => {
-    const times = spent.filter((_, i) => i % failoverSteps.length === index)
+    const times: number[] = []
+    for (let i = index; i < spent.length; i += failoverSteps.length) times.push(spent[i])
     const lengths = lengthsOf(times)
     if (lengths.mean === 0) return []
     const owner = owners[step]
@@ -36,7 +38,7 @@ function stepsOf(plan: Plan, s: number, spent: readonly number[]): StepResult[] 
 }
 
 function lengthsOf(times: readonly number[]): Lengths {
-  const sorted = Float64Array.from(times).sort()
+  const sorted = new Float64Array(times).sort()
   const at = (percent: number): number => sorted[Math.ceil((percent * sorted.length) / 100) - 1]
   return { mean: sorted.reduce((sum, time) => sum + time, 0) / sorted.length, p5: at(5), p50: at(50), p95: at(95) }
 }

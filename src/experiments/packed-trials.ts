@@ -21,12 +21,23 @@ const builders: readonly Builder[] = [
   next => ({ measured: next(), downtime: next(), failures: next() }),
 ]
 
+/** Consecutive trials in packed form. Threads copy bytes much faster than objects. */
+export interface Parcel {
+  readonly bytes: Uint8Array
+  /** The number of bytes of each trial. */
+  readonly sizes: readonly number[]
+  readonly first: number
+  readonly services: number
+  readonly dictionary: string
+}
+
 /**
  * Stores the trials of a study in packed form, and unpacks single fields when they are read. A packed trial takes a few
  * hundred bytes instead of thousands.
  */
 export class PackedTrials {
   private readonly packer = new Packer(builders)
+  private readonly readers = new Map<string, Packer>()
   private page = new Uint8Array(0)
   private end = 0
   private unpacked: number
@@ -41,29 +52,59 @@ export class PackedTrials {
    * they stay unpacked.
    */
   add(summary: TrialSummary): TrialSummary {
-    if (summary.exposures !== undefined) return summary
+    if (summary.exposures !== undefined || summary instanceof PackedTrial) return summary
     if (this.unpacked > 0) {
       this.unpacked -= valuesIn(summary)
       return summary
     }
-    const { services, trial, ...rest } = summary
-    const packer = this.packer
-    packer.clear()
-    for (const _ of services) packer.reserve(PLACE)
-    packer.write(rest as unknown as Plain)
-    for (const [s, service] of services.entries()) {
-      packer.place(PLACE * s)
-      packer.write(service as unknown as Plain)
-    }
-    const { written } = packer
-    if (this.end + written.length > this.page.length) {
-      this.page = new Uint8Array(Math.max(PAGE, written.length))
+    const { packer } = this
+    return this.keep(packer, pack(packer, summary), summary.trial, summary.services.length)
+  }
+
+  /** Whether further trials will be packed. */
+  get isPacking(): boolean {
+    return this.unpacked <= 0
+  }
+
+  /** Packs trials for another thread. */
+  parcel(trials: readonly TrialSummary[]): Parcel {
+    const parts = trials.map(trial => pack(this.packer, trial).slice())
+    const sizes = parts.map(part => part.length)
+    const bytes = new Uint8Array(sizes.reduce((sum, size) => sum + size, 0))
+    for (let i = 0, at = 0; i < parts.length; at += sizes[i++]) bytes.set(parts[i], at)
+    const [{ trial: first, services }] = trials
+    return { bytes, sizes, first, services: services.length, dictionary: this.packer.dictionary }
+  }
+
+  /** Adds the trials of another thread and returns them. */
+  receive({ bytes, sizes, first, services, dictionary }: Parcel): TrialSummary[] {
+    const reader = this.readers.get(dictionary) ?? new Packer(builders, dictionary)
+    this.readers.set(dictionary, reader)
+    let at = 0
+    return sizes.map((size, i) => this.keep(reader, bytes.subarray(at, (at += size)), first + i, services))
+  }
+
+  private keep(packer: Packer, bytes: Uint8Array, trial: number, services: number): TrialSummary {
+    if (this.end + bytes.length > this.page.length) {
+      this.page = new Uint8Array(Math.max(PAGE, bytes.length))
       this.end = 0
     }
-    this.page.set(written, this.end)
-    this.end += written.length
-    return new PackedTrial(packer, this.page, this.end - written.length, trial, services.length)
+    this.page.set(bytes, this.end)
+    this.end += bytes.length
+    return new PackedTrial(packer, this.page, this.end - bytes.length, trial, services)
   }
+}
+
+/** Returns bytes that are valid until the packer writes again. */
+function pack(packer: Packer, { services, trial: _, ...rest }: TrialSummary): Uint8Array {
+  packer.clear()
+  for (const _ of services) packer.reserve(PLACE)
+  packer.write(rest as unknown as Plain)
+  for (const [s, service] of services.entries()) {
+    packer.place(PLACE * s)
+    packer.write(service as unknown as Plain)
+  }
+  return packer.written
 }
 
 /** Approximate number of values in a trial. An outage has several. */

@@ -42,10 +42,19 @@ export class Packer {
   private readonly builders: readonly Builder[]
   private readonly next = (): Plain => this.value(this.source)
 
-  /** @param builders for frequent objects, each with different keys. A literal is faster than adding key after key. */
-  constructor(builders: readonly Builder[] = []) {
+  /**
+   * @param builders for frequent objects, each with different keys. A literal is faster than adding key after key.
+   * @param dictionary that of another packer with the same builders, whose bytes this one shall read
+   */
+  constructor(builders: readonly Builder[] = [], dictionary?: string) {
     this.builders = builders
-    for (const build of builders) this.shapeWith(Object.keys(build(() => null)))
+    if (dictionary !== undefined) [this.shapes, this.texts] = JSON.parse(dictionary)
+    else for (const build of builders) this.shapeWith(Object.keys(build(() => null)))
+  }
+
+  /** The keys and texts to which the bytes refer. */
+  get dictionary(): string {
+    return JSON.stringify([this.shapes, this.texts])
   }
 
   /** Begins a new sequence of bytes. */

@@ -2,6 +2,7 @@ import type { Tinypool } from 'tinypool'
 import { KernelLimitError } from '../kernel/index.js'
 import { ownProtocol } from '../protocols/index.js'
 import type { Scenario } from '../scenario/index.js'
+import { PackedTrials } from './packed-trials.js'
 import type { Done } from './sampled/index.js'
 import type { TrialRunner } from './trials.js'
 import type { Answer, WorkerData } from './worker.js'
@@ -32,6 +33,7 @@ export interface Pool extends TrialRunner {
  */
 export function startPool(scenarios: readonly Scenario[], workers: number): Pool {
   const started = start(scenarios, workers)
+  const received = new PackedTrials()
   return {
     threads: workers,
     ready: started.then(async pool => {
@@ -40,7 +42,7 @@ export function startPool(scenarios: readonly Scenario[], workers: number): Pool
     async run(range) {
       const answer = (await (await started).run(range)) as Answer
       if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
-      return answer.trials
+      return 'trials' in answer ? answer.trials : received.receive(answer)
     },
     sample: async (variant, seed, task) =>
       (await (await started).run([variant, seed, task], { name: 'sample' })) as Done<typeof task>,

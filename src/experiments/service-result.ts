@@ -19,7 +19,7 @@ import { failoverFields } from './failover-result.js'
 import { healthOf } from './health-result.js'
 import { objectiveOf } from './objectives.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
-import type { Study } from './study-trials.js'
+import { joined, type Study } from './study-trials.js'
 import { trafficOf } from './traffic-result.js'
 import { degradedShare, unavailability } from './unavailability.js'
 import { youthOf } from './youth.js'
@@ -50,9 +50,9 @@ export function serviceResult(study: Study, s: number, level: number): ServiceRe
       study.plan,
       'months',
     )(summaries.reduce<number[]>((sums, t) => addWindows(sums, t.windows), [])),
-    failover: quantileTable(summaries.flatMap(t => t.failovers)),
+    failover: quantileTable(joined(summaries, t => t.failovers)),
     ...failoverFields(study.plan, s, summaries),
-    decision: quantileTable(summaries.flatMap(t => t.decisions)),
+    decision: quantileTable(joined(summaries, t => t.decisions)),
     dual: total(summaries, t => t.dual),
     ...worstDualOf(study, s),
     ...(traffic !== undefined && { traffic }),
@@ -73,24 +73,25 @@ const total = (summaries: readonly ServiceSummary[], pick: (s: ServiceSummary) =
 
 function outagesOf(study: Study, s: number, summaries: readonly ServiceSummary[], level: number): OutageSummary {
   const youth = youthOf(study.plan, s)
+  const { mean, table } = estimates.outageLengths(summaries, level)
   return {
     count: total(summaries, t => t.outages),
     censored: total(summaries, t => t.censored),
     meanUp: estimates.meanUp(summaries, level, youth),
-    meanOutage: estimates.meanOutage(summaries, level),
+    meanOutage: mean,
     meanBetweenStarts: estimates.meanBetweenStarts(summaries, level, youth),
-    lengths: estimates.outageLengths(summaries),
-    longest: longestOf(study, s),
-    worst: worstOf(study, s),
+    lengths: table,
+    longest: longestOf(study, summaries),
+    worst: worstOf(study, summaries),
   }
 }
 
-function longestOf({ trials }: Study, s: number): OutageRef | null {
+function longestOf({ trials }: Study, summaries: readonly ServiceSummary[]): OutageRef | null {
   let longest: OutageRef | null = null
-  for (const { trial, services } of trials) {
-    const found = services[s].longest
+  for (let t = 0; t < trials.length; t++) {
+    const found = summaries[t].longest
     if (found !== null && (longest === null || found.length > longest.length)) {
-      longest = { trial, start: found.start, length: found.length }
+      longest = { trial: trials[t].trial, start: found.start, length: found.length }
     }
   }
   return longest
@@ -99,14 +100,17 @@ function longestOf({ trials }: Study, s: number): OutageRef | null {
 const worstShown = 5
 
 /** The longest outages of all trials. Equally long ones are in order of time. */
-function worstOf({ plan, trials }: Study, s: number): OutageDetail[] {
+function worstOf({ plan, trials }: Study, summaries: readonly ServiceSummary[]): OutageDetail[] {
   const worst: { readonly trial: number; readonly record: OutageRecord }[] = []
-  for (const { trial, services } of trials) {
-    for (const record of services[s].records) {
-      if (worst.length === worstShown && record.length <= worst[worstShown - 1].record.length) continue
+  const isShort = (length: number): boolean =>
+    worst.length === worstShown && length <= worst[worstShown - 1].record.length
+  for (let t = 0; t < trials.length; t++) {
+    if (isShort(summaries[t].longest?.length ?? 0)) continue
+    for (const record of summaries[t].records) {
+      if (isShort(record.length)) continue
       const shorter = worst.findIndex(other => other.record.length < record.length)
       const place = shorter < 0 ? worst.length : shorter
-      worst.splice(place, 0, { trial, record })
+      worst.splice(place, 0, { trial: trials[t].trial, record })
       worst.length = Math.min(worst.length, worstShown)
     }
   }

@@ -11,3 +11,10 @@ export interface Study {
   /** True to use only what was observed, without the failure rates in the scenario. */
   readonly seenOnly?: boolean
 }
+
+/** The numbers of all trials in one list. V8's `flatMap` takes several times as long. */
+export function joined<T>(trials: readonly T[], numbersOf: (trial: T) => readonly number[]): number[] {
+  const all: number[] = []
+  for (const trial of trials) for (const value of numbersOf(trial)) all.push(value)
+  return all
+}

@@ -186,10 +186,12 @@ async function extend(
     const first = next + 1
     const count = Math.min(rangeSize(events, finished.length), until - next)
     next += count
-    const trials = await runner.run({ variant: 0, seed, first, count }).catch((error: unknown) => {
-      failures.push({ first, error })
-      return []
-    })
+    const trials = await runner
+      .run({ variant: 0, seed, first, count, packed: packed.isPacking })
+      .catch((error: unknown) => {
+        failures.push({ first, error })
+        return []
+      })
     for (const trial of trials) finished.push(packed.add(trial))
     events += trials.reduce((sum, trial) => sum + trial.events, 0)
     report(running, finished)

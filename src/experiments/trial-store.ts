@@ -27,7 +27,12 @@ export function storing(
         known.push(trial)
       }
       if (known.length === count) return known
-      const rest = await runner.run({ ...range, first: first + known.length, count: count - known.length })
+      const rest = await runner.run({
+        ...range,
+        first: first + known.length,
+        count: count - known.length,
+        packed: false,
+      })
       store.put(digests[variant], rest)
       return [...known, ...rest]
     },

@@ -4,6 +4,7 @@ import type { TrialSummary } from '../measures/index.js'
 import { adoptProtocol, readOwnProtocol } from '../protocols/index.js'
 import type { Scenario } from '../scenario/index.js'
 import { stepsOf } from './pace.js'
+import { PackedTrials, type Parcel } from './packed-trials.js'
 import { Plans } from './plans.js'
 import { type Done, perform, type SampledTask } from './sampled/index.js'
 import type { TrialRange } from './trials.js'
@@ -22,14 +23,16 @@ for (const source of modules) {
 }
 
 const plans = new Plans(scenarios)
+const packing = new PackedTrials()
 
 /** The answer of a worker. An error would lose its class between threads, so its data is sent. */
 export type Answer =
   | { readonly trials: TrialSummary[] }
+  | Parcel
   | { readonly limit: KernelLimit; readonly message: string; readonly fields: Record<string, number | string> }
 
 /** Runs a range of trials on a worker thread. The scenarios are part of the thread's data, after the pool's own. */
-export default function runRange({ variant, seed, first, count }: TrialRange): Answer {
+export default function runRange({ variant, seed, first, count, packed }: TrialRange): Answer {
   const run = (trial: number): TrialSummary => {
     const steps = stepsOf(plans.of(variant).plan, seed, trial)
     let step = steps.next()
@@ -37,7 +40,8 @@ export default function runRange({ variant, seed, first, count }: TrialRange): A
     return step.value
   }
   try {
-    return { trials: Array.from({ length: count }, (_, i) => run(first + i)) }
+    const trials = Array.from({ length: count }, (_, i) => run(first + i))
+    return packed === true ? packing.parcel(trials) : { trials }
   } catch (error) {
     if (!(error instanceof KernelLimitError)) throw error
     return { limit: error.limit, message: error.message, fields: { ...error.fields } }

@@ -26,21 +26,22 @@ export interface Survival {
 
 /** Null if no length ended. */
 export function survivalOf(trials: readonly (readonly Lengths[])[]): Survival | null {
-  const all = trials.flat().sort((a, b) => a.length - b.length)
-  const count = sum(all.map(one => one.count))
+  const { single, others } = inOrder(trials)
+  const count = single.length + sum(others.map(one => one.count))
   const times: number[] = []
   const over: number[] = []
   const atRisk: number[] = []
   const ended: number[] = []
   let left = count
   let alive = 1
-  for (let i = 0; i < all.length; ) {
-    const { length } = all[i]
+  for (let s = 0, o = 0; s < single.length || o < others.length; ) {
+    const length = Math.min(s < single.length ? single[s] : Infinity, o < others.length ? others[o].length : Infinity)
     let here = 0
-    let gone = 0
-    for (; i < all.length && all[i].length === length; i++) {
-      gone += all[i].count
-      if (all[i].ended) here += all[i].count
+    for (; s < single.length && single[s] === length; s++) here++
+    let gone = here
+    for (; o < others.length && others[o].length === length; o++) {
+      gone += others[o].count
+      if (others[o].ended) here += others[o].count
     }
     if (here > 0) {
       // Exactly 0 if none is left, because a product would leave a rounding error.
@@ -53,6 +54,19 @@ export function survivalOf(trials: readonly (readonly Lengths[])[]): Survival | 
     left -= gone
   }
   return times.length === 0 ? null : { count, times, over, atRisk, ended }
+}
+
+/** Nearly all lengths are single ones that ended. A typed array sorts them without a call for each comparison. */
+function inOrder(trials: readonly (readonly Lengths[])[]): { single: Float64Array; others: Lengths[] } {
+  const single: number[] = []
+  const others: Lengths[] = []
+  for (const lengths of trials) {
+    for (const one of lengths) {
+      if (one.ended && one.count === 1) single.push(one.length)
+      else others.push(one)
+    }
+  }
+  return { single: new Float64Array(single).sort(), others: others.sort((a, b) => a.length - b.length) }
 }
 
 /**

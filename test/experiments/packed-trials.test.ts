@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { PackedTrials } from '../../src/experiments/packed-trials.js'
 import { Packer, type Plain } from '../../src/experiments/packing.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { loadShipped } from '../support/shipped.js'
 import { trialsOf } from '../support/trials.js'
 
@@ -41,9 +42,13 @@ it.each(['web-shop', 'lock-service', 'balancers'])('trials of %s say the same wh
   const packed = new PackedTrials(0)
   const summaries = trialsOf(
     { ...loadShipped(name).scenario!, horizon: 2_000_000 * 3600 ** Number(name !== 'balancers') },
-    2,
+    4,
   )
-  const trials = summaries.map(summary => packed.add(summary))
+  // The last three come from another thread.
+  const worker = new PackedTrials()
+  const parcels = [summaries.slice(1, 3), summaries.slice(3)].map(range => structuredClone(worker.parcel(range)))
+  const trials = [summaries[0], ...parcels.flatMap(parcel => packed.receive(parcel))].map(one => packed.add(one))
+  expect(trials.map(({ trial }) => trial)).toEqual([1, 2, 3, 4])
   for (const [t, { services, trial: _, ...rest }] of summaries.entries()) {
     for (const key of Object.keys(rest) as (keyof typeof rest)[]) expect(trials[t][key], key).toEqual(rest[key])
     for (const [s, service] of services.entries()) {
@@ -52,3 +57,18 @@ it.each(['web-shop', 'lock-service', 'balancers'])('trials of %s say the same wh
     }
   }
 })
+
+it.runIf(FULL_SIZE)(
+  'a study whose worker packs trials equals one on a single thread, and stores plain trials',
+  async () => {
+    // Threads run JavaScript files, so this is the built package.
+    const { runStudy } = await import(new URL('../../dist/experiments/index.js', import.meta.url).href)
+    const study = more => runStudy(loadShipped('web-shop').scenario, { trials: 7000, file: 'x.yaml', ...more })
+    const alone = await study({ workers: 1 })
+    expect(await study({ workers: 2 })).toEqual(alone)
+    let plain = 0
+    const put = (_, trials) => (plain += trials.filter(trial => Object.hasOwn(trial, 'services')).length)
+    expect(await study({ workers: 2, store: { get() {}, put } })).toEqual(alone)
+    expect(plain).toBe(7000)
+  },
+)

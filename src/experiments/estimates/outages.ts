@@ -7,6 +7,7 @@ import {
   lengthTable,
   logInterval,
   ratioInterval,
+  type Share,
   spreadOf,
 } from '../../statistics/index.js'
 import { inGroups } from './groups.js'
@@ -23,22 +24,25 @@ export function endedLengths(summaries: readonly ServiceSummary[]): number[] {
 }
 
 /**
- * Lengths of the outages that began during measuring. Those still open at the end are censored: leaving them out would
- * leave out the long ones.
+ * Appends the lengths of the outages that began during measuring. Those still open at the end are censored: leaving
+ * them out would leave out the long ones.
  */
-function lengthsOf(summary: ServiceSummary): Lengths[] {
-  const { records, dropped, downAtStart, censored, censoredDowntime, outages } = summary
-  const lengths = records
-    .filter(({ start }) => !(downAtStart && start === 0))
-    .map(({ length, censored: open }) => ({ length, count: 1, ended: !open }))
-  for (const { value, count } of bucketsOf(dropped)) lengths.push({ length: value, count, ended: true })
-  const unrecorded = censored > 0 && !records.some(record => record.censored) && !(downAtStart && outages === 1)
-  return unrecorded ? [...lengths, { length: censoredDowntime, count: 1, ended: false }] : lengths
+function lengthsOf(summary: ServiceSummary, lengths: Lengths[]): Lengths[] {
+  const { records, downAtStart, outages } = summary
+  for (const { start, length, censored } of records) {
+    if (!(downAtStart && start === 0)) lengths.push({ length, count: 1, ended: !censored })
+  }
+  if (records.length === outages) return lengths
+  for (const { value, count } of bucketsOf(summary.dropped)) lengths.push({ length: value, count, ended: true })
+  if (summary.censored > 0 && !records.some(record => record.censored) && !(downAtStart && outages === 1)) {
+    lengths.push({ length: summary.censoredDowntime, count: 1, ended: false })
+  }
+  return lengths
 }
 
 /** A quantile of the length of an outage. */
 export function outageLength(summaries: readonly ServiceSummary[], p: number, level: number): Estimate | null {
-  const lengths = summaries.map(lengthsOf)
+  const lengths = summaries.map(summary => lengthsOf(summary, []))
   if (p < 1) return lengthQuantile(inGroups(lengths), p, level)
   const all = lengths.flat()
   if (all.length === 0) return null
@@ -46,10 +50,13 @@ export function outageLength(summaries: readonly ServiceSummary[], p: number, le
   return exactly(longest, level, `largest of ${all.reduce((sum, { count }) => sum + count, 0)}`)
 }
 
-/** The distribution of the lengths of outages, with those still open at the end as censored values. */
-export function outageLengths(summaries: readonly ServiceSummary[]): QuantileTable | null {
-  const byTrial = summaries.map(lengthsOf)
-  return lengthTable(byTrial, meanOf(summaries, byTrial)?.mean ?? 0)
+/** The mean and the distribution of the lengths of outages, with those still open at the end as censored values. */
+export function outageLengths(
+  summaries: readonly ServiceSummary[],
+  level: number,
+): { readonly mean: Estimate | null; readonly table: QuantileTable | null } {
+  const found = meanOf(summaries)
+  return { mean: intervalOf(found, level), table: lengthTable([found.lengths], found.mean ?? 0) }
 }
 
 /**
@@ -59,13 +66,12 @@ export function outageLengths(summaries: readonly ServiceSummary[]): QuantileTab
  * 2.1).
  */
 export function meanOutage(summaries: readonly ServiceSummary[], level: number): Estimate | null {
-  const found = meanOf(summaries, summaries.map(lengthsOf))
-  if (found === null) return null
-  const { mean, part, lengths } = found
-  if (summaries.length >= manyTrials) {
-    const shares = summaries.map(s => ({ numerator: s.downtime, denominator: countOf(s, part) }))
-    return ratioInterval(shares, level)
-  }
+  return intervalOf(meanOf(summaries), level)
+}
+
+function intervalOf({ mean, shares, lengths }: MeanLength, level: number): Estimate | null {
+  if (mean === null) return null
+  if (shares.length >= manyTrials) return ratioInterval(shares, level)
   const ended = lengths.filter(length => length.ended)
   const count = ended.reduce((sum, one) => sum + one.count, 0)
   if (count < 2) return null
@@ -78,20 +84,21 @@ export function meanOutage(summaries: readonly ServiceSummary[], level: number):
 }
 
 interface MeanLength {
-  readonly mean: number
-  /** Average share of an outage that is missing when the end cuts it off. */
-  readonly part: number
+  /** Null if no outage ended. */
+  readonly mean: number | null
+  /** Downtime and number of outages, by trial. */
+  readonly shares: readonly Share[]
   readonly lengths: readonly Lengths[]
 }
 
-/** Null if no outage ended. */
-function meanOf(summaries: readonly ServiceSummary[], byTrial: readonly Lengths[][]): MeanLength | null {
+function meanOf(summaries: readonly ServiceSummary[]): MeanLength {
   const lengths: Lengths[] = []
-  for (const ofTrial of byTrial) for (const length of ofTrial) lengths.push(length)
+  for (const summary of summaries) lengthsOf(summary, lengths)
   const part = missingPart(lengths)
-  const count = summaries.reduce((sum, s) => sum + countOf(s, part), 0)
-  const downtime = summaries.reduce((sum, s) => sum + s.downtime, 0)
-  return lengths.some(({ ended }) => ended) && count > 0 ? { mean: downtime / count, part, lengths } : null
+  const shares = summaries.map(s => ({ numerator: s.downtime, denominator: countOf(s, part) }))
+  const count = shares.reduce((sum, s) => sum + s.denominator, 0)
+  const downtime = shares.reduce((sum, s) => sum + s.numerator, 0)
+  return { mean: lengths.some(({ ended }) => ended) && count > 0 ? downtime / count : null, shares, lengths }
 }
 
 /** The number of outages. One that was cut off counts as its average observed share. */
@@ -99,7 +106,10 @@ function countOf({ outages, downAtStart, censored }: ServiceSummary, part: numbe
   return outages - (downAtStart ? 1 - part : 0) - censored * part
 }
 
-/** (1 + c²)/2 of the lengths that ended. With too few of them it is 1, as for exponential lengths. */
+/**
+ * The average share of an outage that is missing when the end cuts it off: (1 + c²)/2 of the lengths that ended. With
+ * too few of them it is 1, as for exponential lengths.
+ */
 function missingPart(lengths: readonly Lengths[]): number {
   const ended = lengths.filter(length => length.ended)
   const total = (pick: (one: Lengths) => number): number => ended.reduce((sum, one) => sum + one.count * pick(one), 0)

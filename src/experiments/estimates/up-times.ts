@@ -43,27 +43,30 @@ function perOutage(
   youth: Youth | null,
   times: Times,
 ): Estimate | null {
-  // Records are dropped only if there are many outages. The first lives hardly matter then.
-  const kept = summaries.every(({ records, outages }) => records.length === outages)
-  if (!kept)
-    return ratioInterval(
-      summaries.map(summary => wholeShare(summary, times)),
-      level,
-    )
+  const from = youth?.kind === 'settles' ? youth.from : 0
+  const ofTrials: Share[] = []
+  for (const { records, outages, measured } of summaries) {
+    // Records are dropped only if there are many outages. The first lives hardly matter then.
+    if (records.length !== outages)
+      return ratioInterval(
+        summaries.map(summary => wholeShare(summary, times)),
+        level,
+      )
+    ofTrials.push(shareOf(cyclesFrom(records, measured, from), times))
+  }
   if (youth?.kind === 'renewal') {
     const cycles = summaries.map(({ records, measured }) => cyclesOf(records, measured))
     return lengthMean(inGroups(cycles.map(all => lengthsUp(all, times))), level)
   }
-  const from = youth?.from ?? 0
   // Shortly after `from` the rate still oscillates, so the remaining time must be long enough to average over it.
-  if (summaries.some(({ measured }) => from * 1.5 > measured)) return null
-  const sharesOf = (summary: ServiceSummary): Share[] => cyclesFrom(summary, from).map(cycle => shareOf(cycle, times))
-  return summaries.length >= manyTrials
-    ? ratioInterval(
-        summaries.map(summary => together(sharesOf(summary))),
-        level,
-      )
-    : ratioInterval(inGroups(summaries.map(sharesOf)).map(together), level, 'groups of outages')
+  if (from > 0 && summaries.some(({ measured }) => from * 1.5 > measured)) return null
+  if (summaries.length >= manyTrials) return ratioInterval(ofTrials, level)
+  const groups = inGroups(summaries.map(({ records, measured }) => cyclesFrom(records, measured, from)))
+  return ratioInterval(
+    groups.map(cycles => shareOf(cycles, times)),
+    level,
+    'groups of outages',
+  )
 }
 
 function wholeShare({ measured, downtime, outages, downAtStart }: ServiceSummary, times: Times): Share {
@@ -79,7 +82,8 @@ function lengthsUp(cycles: readonly Cycle[], times: Times): Lengths[] {
   return cycles.map((cycle, i) => ({ length: times.of(cycle), count: 1, ended: times.ended(cycle, i === last) }))
 }
 
-function cyclesFrom({ records, measured }: ServiceSummary, from: number): Cycle[] {
+function cyclesFrom(records: ServiceSummary['records'], measured: number, from: number): Cycle[] {
+  if (from === 0) return cyclesOf(records, measured)
   const later = records
     .filter(({ start, length }) => start + length > from)
     .map(({ start, length }) => ({ start: Math.max(0, start - from), length: start + length - Math.max(start, from) }))
@@ -87,16 +91,12 @@ function cyclesFrom({ records, measured }: ServiceSummary, from: number): Cycle[
 }
 
 /** No up time ended with an outage that was open at the start, nor with the end of measuring. */
-function shareOf(cycle: Cycle, times: Times): Share {
-  return { numerator: times.of(cycle), denominator: cycle.up > 0 && cycle.down > 0 ? 1 : 0 }
-}
-
-function together(shares: readonly Share[]): Share {
+function shareOf(cycles: readonly Cycle[], times: Times): Share {
   let numerator = 0
   let denominator = 0
-  for (const share of shares) {
-    numerator += share.numerator
-    denominator += share.denominator
+  for (const cycle of cycles) {
+    numerator += times.of(cycle)
+    if (cycle.up > 0 && cycle.down > 0) denominator++
   }
   return { numerator, denominator }
 }
