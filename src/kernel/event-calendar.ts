@@ -4,7 +4,7 @@ import { EventSlots } from './event-slots.js'
 import { LAYOUT } from './slot-layout.js'
 import { Ties } from './ties.js'
 
-const { SLOT_MASK, DOUBLES, TIME, ORDER, WORDS, NEXT } = LAYOUT
+const { SLOT_MASK, DOUBLES, TIME, WORDS, NEXT } = LAYOUT
 const NEVER = Number.POSITIVE_INFINITY
 const NO_BUCKETS = new Int32Array(0)
 

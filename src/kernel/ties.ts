@@ -11,6 +11,7 @@ const BITS = 8
 export class Ties {
   /** By a hash of the time, the slot that last joined others of that time, or -1. Null until there is one. */
   private latest: Int32Array | null = null
+  private isClear = true
   private readonly slots: EventSlots
 
   constructor(slots: EventSlots) {
@@ -18,6 +19,7 @@ export class Ties {
   }
 
   note(slot: number): void {
+    this.isClear = false
     this.latest ??= new Int32Array(1 << BITS).fill(-1)
     this.latest[placeOf(this.slots.doubles[slot * DOUBLES + TIME])] = slot
   }
@@ -35,7 +37,8 @@ export class Ties {
 
   /** Must be called before lists are rebuilt, because pending events are in no list then. */
   clear(): void {
-    this.latest?.fill(-1)
+    if (!this.isClear) this.latest?.fill(-1)
+    this.isClear = true
   }
 }
 

@@ -1,4 +1,3 @@
-import type { Stream } from '../../random/index.js'
 import { isMachineUp } from '../fleet/nodes.js'
 import { FAULTS_FIRST, STRIKE } from '../world/events.js'
 import type { DomainIndex, SourceIndex } from '../world/indices.js'
@@ -36,6 +35,3 @@ export function powerFaults(world: World, domain: DomainIndex): readonly number[
   const faults = world.state.domainFaults[domain]
   return faults.length === 0 ? faults : faults.filter(s => world.plan.sources[s].effect.kind === 'power')
 }
-
-export const lifeStream = (world: World, s: SourceIndex): Stream =>
-  world.streams.of('fault', world.plan.sources[s].id, 'lifetime')

@@ -3,9 +3,10 @@ import { bootWithin, stopNode } from '../fleet/nodes.js'
 import { FAULTS_FIRST, STEP, STRIKE } from '../world/events.js'
 import type { SourceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { lifeStream, refreshAging } from './aging.js'
+import { refreshAging } from './aging.js'
 import { activate, deactivate } from './effects.js'
 import { drawSteady } from './equilibrium/steady-start.js'
+import { lifeStream, repairStream } from './streams.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -136,5 +137,3 @@ function scheduleNextTime(world: World, s: SourceIndex): void {
   state.next++
   state.handle = world.scheduleWithin(at, STRIKE, s, FAULTS_FIRST)
 }
-
-const repairStream = (world: World, s: SourceIndex) => world.streams.of('fault', world.plan.sources[s].id, 'repair')

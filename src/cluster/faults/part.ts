@@ -20,6 +20,7 @@ export const faults: Part = {
     domainFaults: domains.map(() => []),
     domainLedgers: domains.map(() => openComponent(from, true)),
   }),
+  tools: ({ plan }) => ({ faultStreams: new Array(2 * plan.sources.length).fill(null) }),
   events: {
     [STRIKE]: (world, event) => onStrike(world, event.target),
     [STEP]: (world, event) => onStep(world, event.target),

@@ -128,8 +128,8 @@ export function moveLastArrivals(world: World, group: Group, { by }: Pick<Moves,
     const from = members[m]
     if (by[m] === 0) continue
     for (const to of listeners) {
-      const link = linkIndex(world, group.channel, from, to)
-      if (lastArrival[link] !== undefined) lastArrival[link].at += by[m]
+      const last = lastArrival[linkIndex(world, group.channel, from, to)]
+      if (last !== undefined) last.at += by[m]
     }
   }
 }

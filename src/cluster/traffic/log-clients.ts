@@ -184,6 +184,7 @@ export function freeSession(workload: WorkloadState, { session }: RequestState):
 
 /** Whether the service has open requests or messages in flight from its clients. */
 export function hasOpenRequests(world: World, s: ServiceIndex): boolean {
+  if (world.plan.scenario.workloads.length === 0) return false
   const state = world.state.pools[s]
   if (state.asks > 0) return true
   for (const [w, { service }] of world.plan.scenario.workloads.entries()) {

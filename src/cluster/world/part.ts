@@ -76,20 +76,17 @@ export class Parts {
 type AnyHook = (world: World, a: never, b: never, c: never) => void
 
 function chainHooks(list: readonly Part[]): Partial<Hooks> {
-  const chains = new Map<string, AnyHook>()
+  const chains = new Map<string, AnyHook[]>()
   for (const { hooks = {} } of list) {
-    for (const [name, hook] of Object.entries<AnyHook>(hooks)) {
-      const earlier = chains.get(name)
-      chains.set(name, earlier === undefined ? hook : inSequence(earlier, hook))
-    }
+    for (const [name, hook] of Object.entries<AnyHook>(hooks)) chains.set(name, [...(chains.get(name) ?? []), hook])
   }
-  return Object.fromEntries(chains)
+  return Object.fromEntries([...chains].map(([name, hooks]) => [name, inSequence(hooks)]))
 }
 
-function inSequence(first: AnyHook, second: AnyHook): AnyHook {
+function inSequence(hooks: readonly AnyHook[]): AnyHook {
+  if (hooks.length === 1) return hooks[0]
   return (world, a, b, c) => {
-    first(world, a, b, c)
-    second(world, a, b, c)
+    for (let i = 0; i < hooks.length; i++) hooks[i](world, a, b, c)
   }
 }
 
