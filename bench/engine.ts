@@ -5,7 +5,7 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { FIGURES } from './figures.js'
 import type { Job } from './leap-jobs.js'
-import { type Measured, measure, median } from './machine.js'
+import { type Measured, measure, median, onOneCore, twiceAtOnce } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { run } from './process.js'
 import { makeTables, writeTables } from './tables.js'
@@ -13,7 +13,8 @@ import { makeTables, writeTables } from './tables.js'
 const TABLES = '.cache/bench/increments.bin'
 const CPP = '.cache/bench/queue'
 const RAFT = 'bench/scenarios/five-node-raft.yaml'
-const TIMES = 3
+const TIMES = 9
+const STUDIES = 3
 const released: string | undefined = process.argv[2]
 const loads: number[] = []
 
@@ -27,8 +28,8 @@ function printed(rows: string[][]): string {
 }
 
 /** Runs two jobs in pairs. Each comes first in turn. */
-function pairs(one: () => Measured, other: () => Measured): Measured[][] {
-  const all = Array.from({ length: TIMES }, (_, i) => (i % 2 === 0 ? [one(), other()] : [other(), one()].reverse()))
+function pairs(times: number, one: () => Measured, other: () => Measured): Measured[][] {
+  const all = Array.from({ length: times }, (_, i) => (i % 2 === 0 ? [one(), other()] : [other(), one()].reverse()))
   loads.push(...all.flat().map(({ others }) => others))
   return all
 }
@@ -37,16 +38,15 @@ function kernel(): string[][] {
   writeTables(TABLES, makeTables())
   execFileSync('g++', ['-std=c++17', '-O3', 'bench/cpp/queue.cpp', '-o', CPP])
   const script = new URL('figure.js', import.meta.url).pathname
-  return FIGURES.filter(({ name }) => name.endsWith(', kernel')).map(({ name, pending, target }) => {
-    // The target for 10^2 holds for every process, so it gets more of them.
-    const runs = Array.from({ length: pending === 100 ? 7 : TIMES }, (): { ratio: number; perSecond: number } =>
-      JSON.parse(execFileSync(process.execPath, [script, name, TABLES, CPP], { encoding: 'utf8' })),
+  return FIGURES.map(({ name, target }) => {
+    const runs = Array.from({ length: TIMES }, (): { ratio: number; perSecond: number } =>
+      JSON.parse(execFileSync(...onOneCore([script, name, TABLES, CPP]), { encoding: 'utf8' })),
     )
     const speed = (median(runs.map(one => one.perSecond)) / 1e6).toFixed(1)
     return [
       name.replace(', kernel', ''),
-      String(runs.length),
       speed,
+      (median(runs.map(one => one.perSecond / one.ratio)) / 1e6).toFixed(1),
       spread(runs.map(one => one.ratio)),
       String(target),
     ]
@@ -57,6 +57,7 @@ function raft(): string[] {
   const job: Job = { kind: 'study', file: RAFT, trials: 1000 }
   if (released === undefined) return [spread(Array.from({ length: TIMES }, () => measure(job).cpu)), '', '', '0.5']
   const runs = pairs(
+    TIMES,
     () => measure(job),
     () => measure(job, released),
   )
@@ -64,15 +65,18 @@ function raft(): string[] {
   return [...seconds, spread(runs.map(([now, then]) => now.cpu / then.cpu)), '0.5']
 }
 
-function threads(name: string, file: string, trials: number): string[] {
+async function threads(name: string, file: string, trials: number): Promise<string[]> {
   const on = (workers: number) => () => measure({ kind: 'study', file, trials, workers })
-  const runs = pairs(on(1), on(2))
+  const runs = pairs(STUDIES, on(1), on(2))
+  const apart: number[] = []
+  for (const [one] of runs) apart.push(one.wall / (await twiceAtOnce({ kind: 'study', file, trials: trials / 2 })))
   if (runs.some(([one, two]) => one.fingerprint !== two.fingerprint)) throw new Error(`${file}: results differ`)
   return [
     `${name}, ${trials.toLocaleString('en')} trials`,
     median(runs.map(([one]) => one.wall)).toFixed(1),
     spread(runs.map(([one, two]) => one.wall / two.wall)),
     '1.7',
+    spread(apart),
     median(runs.map(([one, two]) => two.cpu / one.cpu)).toFixed(2),
   ]
 }
@@ -94,9 +98,10 @@ separate process. Figures are medians, with the minimum and maximum in brackets.
 
 ## Kernel
 
-Events per second of processor time through the public interface, with the fingerprint. [Kernel benchmarks](bench.md) describes the models and the C++ side.
+Events per second of processor time through the public interface, with the fingerprint, in ${TIMES} processes. Both sides run on the same core.
+[Kernel benchmarks](bench.md) describes the models and the C++ side.
 
-${printed([['model', 'processes', 'million events/s', 'ratio to C++', 'wanted, at least'], ...kernel()])}
+${printed([['model', 'million events/s', 'of C++', 'ratio to C++', 'wanted, at least'], ...kernel()])}
 
 ## 1,000 cluster-years of Raft
 
@@ -107,13 +112,15 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 
 ## Two threads against one
 
-Whole studies by the clock, in ${TIMES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
-once for each thread, so studies of a second or two gain nothing.
+Whole studies by the clock, in ${STUDIES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
+once for each thread, so studies of a second or two gain nothing. One thread already uses a second core to compile and to collect garbage.
+_Two processes_ run half of the trials each and share nothing. They show what the machine allows.
 
 ${printed([
-  ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'processor time, two to one'],
-  threads('five-node Raft', RAFT, 5000),
-  threads('web-shop', 'scenarios/web-shop.yaml', 40_000),
+  ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'two processes', 'processor time, two to one'],
+  await threads('five-node Raft', RAFT, 5000),
+  await threads('five-node Raft', RAFT, 20_000),
+  await threads('web-shop', 'scenarios/web-shop.yaml', 40_000),
 ])}
 
 ## Memory

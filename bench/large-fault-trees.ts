@@ -5,7 +5,7 @@ import { cpus, loadavg } from 'node:os'
 import { basename, join } from 'node:path'
 
 const PAGE = 'docs/measured/large-fault-trees.md'
-const RUNS = 5
+const RUNS = 9
 /** A tree that takes more seconds is run once. */
 const LONG = 10
 const SCRAM = ['scram', '--bdd', '--probability', '1', '--limit-order', '1']
@@ -19,6 +19,7 @@ interface Run {
 function run(command: readonly string[]): Run {
   const { status, stdout, stderr, error } = spawnSync('/usr/bin/time', ['-f', '%U %S %M', ...command], {
     encoding: 'utf8',
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
   })
   if (status !== 0) throw new Error(`${command.join(' ')}: ${error?.message ?? stderr}`)
   const [user, system, kilobytes] = stderr.trim().split(/\s/).slice(-3).map(Number)
@@ -65,6 +66,7 @@ ${loadavg()[0] > cpus().length ? 'The machine was busy with other work. ' : ''}T
 Times are seconds of processor time of whole processes, with all threads. They are medians of ${RUNS} with both tools in turns, or one run above ${LONG} s.
 
 - \`nines solve FILE\` computes the probability and the importance of every event. The start of Node is included.
+  \`NODE_EXTRA_CA_CERTS\` is unset, because Node 20 would read those certificates at its start.
 - \`${SCRAM.join(' ')} FILE\` computes the probability and the cut sets of one event.
 - A range is a pair of [guaranteed bounds](../solve.md#bounds-for-large-trees). SCRAM is not run on such a tree.
 

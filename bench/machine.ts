@@ -1,7 +1,10 @@
-import { spawnSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
+import { promisify } from 'node:util'
 import type { Done, Job } from './leap-jobs.js'
+
+const JOB = new URL('leap-job.js', import.meta.url).pathname
 
 /** Of what a process did, and how much of the machine others took meanwhile (0 where that cannot be known). */
 export interface Measured extends Done {
@@ -9,7 +12,7 @@ export interface Measured extends Done {
 }
 
 /** Does a job in a process of its own, so that it starts with nothing compiled, as on the command line. */
-export function measure(job: Job, script = new URL('leap-job.js', import.meta.url).pathname): Measured {
+export function measure(job: Job, script = JOB): Measured {
   const before = busy()
   const start = process.hrtime.bigint()
   const child = spawnSync(process.execPath, [script, JSON.stringify(job)], { encoding: 'utf8' })
@@ -18,6 +21,22 @@ export function measure(job: Job, script = new URL('leap-job.js', import.meta.ur
   const done = JSON.parse(child.stdout) as Done
   const others = Math.max(0, (busy() - before - done.process) / (wall * cpus().length))
   return { ...done, others }
+}
+
+/**
+ * The command and arguments that keep Node and its children on one core, where `taskset` can. Virtual cores differ in
+ * speed from moment to moment, so both sides of a ratio must use the same.
+ */
+export function onOneCore(args: readonly string[]): [string, string[]] {
+  const canPin = spawnSync('taskset', ['-c', '0', 'true']).status === 0
+  return canPin ? ['taskset', ['-c', '0', process.execPath, ...args]] : [process.execPath, [...args]]
+}
+
+/** Does a job in two processes at the same time. Returns the mean of their seconds by the clock. */
+export async function twiceAtOnce(job: Job): Promise<number> {
+  const start = () => promisify(execFile)(process.execPath, [JOB, JSON.stringify(job)])
+  const both = await Promise.all([start(), start()])
+  return both.reduce((sum, { stdout }) => sum + (JSON.parse(stdout) as Done).wall / 2, 0)
 }
 
 /** Seconds of CPU that all of the machine has spent so far. */

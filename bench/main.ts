@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { FIGURES } from './figures.js'
+import { onOneCore } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { memory, operations } from './operations.js'
 import { makeTables, writeTables } from './tables.js'
@@ -24,7 +25,7 @@ function succeeds(command: string, args: string[]): boolean {
 
 function measure(name: string, command: string[]): Measured {
   const script = new URL('figure.js', import.meta.url).pathname
-  const child = spawnSync(process.execPath, [script, name, TABLES, ...command], { encoding: 'utf8' })
+  const child = spawnSync(...onOneCore([script, name, TABLES, ...command]), { encoding: 'utf8' })
   if (child.status !== 0) throw new Error(`${name}: ${child.stderr}`)
   return JSON.parse(child.stdout) as Measured
 }
@@ -62,10 +63,10 @@ Written by \`npm run bench\`. A ratio is the number of events per second of proc
 interleaved pairs, with the minimum and maximum. C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. All sides read the same
 tables of 65,536 increments, and the run fails when the clocks of the two sides differ.
 
-- _Kernel_ is the public interface, with dispatch, cancellable handles and the fingerprint. _Bare queue_ is the tree of keys alone.
+- _Kernel_ is the public interface, with dispatch, cancellable handles and the fingerprint.
 - _Heartbeats_: each of 50 nodes sends one to all others every 100 ms, with a standing timer for each of 2,450 pairs.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}; other work ran beside it.
+Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}.
 
 ${markdownTable(rows)}
 
