@@ -16,6 +16,7 @@ import { configOf, protocolOf } from '../services/protocols.js'
 import type { Watch } from '../watches/plan.js'
 import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
+import { guardOf, guardOfLinks, usualGuard } from './guard.js'
 import { expectedStepDowns } from './leader-patience.js'
 
 /**
@@ -71,7 +72,6 @@ const maxTrialsFactor = 100
 const negligible = 1e-6
 /** The same for the planned trials of a group that cannot draw its suspicions ahead. */
 const negligibleIfFrozen = 0.01
-const minGuard = 3
 /** Minimum average number of heartbeat intervals between two requests for a group to leap. */
 const minQuietIntervals = 10
 
@@ -221,7 +221,9 @@ function finish(
   if (unknown) return { ...rest, ...withoutModels('simulated', unknown.why, 0, scenario), spreads }
   const expected = expectedSuspicions(ways, counts, (scenario.warmup + scenario.horizon) / silenceCheck.period)
   if (expected * scenario.trials * maxTrialsFactor <= negligible) {
-    return { ...rest, ...withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario), spreads }
+    const links = scenario.network.classes.filter((_, c) => counts[c] > 0)
+    const treated = withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
+    return { ...rest, ...treated, guard: guardOfLinks(links, silenceCheck), spreads }
   }
   const models = ways.map(way => way?.model ?? null)
   return {
@@ -233,19 +235,6 @@ function finish(
     guard: Math.max(...models.map(guardOf)),
     spreads,
   }
-}
-
-/**
- * Returns a number of heartbeats that are missed in a row with a probability of at most one in a million, unless a
- * suspicion becomes possible earlier.
- */
-function guardOf(model: BeatModel | null): number {
-  let guard = minGuard
-  if (model === null) return guard
-  let run = 1
-  for (let i = 0; i < guard; i++) run *= model.chain.mild
-  for (; run > 1e-6 && guard < model.margin; guard++) run *= model.chain.mild
-  return guard
 }
 
 /** Counts, for each link class, the links from one of `nodes` to another listener. */
@@ -265,7 +254,7 @@ function withoutModels(
   neglected: number,
   scenario: Scenario,
 ): Pick<Group, 'treatment' | 'why' | 'neglected' | 'models' | 'guard'> {
-  return { treatment, why, neglected, models: scenario.network.classes.map(() => null), guard: minGuard }
+  return { treatment, why, neglected, models: scenario.network.classes.map(() => null), guard: usualGuard }
 }
 
 function expectedSuspicions(ways: readonly (BeatWay | null)[], counts: readonly number[], beats: number): number {

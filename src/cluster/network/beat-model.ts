@@ -82,7 +82,7 @@ function wayOf(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number):
   return { why: '', rate: candidateRate(chain), model, spread }
 }
 
-const learns = (silenceCheck: SilenceCheck): boolean =>
+export const learns = (silenceCheck: SilenceCheck): boolean =>
   silenceCheck.kind === 'detector' && detectorFor(silenceCheck.detector).memory(silenceCheck.detector) > 0
 
 const notComputable = (why: string): BeatWay => ({ why, rate: 0, model: null, spread: 0 })
