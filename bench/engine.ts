@@ -65,9 +65,9 @@ function raft(): string[] {
   return [...seconds, spread(runs.map(([now, then]) => now.cpu / then.cpu)), '0.5']
 }
 
-async function threads(name: string, file: string, trials: number): Promise<string[]> {
+async function threads(name: string, file: string, trials: number, times = STUDIES): Promise<string[]> {
   const on = (workers: number) => () => measure({ kind: 'study', file, trials, workers })
-  const runs = pairs(STUDIES, on(1), on(2))
+  const runs = pairs(times, on(1), on(2))
   const apart: number[] = []
   for (const [one] of runs) apart.push(one.wall / (await twiceAtOnce({ kind: 'study', file, trials: trials / 2 })))
   if (runs.some(([one, two]) => one.fingerprint !== two.fingerprint)) throw new Error(`${file}: results differ`)
@@ -112,14 +112,14 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 
 ## Two threads against one
 
-Whole studies by the clock, in ${STUDIES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
+Whole studies by the clock, in ${STUDIES} pairs, the longest in one. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
 once for each thread, so studies of a second or two gain nothing. One thread already uses a second core to compile and to collect garbage.
 _Two processes_ run half of the trials each and share nothing. They show what the machine allows.
 
 ${printed([
   ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'two processes', 'processor time, two to one'],
   await threads('five-node Raft', RAFT, 5000),
-  await threads('five-node Raft', RAFT, 20_000),
+  await threads('five-node Raft', RAFT, 20_000, 1),
   await threads('web-shop', 'scenarios/web-shop.yaml', 40_000),
 ])}
 
