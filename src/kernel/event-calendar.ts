@@ -21,7 +21,7 @@ const LIST_TOLERANCE = 2.5
 const TOLERANCE = 0.4
 
 /**
- * The order of pending events: a calendar queue (Brown 1988) with a heap for what does not fit. An event is in one of
+ * The order of pending events: a calendar queue with a heap for what does not fit. An event is in one of
  * three places.
  *
  * - The front is a sorted list of events before `limit`. With few events it is all there is.
@@ -54,6 +54,8 @@ export class EventCalendar extends EventSlots {
   private allowance = LEAST_ALLOWANCE
   private credit = LEAST_ALLOWANCE
   private reviewed = -0
+  /** The number of slots when the buckets were chosen. */
+  private shapedFor = 0
   protected heap = new EventHeap(this)
   private ties = new Ties(this)
 
@@ -270,11 +272,15 @@ export class EventCalendar extends EventSlots {
     this.horizon = (next + this.mask + 1) * this.width
   }
 
-  /** Chooses a new shape if events took too many steps. The allowance keeps the cost of that below theirs. */
+  /**
+   * Chooses a new shape if events took too many steps, or if the buckets were chosen for far fewer events. The allowance
+   * keeps the cost of that below theirs.
+   */
   private review(): void {
     const { sequence } = this
     const tolerance = this.mask < 0 ? LIST_TOLERANCE : TOLERANCE
-    if (this.allowance > tolerance * (sequence - this.reviewed)) this.reshape()
+    const isOutgrown = this.mask >= 0 && this.count > 2 * this.shapedFor
+    if (isOutgrown || this.allowance > tolerance * (sequence - this.reviewed)) this.reshape()
     this.reviewed = sequence
     this.allowance = LEAST_ALLOWANCE + 16 * this.count
     this.credit = this.allowance
@@ -292,6 +298,7 @@ export class EventCalendar extends EventSlots {
       const distances = new Float64Array(pending.length)
       for (let i = 0; i < pending.length; i++) distances[i] = doubles[pending[i] * DOUBLES + TIME] - now
       const { buckets, width } = shapeFor(distances)
+      this.shapedFor = this.count
       this.mask = (buckets - 1) | 0
       this.firsts = buckets >> 5
       this.table = new Int32Array(this.firsts + buckets)

@@ -1,4 +1,4 @@
-import { type KernelLimit, KernelLimitError } from './errors.js'
+import { KernelAssertionError, type KernelLimit, KernelLimitError } from './errors.js'
 import { EventCalendar } from './event-calendar.js'
 import { MAX_SLOTS } from './event-slots.js'
 import { type EventHandler, EventView } from './event-view.js'
@@ -41,6 +41,7 @@ export class EventQueue extends EventCalendar {
   /** The state of the fingerprint. */
   private lane1 = 0
   private lane2 = 0
+  /** The last time of the running `dispatch`. */
   private end = -0
   /** `dispatch` counts down a small integer. `counted` is the number of dispatched events when that is 0. */
   counted = -0
@@ -158,6 +159,7 @@ export class EventQueue extends EventCalendar {
     this.left = count | 0
     this.end = end
     do {
+      if (this.frontTime < this.now) throw new KernelAssertionError('kernel invariant broken: time must not go back')
       const { doubles, words, view } = this
       const slot = this.front & SLOT_MASK
       const word = slot * WORDS
