@@ -42,6 +42,15 @@ faults: [ { at: [5m, 30m, 60m], for: { constant: 10m }, crash: n } ]`)
   })
 })
 
+it('estimates the mean up time when an outage is open at the end and settling ends within a microsecond', () => {
+  const scenario = scenarioOf(`horizon: 1h
+nodes: { n: {} }
+services: { s: { on: n } }
+faults: [ { at: [2000s], for: { constant: 1h }, crash: n } ]`)
+  const trials = new Array(12).fill(runTrial(compile(scenario), 'x', 1).services[0])
+  expect(meanUp(trials, 0.95, { kind: 'settles', from: 1e9 / 3 })!.value).toBeCloseTo(2e9 - 1e9 / 3)
+})
+
 describe('a trial with far too many events', () => {
   function begin(eventsPerTrial: number) {
     const busy = scenarioOf(

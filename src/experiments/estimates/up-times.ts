@@ -87,7 +87,9 @@ function cyclesFrom(records: ServiceSummary['records'], measured: number, from: 
   const later = records
     .filter(({ start, length }) => start + length > from)
     .map(({ start, length }) => ({ start: Math.max(0, start - from), length: start + length - Math.max(start, from) }))
-  return cyclesOf(later, measured - from)
+  // `from` has a fraction, so rounding may move the end of the last outage beyond that of the trial.
+  const last = later.at(-1)
+  return cyclesOf(later, Math.max(measured - from, last === undefined ? 0 : last.start + last.length))
 }
 
 /** No up time ended with an outage that was open at the start, nor with the end of measuring. */
