@@ -22,7 +22,7 @@ function closeFastPaths(world: World): void {
   for (const w of world.state.workloads.keys()) {
     const route = routeOf(world, w)
     route.clients.dormantAfter = Number.MAX_SAFE_INTEGER
-    Object.assign(route, { hasTasks: true })
+    Object.assign(route, { hasTasks: true, keys: world.tools.draws.keys(w) })
     Object.assign(route.host!, { plain: null, active: true })
     for (const m of route.targets.keys()) Object.assign(targetOf(world, route, m), { nominal: false })
   }

@@ -1,3 +1,4 @@
+import { exp } from '../../numerics/index.js'
 import { type Stream, sample } from '../../random/index.js'
 import type { ChannelIndex, NodeIndex } from '../world/indices.js'
 import { wholeTime } from '../world/whole-time.js'
@@ -47,11 +48,15 @@ export function transmitOn(
   if (!link.reliable || world.state.networkFaults.length > 0)
     return transmitAtRisk(world, link, kind, target, a, b, payload)
   const { sim } = world
-  const travel = link.latency >= 0 ? link.latency : sample(link.class.latency, link.stream)
+  const travel = link.latency >= 0 ? link.latency : drawLatency(link)
   const at = inOrder(world, link, wholeTime(sim.now + travel))
   sim.schedule(at, kind, target, a, b, payload)
   return at
 }
+
+/** Like `sample`, which is too long for V8 to inline and so returns its number on the heap. */
+const drawLatency = ({ class: { latency }, stream }: Link): number =>
+  latency.kind === 'lognormal' ? exp(latency.mu + latency.sigma * stream.normal()) : sample(latency, stream)
 
 /** Sends a message that may be lost, delayed, duplicated or reordered. */
 function transmitAtRisk(

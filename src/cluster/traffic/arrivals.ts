@@ -45,8 +45,7 @@ export function onArrival(world: World, event: EventView): void {
   const request = world.state.requests[r]
   if (arrivals?.kind === 'clients') request.client = event.a | 0
   else schedule(world, route)
-  if (keys === undefined) request.key = route.keys.uint32()
-  else request.key = drawKey(world, route.w)
+  if (route.keys !== null) request.key = keys === undefined ? route.keys.uint32() : drawKey(world, route.w)
   if (classes !== undefined) request.class = classOf(world, route.w)
   begin(world, route, r, request)
 }

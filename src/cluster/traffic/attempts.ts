@@ -79,7 +79,7 @@ function send(world: World, route: Route, r: RequestIndex, request: RequestState
   target.backend.inFlight++
   request.member = server
   request.last = server
-  request.tried.push(server)
+  if (route.host?.plain === null) request.tried.push(server)
   const { attempts, health } = route.pool
   if (attempts !== null && counts(world, request)) attempts.members[server].sent++
   if (health !== undefined) sentUnderChecks(health.tally, health.members[server].watch, now)

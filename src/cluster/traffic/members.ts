@@ -177,8 +177,9 @@ export function loseRequests(world: World, node: NodeIndex): void {
       world.sim.cancel(job.handle)
       noteEnd(world, backend, job)
     }
-    backend.working.length = 0
-    backend.waiting.length = 0
+    // Setting a length is a slow call in V8, and most crashes find no request.
+    if (backend.working.length > 0) backend.working.length = 0
+    if (backend.waiting.length > 0) backend.waiting.length = 0
     if (backend.cache !== undefined) backend.cache = emptyCache()
   }
   if (world.state.callings !== undefined) loseCalls(world, node)

@@ -34,7 +34,8 @@ export interface Route {
   /** Whether a request may carry data to its member. */
   readonly hasTasks: boolean
   readonly gaps: Stream
-  readonly keys: Stream
+  /** Null if neither the balancer nor the members use the key of a request. */
+  readonly keys: Stream | null
   readonly demands: Stream
   /** By member, or null before the first use. */
   readonly targets: (Target | null)[]
@@ -72,6 +73,8 @@ function newRoute(world: World, w: WorkloadIndex): Route {
   const workload = plan.scenario.workloads[w]
   const s = workload.service
   const service = plan.scenario.services[s]
+  const host = keepsLog(service) ? null : hostOf(world, s)
+  const usesKeys = host === null || host.plain === null || hasTasks(workload, service)
   return (tools.routes[w] = {
     w,
     s,
@@ -79,10 +82,10 @@ function newRoute(world: World, w: WorkloadIndex): Route {
     service,
     clients: state.workloads[w],
     pool: state.pools[s],
-    host: keepsLog(service) ? null : hostOf(world, s),
+    host,
     hasTasks: hasTasks(workload, service),
     gaps: tools.draws.arrivals(w),
-    keys: tools.draws.keys(w),
+    keys: usesKeys ? tools.draws.keys(w) : null,
     demands: tools.draws.demands(w),
     targets: Array.from(service.members, () => null),
   })
