@@ -2,16 +2,15 @@ import type { HealthTally } from '../measures/index.js'
 import type { HealthResult } from '../results/index.js'
 import { type Histogram, histogramTable, type QuantileTable } from '../statistics/index.js'
 import * as estimates from './estimates/index.js'
+import { summariesOf } from './packed-trials.js'
 import type { Study } from './study-trials.js'
 
 /** The reactions of the balancer's health checks to failures; undefined for a service without health checks. */
 export function healthOf({ plan, trials }: Study, s: number): HealthResult | undefined {
   const check = plan.scenario.services[s].balancer?.check
-  const tallies = trials.flatMap(({ services }): HealthTally[] => {
-    const { health } = services[s]
-    return health === undefined ? [] : [health]
-  })
-  if (check === undefined || tallies.length === 0) return undefined
+  if (check === undefined) return undefined
+  const tallies = summariesOf(trials, s).flatMap(t => t.health ?? [])
+  if (tallies.length === 0) return undefined
   const total = (pick: (tally: HealthTally) => number): number => tallies.reduce((sum, tally) => sum + pick(tally), 0)
   return {
     check: check.name,

@@ -4,6 +4,7 @@ import { nines, yearLength } from '../units/index.js'
 import * as estimates from './estimates/index.js'
 import { falseSuspicions } from './false-suspicions.js'
 import { objectiveOf } from './objectives.js'
+import { summariesOf } from './packed-trials.js'
 import type { Study } from './study-trials.js'
 import { subjectOf } from './subject.js'
 import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic-result.js'
@@ -85,7 +86,7 @@ function shareBroken(study: Study, s: number, periods: readonly number[], level:
   return estimates.periodsBroken(service(study, s), study.plan.windows, periods, objective, level)?.share ?? null
 }
 
-const service = (study: Study, s: number) => study.trials.map(t => t.services[s])
+const service = (study: Study, s: number) => summariesOf(study.trials, s)
 const year = (study: Study): number => yearLength(study.plan.scenario.calendar)
 
 function scaled({ value, low, high, level, method }: Estimate, by: number): Estimate {

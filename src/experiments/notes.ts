@@ -1,10 +1,12 @@
 import { mean, variance } from '../laws/index.js'
+import type { ServiceSummary } from '../measures/index.js'
 import { type ExpectationResult, type Note, notesOnComparing } from '../results/index.js'
 import { controllersOf, type Scenario, type Service } from '../scenario/index.js'
 import { diagnoseTail } from '../statistics/index.js'
 import { formatDuration } from '../units/index.js'
 import * as estimates from './estimates/index.js'
 import { fidelityNotes } from './fidelity.js'
+import { summariesOf } from './packed-trials.js'
 import { precisionNotes } from './precision.js'
 import { rareNotes } from './rare-notes.js'
 import { sampleNotes } from './sampled/index.js'
@@ -46,12 +48,12 @@ function roughBounds({ plan }: Study): Note[] {
 }
 
 function serviceNotes(study: Study, service: Service, s: number): Note[] {
-  const summaries = study.trials.map(t => t.services[s])
+  const summaries = summariesOf(study.trials, s)
   const outages = summaries.reduce((sum, t) => sum + t.outages, 0)
   const dual = summaries.reduce((sum, t) => sum + t.dual, 0)
   const tail = diagnoseTail(estimates.endedLengths(summaries))
   const notes: Note[] = []
-  if (tail !== null && (tail.heavy || repairsAreHeavy(study, s))) {
+  if (tail !== null && (tail.heavy || repairsAreHeavy(study, summaries))) {
     const share = `the longest of ${tail.count} makes up ${(100 * tail.largestShare).toFixed(1)} % of the downtime`
     const what = tail.heavy
       ? `outage lengths have a heavy tail (${share})`
@@ -74,12 +76,12 @@ function serviceNotes(study: Study, service: Service, s: number): Note[] {
 const heavySpread = 3
 
 /** Whether repairs have a heavy tail by the laws in the scenario. A sample may miss such a tail. */
-function repairsAreHeavy({ plan, trials }: Study, s: number): boolean {
+function repairsAreHeavy({ plan }: Study, summaries: readonly ServiceSummary[]): boolean {
   return plan.sources.some((source, cause) => {
     const length = source.repair.reduce((sum, step) => sum + mean(step.law), 0)
     const spread = source.repair.reduce((sum, step) => sum + variance(step.law), 0)
     if (spread <= heavySpread * length * length) return false
-    return trials.some(t => t.services[s].causes.some(c => c.cause === cause && c.downtime > 0))
+    return summaries.some(t => t.causes.some(c => c.cause === cause && c.downtime > 0))
   })
 }
 
@@ -98,8 +100,9 @@ function freshStart({ plan, trials }: Study, level: number): Note[] {
   const aging = [...nodes, ...domains].some(part => part.failures.some(mode => mode.lifetime.kind !== 'exponential'))
   const untold = services.filter((_, s) => {
     const youth = youthOf(plan, s)
-    const summaries = trials.map(t => t.services[s])
-    return youth !== null && summaries.some(t => t.outages > 0) && estimates.meanUp(summaries, level, youth) === null
+    if (youth === null) return false
+    const summaries = summariesOf(trials, s)
+    return summaries.some(t => t.outages > 0) && estimates.meanUp(summaries, level, youth) === null
   })
   if (start !== 'new' || (!aging && untold.length === 0)) return []
   const short = `; trials are too short for the mean up time of ${untold.map(({ id }) => id).join(', ')}`

@@ -95,6 +95,10 @@ export class PackedTrials {
   }
 }
 
+/** One service in each trial. `services` of a packed trial would make an object for every other service too. */
+export const summariesOf = (trials: readonly TrialSummary[], s: number): ServiceSummary[] =>
+  trials.map(trial => (trial instanceof PackedTrial ? trial.service(s) : trial.services[s]))
+
 /** Returns bytes that are valid until the packer writes again. */
 function pack(packer: Packer, { services, trial: _, ...rest }: TrialSummary): Uint8Array {
   packer.clear()
@@ -133,11 +137,12 @@ class PackedTrial implements TrialSummary {
 
   get services(): readonly ServiceSummary[] {
     const services = new Array<ServiceSummary>(this.count)
-    for (let s = 0; s < services.length; s++) {
-      const at = this.at + this.packer.placeAt(this.page, this.at + PLACE * s)
-      services[s] = new PackedService(this.packer, this.page, at)
-    }
+    for (let s = 0; s < services.length; s++) services[s] = this.service(s)
     return services
+  }
+
+  service(s: number): ServiceSummary {
+    return new PackedService(this.packer, this.page, this.at + this.packer.placeAt(this.page, this.at + PLACE * s))
   }
 
   private read<K extends Exclude<keyof TrialSummary, 'services' | 'trial'>>(key: K): TrialSummary[K] {

@@ -2,6 +2,7 @@ import type { Plan } from '../cluster/index.js'
 import type { Note } from '../results/index.js'
 import { relativeHalfWidth } from '../statistics/index.js'
 import { watchedServices } from './objectives.js'
+import { summariesOf } from './packed-trials.js'
 import { outageKindsOf } from './rare.js'
 import type { Study } from './study-trials.js'
 import { unavailability } from './unavailability.js'
@@ -15,7 +16,7 @@ export const isPrecise = (study: Study, precision: number): boolean => imprecise
 /** The services without the requested precision, and their relative half-widths. */
 function imprecise(study: Study, precision: number): { readonly s: number; readonly width: number }[] {
   return watchedServices(study.plan.scenario).flatMap(s => {
-    const outages = study.trials.reduce((sum, { services }) => sum + services[s].outages, 0)
+    const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
     if (outages === 0 && neverFails(study.plan, s)) return []
     const width = relativeHalfWidth(unavailability(study, s, 0.95))
     return outages >= enoughOutages && width <= precision ? [] : [{ s, width }]

@@ -4,7 +4,8 @@ import { type OutageKind, OutageKinds } from '../models/outage-kinds/index.js'
 import type { Estimate } from '../results/index.js'
 import type { Expectation } from '../scenario/index.js'
 import { type Downtimes, manyTrials } from './estimates/index.js'
-import type { Study } from './study-trials.js'
+import { summariesOf } from './packed-trials.js'
+import { joined, type Study } from './study-trials.js'
 import { subjectOf } from './subject.js'
 
 /** Outages that are too rare to occur in this number of trials, by the rates in the scenario. */
@@ -86,8 +87,7 @@ export function rareBehind(study: Study, expectation: Expectation): Rare {
 
 function rareOf({ plan, trials, seenOnly }: Study, s: number, kinds: readonly OutageKind[]): Rare {
   if (seenOnly === true) return none
-  const failovers =
-    s < 0 || !kinds.some(kind => kind.failover) ? [] : trials.flatMap(({ services }) => services[s].failovers)
+  const failovers = s < 0 || !kinds.some(kind => kind.failover) ? [] : joined(summariesOf(trials, s), t => t.failovers)
   const mean = failovers.reduce((sum, length) => sum + length, 0) / Math.max(1, failovers.length)
   return rareAmong(kinds, trials.length * plan.scenario.horizon, mean)
 }

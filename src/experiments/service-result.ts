@@ -19,6 +19,7 @@ import { failoverFields } from './failover-result.js'
 import { healthOf } from './health-result.js'
 import { objectiveOf } from './objectives.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
+import { summariesOf } from './packed-trials.js'
 import { joined, type Study } from './study-trials.js'
 import { trafficOf } from './traffic-result.js'
 import { degradedShare, unavailability } from './unavailability.js'
@@ -27,7 +28,7 @@ import { youthOf } from './youth.js'
 /** The figures of one service over all trials. */
 export function serviceResult(study: Study, s: number, level: number): ServiceResult {
   const { scenario } = study.plan
-  const summaries = study.trials.map(t => t.services[s])
+  const summaries = summariesOf(study.trials, s)
   const u = unavailability(study, s, level)
   const objective = objectiveOf(scenario, s)
   const traffic = trafficOf(study, s, level)

@@ -1,5 +1,5 @@
 import { causeOfRequest } from '../cluster/index.js'
-import type { BalancerTally, ClassTally, MemberTally, ServiceSummary, WorkloadSummary } from '../measures/index.js'
+import type { BalancerTally, ClassTally, MemberTally, WorkloadSummary } from '../measures/index.js'
 import type {
   CallResult,
   ClassResult,
@@ -16,6 +16,7 @@ import {
   type QuantileTable,
 } from '../statistics/index.js'
 import * as estimates from './estimates/index.js'
+import { summariesOf } from './packed-trials.js'
 import { rareForRequests, withRare } from './rare.js'
 import { sampledLatency, sampledUnavailability } from './sampled/index.js'
 import type { Study } from './study-trials.js'
@@ -76,7 +77,7 @@ function failedShare(
   counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
   level: number,
 ): Estimate | null {
-  const services = study.trials.map(t => t.services[s])
+  const services = summariesOf(study.trials, s)
   const seen = estimates.requestUnavailability(counts, level, services)
   return seen === null ? null : failedTogether(study, s, seen)
 }
@@ -87,7 +88,7 @@ function failedShare(
  */
 function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
   const { level } = seen
-  const outages = study.trials.reduce((sum, { services }) => sum + services[s].outages, 0)
+  const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
   const harmless = seen.value === 0 && outages > 0
   const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
   const bounded =
@@ -190,10 +191,7 @@ function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Esti
 }
 
 function talliesOf(trials: Study['trials'], s: number): BalancerTally[] {
-  return trials.flatMap(({ services }: { readonly services: readonly ServiceSummary[] }): BalancerTally[] => {
-    const { attempts } = services[s]
-    return attempts === undefined ? [] : [attempts]
-  })
+  return summariesOf(trials, s).flatMap(t => t.attempts ?? [])
 }
 
 /** The maximum divided by the mean; 1 if all values are zero. */

@@ -2,12 +2,13 @@ import type { Estimate } from '../results/index.js'
 import { kindsOfDomains, kindsOfNodes } from './alike.js'
 import * as estimates from './estimates/index.js'
 import { meanOutageOf } from './objectives.js'
+import { summariesOf } from './packed-trials.js'
 import { type Rare, rareDegrading, rareOfDomain, rareOfNode, rareOutages, withoutRare, withRare } from './rare.js'
 import type { Study } from './study-trials.js'
 
 /** Time unavailability of a service, with the contribution of outages that are too rare for this number of trials. */
 export function unavailability(study: Study, s: number, level: number): Estimate {
-  const summaries = study.trials.map(t => t.services[s])
+  const summaries = summariesOf(study.trials, s)
   const seen = estimates.serviceUnavailability(summaries, meanOutageOf(study.plan, s), level)
   const rare = rareOutages(study, s)
   return rare.unavailability === 0 ? seen : withRare(seen, commonUnavailability(study, s, rare, level).high, rare)
@@ -15,11 +16,7 @@ export function unavailability(study: Study, s: number, level: number): Estimate
 
 /** The same without rare outages. */
 export function commonUnavailability(study: Study, s: number, rare: Rare, level: number): Estimate {
-  const summaries = withoutRare(
-    study.plan,
-    study.trials.map(t => t.services[s]),
-    rare,
-  )
+  const summaries = withoutRare(study.plan, summariesOf(study.trials, s), rare)
   const longest = rare.common.reduce((most, kind) => Math.max(most, kind.unavailability / kind.rate), 0)
   const never = longest === 0 && summaries.every(({ downtime }) => downtime === 0)
   return never
@@ -56,7 +53,7 @@ export function domainUnavailabilities(study: Study, level: number): Estimate[] 
 
 /** Share of time in which the service is up but lacks a soft dependency. */
 export function degradedShare(study: Study, s: number, level: number): Estimate {
-  const summaries = study.trials.map(t => t.services[s])
+  const summaries = summariesOf(study.trials, s)
   return ofPart(estimates.degradedShare(summaries, level), rareDegrading(study, s))
 }
 
