@@ -1,8 +1,7 @@
 // Measures `nines compare` against separate runs, and the use of two cores by a curve; writes docs/measured/compare-speed.md.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
 import type { CompareResult } from '../src/results/index.js'
-import { median } from './machine.js'
+import { machine, median } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { run, type Taken } from './process.js'
 
@@ -53,7 +52,7 @@ const curves = [
 const text = `# Speed of comparisons
 
 Written by \`npm run bench:compare\`. Figures are whole processes with two workers: the median of ${ROUNDS} rounds, with the minimum and maximum.
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}.
+Machine: ${machine}.
 
 ## Four variants
 

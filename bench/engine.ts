@@ -1,25 +1,16 @@
-// Measures the kernel, years of Raft, threads and memory against their targets; writes docs/measured/engine-speed.md.
+// Measures years of Raft, threads and memory against their targets; writes docs/measured/engine-speed.md.
 // usage: node engine.js [JOB], where JOB is the compiled bench/leap-job.js of commit 65ce72d
-import { execFileSync } from 'node:child_process'
 import { readdirSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
-import { FIGURES } from './figures.js'
 import type { Job } from './leap-jobs.js'
-import { type Measured, measure, median, onOneCore, twiceAtOnce } from './machine.js'
+import { type Measured, machine, measure, median, spread, twiceAtOnce } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { run } from './process.js'
-import { makeTables, writeTables } from './tables.js'
 
-const TABLES = '.cache/bench/increments.bin'
-const CPP = '.cache/bench/queue'
 const RAFT = 'bench/scenarios/five-node-raft.yaml'
-const TIMES = 9
+const TIMES = 7
 const STUDIES = 3
 const released: string | undefined = process.argv[2]
 const loads: number[] = []
-
-const spread = (values: readonly number[]): string =>
-  `${median(values).toFixed(2)} [${Math.min(...values).toFixed(2)} ${Math.max(...values).toFixed(2)}]`
 
 function printed(rows: string[][]): string {
   const table = markdownTable(rows)
@@ -34,25 +25,6 @@ function pairs(times: number, one: () => Measured, other: () => Measured): Measu
   return all
 }
 
-function kernel(): string[][] {
-  writeTables(TABLES, makeTables())
-  execFileSync('g++', ['-std=c++17', '-O3', 'bench/cpp/queue.cpp', '-o', CPP])
-  const script = new URL('figure.js', import.meta.url).pathname
-  return FIGURES.map(({ name, target }) => {
-    const runs = Array.from({ length: TIMES }, (): { ratio: number; perSecond: number } =>
-      JSON.parse(execFileSync(...onOneCore([script, name, TABLES, CPP]), { encoding: 'utf8' })),
-    )
-    const speed = (median(runs.map(one => one.perSecond)) / 1e6).toFixed(1)
-    return [
-      name.replace(', kernel', ''),
-      speed,
-      (median(runs.map(one => one.perSecond / one.ratio)) / 1e6).toFixed(1),
-      spread(runs.map(one => one.ratio)),
-      String(target),
-    ]
-  })
-}
-
 function raft(): string[] {
   const job: Job = { kind: 'study', file: RAFT, trials: 1000 }
   if (released === undefined) return [spread(Array.from({ length: TIMES }, () => measure(job).cpu)), '', '', '0.5']
@@ -65,9 +37,9 @@ function raft(): string[] {
   return [...seconds, spread(runs.map(([now, then]) => now.cpu / then.cpu)), '0.5']
 }
 
-async function threads(name: string, file: string, trials: number, times = STUDIES): Promise<string[]> {
+async function threads(name: string, file: string, trials: number): Promise<string[]> {
   const on = (workers: number) => () => measure({ kind: 'study', file, trials, workers })
-  const runs = pairs(times, on(1), on(2))
+  const runs = pairs(STUDIES, on(1), on(2))
   const apart: number[] = []
   for (const [one] of runs) apart.push(one.wall / (await twiceAtOnce({ kind: 'study', file, trials: trials / 2 })))
   if (runs.some(([one, two]) => one.fingerprint !== two.fingerprint)) throw new Error(`${file}: results differ`)
@@ -96,13 +68,6 @@ const text = `# Speed and memory of the simulator
 Written by \`npm run bench:engine -- JOB\`. \`JOB\` is the compiled \`bench/leap-job.js\` of version 0.1.0 (commit 65ce72d), and is optional. Every run is a
 separate process. Figures are medians, with the minimum and maximum in brackets.
 
-## Kernel
-
-Events per second of processor time through the public interface, with the fingerprint, in ${TIMES} processes. Both sides run on the same core.
-[Kernel benchmarks](bench.md) describes the models and the C++ side.
-
-${printed([['model', 'million events/s', 'of C++', 'ratio to C++', 'wanted, at least'], ...kernel()])}
-
 ## 1,000 cluster-years of Raft
 
 Seconds of processor time for [five nodes](../../${RAFT}) on one thread, in ${TIMES} runs of each version. They include compilation by V8 and the
@@ -112,15 +77,16 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 
 ## Two threads against one
 
-Whole studies by the clock, in ${STUDIES} pairs, the longest in one. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
+Whole studies by the clock, in ${STUDIES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
 once for each thread, so studies of a second or two gain nothing. One thread already uses a second core to compile and to collect garbage.
-_Two processes_ run half of the trials each and share nothing. They show what the machine allows.
+_Two processes_ run half of the trials each and share nothing. They show what the machine and V8 allow.
 
 ${printed([
   ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'two processes', 'processor time, two to one'],
-  await threads('five-node Raft', RAFT, 5000),
-  await threads('five-node Raft', RAFT, 20_000, 1),
-  await threads('web-shop', 'scenarios/web-shop.yaml', 40_000),
+  await threads('M/M/4', 'bench/scenarios/station.yaml', 6),
+  await threads('five-node Raft', RAFT, 2000),
+  await threads('five-node Raft', RAFT, 10_000),
+  await threads('web-shop', 'scenarios/web-shop.yaml', 30_000),
 ])}
 
 ## Memory
@@ -133,7 +99,7 @@ ${printed([
   memory('compare', 'scenarios/compare'),
 ])}
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Other work took ${(100 * median(loads)).toFixed(0)} % of it (median over the studies). Above 5 % the machine is busy,
+Machine: ${machine}. Other work took ${(100 * median(loads)).toFixed(0)} % of it (median over the studies). Above 5 % the machine is busy,
 and only the figures for memory are reliable.
 `
 writeFileSync('docs/measured/engine-speed.md', text)

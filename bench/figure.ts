@@ -1,6 +1,7 @@
 // Measures one figure in a process of its own, so that no figure runs on code compiled for another.
 // usage: node figure.js NAME TABLES COMMAND [ARGUMENT…]; prints one line of JSON.
 import { FIGURES } from './figures.js'
+import { median } from './machine.js'
 import { OtherSide } from './other-side.js'
 import { makeTables } from './tables.js'
 
@@ -24,18 +25,15 @@ for (let i = 0; i < 2; i++) {
 }
 const ratios: number[] = []
 const ours: number[] = []
+const theirs: number[] = []
 for (let i = 0; i < PAIRS; i++) {
   const first = i % 2 === 0 ? measureHere() : undefined
   const other = await there.run(eventsThere)
   const own = first ?? measureHere()
   if (eventsThere === figure.events && own.now !== other.now) throw new Error(`${name}: the sides do different work`)
   ours.push(figure.events / own.seconds)
+  theirs.push(eventsThere / other.seconds)
   ratios.push(figure.events / own.seconds / (eventsThere / other.seconds))
 }
 there.close()
-ratios.sort((x, y) => x - y)
-ours.sort((x, y) => x - y)
-const middle = (PAIRS - 1) / 2
-console.log(
-  JSON.stringify({ name, ratio: ratios[middle], low: ratios[0], high: ratios[PAIRS - 1], perSecond: ours[middle] }),
-)
+console.log(JSON.stringify({ ratio: median(ratios), perSecond: median(ours), otherPerSecond: median(theirs) }))

@@ -11,14 +11,14 @@ export interface Figure {
   events: number
   warmUp: number
   /** Least ratio to C++ that we want. */
-  target?: number
+  target: number
   simpy: boolean
   make(tables: Tables): Run
 }
 
 function holds(targets: number[]): Figure[] {
   return [100, 10_000, 1_000_000].map((pending, i) => ({
-    name: `hold 10^${Math.round(2 * (i + 1))}, kernel`,
+    name: `hold 10^${Math.round(2 * (i + 1))}`,
     model: 'hold' as const,
     pending,
     events: 500_000,
@@ -35,12 +35,12 @@ export const FIGURES: Figure[] = [
   ...holds([0.8, 1.1, 0.7]),
   {
     ...rest,
-    name: 'mixture 10^4, kernel',
+    name: 'mixture 10^4',
     model: 'mixture',
     pending: 10_000,
     target: 0.9,
     make: tables => hold(10_000, tables.mixture),
   },
-  { ...rest, name: 'M/M/1, kernel', model: 'mm1', target: 0.4, make: queueing },
-  { ...rest, name: 'heartbeats of 50, kernel', model: 'heartbeats', target: 0.9, make: heartbeats },
+  { ...rest, name: 'M/M/1', model: 'mm1', target: 0.4, make: queueing },
+  { ...rest, name: 'heartbeats of 50', model: 'heartbeats', target: 0.9, make: heartbeats },
 ]

@@ -1,9 +1,8 @@
 // Measures how fast quiet time is leapt over; writes docs/measured/leap-speed.md.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
 import type { Job } from './leap-jobs.js'
-import { type Measured, measure, median } from './machine.js'
+import { type Measured, machine, measure, median } from './machine.js'
 import { markdownTable as table } from './markdown-table.js'
 import { OtherSide } from './other-side.js'
 import { makeTables, writeTables } from './tables.js'
@@ -122,7 +121,7 @@ Written by \`npm run bench:leap\`. Each run is a separate process without compil
 figures are medians of ${TIMES}. The reference machine handles ${fixed(REFERENCE / 1e6, 0)} million events a second in C++, with 10^4 pending (bench/cpp). This machine handled ${fixed(hold / 1e6)}
 million in the same run, and figures are scaled by that.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Other work took ${fixed(100 * median(loads), 0)} % of it (median over the runs).
+Machine: ${machine}. Other work took ${fixed(100 * median(loads), 0)} % of it (median over the runs).
 
 ## Whole studies
 

@@ -6,6 +6,9 @@ import type { Done, Job } from './leap-jobs.js'
 
 const JOB = new URL('leap-job.js', import.meta.url).pathname
 
+/** Ratios differ between processors, so every page names its own. */
+export const machine = `${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.versions.node}`
+
 /** Of what a process did, and how much of the machine others took meanwhile (0 where that cannot be known). */
 export interface Measured extends Done {
   readonly others: number
@@ -57,3 +60,7 @@ export function median(values: readonly number[]): number {
   const sorted = [...values].sort((x, y) => x - y)
   return sorted[Math.floor(sorted.length / 2)]
 }
+
+/** The median, with the minimum and maximum in brackets. */
+export const spread = (values: readonly number[], digits = 2): string =>
+  `${median(values).toFixed(digits)} [${Math.min(...values).toFixed(digits)} ${Math.max(...values).toFixed(digits)}]`

@@ -1,9 +1,8 @@
 // Measures the kernel against std::priority_queue and SimPy and writes docs/measured/bench.md. See models.ts for what runs.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
-import { FIGURES } from './figures.js'
-import { onOneCore } from './machine.js'
+import { FIGURES, type Figure } from './figures.js'
+import { machine, median, onOneCore, spread } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { memory, operations } from './operations.js'
 import { makeTables, writeTables } from './tables.js'
@@ -12,11 +11,16 @@ const WORK = '.cache/bench'
 const TABLES = `${WORK}/increments.bin`
 const CPP = `${WORK}/queue`
 
+const SIMPY = ['/usr/bin/python3', 'bench/simpy/models.py']
+const PROCESSES = 12
+/** A process counts as slowed if C++ stayed below this share of its best pace for the figure. */
+const UNDISTURBED = 0.85
+
+/** Medians of one process. Paces are in events per second. */
 interface Measured {
   ratio: number
-  low: number
-  high: number
   perSecond: number
+  otherPerSecond: number
 }
 
 function succeeds(command: string, args: string[]): boolean {
@@ -30,43 +34,42 @@ function measure(name: string, command: string[]): Measured {
   return JSON.parse(child.stdout) as Measured
 }
 
-const fixed = (x: number) => (x >= 10 ? x.toFixed(0) : x.toFixed(2))
-const ratioOf = (m: Measured) => `${fixed(m.ratio)} [${fixed(m.low)} ${fixed(m.high)}]`
+function row({ name, target, simpy }: Figure): string[] {
+  const runs = Array.from({ length: PROCESSES }, () => measure(name, [CPP]))
+  const least = UNDISTURBED * Math.max(...runs.map(one => one.otherPerSecond))
+  const quiet = runs.filter(one => one.otherPerSecond >= least)
+  const slowed = runs.filter(one => one.otherPerSecond < least)
+  const ratios = (some: readonly Measured[]): string =>
+    some.length === 0 ? '' : `${spread(some.map(one => one.ratio))} in ${some.length}`
+  const cells = [
+    name,
+    (median(quiet.map(one => one.perSecond)) / 1e6).toFixed(1),
+    ratios(quiet),
+    String(target),
+    ratios(slowed),
+    simpy && hasSimpy ? measure(name, SIMPY).ratio.toFixed(0) : '',
+  ]
+  console.log(cells.join('  '))
+  return cells
+}
 
 mkdirSync(WORK, { recursive: true })
-mkdirSync('docs/measured', { recursive: true })
 writeTables(TABLES, makeTables())
-const sides: { title: string; command: string[]; simpy: boolean }[] = []
-if (succeeds('g++', ['-std=c++17', '-O3', 'bench/cpp/queue.cpp', '-o', CPP])) {
-  sides.push({ title: 'to C++', command: [CPP], simpy: false })
-}
-if (succeeds('/usr/bin/python3', ['-c', 'import simpy'])) {
-  sides.push({ title: 'to SimPy', command: ['/usr/bin/python3', 'bench/simpy/models.py'], simpy: true })
-}
-
-const rows = [['figure', 'million events/s', ...sides.map(side => `ratio ${side.title}`), 'wanted of C++']]
-for (const figure of FIGURES) {
-  const measured = sides.map(side => (side.simpy && !figure.simpy ? undefined : measure(figure.name, side.command)))
-  const speed = measured.find(m => m !== undefined)
-  rows.push([
-    figure.name,
-    speed === undefined ? '' : (speed.perSecond / 1e6).toFixed(1),
-    ...measured.map(m => (m === undefined ? '' : ratioOf(m))),
-    figure.target === undefined ? '' : String(figure.target),
-  ])
-  console.log(rows[rows.length - 1].join('  '))
-}
+if (!succeeds('g++', ['-std=c++17', '-O3', 'bench/cpp/queue.cpp', '-o', CPP])) throw new Error('no g++')
+const hasSimpy = succeeds(SIMPY[0], ['-c', 'import simpy'])
+const rows = [['model', 'million events/s', 'to C++', 'wanted', 'to C++, slowed', 'to SimPy'], ...FIGURES.map(row)]
 
 const text = `# Kernel benchmarks
 
-Written by \`npm run bench\`. A ratio is the number of events per second of processor time, divided by that of the other side. It is the median of 11
-interleaved pairs, with the minimum and maximum. C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. All sides read the same
-tables of 65,536 increments, and the run fails when the clocks of the two sides differ.
+Written by \`npm run bench\`. The kernel runs through its public interface, with dispatch, cancellable handles and the fingerprint.
+C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. All sides read the same tables of 65,536 increments, and the run fails when their clocks differ.
 
-- _Kernel_ is the public interface, with dispatch, cancellable handles and the fingerprint.
+- A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of 11 pairs.
+- C++ is compared in ${PROCESSES} processes, and SimPy in one. Cells have the median, the minimum and maximum in brackets, and the number of processes.
+- Other guests of a virtual machine's host can slow both sides, and the kernel more. A process is _slowed_ if C++ stayed below ${100 * UNDISTURBED} % of its best pace.
 - _Heartbeats_: each of 50 nodes sends one to all others every 100 ms, with a standing timer for each of 2,450 pairs.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}.
+Machine: ${machine}.
 
 ${markdownTable(rows)}
 

@@ -1,7 +1,8 @@
 // Raft messages a second through the core alone, beside a port of etcd's Raft; writes docs/measured/raft-speed.md.
+
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
+import { machine } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { InMemoryPort, loadPort } from './raft/etcd-port.js'
 import { InMemoryRaft } from './raft/in-memory.js'
@@ -91,7 +92,7 @@ The other side is \`${PORT}\`, a port of etcd's Raft to TypeScript, driven throu
 It notifies followers of every commit at once, and so sends 8 messages for a request. The core of \`nines\` includes the commit in the next entries or
 heartbeat, and sends 4 at most. Requests per second compare what a client gets.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}.
+Machine: ${machine}.
 
 ${table}
 `

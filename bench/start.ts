@@ -1,7 +1,6 @@
 // Measures what commands take beside a bare `node`, and the shipped scenarios together; writes docs/measured/start-up.md.
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
-import { cpus } from 'node:os'
-import { median } from './machine.js'
+import { machine, median } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { run, type Taken } from './process.js'
 
@@ -39,7 +38,7 @@ const text = `# Start-up
 Written by \`npm run bench:start\`. Every command runs in a separate process, in turns with a bare \`node -e 0\`. Ratios are to that process in the same
 round: the median of ${ROUNDS} rounds, with the minimum and maximum. Processor time is that of all threads; memory is the peak of the process.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}; other work ran beside it. A bare \`node\` takes
+Machine: ${machine}; other work ran beside it. A bare \`node\` takes
 ${(of(bare, 'cpu') * 1000).toFixed(0)} ms of processor time and ${megabytes(of(bare, 'memory'))}.
 
 ${markdownTable([

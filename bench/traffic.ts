@@ -1,9 +1,11 @@
 // Requests a second through a plain station and through a full service, beside C++ and SimPy; writes docs/measured/traffic-speed.md.
 // usage: node traffic.js [PROCESSES]
+
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { cpus, loadavg } from 'node:os'
+import { loadavg } from 'node:os'
 import { manyServers } from '../src/analysis/queueing/index.js'
+import { machine } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { OtherSide } from './other-side.js'
 import { makeTables, writeTables } from './tables.js'
@@ -96,7 +98,7 @@ ${(expected / 1000).toFixed(2)} ms there.
 - _As a scenario_ includes every part that a request of a scenario passes: client, network, time-out, queue, measures.
 - _Ten servers_ also has failures, heartbeats, least connections, time-outs, retries, a deadline, and histograms of latencies.
 
-Machine: ${cpus().length} cores, ${process.arch}, Node ${process.versions.node}. Its load average was ${loadavg()[0].toFixed(1)}; above 1, other work kept it busy.
+Machine: ${machine}. Its load average was ${loadavg()[0].toFixed(1)}; above 1, other work kept it busy.
 
 ${table}
 `
