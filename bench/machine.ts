@@ -9,6 +9,9 @@ const JOB = new URL('leap-job.js', import.meta.url).pathname
 /** Ratios differ between processors, so every page names its own. */
 export const machine = `${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.versions.node}`
 
+/** Other guests of the host slow a measurement if C++ stays below this share of its best pace. */
+export const UNDISTURBED = 0.85
+
 /** Of what a process did, and how much of the machine others took meanwhile (0 where that cannot be known). */
 export interface Measured extends Done {
   readonly others: number
@@ -27,12 +30,12 @@ export function measure(job: Job, script = JOB): Measured {
 }
 
 /**
- * The command and arguments that keep Node and its children on one core, where `taskset` can. Virtual cores differ in
+ * The command and arguments that keep a program and its children on one core, where `taskset` can. Virtual cores differ in
  * speed from moment to moment, so both sides of a ratio must use the same.
  */
-export function onOneCore(args: readonly string[]): [string, string[]] {
+export function onOneCore(args: readonly string[], command = process.execPath): [string, string[]] {
   const canPin = spawnSync('taskset', ['-c', '0', 'true']).status === 0
-  return canPin ? ['taskset', ['-c', '0', process.execPath, ...args]] : [process.execPath, [...args]]
+  return canPin ? ['taskset', ['-c', '0', command, ...args]] : [command, [...args]]
 }
 
 /** Does a job in two processes at the same time. Returns the mean of their seconds by the clock. */

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { FIGURES, type Figure } from './figures.js'
-import { machine, median, onOneCore, spread } from './machine.js'
+import { machine, median, onOneCore, spread, UNDISTURBED } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { memory, operations } from './operations.js'
 import { makeTables, writeTables } from './tables.js'
@@ -13,8 +13,6 @@ const CPP = `${WORK}/queue`
 
 const SIMPY = ['/usr/bin/python3', 'bench/simpy/models.py']
 const PROCESSES = 12
-/** A process counts as slowed if C++ stayed below this share of its best pace for the figure. */
-const UNDISTURBED = 0.85
 
 /** Medians of one process. Paces are in events per second. */
 interface Measured {
