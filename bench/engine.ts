@@ -80,6 +80,7 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 Whole studies by the clock, in ${STUDIES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
 once for each thread, so studies of a second or two gain nothing. One thread already uses a second core to compile and to collect garbage.
 _Two processes_ run half of the trials each and share nothing. They show what the machine and V8 allow.
+Runs that [the host slowed](bench.md) are not set apart on this page, so ranges are wide.
 
 ${printed([
   ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'two processes', 'processor time, two to one'],

@@ -65,6 +65,7 @@ C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. Al
 - A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of 11 pairs.
 - C++ is compared in ${PROCESSES} processes, and SimPy in one. Cells have the median, the minimum and maximum in brackets, and the number of processes.
 - Other guests of a virtual machine's host can slow both sides, and the kernel more. A process is _slowed_ if C++ stayed below ${100 * UNDISTURBED} % of its best pace.
+  If the host slows all processes of a model, this test cannot notice it.
 - _Heartbeats_: each of 50 nodes sends one to all others every 100 ms, with a standing timer for each of 2,450 pairs.
 
 Machine: ${machine}.
