@@ -10,7 +10,7 @@ export function memory(): string[][] {
   const { hold: times } = makeTables()
   for (let i = 0; i < 2 ** 20 - 8; i++) {
     NUMBERS[0] = times[i % times.length] + (i >> 10)
-    queue.insert(1, 1, null, 0, 0)
+    queue.insert(1, 1, null, 0)
   }
   return [
     ['queue, for each slot of 2^20', (queue.bytes / 2 ** 20).toFixed(1), '64'],

@@ -253,11 +253,11 @@ export class EventCalendar extends EventSlots {
     return (bucket + lowestBit(bits)) | 0
   }
 
-  /** Moves the first event of the heap to the front, if it is the next to run. */
+  /** Moves the first event of the heap to the front, if it is the next to run. The queue may be empty. */
   private mergeHeap(): void {
     const { heap, front } = this
     const slot = heap.items[0]
-    if (front >= 0 && this.compare(front, slot) < 0) return
+    if (heap.earliest === NEVER || (front >= 0 && this.compare(front, slot) < 0)) return
     if (heap.earliest >= this.limit) this.turnTo(heap.earliest)
     heap.delete(slot)
     this.words[slot * WORDS + NEXT] = front

@@ -4,18 +4,21 @@ import { MAX_SLOTS } from './event-slots.js'
 import { type EventHandler, EventView } from './event-view.js'
 import { Hash64, MULTIPLIERS } from './hash.js'
 import { emptyColumns, type PendingColumns } from './pending-columns.js'
-import { copyPlain } from './plain.js'
+import { copyPlain, freezePlain } from './plain.js'
 import { LAYOUT } from './slot-layout.js'
 
 const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET } = LAYOUT
-const { BACKGROUND, USED, WITH_PAYLOAD, FLAGS } = LAYOUT
+const { BACKGROUND, USED, WITH_DATA, FLAGS } = LAYOUT
 
 /** Time, a and b of the event to insert. V8 would box them on its heap if they were arguments. */
 const given = new Float64Array(new ArrayBuffer(24))
 export const NUMBERS = given
+/** The words of a and b. */
+const givenBits = new Int32Array(given.buffer, 8)
 /** Turns time, a and b into the words of the fingerprint. */
 const hashed = new Float64Array(3)
 const bits = new Int32Array(hashed.buffer)
+const NEVER = Number.POSITIVE_INFINITY
 const [M1, M2] = MULTIPLIERS
 
 /** 2^53 µs is 285 years. */
@@ -33,19 +36,20 @@ export const MAX_PENDING = MAX_SLOTS / 2 - 64
  * type of every further object on the path of an event.
  */
 export class EventQueue extends EventCalendar {
-  /** Number of pending events that keep a run alive, and the number of the others. */
-  foreground = 0
+  /** Number of pending events that do not keep a run alive. */
   background = 0
+  /** The sequence numbers that belong to no pending or dispatched event, because it was cancelled or only reserved. */
+  private unused = -0
   /** The generation of the slot that `insert` returned last. */
   generation = 0
   /** The state of the fingerprint. */
   private lane1 = 0
   private lane2 = 0
-  /** The last time of the running `dispatch`. */
-  private end = -0
   /** `dispatch` counts down a small integer. `counted` is the number of dispatched events when that is 0. */
-  counted = -0
+  private counted = -0
   private left = 0
+  /** Whether `insert` deep-freezes payloads. */
+  isFreezing = false
   private view = new EventView()
   readonly maxPending: number
 
@@ -60,6 +64,7 @@ export class EventQueue extends EventCalendar {
     this.now = 0
     this.sequence = 0
     this.counted = 0
+    this.unused = 0
     this.setHistory(new Hash64())
   }
 
@@ -77,26 +82,39 @@ export class EventQueue extends EventCalendar {
     return this.counted - this.left
   }
 
+  /** Number of pending events, foreground and background. It is derived, which saves two counts for each event. */
+  get pending(): number {
+    return this.sequence - this.unused - this.dispatched
+  }
+
+  /** Sets the number of dispatched events, and keeps that of pending ones. */
+  setDispatched(dispatched: number): void {
+    this.unused -= dispatched - this.dispatched
+    this.counted = dispatched + this.left
+  }
+
+  /** Sets the next sequence number, and keeps the number of pending events. */
+  setSequence(sequence: number): void {
+    this.unused += sequence - this.sequence
+    this.sequence = sequence
+  }
+
   /**
-   * Inserts the event whose time, a and b are in NUMBERS, and returns its slot. `background` is 0 or 1.
+   * Inserts the event whose time, a and b are in NUMBERS, and returns its slot.
    *
    * Its checks make it too long for V8 to inline (460 bytes of bytecode), which is intended. Its caller is then short
    * enough to be inlined wherever a handler schedules, and no double is boxed on the way.
    */
-  insert(kind: number, target: number, payload: unknown, priority: number, background: number): number {
+  insert(kind: number, target: number, payload: unknown, priority: number): number {
     const { now, sequence } = this
     // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
     const time = given[0] + 0
-    const a = given[1] + 0
-    const b = given[2] + 0
     const fits =
       time >= now &&
       time <= LAST_TIME &&
       Math.floor(time) === time &&
       (kind | 0) === kind &&
       (target | 0) === target &&
-      // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
-      a - a === b - b &&
       sequence < SEQUENCES
     if (!fits) {
       const at = { time: String(time), now }
@@ -108,43 +126,57 @@ export class EventQueue extends EventCalendar {
         const fields = { kind: String(kind), target: String(target) }
         throw refusal('not-int32', 'kind and target must be 32-bit integers', fields)
       }
-      if (!Number.isFinite(a) || !Number.isFinite(b)) {
-        throw refusal('not-finite', 'a and b must be finite numbers', { a: String(a), b: String(b) })
-      }
       throw refusal('max-sequence', 'more than 2^44 events scheduled', { maxSequence: SEQUENCES, now })
     }
     const order = priority === 0 ? sequence : sequence + priorityOrder(priority)
-    if (this.free < 0) this.addSlot()
+    if (this.free < 0) {
+      this.checkData(payload)
+      this.addSlot()
+      // Starts again, because V8 would otherwise save every number across the call for all events.
+      return this.insert(kind, target, payload, priority)
+    }
     const { doubles, words } = this
     const slot = this.free & SLOT_MASK
     const word = slot * WORDS
     const double = slot * DOUBLES
-    let state = (words[word + STATE] + (FLAGS + 1 + USED)) | background
-    if (payload !== null) {
-      this.payloads[slot] = payload
-      state |= WITH_PAYLOAD
-    }
-    const free = words[word + NEXT]
-    words[word + STATE] = state
-    words[word + KIND] = kind
-    words[word + TARGET] = target
     doubles[double + TIME] = time
     doubles[double + ORDER] = order
-    doubles[double + A] = a
-    doubles[double + B] = b
-    this.free = free
-    this.sequence = sequence + 1
+    let added = FLAGS + 1 + USED
+    if ((givenBits[0] | givenBits[1] | givenBits[2] | givenBits[3]) !== 0 || payload !== null) {
+      this.checkData(payload)
+      doubles[double + A] = given[1] + 0
+      doubles[double + B] = given[2] + 0
+      if (payload !== null) this.payloads[slot] = payload
+      added += WITH_DATA
+    }
+    words[word + KIND] = kind
+    words[word + TARGET] = target
+    const state = (words[word + STATE] + added) | 0
+    words[word + STATE] = state
+    this.free = words[word + NEXT]
     this.generation = state >>> 3
-    if (background === 0) this.foreground++
-    else this.background++
+    this.sequence = sequence + 1
     this.enter(slot, time)
+    return slot
+  }
+
+  private checkData(payload: unknown): void {
+    // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
+    if (given[1] - given[1] !== given[2] - given[2]) throw notFinite()
+    if (this.isFreezing) freezePlain(payload)
+  }
+
+  /** Makes the event of a slot a background event, and returns the slot. */
+  toBackground(slot: number): number {
+    this.words[slot * WORDS + STATE] |= BACKGROUND
+    this.background++
     return slot
   }
 
   /** Only a new slot can exceed the limit, because every free one was pending together with all others. */
   protected override addSlot(): void {
     const { maxPending, now } = this
-    if (this.foreground + this.background >= maxPending) {
+    if (this.pending >= maxPending) {
       throw refusal('max-pending', `more than ${maxPending} events pending`, { maxPending, now })
     }
     super.addSlot()
@@ -156,51 +188,60 @@ export class EventQueue extends EventCalendar {
    */
   dispatch(handler: EventHandler, count: number, end: number): void {
     this.counted += count - this.left
-    this.left = count | 0
-    this.end = end
+    let left = count | 0
+    this.left = left
+    const last = +end
     do {
       if (this.frontTime < this.now) throw new KernelAssertionError('kernel invariant broken: time must not go back')
-      const { doubles, words, view } = this
+      const { words } = this
       const slot = this.front & SLOT_MASK
       const word = slot * WORDS
       const state = words[word + STATE]
-      const kind = words[word + KIND]
-      const target = words[word + TARGET]
-      const next = words[word + NEXT]
-      this.release(slot, state)
-      hashed[0] = view.time = this.now = this.frontTime
-      hashed[1] = view.a = doubles[slot * DOUBLES + A]
-      hashed[2] = view.b = doubles[slot * DOUBLES + B]
-      this.frontTime = next < 0 ? Infinity : doubles[(next & SLOT_MASK) * DOUBLES + TIME]
-      this.front = next
-      view.kind = kind
-      view.target = target
-      if ((state & WITH_PAYLOAD) === 0) {
-        view.payload = null
-      } else {
-        view.payload = this.payloads[slot]
-        this.payloads[slot] = null
+      if ((state & BACKGROUND) !== 0) {
+        if (left !== count && this.pending === this.background) return
+        this.background--
       }
-      if ((state & BACKGROUND) === 0) this.foreground--
-      else this.background--
-      this.left--
+      const { view } = this
+      const kind = (view.kind = words[word + KIND])
+      const target = (view.target = words[word + TARGET])
+      hashed[0] = view.time = this.now = this.frontTime
 
-      // Four steps of `Hash64.pair`. As a call they would use up what V8 inlines into one function.
+      // Four steps of `Hash64.pair`, from here to the handler. As a call they would use up what V8 inlines into one
+      // function.
       let y = Math.imul(this.lane2 ^ bits[1], M2)
       let x = (Math.imul(this.lane1 ^ bits[0], M1) + ((y << 13) | (y >>> 19))) | 0
       y = Math.imul(y ^ target ^ ((x << 18) | (x >>> 14)), M2)
       x = (Math.imul(x ^ kind, M1) + ((y << 13) | (y >>> 19))) | 0
-      y = Math.imul(y ^ bits[3] ^ ((x << 18) | (x >>> 14)), M2)
-      x = (Math.imul(x ^ bits[2], M1) + ((y << 13) | (y >>> 19))) | 0
-      y = Math.imul(y ^ bits[5] ^ ((x << 18) | (x >>> 14)), M2)
-      x = (Math.imul(x ^ bits[4], M1) + ((y << 13) | (y >>> 19))) | 0
+      const next = words[word + NEXT]
+      this.release(slot, state)
+      this.front = next
+      this.frontTime = next < 0 ? NEVER : this.doubles[(next & SLOT_MASK) * DOUBLES + TIME]
+      if ((state & WITH_DATA) === 0) {
+        view.a = view.b = 0
+        view.payload = null
+        y = Math.imul(y ^ ((x << 18) | (x >>> 14)), M2)
+        x = (Math.imul(x, M1) + ((y << 13) | (y >>> 19))) | 0
+        y ^= (x << 18) | (x >>> 14)
+      } else {
+        hashed[1] = view.a = this.doubles[slot * DOUBLES + A]
+        hashed[2] = view.b = this.doubles[slot * DOUBLES + B]
+        view.payload = this.payloads[slot]
+        this.payloads[slot] = null
+        y = Math.imul(y ^ bits[3] ^ ((x << 18) | (x >>> 14)), M2)
+        x = (Math.imul(x ^ bits[2], M1) + ((y << 13) | (y >>> 19))) | 0
+        y ^= bits[5] ^ ((x << 18) | (x >>> 14))
+        x ^= bits[4]
+      }
+      y = Math.imul(y, M2)
+      x = (Math.imul(x, M1) + ((y << 13) | (y >>> 19))) | 0
       this.lane1 = x
       this.lane2 = y ^ ((x << 18) | (x >>> 14))
+      this.left = left = (left - 1) | 0
 
       handler(view)
-      if (this.left === 0 || this.foreground === 0) return
+      if (left === 0) return
       if (this.frontTime >= this.heap.earliest) this.refill()
-    } while (this.frontTime <= this.end)
+    } while (this.frontTime <= last)
   }
 
   /** Cancels an event. Returns whether it was pending. */
@@ -208,8 +249,8 @@ export class EventQueue extends EventCalendar {
     const slot = this.find(handle)
     if (slot < 0) return false
     const state = this.words[slot * WORDS + STATE]
-    if ((state & BACKGROUND) === 0) this.foreground--
-    else this.background--
+    this.background -= state & BACKGROUND
+    this.unused++
     this.delete(slot)
     this.payloads[slot] = null
     this.release(slot, state)
@@ -249,6 +290,9 @@ export class EventQueue extends EventCalendar {
 function refusal(limit: KernelLimit, message: string, fields: Record<string, number | string>): KernelLimitError {
   return new KernelLimitError(limit, message, fields)
 }
+
+const notFinite = (): KernelLimitError =>
+  refusal('not-finite', 'a and b must be finite numbers', { a: String(given[1]), b: String(given[2]) })
 
 /** The part of an event's order that stands for its priority. */
 function priorityOrder(priority: number): number {

@@ -2,7 +2,7 @@ import { assert } from './errors.js'
 import type { EventView } from './event-view.js'
 import { LAYOUT } from './slot-layout.js'
 
-const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET, USED, FLAGS } = LAYOUT
+const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET, USED, WITH_DATA, FLAGS } = LAYOUT
 
 /** A handle is generation × 2^24 + slot: 16.7 million slots, each used half a billion times and then retired. */
 const SLOTS = SLOT_MASK + 1
@@ -53,8 +53,9 @@ export class EventSlots {
     view.time = doubles[slot * DOUBLES + TIME]
     view.kind = words[slot * WORDS + KIND]
     view.target = words[slot * WORDS + TARGET]
-    view.a = doubles[slot * DOUBLES + A]
-    view.b = doubles[slot * DOUBLES + B]
+    const hasData = (words[slot * WORDS + STATE] & WITH_DATA) !== 0
+    view.a = hasData ? doubles[slot * DOUBLES + A] : 0
+    view.b = hasData ? doubles[slot * DOUBLES + B] : 0
     view.payload = this.payloads[slot]
   }
 

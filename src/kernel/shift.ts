@@ -7,7 +7,7 @@ export type ShiftBy = (kind: number, target: number, a: number, b: number, paylo
 
 /** Delays pending events of a queue, and adds their new times to its fingerprint. Returns the number that moved. */
 export function shift(queue: EventQueue, by: ShiftBy): number {
-  const { foreground, background, sequence } = queue
+  const { pending, sequence } = queue
   const view = new EventView()
   const slots = queue.sorted()
   const times: number[] = []
@@ -20,7 +20,7 @@ export function shift(queue: EventQueue, by: ShiftBy): number {
     times.push(time + delay)
     if (delay > 0) moved.push(i)
   }
-  const isSame = queue.foreground === foreground && queue.background === background && queue.sequence === sequence
+  const isSame = queue.pending === pending && queue.sequence === sequence
   assert(isSame, 'a shift that neither schedules nor cancels')
   if (moved.length > 0) queue.retime(slots, times)
   const history = queue.history()

@@ -2,7 +2,6 @@ import { assert, KernelLimitError } from './errors.js'
 import { EventQueue, MAX_TIME, NUMBERS } from './event-queue.js'
 import { MAX_SLOTS } from './event-slots.js'
 import type { EventHandler } from './event-view.js'
-import { freezePlain } from './plain.js'
 import { type ShiftBy, shift } from './shift.js'
 import { type KernelSnapshot, queueOf } from './snapshot.js'
 import { NO_TRACE, type Trace } from './trace.js'
@@ -63,7 +62,6 @@ export type StopReason = 'empty' | 'background' | 'time' | 'events' | 'condition
 export class Simulation {
   readonly maxEvents: number
   readonly #trace: Trace
-  readonly #freezing: boolean
   #queue: EventQueue
   #running = false
 
@@ -75,8 +73,8 @@ export class Simulation {
       })
     }
     this.#trace = options.trace ?? NO_TRACE
-    this.#freezing = options.freezePayloads === true
     this.#queue = new EventQueue(options.maxPending ?? DEFAULT_MAX_PENDING)
+    this.#queue.isFreezing = options.freezePayloads === true
   }
 
   /** Simulated time in µs. */
@@ -91,12 +89,12 @@ export class Simulation {
 
   /** Number of pending events, foreground and background. */
   get pending(): number {
-    return this.#queue.foreground + this.#queue.background
+    return this.#queue.pending
   }
 
   /** Number of pending events that keep the run alive. */
   get foreground(): number {
-    return this.#queue.foreground
+    return this.#queue.pending - this.#queue.background
   }
 
   get maxPending(): number {
@@ -111,12 +109,11 @@ export class Simulation {
    * lower priority (-128 to 127) runs first, then the one scheduled first. Throws KernelLimitError.
    */
   schedule(at: number, kind: number, target: number, a = 0, b = 0, payload: unknown = null, priority = 0): number {
-    if (payload !== null && this.#freezing) freezePlain(payload)
     const queue = this.#queue
     numbers[0] = at
     numbers[1] = a
     numbers[2] = b
-    return queue.insert(kind, target, payload, priority, 0) + queue.generation * SLOTS
+    return queue.insert(kind, target, payload, priority) + queue.generation * SLOTS
   }
 
   /** Like `schedule`, for an event that does not keep the run alive: a heartbeat, a probe. */
@@ -129,17 +126,18 @@ export class Simulation {
     payload: unknown = null,
     priority = 0,
   ): number {
-    if (payload !== null && this.#freezing) freezePlain(payload)
     const queue = this.#queue
     numbers[0] = at
     numbers[1] = a
     numbers[2] = b
-    return queue.insert(kind, target, payload, priority, 1) + queue.generation * SLOTS
+    return queue.toBackground(queue.insert(kind, target, payload, priority)) + queue.generation * SLOTS
   }
 
   /** Takes the next sequence number, for an event that may be scheduled later by `scheduleReserved`. */
   reserve(): number {
-    return this.#queue.sequence++
+    const { sequence } = this.#queue
+    this.#queue.setSequence(sequence + 1)
+    return sequence
   }
 
   /**
@@ -151,11 +149,11 @@ export class Simulation {
     const next = queue.sequence
     assert(Number.isInteger(sequence) && sequence >= 0 && sequence < next, 'a sequence number that was reserved')
     assert(at !== this.now, 'a reserved event that is not at the present time')
-    queue.sequence = sequence
+    queue.setSequence(sequence)
     try {
       return this.schedule(at, kind, target, a, b)
     } finally {
-      queue.sequence = next
+      queue.setSequence(next)
     }
   }
 
@@ -196,7 +194,7 @@ export class Simulation {
     try {
       const queue = this.#queue
       const traced = tracing(handler, this.#trace)
-      for (let batch = BATCH; queue.foreground > 0; batch = BATCH + 1 - batch) {
+      for (let batch = BATCH; queue.pending > queue.background; batch = BATCH + 1 - batch) {
         queue.prepare()
         if (queue.frontTime > end) return this.#stopAt(end)
         if (queue.dispatched >= last) {
@@ -262,15 +260,20 @@ export class Simulation {
     const simulation = new Simulation({ ...options, maxEvents, maxPending })
     assert(Number.isSafeInteger(now) && now >= 0, 'a time that is a whole number of µs')
     assert(Number.isSafeInteger(dispatched) && dispatched >= 0, 'a count of events')
-    simulation.#queue = queueOf(snapshot)
+    simulation.#adopt(queueOf(snapshot))
     return simulation
   }
 
   /** A copy in memory that continues exactly like this simulation. It shares only payloads, which never change. */
   fork(options: RestoreOptions = {}): Simulation {
     const copy = new Simulation({ ...options, maxEvents: this.maxEvents, maxPending: this.maxPending })
-    copy.#queue = this.#queue.clone()
+    copy.#adopt(this.#queue.clone())
     return copy
+  }
+
+  #adopt(queue: EventQueue): void {
+    queue.isFreezing = this.#queue.isFreezing
+    this.#queue = queue
   }
 
   #enter(until: Until): void {

@@ -26,6 +26,7 @@ export const LAYOUT = {
   /** The flags of the state. */
   BACKGROUND: 1,
   USED: 2,
-  WITH_PAYLOAD: 4,
+  /** Without this flag a and b are 0 and not stored, and there is no payload. */
+  WITH_DATA: 4,
   FLAGS: 7,
 } as const

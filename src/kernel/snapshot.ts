@@ -44,17 +44,17 @@ export function queueOf(snapshot: KernelSnapshot): EventQueue {
   const queue = new EventQueue(snapshot.maxPending)
   queue.restoreSlots(generations, pending.slot, free)
   queue.setHistory(new Hash64(snapshot.lanes[0], snapshot.lanes[1]))
-  queue.counted = snapshot.dispatched
+  queue.setDispatched(snapshot.dispatched)
   queue.now = now
   for (let i = 0; i < count; i++) {
     NUMBERS[0] = pending.time[i]
     NUMBERS[1] = pending.a[i]
     NUMBERS[2] = pending.b[i]
-    queue.sequence = pending.sequence[i]
-    const payload = copyPlain(pending.payload[i])
-    queue.insert(pending.kind[i], pending.target[i], payload, pending.priority[i], pending.background[i] & 1)
+    queue.setSequence(pending.sequence[i])
+    const slot = queue.insert(pending.kind[i], pending.target[i], copyPlain(pending.payload[i]), pending.priority[i])
+    if (pending.background[i] & 1) queue.toBackground(slot)
   }
-  queue.sequence = sequence
+  queue.setSequence(sequence)
   return queue
 }
 

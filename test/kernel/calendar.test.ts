@@ -82,7 +82,7 @@ describe('the calendar queue', () => {
     const queue = new EventQueue(1000)
     const put = () => {
       NUMBERS.set([queue.now + Math.round(mean * random.exponential()), 0, 0])
-      queue.insert(0, 0, null, 0, 0)
+      queue.insert(0, 0, null, 0)
     }
     for (let i = 0; i < 1000; i++) put()
     queue.prepare()
@@ -96,7 +96,7 @@ describe('the calendar queue', () => {
     const queue = new EventQueue(1000)
     const put = () => {
       NUMBERS.set([queue.now + 500, 0, 0])
-      queue.insert(0, 0, null, 0, 0)
+      queue.insert(0, 0, null, 0)
     }
     for (let i = 0; i < 1000; i++) put()
     queue.prepare()
@@ -104,11 +104,17 @@ describe('the calendar queue', () => {
     expect([queue.now, queue.heap.items.length]).toEqual([5500, 0])
   })
 
-  it('adds an event to the fingerprint as Hash64 does', () => {
+  it.each([
+    [0.1, -1e300],
+    [0, 0],
+    [0, 5e-324],
+    [-0, -0],
+  ])('adds an event with the numbers %d and %d to the fingerprint as Hash64 does', (a, b) => {
     const simulation = new Simulation()
-    simulation.schedule(2 ** 40 + 1, -7, 9, 0.1, -1e300)
+    simulation.cancel(simulation.schedule(0, 0, 0, 1, 2))
+    simulation.schedule(2 ** 40 + 1, -7, 9, a, b)
     simulation.run(() => {})
-    const words = new Int32Array(Float64Array.of(2 ** 40 + 1, 0, 0.1, -1e300).buffer)
+    const words = new Int32Array(Float64Array.of(2 ** 40 + 1, 0, a + 0, b + 0).buffer)
     words.set([-7, 9], 2)
     const hash = new Hash64()
     hash.event(words, words, 2)

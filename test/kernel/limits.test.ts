@@ -70,7 +70,11 @@ describe('a limit speaks with a typed error and its fields', () => {
     for (const bad of [128, -129, 0.5, Number.NaN]) {
       expect(limitOf(() => simulation.schedule(1, 0, 0, 0, 0, null, bad)).limit).toBe('priority-range')
     }
-    expect([simulation.pending, simulation.step(() => {})]).toEqual([0, false])
+    expect(simulation.snapshot()).toEqual(new Simulation().snapshot())
+    simulation.cancel(simulation.schedule(1, 0, 0))
+    const withFreeSlot = simulation.snapshot()
+    expect(limitOf(() => simulation.schedule(1, 0, 0, Number.NaN)).limit).toBe('not-finite')
+    expect(simulation.snapshot()).toEqual(withFreeSlot)
   })
 
   it('at options that make no sense', () => {
@@ -90,6 +94,18 @@ describe('payloads, when frozen', () => {
     simulation.schedule(1, 1, 0, 0, 0, payload)
     expect(() => payload.entries.push({ term: 2 })).toThrow(TypeError)
     expect(() => Object.assign(payload.entries[0], { term: 2 })).toThrow(TypeError)
+  })
+
+  it('are frozen in a copy only if its own options say so', () => {
+    const freezes = (simulation: Simulation) => {
+      const payload = {}
+      simulation.schedule(1, 1, 0, 0, 0, payload)
+      return Object.isFrozen(payload)
+    }
+    const options = { freezePayloads: true }
+    const [plain, freezing] = [new Simulation(), new Simulation(options)]
+    expect([plain.fork(options), Simulation.restore(plain.snapshot(), options)].map(freezes)).toEqual([true, true])
+    expect([freezing.fork(), Simulation.restore(freezing.snapshot())].map(freezes)).toEqual([false, false])
   })
 
   it('must be JSON-safe', () => {

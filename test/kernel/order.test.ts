@@ -73,7 +73,9 @@ function compare(sequence: readonly Op[]): void {
   for (const op of sequence) {
     if (op.op === 'schedule') {
       const kind = handles.size
-      const event = { time: oracle.now + op.delay, kind, target: 1 - kind, a: kind / 3, b: -op.delay - 0.5, ...op }
+      // Events without numbers and payload take a shorter path, and reuse slots that held them.
+      const [a, b] = [kind % 4 === 1 ? kind / 3 : 0, kind % 5 < 2 ? -op.delay - 0.5 : 0]
+      const event = { time: oracle.now + op.delay, kind, target: 1 - kind, a, b, ...op }
       const payload = kind % 3 === 0 ? { kind } : null
       const put = op.background ? 'scheduleBackground' : 'schedule'
       const handle = real[put](event.time, kind, event.target, event.a, event.b, payload, op.priority)

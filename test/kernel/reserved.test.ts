@@ -14,6 +14,17 @@ describe('an event with a reserved sequence number', () => {
     expect(order).toEqual(Array.from({ length: count + 1 }, (_, i) => i))
   })
 
+  it('is pending only once it is scheduled', () => {
+    const sim = new Simulation({ maxPending: 2 })
+    const [first, second] = [sim.reserve(), sim.reserve()]
+    sim.schedule(5, 0, 0)
+    expect(sim.pending).toBe(1)
+    sim.scheduleReserved(second, 5, 0, 0)
+    expect(() => sim.scheduleReserved(first, 5, 0, 0)).toThrow('more than 2 events pending')
+    expect([sim.pending, Simulation.restore(sim.snapshot()).pending]).toEqual([2, 2])
+    expect([sim.run(() => {}), sim.dispatched, sim.pending]).toEqual(['empty', 2, 0])
+  })
+
   it('needs a number that was taken and a whole time in the future', () => {
     const sim = new Simulation()
     const sequence = sim.reserve()

@@ -53,6 +53,14 @@ describe('a run ends', () => {
     expect(simulation.step(() => {})).toBe(false)
   })
 
+  it('when a background event cancels the last other one', () => {
+    const simulation = new Simulation()
+    for (const time of [1, 2, 3]) simulation.scheduleBackground(time, 1, 0)
+    const last = simulation.schedule(9, 2, 0)
+    const reason = simulation.run(({ time }) => time === 2 && simulation.cancel(last))
+    expect([reason, simulation.now, simulation.dispatched, simulation.pending]).toEqual(['background', 2, 2, 1])
+  })
+
   it('with what a handler throws, its event counted, and can go on', () => {
     const simulation = counting([1, 2])
     expect(() =>
