@@ -5,6 +5,7 @@ import type { SourceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { refreshAging } from './aging.js'
 import { activate, deactivate } from './effects.js'
+import type { Standing } from './equilibrium/standing.js'
 import { drawSteady } from './equilibrium/steady-start.js'
 import { lifeStream, repairStream } from './streams.js'
 
@@ -20,9 +21,10 @@ declare module '../world/part.js' {
  */
 export function beginSources(world: World): void {
   const begun = drawSteady(world)
-  const steady = new Map(
-    begun.flatMap(({ clocks, standing }) => clocks.members.map(({ source }, m) => [source, { standing, m }])),
-  )
+  const steady = new Map<SourceIndex, { readonly standing: Standing; readonly m: number }>()
+  for (const { clocks, standing } of begun) {
+    for (let m = 0; m < clocks.members.length; m++) steady.set(clocks.members[m].source, { standing, m })
+  }
   for (const [s, source] of world.plan.sources.entries()) {
     const found = steady.get(s)
     if (source.lifetime === null) {

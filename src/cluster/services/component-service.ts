@@ -1,4 +1,4 @@
-import { type ChargeSets, kOfN } from '../../measures/index.js'
+import { type Charge, type ChargeSets, kOfN } from '../../measures/index.js'
 import type { Service } from '../../scenario/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -20,20 +20,18 @@ export function componentCondition(world: World, s: ServiceIndex, service: Servi
   if (redundancy.kind !== 'k-of-n') throw new Error(`service ${service.id} is not a k-of-n service`)
   const missing = redundancy.needs - world.state.services[s].servingMembers
   if (missing <= 0) return { up: true, sets: [] }
+  const found: ChargeSets[] = []
   if (service.pods !== undefined) {
-    const found: ChargeSets[] = []
     world.hooks.chargePods?.(world, s, found)
     return { up: false, sets: kOfN(Math.min(missing, found.length), found) }
   }
-  const down = nodesOf(world, s).filter(n => !world.state.nodes[n].serving)
-  const blockers = down.map(n => sourcesOf(world, n))
-  return {
-    up: false,
-    sets: kOfN(
-      missing,
-      blockers.map(list => [list.map(source => chargeFor(world, source))]),
-    ),
+  for (const n of nodesOf(world, s)) {
+    if (world.state.nodes[n].serving) continue
+    const charges: Charge[] = []
+    for (const source of sourcesOf(world, n)) charges.push(chargeFor(world, source))
+    found.push([charges])
   }
+  return { up: false, sets: kOfN(missing, found) }
 }
 
 /** Returns the faults that keep a node from serving, ascending. */

@@ -8,14 +8,15 @@ export function merged<T extends object>(shares: readonly (Partial<T> | undefine
 }
 
 /**
- * Like `merged`, but copies arrays of objects. `map` returns another kind of array once V8 has optimised it, and all
+ * Like `merged`, but copies arrays, except those of numbers. `map` returns another kind of array once V8 has optimised it, and all
  * readers would be compiled again in the middle of a study.
  */
 export function mergedForTrial<T extends object>(shares: readonly (Partial<T> | undefined)[]): T {
   const fields: [string, unknown][] = []
   for (const share of shares) {
-    for (const [key, value] of Object.entries(share ?? {})) {
-      fields.push([key, Array.isArray(value) && typeof value[0] === 'object' ? packed(value) : value])
+    for (const key in share) {
+      const value = share[key]
+      fields.push([key, Array.isArray(value) && typeof value[0] !== 'number' ? packed(value) : value])
     }
   }
   return Object.fromEntries(fields) as T

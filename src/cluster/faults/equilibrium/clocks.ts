@@ -12,6 +12,8 @@ export interface Clocks {
   readonly node: number
   /** Fault sources of earlier groups that stop the ageing of this group while they are active. */
   readonly strikers: readonly number[]
+  /** The group of each of them. */
+  readonly strikerGroups: readonly number[]
   /**
    * The earlier group of the node that this source belongs to, or -1. This group does not age while that node is down
    * for any reason.
@@ -37,7 +39,7 @@ export interface Cycle {
   readonly means: readonly number[]
 }
 
-type Draft = Omit<Clocks, 'window' | 'members'> & { readonly sources: readonly number[] }
+type Draft = Omit<Clocks, 'window' | 'members' | 'strikerGroups'> & { readonly sources: readonly number[] }
 
 /**
  * Puts every fault source that has an equilibrium into one group. A group comes after the groups that stop its ageing.
@@ -94,14 +96,15 @@ function withWindows(groups: readonly Draft[], sources: readonly Source[]): Cloc
     const downs = members[g].map(({ means }) => means.reduce((sum, length) => sum + length, 0))
     return MEMORY * Math.max(boot === null ? 0 : mean(boot), ...downs)
   })
+  const strikerGroups = groups.map(({ strikers }) => strikers.map(s => groupOf.get(s) as number))
   for (let g = groups.length - 1; g >= 0; g--) {
-    const { strikers, host } = groups[g]
-    for (const before of [...strikers.map(s => groupOf.get(s) as number), ...(host < 0 ? [] : [host])]) {
+    const { host } = groups[g]
+    for (const before of [...strikerGroups[g], ...(host < 0 ? [] : [host])]) {
       windows[before] = Math.max(windows[before], windows[g])
     }
   }
   return groups.map(({ boot, node, strikers, host }, g) => {
-    return { members: members[g], boot, node, strikers, host, window: windows[g] }
+    return { members: members[g], boot, node, strikers, strikerGroups: strikerGroups[g], host, window: windows[g] }
   })
 }
 

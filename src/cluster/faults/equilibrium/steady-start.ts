@@ -1,4 +1,3 @@
-import type { SourceIndex } from '../../world/indices.js'
 import type { World } from '../../world/world.js'
 import { drawAlone, pastAlone } from './alone.js'
 import type { Clocks } from './clocks.js'
@@ -23,28 +22,44 @@ interface Past {
  * simulated. So groups that do not affect each other draw the same numbers whether or not the other exists.
  */
 export function drawSteady(world: World): Begun[] {
-  const { steadyClocks, sources, scenario } = world.plan
+  const begun: Begun[] = []
   const pasts: Past[] = []
-  const groupOf = new Map(steadyClocks.flatMap(({ members }, g) => members.map(({ source }) => [source, g] as const)))
-  const streamOf = (s: SourceIndex, purpose: string) => world.streams.of('fault', sources[s].id, purpose)
-  return steadyClocks.map((clocks): Begun => {
-    const { boot, node, strikers, host, window } = clocks
-    // The spread comes last. V8 creates a hidden class for every object that gains a field after a leading spread.
-    const members = (purpose: string): Member[] =>
-      clocks.members.map(member => ({ stream: streamOf(member.source, purpose), ...member }))
-    const boots = (purpose: string) =>
-      boot === null ? null : { law: boot, stream: world.streams.of('node', scenario.nodes[node].id, purpose) }
-    const standing = drawAlone(members('lifetime'), boot)
-    const struck = strikers.flatMap(s => pasts[groupOf.get(s) as number].active.filter(spell => spell.source === s))
-    const blocks = [...struck, ...(host < 0 ? [] : pasts[host].down)]
-      .filter(({ to }) => to > -window)
-      .sort((a, b) => a.from - b.from || a.source - b.source)
-    if (blocks.length > 0) {
-      pasts.push(simulatePast(members('standstill'), boots('standstill'), standing, blocks, -window))
-    } else {
-      const past = window === 0 ? [] : pastAlone(members('past'), boots('past'), standing, -window)
-      pasts.push({ active: past, down: past })
+  for (const clocks of world.plan.steadyClocks) {
+    const standing = drawAlone(membersOf(world, clocks, 'lifetime'), clocks.boot)
+    pasts.push(pastOf(world, clocks, standing, blocksOf(clocks, pasts)))
+    begun.push({ clocks, standing })
+  }
+  return begun
+}
+
+/** The times within its window at which earlier groups stopped the ageing of a group, in order. */
+function blocksOf({ strikers, strikerGroups, host, window }: Clocks, pasts: readonly Past[]): Spell[] {
+  const blocks: Spell[] = []
+  for (let i = 0; i < strikers.length; i++) {
+    for (const spell of pasts[strikerGroups[i]].active) {
+      if (spell.source === strikers[i] && spell.to > -window) blocks.push(spell)
     }
-    return { clocks, standing }
-  })
+  }
+  if (host >= 0) for (const spell of pasts[host].down) if (spell.to > -window) blocks.push(spell)
+  return blocks.length < 2 ? blocks : blocks.sort((a, b) => a.from - b.from || a.source - b.source)
+}
+
+function pastOf(world: World, clocks: Clocks, standing: Standing, blocks: readonly Spell[]): Past {
+  if (clocks.window === 0 && blocks.length === 0) return { active: [], down: [] }
+  const purpose = blocks.length > 0 ? 'standstill' : 'past'
+  const members = membersOf(world, clocks, purpose)
+  const { boot, node, window } = clocks
+  const boots = boot && { law: boot, stream: world.streams.of('node', world.plan.scenario.nodes[node].id, purpose) }
+  if (blocks.length > 0) return simulatePast(members, boots, standing, blocks, -window)
+  const past = pastAlone(members, boots, standing, -window)
+  return { active: past, down: past }
+}
+
+function membersOf({ plan, streams }: World, clocks: Clocks, purpose: string): Member[] {
+  const members: Member[] = []
+  for (const { source, lifetime, steps, meanLife, means } of clocks.members) {
+    const stream = streams.of('fault', plan.sources[source].id, purpose)
+    members.push({ source, lifetime, steps, meanLife, means, stream })
+  }
+  return members
 }
