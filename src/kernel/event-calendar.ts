@@ -4,7 +4,7 @@ import { EventSlots } from './event-slots.js'
 import { LAYOUT } from './slot-layout.js'
 import { Ties } from './ties.js'
 
-const { SLOT_MASK, DOUBLES, TIME, WORDS, NEXT } = LAYOUT
+const { SLOT_MASK, DOUBLES, TIME, ORDER, WORDS, NEXT } = LAYOUT
 const NEVER = Number.POSITIVE_INFINITY
 const NO_BUCKETS = new Int32Array(0)
 
@@ -175,7 +175,8 @@ export class EventCalendar extends EventSlots {
     do {
       let other = after & SLOT_MASK
       const otherTime = doubles[other * DOUBLES + TIME]
-      if (otherTime > time || (otherTime === time && this.order(other) > this.order(slot))) break
+      if (otherTime > time) break
+      if (otherTime === time && doubles[other * DOUBLES + ORDER] > doubles[slot * DOUBLES + ORDER]) break
       if (otherTime === passed) other = this.ties.skip(other, slot) & SLOT_MASK
       else if (otherTime < time) this.credit--
       passed = otherTime
