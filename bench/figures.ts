@@ -7,8 +7,7 @@ export interface Figure {
   /** As the other side knows it. */
   model: 'hold' | 'mixture' | 'mm1' | 'heartbeats'
   pending: number
-  /** Events in one measurement, and before the first. */
-  events: number
+  /** Events before the first measurement. */
   warmUp: number
   /** Least ratio to C++ that we want. */
   target: number
@@ -21,7 +20,6 @@ function holds(targets: number[]): Figure[] {
     name: `hold 10^${Math.round(2 * (i + 1))}`,
     model: 'hold' as const,
     pending,
-    events: 500_000,
     warmUp: Math.max(2_000_000, 2 * pending),
     target: targets[i],
     simpy: pending <= 10_000,
@@ -29,7 +27,7 @@ function holds(targets: number[]): Figure[] {
   }))
 }
 
-const rest = { pending: 0, events: 500_000, warmUp: 2_000_000, simpy: true }
+const rest = { pending: 0, warmUp: 2_000_000, simpy: true }
 
 export const FIGURES: Figure[] = [
   ...holds([0.8, 1.1, 0.7]),

@@ -9,9 +9,6 @@ const JOB = new URL('leap-job.js', import.meta.url).pathname
 /** Ratios differ between processors, so every page names its own. */
 export const machine = `${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.versions.node}`
 
-/** Other guests of the host slow a measurement if C++ stays below this share of its best pace. */
-export const UNDISTURBED = 0.85
-
 /** Of what a process did, and how much of the machine others took meanwhile (0 where that cannot be known). */
 export interface Measured extends Done {
   readonly others: number

@@ -2,9 +2,10 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { FIGURES, type Figure } from './figures.js'
-import { machine, median, onOneCore, spread, UNDISTURBED } from './machine.js'
+import { machine, median, onOneCore } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { memory, operations } from './operations.js'
+import { bestOfOther, byHost, cell, medians, type Round, ratioOf, UNDISTURBED } from './rounds.js'
 import { makeTables, writeTables } from './tables.js'
 
 const WORK = '.cache/bench'
@@ -14,38 +15,27 @@ const CPP = `${WORK}/queue`
 const SIMPY = ['/usr/bin/python3', 'bench/simpy/models.py']
 const PROCESSES = 12
 
-/** Medians of one process. Paces are in events per second. */
-interface Measured {
-  ratio: number
-  perSecond: number
-  otherPerSecond: number
-}
-
 function succeeds(command: string, args: string[]): boolean {
   return spawnSync(command, args, { stdio: ['ignore', 'ignore', 'inherit'] }).status === 0
 }
 
-function measure(name: string, command: string[]): Measured {
+function measure(name: string, command: string[]): Round[] {
   const script = new URL('figure.js', import.meta.url).pathname
   const child = spawnSync(...onOneCore([script, name, TABLES, ...command]), { encoding: 'utf8' })
   if (child.status !== 0) throw new Error(`${name}: ${child.stderr}`)
-  return JSON.parse(child.stdout) as Measured
+  return JSON.parse(child.stdout) as Round[]
 }
 
 function row({ name, target, simpy }: Figure): string[] {
   const runs = Array.from({ length: PROCESSES }, () => measure(name, [CPP]))
-  const least = UNDISTURBED * Math.max(...runs.map(one => one.otherPerSecond))
-  const quiet = runs.filter(one => one.otherPerSecond >= least)
-  const slowed = runs.filter(one => one.otherPerSecond < least)
-  const ratios = (some: readonly Measured[]): string =>
-    some.length === 0 ? '' : `${spread(some.map(one => one.ratio))} in ${some.length}`
+  const { quiet, slowed } = byHost(runs, bestOfOther(runs))
   const cells = [
     name,
-    (median(quiet.map(one => one.perSecond)) / 1e6).toFixed(1),
-    ratios(quiet),
+    (median(medians(quiet, round => round.pace)) / 1e6).toFixed(1),
+    cell(medians(quiet, ratioOf)),
     String(target),
-    ratios(slowed),
-    simpy && hasSimpy ? measure(name, SIMPY).ratio.toFixed(0) : '',
+    cell(medians(slowed, ratioOf)),
+    simpy && hasSimpy ? median(measure(name, SIMPY).map(ratioOf)).toFixed(0) : '',
   ]
   console.log(cells.join('  '))
   return cells
@@ -62,10 +52,10 @@ const text = `# Kernel benchmarks
 Written by \`npm run bench\`. The kernel runs through its public interface, with dispatch, cancellable handles and the fingerprint.
 C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. All sides read the same tables of 65,536 increments, and the run fails when their clocks differ.
 
-- A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of 11 pairs.
+- A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of its rounds.
 - C++ is compared in ${PROCESSES} processes, and SimPy in one. Cells have the median, the minimum and maximum in brackets, and the number of processes.
-- Other guests of a virtual machine's host can slow both sides, and the kernel more. A process is _slowed_ if C++ stayed below ${100 * UNDISTURBED} % of its best pace.
-  If the host slows all processes of a model, this test cannot notice it.
+- Other guests of a virtual machine's host can slow both sides, and the kernel more. C++ runs before and after each round.
+  A round is _slowed_ if C++ fell below ${100 * UNDISTURBED} % of its best pace in all processes. A process can count in both columns.
 - _Heartbeats_: each of 50 nodes sends one to all others every 100 ms, with a standing timer for each of 2,450 pairs.
 
 Machine: ${machine}.

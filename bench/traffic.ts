@@ -4,9 +4,10 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { manyServers } from '../src/analysis/queueing/index.js'
-import { machine, median, onOneCore, spread, UNDISTURBED } from './machine.js'
+import { machine, median, onOneCore } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { OtherSide } from './other-side.js'
+import { bestOfOther, byHost, cell, medians, type Processes, type Round, ratioOf, UNDISTURBED } from './rounds.js'
 import { makeTables, writeTables } from './tables.js'
 import { GAP, SERVERS, WORK } from './traffic/system.js'
 
@@ -29,12 +30,6 @@ const script = new URL('traffic-side.js', import.meta.url).pathname
 const pinned = (command: string, args: string[], model: string): OtherSide =>
   new OtherSide(...onOneCore(args, command), model)
 const own = (what: string) => (): OtherSide => pinned(process.execPath, [script, what], 'station')
-
-/** Requests per second, and events per second of C++ before and after. */
-interface Round {
-  readonly pace: number
-  readonly holds: readonly [number, number]
-}
 
 const sides = [
   { title: 'M/M/4, on the kernel', requests: 1_000_000, wanted: 2, start: own('station') },
@@ -62,7 +57,7 @@ for (let p = 0; p < PROCESSES; p++) {
     for (let i = 0; i < ROUNDS; i++) {
       const before = await hold()
       const { seconds, now } = await side.run(one.requests)
-      rounds.push({ pace: one.requests / seconds, holds: [before, await hold()] })
+      rounds.push({ pace: one.requests / seconds, others: [before, await hold()] })
       one.mean = now
     }
     one.processes.push(rounds)
@@ -71,21 +66,15 @@ for (let p = 0; p < PROCESSES; p++) {
   cpp.close()
 }
 
-const best = Math.max(...sides.flatMap(({ processes }) => processes.flat()).flatMap(({ holds }) => holds))
-const isQuiet = ({ holds }: Round): boolean => Math.min(...holds) >= UNDISTURBED * best
-const scaled = ({ pace, holds }: Round): number => (pace / 1e6) * (REFERENCE / ((holds[0] + holds[1]) / 2))
-
-/** The median of the chosen rounds of each process that has some. */
-const medians = (processes: readonly Round[][], isChosen: (round: Round) => boolean): number[] =>
-  processes.flatMap(rounds => (rounds.some(isChosen) ? [median(rounds.filter(isChosen).map(scaled))] : []))
-const cell = (values: readonly number[]): string => (values.length === 0 ? '' : `${spread(values)} in ${values.length}`)
-const ofAll = (processes: readonly Round[][]): number => median(medians(processes, () => true))
+const best = bestOfOther(sides.flatMap(({ processes }) => processes))
+const scaled = (round: Round): number => (ratioOf(round) * REFERENCE) / 1e6
+const ofAll = (processes: Processes): number => median(medians(processes, scaled))
 
 const rows = sides.map(({ title, processes, wanted, mean }) => [
   title,
-  cell(medians(processes, isQuiet)),
+  cell(medians(byHost(processes, best).quiet, scaled)),
   wanted === 0 ? '' : wanted.toFixed(1),
-  cell(medians(processes, round => !isQuiet(round))),
+  cell(medians(byHost(processes, best).slowed, scaled)),
   title.startsWith('M/M/4') ? (ofAll(processes) / ofAll(sides[sides.length - 1].processes)).toFixed(0) : '',
   title.startsWith('M/M/4') ? `${(mean / 1000).toFixed(2)} ms` : '',
 ])
