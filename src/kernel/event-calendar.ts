@@ -25,9 +25,9 @@ const TOLERANCE = 0.4
  * three places.
  *
  * - The front is a sorted list of events before `limit`. With few events it is all there is.
- * - Buckets of equal width cover the time from `limit` to `horizon`, as a ring. Each is a sorted list. The first that
+ * - Buckets of equal width cover the `span` of time from `limit` on, as a ring. Each is a sorted list. The first that
  *   has events becomes the front when that is empty.
- * - The heap has events that were beyond the horizon or met a long list.
+ * - The heap has events that were beyond the buckets or met a long list.
  *
  * The shape affects only speed, and is not part of a snapshot.
  */
@@ -39,7 +39,7 @@ export class EventCalendar extends EventSlots {
   protected front = -1
   frontTime = NEVER
   private limit = NEVER
-  private horizon = NEVER
+  private span = -0
   /** The width of a bucket in µs, and its inverse. V8 stores -0 as a double. */
   private width = -0
   private scale = -0
@@ -80,19 +80,19 @@ export class EventCalendar extends EventSlots {
         return
       }
       this.front = this.link(front, slot)
-    } else if (time < this.horizon) {
+    } else if (time < this.limit + this.span) {
       const { table } = this
       const bucket = (time * this.scale) & this.mask
       const bits = table[bucket >>> 5]
       const bit = 1 << bucket
-      const at = (this.firsts + bucket) | 0
       if ((bits & bit) === 0) {
         table[bucket >>> 5] = bits | bit
-        table[at] = slot
+        table[(this.firsts + bucket) | 0] = slot
         this.words[slot * WORDS + NEXT] = -1
-        this.filled++
+        this.filled = (this.filled + 1) | 0
         return
       }
+      const at = this.firsts + bucket
       table[at] = this.link(table[at], slot)
     } else {
       this.overflow(slot)
@@ -226,19 +226,22 @@ export class EventCalendar extends EventSlots {
       const { table, cursor, mask, width } = this
       // The next 32 buckets. Shifts count modulo 32.
       const bits = (table[cursor >>> 5] >>> cursor) | ((table[((cursor + 32) & mask) >>> 5] << 1) << ~cursor)
-      const bucket = bits === 0 ? this.filledFrom(cursor) : (cursor + lowestBit(bits)) & mask
-      const skipped = ((bucket - cursor) & mask) * width
-      const start = this.limit + skipped
+      const skipped = bits === 0 ? (this.filledFrom(cursor) - cursor) & mask : lowestBit(bits)
+      const bucket = (cursor + skipped) & mask
+      const start = this.limit + skipped * width
       if (start <= earliest) {
         table[bucket >>> 5] ^= 1 << bucket
-        this.filled--
+        const first = table[(this.firsts + bucket) | 0]
+        const time = this.doubles[(first & SLOT_MASK) * DOUBLES + TIME]
+        this.filled = (this.filled - 1) | 0
         this.cursor = (bucket + 1) & mask
         this.limit = start + width
-        this.horizon += skipped + width
-        this.setFront(table[(this.firsts + bucket) | 0])
+        this.front = first
+        this.frontTime = time
+        if (time < earliest) return
       }
     }
-    if (this.frontTime >= earliest) this.mergeHeap()
+    this.mergeHeap()
   }
 
   /** The first bucket with events, from this one on around the ring. There must be one. */
@@ -270,7 +273,6 @@ export class EventCalendar extends EventSlots {
     const next = Math.floor(time * this.scale) + 1
     this.cursor = next & this.mask
     this.limit = next * this.width
-    this.horizon = (next + this.mask + 1) * this.width
   }
 
   /**
@@ -304,6 +306,7 @@ export class EventCalendar extends EventSlots {
       this.firsts = buckets >> 5
       this.table = new Int32Array(this.firsts + buckets)
       this.width = width
+      this.span = buckets * width
       this.scale = 1 / width
       this.turnTo(now)
     }
