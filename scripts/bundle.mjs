@@ -1,5 +1,5 @@
 // Bundles the command line into dist/cli, since hundreds of modules take several times longer to load than a few files do.
-// The other folders of dist stay as the compiler wrote them: they are what importers of the package load.
+// The other folders of dist are what importers of the package load. They stay as compiled, except for one worker.
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
@@ -73,3 +73,6 @@ writeFileSync(
   `${FOLDER}/THIRD-PARTY-LICENSES.txt`,
   licencesOf(output, 'The files beside this one contain parts of these packages.'),
 )
+
+// A study from a program then starts its threads as fast as the command line does.
+writeFileSync('dist/experiments/worker.js', "export { default, ready, sample } from '../cli/worker.js'\n")
