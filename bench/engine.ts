@@ -1,14 +1,15 @@
 // Measures years of Raft, threads and memory against their targets; writes docs/measured/engine-speed.md.
 // usage: node engine.js [JOB], where JOB is the compiled bench/leap-job.js of commit 65ce72d
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Job } from './leap-jobs.js'
-import { type Measured, machine, measure, median, spread, twiceAtOnce } from './machine.js'
+import { type Measured, machine, measure, median, spread, withOthers } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { run } from './process.js'
 
 const RAFT = 'bench/scenarios/five-node-raft.yaml'
 const TIMES = 7
-const STUDIES = 3
+const STUDIES = 5
+const RESULT = '.cache/bench/result.json'
 const released: string | undefined = process.argv[2]
 const loads: number[] = []
 
@@ -19,7 +20,7 @@ function printed(rows: string[][]): string {
 }
 
 /** Runs two jobs in pairs. Each comes first in turn. */
-function pairs(times: number, one: () => Measured, other: () => Measured): Measured[][] {
+function pairs<T extends Pick<Measured, 'others'>>(times: number, one: () => T, other: () => T): T[][] {
   const all = Array.from({ length: times }, (_, i) => (i % 2 === 0 ? [one(), other()] : [other(), one()].reverse()))
   loads.push(...all.flat().map(({ others }) => others))
   return all
@@ -37,19 +38,23 @@ function raft(): string[] {
   return [...seconds, spread(runs.map(([now, then]) => now.cpu / then.cpu)), '0.5']
 }
 
-async function threads(name: string, file: string, trials: number): Promise<string[]> {
-  const on = (workers: number) => () => measure({ kind: 'study', file, trials, workers })
+function threads(name: string, file: string, trials: number): string[] {
+  const study = ['dist/cli/main.js', 'run', file, '--trials', String(trials), '--format', 'json', '-o', RESULT]
+  const on = (workers: number) => () =>
+    withOthers(() => {
+      const { wall, cpu } = run([...study, '--workers', String(workers)])
+      return { wall, process: cpu, result: readFileSync(RESULT, 'utf8') }
+    })
   const runs = pairs(STUDIES, on(1), on(2))
-  const apart: number[] = []
-  for (const [one] of runs) apart.push(one.wall / (await twiceAtOnce({ kind: 'study', file, trials: trials / 2 })))
-  if (runs.some(([one, two]) => one.fingerprint !== two.fingerprint)) throw new Error(`${file}: results differ`)
+  if (runs.some(([one, two]) => one.result !== two.result)) throw new Error(`${file}: results differ`)
+  const cores = (side: number): string => median(runs.map(pair => pair[side].process / pair[side].wall)).toFixed(2)
   return [
     `${name}, ${trials.toLocaleString('en')} trials`,
     median(runs.map(([one]) => one.wall)).toFixed(1),
     spread(runs.map(([one, two]) => one.wall / two.wall)),
     '1.7',
-    spread(apart),
-    median(runs.map(([one, two]) => two.cpu / one.cpu)).toFixed(2),
+    `${cores(0)} and ${cores(1)}`,
+    median(runs.map(([one, two]) => two.process / one.process)).toFixed(2),
   ]
 }
 
@@ -77,17 +82,27 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 
 ## Two threads against one
 
-Whole studies by the clock, in ${STUDIES} pairs. Trials are merged on one thread, which limits the gain for many short trials. V8 compiles the code
-once for each thread, so studies of a second or two gain nothing. One thread already uses a second core to compile and to collect garbage.
-_Two processes_ run half of the trials each and share nothing. They show what the machine and V8 allow.
-Runs that [the host slowed](bench.md) are not set apart on this page, so ranges are wide.
+Whole commands \`nines run\` by the clock, in ${STUDIES} pairs. Runs that [the host slowed](bench.md) are not set apart on this page, so ranges are wide.
+Three things limit the gain:
+
+- One thread already uses a second core to compile and to collect garbage. On two cores the speed-up is at most 2 divided by the cores that one thread keeps busy.
+- V8 compiles the simulator again for each thread, which adds seconds of processor time. Studies of a second or two gain nothing.
+- Trials are merged on one thread. That matters for many short trials, such as those of web-shop.
 
 ${printed([
-  ['study', 'seconds on one thread', 'speed-up', 'wanted, at least', 'two processes', 'processor time, two to one'],
-  await threads('M/M/4', 'bench/scenarios/station.yaml', 6),
-  await threads('five-node Raft', RAFT, 2000),
-  await threads('five-node Raft', RAFT, 10_000),
-  await threads('web-shop', 'scenarios/web-shop.yaml', 30_000),
+  [
+    'study',
+    'seconds on one thread',
+    'speed-up',
+    'wanted, at least',
+    'busy cores, one and two threads',
+    'processor time, two to one',
+  ],
+  threads('M/M/4', 'bench/scenarios/station.yaml', 4),
+  threads('five-node Raft', RAFT, 2000),
+  threads('five-node Raft', RAFT, 10_000),
+  threads('web-shop', 'scenarios/web-shop.yaml', 15_000),
+  threads('web-shop', 'scenarios/web-shop.yaml', 60_000),
 ])}
 
 ## Memory

@@ -1,7 +1,6 @@
-import { execFile, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
-import { promisify } from 'node:util'
 import type { Done, Job } from './leap-jobs.js'
 
 const JOB = new URL('leap-job.js', import.meta.url).pathname
@@ -16,14 +15,20 @@ export interface Measured extends Done {
 
 /** Does a job in a process of its own, so that it starts with nothing compiled, as on the command line. */
 export function measure(job: Job, script = JOB): Measured {
+  return withOthers(() => {
+    const child = spawnSync(process.execPath, [script, JSON.stringify(job)], { encoding: 'utf8' })
+    if (child.status !== 0) throw new Error(`${JSON.stringify(job)}: ${child.stderr}`)
+    return JSON.parse(child.stdout) as Done
+  })
+}
+
+/** Runs a process that reports its seconds of CPU, and adds the share of the machine that others took meanwhile. */
+export function withOthers<T extends Pick<Done, 'process'>>(work: () => T): T & Pick<Measured, 'others'> {
   const before = busy()
   const start = process.hrtime.bigint()
-  const child = spawnSync(process.execPath, [script, JSON.stringify(job)], { encoding: 'utf8' })
-  if (child.status !== 0) throw new Error(`${JSON.stringify(job)}: ${child.stderr}`)
+  const done = work()
   const wall = Number(process.hrtime.bigint() - start) / 1e9
-  const done = JSON.parse(child.stdout) as Done
-  const others = Math.max(0, (busy() - before - done.process) / (wall * cpus().length))
-  return { ...done, others }
+  return { ...done, others: Math.max(0, (busy() - before - done.process) / (wall * cpus().length)) }
 }
 
 /**
@@ -33,13 +38,6 @@ export function measure(job: Job, script = JOB): Measured {
 export function onOneCore(args: readonly string[], command = process.execPath): [string, string[]] {
   const canPin = spawnSync('taskset', ['-c', '0', 'true']).status === 0
   return canPin ? ['taskset', ['-c', '0', command, ...args]] : [command, [...args]]
-}
-
-/** Does a job in two processes at the same time. Returns the mean of their seconds by the clock. */
-export async function twiceAtOnce(job: Job): Promise<number> {
-  const start = () => promisify(execFile)(process.execPath, [JOB, JSON.stringify(job)])
-  const both = await Promise.all([start(), start()])
-  return both.reduce((sum, { stdout }) => sum + (JSON.parse(stdout) as Done).wall / 2, 0)
 }
 
 /** Seconds of CPU that all of the machine has spent so far. */
