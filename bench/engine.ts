@@ -83,11 +83,13 @@ ${printed([['this version', 'version 0.1.0', 'ratio', 'wanted, at most'], raft()
 ## Two threads against one
 
 Whole commands \`nines run\` by the clock, in ${STUDIES} pairs. Runs that [the host slowed](bench.md) are not set apart on this page, so ranges are wide.
-Three things limit the gain:
+These causes limit the gain:
 
 - One thread already uses a second core to compile and to collect garbage. On two cores the speed-up is at most 2 divided by the cores that one thread keeps busy.
 - V8 compiles the simulator again for each thread, which adds seconds of processor time. Studies of a second or two gain nothing.
 - Trials are merged on one thread. That matters for many short trials, such as those of web-shop.
+
+For M/M/4 and long Raft studies, two threads add more processor time than compilation explains. The cause is not known.
 
 ${printed([
   [

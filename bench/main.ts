@@ -55,7 +55,9 @@ C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. Al
 - A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of its rounds.
 - C++ is compared in ${PROCESSES} processes, and SimPy in one. Cells have the median, the minimum and maximum in brackets, and the number of processes.
 - Other guests of a virtual machine's host can slow both sides, and the kernel more. C++ runs before and after each round.
-  A round is _slowed_ if C++ fell below ${100 * UNDISTURBED} % of its best pace in all processes. A process can count in both columns.
+  A round is _slowed_ if C++ fell below ${100 * UNDISTURBED} % of its best pace for that model. A process can count in both columns.
+  If the host slows every round of a model, this test cannot notice it.
+- The events of these models have no numbers and no payload, like those in C++. The kernel is faster for them than for the messages of a scenario.
 - _Heartbeats_: each of 50 nodes sends one to all others every 100 ms, with a standing timer for each of 2,450 pairs.
 
 Machine: ${machine}.

@@ -19,11 +19,10 @@ export const bestOfOther = (processes: Processes): number => Math.max(...process
 
 /** The processes with only their quiet rounds, and with only their slowed ones. Those without any are left out. */
 export function byHost(processes: Processes, best: number): { readonly quiet: Processes; readonly slowed: Processes } {
-  const only = (isQuiet: boolean): Processes =>
-    processes
-      .map(rounds => rounds.filter(({ others }) => Math.min(...others) >= UNDISTURBED * best === isQuiet))
-      .filter(rounds => rounds.length > 0)
-  return { quiet: only(true), slowed: only(false) }
+  const isQuiet = ({ others }: Round): boolean => Math.min(...others) >= UNDISTURBED * best
+  const only = (isChosen: (round: Round) => boolean): Processes =>
+    processes.map(rounds => rounds.filter(isChosen)).filter(rounds => rounds.length > 0)
+  return { quiet: only(isQuiet), slowed: only(round => !isQuiet(round)) }
 }
 
 /** A process counts with the median of its rounds. */

@@ -75,4 +75,5 @@ writeFileSync(
 )
 
 // A study from a program then starts its threads as fast as the command line does.
-writeFileSync('dist/experiments/worker.js', "export { default, ready, sample } from '../cli/worker.js'\n")
+const WORKER = "'../cli/worker.js'"
+writeFileSync('dist/experiments/worker.js', `export * from ${WORKER}\nexport { default } from ${WORKER}\n`)

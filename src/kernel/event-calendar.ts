@@ -219,7 +219,10 @@ export class EventCalendar extends EventSlots {
     this.heap.insert(slot)
   }
 
-  /** If the front is empty, the next bucket with events replaces it. An earlier event of the heap comes first. */
+  /**
+   * If the front is empty, the next bucket with events replaces it. An earlier event of the heap comes first. Call it
+   * only if the front has no event before the first of the heap.
+   */
   protected refill(): void {
     const { earliest } = this.heap
     if (this.front < 0 && this.filled > 0 && earliest >= this.limit) {

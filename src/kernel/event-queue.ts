@@ -38,7 +38,7 @@ export const MAX_PENDING = MAX_SLOTS / 2 - 64
 export class EventQueue extends EventCalendar {
   /** Number of pending events that do not keep a run alive. */
   background = 0
-  /** The sequence numbers that belong to no pending or dispatched event, because it was cancelled or only reserved. */
+  /** How many sequence numbers were used up by cancelled events, or are only reserved. */
   private unused = -0
   /** The generation of the slot that `insert` returned last. */
   generation = 0
@@ -82,7 +82,7 @@ export class EventQueue extends EventCalendar {
     return this.counted - this.left
   }
 
-  /** Number of pending events, foreground and background. It is derived, which saves two counts for each event. */
+  /** Number of pending events, foreground and background. Deriving it is cheaper than updating a counter. */
   get pending(): number {
     return this.sequence - this.unused - this.dispatched
   }
@@ -160,6 +160,7 @@ export class EventQueue extends EventCalendar {
     return slot
   }
 
+  /** Checks a, b and the payload. It must run before the queue changes, so that a refused event leaves no trace. */
   private checkData(payload: unknown): void {
     // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
     if (given[1] - given[1] !== given[2] - given[2]) throw notFinite()
@@ -198,6 +199,7 @@ export class EventQueue extends EventCalendar {
       const word = slot * WORDS
       const state = words[word + STATE]
       if ((state & BACKGROUND) !== 0) {
+        // The first event always runs, because `step` dispatches background events too.
         if (left !== count && this.pending === this.background) return
         this.background--
       }
@@ -219,6 +221,7 @@ export class EventQueue extends EventCalendar {
       if ((state & WITH_DATA) === 0) {
         view.a = view.b = 0
         view.payload = null
+        // The same steps as below, with words of 0.
         y = Math.imul(y ^ ((x << 18) | (x >>> 14)), M2)
         x = (Math.imul(x, M1) + ((y << 13) | (y >>> 19))) | 0
         y ^= (x << 18) | (x >>> 14)

@@ -25,6 +25,7 @@ export function componentCondition(world: World, s: ServiceIndex, service: Servi
     world.hooks.chargePods?.(world, s, found)
     return { up: false, sets: kOfN(Math.min(missing, found.length), found) }
   }
+  // Loops, because the kind of array that `map` returns changes once V8 optimises it, which recompiles all readers.
   for (const n of nodesOf(world, s)) {
     if (world.state.nodes[n].serving) continue
     const charges: Charge[] = []

@@ -8,8 +8,8 @@ export function merged<T extends object>(shares: readonly (Partial<T> | undefine
 }
 
 /**
- * Like `merged`, but copies arrays, except those of numbers. `map` returns another kind of array once V8 has optimised it, and all
- * readers would be compiled again in the middle of a study.
+ * Like `merged`, but copies arrays, except those of numbers. `map` returns another kind of array once V8 has optimised
+ * it, and all readers would be compiled again in the middle of a study.
  */
 export function mergedForTrial<T extends object>(shares: readonly (Partial<T> | undefined)[]): T {
   const fields: [string, unknown][] = []

@@ -12,7 +12,7 @@ export interface Clocks {
   readonly node: number
   /** Fault sources of earlier groups that stop the ageing of this group while they are active. */
   readonly strikers: readonly number[]
-  /** The group of each of them. */
+  /** For each of `strikers`, the index of its group. */
   readonly strikerGroups: readonly number[]
   /**
    * The earlier group of the node that this source belongs to, or -1. This group does not age while that node is down
