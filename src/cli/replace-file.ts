@@ -66,7 +66,15 @@ export function replacing(path: string, found: Stats | null): Writer {
 function inPlace(path: string): Writer {
   const file = openSync(path, 'w')
   const close = (): void => closeSync(file)
-  return { write: text => writeFileSync(file, text), close, abandon: close }
+  const write = (text: string): void => {
+    try {
+      writeFileSync(file, text)
+    } catch (error) {
+      // The reader of a pipe may leave early, as that of standard output may.
+      if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error
+    }
+  }
+  return { write, close, abandon: close }
 }
 
 /** Where a path leads, even if its last link points to a file that does not exist yet. */

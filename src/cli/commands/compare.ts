@@ -130,15 +130,19 @@ async function carryOut(
         ? renderCurveCsv(result)
         : renderTrialsCsv([...rows.values()].flatMap(own => own.sort((a, b) => a.trial - b.trial))),
   }
-  await emit(world, await renderers[format](), output)
-  // CSV has no place for the answer.
-  if (format === 'csv' && toFile(output)) world.stdout.write(text(null))
-  if (result.stopped === 'interrupted') return EXIT.interrupted
-  if (options.saveBaseline !== undefined) {
-    await emit(world, sealed(baselineOf(contenders, seed)), options.saveBaseline)
-    if (!quiet) world.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
+  const isWhole = result.stopped !== 'interrupted'
+  try {
+    await emit(world, await renderers[format](), output)
+    // CSV has no place for the answer.
+    if (format === 'csv' && toFile(output)) world.stdout.write(text(null))
+  } finally {
+    // The trials are worth keeping even if the report cannot be written.
+    if (isWhole && options.saveBaseline !== undefined) {
+      await emit(world, sealed(baselineOf(contenders, seed)), options.saveBaseline)
+      if (!quiet) world.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
+    }
   }
-  return exitCode(result.verdict)
+  return isWhole ? exitCode(result.verdict) : EXIT.interrupted
 }
 
 async function influence(inquiry: Inquiry, options: CompareOptions, world: World): Promise<number> {
