@@ -9,7 +9,8 @@ import { limitIn, limitReached } from './failure.js'
 import { FORMATS, PROBLEM_FORMATS } from './formats.js'
 import { CliExit, EXIT } from './io.js'
 import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
-import { fidelity, format, light, listed, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
+import { settleOutputs } from './output-options.js'
+import { fidelity, format, light, listed, output, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
 import type { World } from './world.js'
 
 /**
@@ -93,7 +94,8 @@ function commandLine(world: World, report: Report): Command {
       getErrHelpWidth: () => 80,
     })
   const color = (): ColorChoice => program.opts().color
-  program.hook('preAction', async () => {
+  program.hook('preAction', async (_, command) => {
+    settleOutputs(command, world)
     const modules: readonly string[] = program.opts().protocol
     if (modules.length === 0) return
     const { adoptProtocols } = await import('./own-protocols.js')
@@ -137,7 +139,7 @@ function addRun(program: Command, world: World, report: Report, color: Color): v
     .addOption(format(FORMATS))
     .addOption(light())
     .option('--service <id>', 'report only this service; the exit code still covers all promises')
-    .option('-o, --output <file>', 'write the results to a file instead of standard output')
+    .addOption(output())
     .option(
       '--trace <file>',
       'write the records of the first trial to a file, one JSON object a line; --fidelity full adds every message',
@@ -148,7 +150,7 @@ function addRun(program: Command, world: World, report: Report, color: Color): v
       'before',
       `Examples:
   $ nines run shop.yaml --precision 5%
-  $ nines run shop.yaml --format html -o shop.html
+  $ nines run shop.yaml -o shop.html
   $ nines run shop.yaml pair.yaml --format junit -o results.xml
 
 Variants and baselines: nines compare --help
@@ -181,7 +183,7 @@ function addSolve(program: Command, world: World, report: Report, color: Color):
     .option('--independent', 'fault trees: leave out common causes')
     .addOption(format(['text', 'json', 'markdown', 'html']))
     .addOption(light())
-    .option('-o, --output <file>', 'write the answer to a file instead of standard output')
+    .addOption(output())
     .option('-q, --quiet', 'print only the verdict line of each scenario or top event')
     .addHelpText(
       'before',
@@ -221,13 +223,13 @@ function addTrace(program: Command, world: World, report: Report, color: Color):
     .option('--time-only', TIME_ONLY)
     .addOption(format(['text', 'json', 'html', 'svg', 'perfetto']))
     .addOption(light())
-    .option('-o, --output <file>', 'write the timeline to a file instead of standard output')
+    .addOption(output())
     .addHelpText(
       'before',
       `Examples:
   $ nines trace shop.yaml --trial 17 --outage worst
   $ nines trace store.yaml --from 10s --to 12s     messages between members
-  $ nines trace store.yaml --format html -o outage.html
+  $ nines trace store.yaml -o outage.html
 `,
     )
     .action(async (file: string, options) => {

@@ -24,6 +24,9 @@ export function traffic(): Option {
 export const format = (formats: readonly string[]): Option =>
   new Option('--format <format>', 'output format').choices(formats).default('text')
 
+export const output = (): Option =>
+  new Option('-o, --output <file>', 'write to a file; without --format, its extension chooses the format')
+
 export function workers(): Option {
   const about = 'number of threads (default: one for each processor); the result does not depend on it'
   return new Option('--workers <n>', about).argParser(workerCount)

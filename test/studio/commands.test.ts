@@ -110,8 +110,6 @@ describe('--format html', () => {
       err: expect.stringContaining('-o report.html'),
     })
     expect(await nines('run a.yaml --light')).toMatchObject({ code: 2, err: expect.stringContaining('--format html') })
-    expect((await nines('run a.yaml -o a.html')).err).toContain('--format html writes')
-    expect(files['a.html']).toMatch(/^FAIL/)
   })
 
   it('of a trace finds the worst outage by itself', async () => {

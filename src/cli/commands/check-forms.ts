@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Scope } from '../../results/index.js'
 import { positiveInteger, timeLimit } from '../options.js'
-import { format, workers } from '../study-options.js'
+import { format, output, workers } from '../study-options.js'
 import type { World } from '../world.js'
 
 const EXAMPLES = `Examples:
@@ -79,7 +79,7 @@ export function addCheck(program: Command, world: World, report: (code: number) 
     .option('--initial <value>', 'histories: the value of the object before the first operation')
     .addOption(workers())
     .addOption(format(['text', 'json', 'markdown', 'junit', 'html']))
-    .option('-o, --output <file>', 'write the report to a file instead of standard output')
+    .addOption(output())
     .option('-q, --quiet', 'print only the verdicts, and no progress')
     .addHelpText('before', EXAMPLES)
     .action(async (files: string[], options) => {

@@ -1,7 +1,18 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { COMPARE_FORMATS, FORMATS } from '../formats.js'
 import { factor, timeLimit, twoUpTo } from '../options.js'
-import { fidelity, format, light, listed, resume, shard, TIME_ONLY, traffic, workers } from '../study-options.js'
+import {
+  fidelity,
+  format,
+  light,
+  listed,
+  output,
+  resume,
+  shard,
+  TIME_ONLY,
+  traffic,
+  workers,
+} from '../study-options.js'
 import type { World } from '../world.js'
 
 type Report = (code: number) => void
@@ -16,13 +27,6 @@ const EXAMPLES = `Examples:
 
 /** The observations of all trials are kept in memory. */
 const trials = twoUpTo(1_000_000)
-
-/** Without `--format`, an output file that ends in `.csv`, `.json` or `.md` gets that format. */
-function formatOf(command: Command) {
-  const { format: given, output = '' } = command.opts()
-  const end = /\.(csv|json|md)$/i.exec(output)?.[1].toLowerCase()
-  return command.getOptionValueSource('format') === 'cli' || end === undefined ? given : end.replace('md', 'markdown')
-}
 
 export function addCompare(program: Command, world: World, report: Report): void {
   const command = program.command('compare')
@@ -73,13 +77,13 @@ export function addCompare(program: Command, world: World, report: Report): void
     .addOption(workers())
     .addOption(format(COMPARE_FORMATS))
     .addOption(light())
-    .option('-o, --output <file>', 'write to a file; .csv, .html, .json and .md choose the format')
+    .addOption(output())
     .option('--dry-run', 'count the variants and forecast the run time')
     .option('-q, --quiet', 'print only the answer; in Markdown, ten lines')
     .addHelpText('before', EXAMPLES)
     .action(async (files: string[], options) => {
       const { compareFiles } = await import('./compare.js')
-      report(await compareFiles(files, { ...options, format: formatOf(command), color: program.opts().color }, world))
+      report(await compareFiles(files, { ...options, color: program.opts().color }, world))
     })
 }
 
@@ -92,10 +96,10 @@ export function addMerge(program: Command, world: World, report: Report): void {
     .addOption(workers())
     .addOption(format(FORMATS))
     .addOption(light())
-    .option('-o, --output <file>', 'write to a file; .csv, .html, .json and .md choose the format')
+    .addOption(output())
     .option('-q, --quiet', 'print only the verdict; in Markdown, ten lines')
-    .action(async (files: string[], options, command: Command) => {
+    .action(async (files: string[], options) => {
       const { merge } = await import('./merge.js')
-      report(await merge(files, { ...options, format: formatOf(command), color: program.opts().color }, world))
+      report(await merge(files, { ...options, color: program.opts().color }, world))
     })
 }

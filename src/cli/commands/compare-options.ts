@@ -1,4 +1,3 @@
-import { resolve } from 'node:path'
 import type { CompareRequest } from '../../comparison/index.js'
 import type { Part } from '../../results/index.js'
 import type { ColorChoice } from '../appearance.js'
@@ -58,6 +57,4 @@ export function checkOptions(options: CompareOptions, files: number, world: Worl
   if (has('factor') && !has('whatMatters')) throw usageError(world, '--factor needs --what-matters')
   if (has('whatMatters') && files > 1) throw usageError(world, '--what-matters takes a single scenario')
   if (has('dryRun') && options.format !== 'text') throw usageError(world, '--dry-run supports only --format text')
-  if (has('saveBaseline') && resolve(options.saveBaseline ?? '') === resolve(options.output ?? '-'))
-    throw usageError(world, 'the baseline and the report need different files')
 }

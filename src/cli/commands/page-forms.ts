@@ -1,5 +1,4 @@
 import type { Command } from 'commander'
-import { usageError } from '../failure.js'
 import { light } from '../study-options.js'
 import type { World } from '../world.js'
 
@@ -26,21 +25,4 @@ export function addPages(program: Command, world: World, report: (code: number) 
       const { studio } = await import('./studio.js')
       report(await studio(file ?? 'web-shop', command.optsWithGlobals(), world))
     })
-  program.hook('preAction', (_, command) => checkPageOptions(command, world))
-}
-
-/** Runs before any simulation, so that a mistake costs no time. */
-function checkPageOptions(command: Command, world: World): void {
-  const { light, output, format } = command.opts()
-  const formats = command.options.find(({ long }) => long === '--format')?.argChoices ?? []
-  const isNamedSo =
-    formats.includes('html') && command.getOptionValueSource('format') === 'default' && /\.html?$/i.test(output ?? '')
-  // The other commands have always written text into a file of any name.
-  const goesByName = command.name() === 'compare' || command.name() === 'merge'
-  if (isNamedSo && goesByName) command.setOptionValueWithSource('format', 'html', 'cli')
-  else if (isNamedSo) world.stderr.write('note: the file gets plain text; --format html writes a web page\n')
-  const isPage = command.name() === 'report' || format === 'html' || (isNamedSo && goesByName)
-  if (light && !isPage) throw usageError(world, '--light needs --format html')
-  if (isPage && output === undefined && world.stdout.isTTY)
-    throw usageError(world, 'a web page is not written to a terminal', 'add -o report.html')
 }

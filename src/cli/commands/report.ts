@@ -43,7 +43,7 @@ async function resultsIn(file: string, world: World): Promise<Drawable[]> {
   const { text } = decoded
   if (text.trim() === '') throw refuse('it is empty')
   if (/^(version|extends):/m.test(text) && !/^\s*</.test(text))
-    throw refuse('it is a scenario', `\`nines run ${file} --format html -o report.html\` runs and draws it`)
+    throw refuse('it is a scenario', `\`nines run ${file} -o report.html\` runs and draws it`)
   const documents = (/^\s*</.test(text) ? [...text.matchAll(IN_PAGE)].map(([, json]) => json) : [text]).flatMap(
     json => {
       try {

@@ -3,7 +3,7 @@ import type { TrialStore } from '../../experiments/index.js'
 import { limitedTo, renderForecast } from '../../report/index.js'
 import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../results/index.js'
 import type { Scenario } from '../../scenario/index.js'
-import { type ColorChoice, glyphsFor, paintFor } from '../appearance.js'
+import type { ColorChoice } from '../appearance.js'
 import { workersOf } from '../executing.js'
 import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
 import { fileError, limitReached, usageError } from '../failure.js'
@@ -12,7 +12,7 @@ import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
 import { type Loaded, type LoadedFiles, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
-import { checkOutput, emit, renderResults } from '../output.js'
+import { checkOutput, emit, lookFor, renderResults } from '../output.js'
 import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
 import type { Share } from '../shard.js'
@@ -44,9 +44,6 @@ const FIRST_TRIAL = 1
 /** Simulates each scenario and reports it. A file that cannot run is reported, and the others still run. */
 export async function run(files: readonly string[], options: RunOptions, world: World): Promise<number> {
   if (options.trace !== undefined && files.length > 1) throw usageError(world, '--trace takes a single scenario')
-  if (options.trace !== undefined && options.trace === options.output) {
-    throw usageError(world, '--trace and --output name the same file')
-  }
   if (options.dryRun && options.trace !== undefined) {
     throw usageError(world, '--trace cannot be combined with --dry-run, which runs no trial')
   }
@@ -192,7 +189,7 @@ function study(options: RunOptions, world: World, file: string): StudyOptions {
 async function dryRun(scenarios: readonly Loaded[], options: RunOptions, world: World): Promise<void> {
   const experiments = await world.experiments()
   const started = world.now() / 1000
-  const look = { paint: paintFor(options.color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
+  const look = lookFor(world, options.color, options.output ?? null)
   const texts: string[] = []
   const documents: unknown[] = []
   for (const { scenario, file } of scenarios) {

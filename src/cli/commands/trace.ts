@@ -1,10 +1,9 @@
 import { suggest } from '../../diagnostics/index.js'
 import { counted, renderStory } from '../../report/index.js'
-import { glyphsFor, paintFor } from '../appearance.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { loadAll, refuseRequests, refuseUnsampled } from '../load.js'
-import { checkOutput, emit } from '../output.js'
+import { checkOutput, emit, lookFor } from '../output.js'
 import type { World } from '../world.js'
 import { stretchOf, type TraceCommandOptions, traceStretch } from './trace-window.js'
 
@@ -63,7 +62,7 @@ export async function trace(file: string, options: TraceCommandOptions, world: W
     )
     return EXIT.ok
   }
-  const look = { paint: paintFor(options.color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
+  const look = lookFor(world, options.color, options.output ?? null)
   const text = options.format === 'json' ? JSON.stringify(story, null, 2) + '\n' : renderStory(story, look)
   await emit(world, text, options.output ?? null)
   return EXIT.ok
