@@ -240,4 +240,17 @@ export const syntaxPages: readonly Page[] = [
     whole('apiVersion: openslo/v1\nkind: SLO\nmetadata: { name: answers }'),
     whole(minimal),
   ),
+  warningPage(
+    'S129',
+    'rows of a CSV file without a value',
+    'Rows with an empty cell are left out of measured durations. They are often incidents that were still open at the export, and those tend to be the long ones. Without them repairs look faster than they are. Write at least the duration so far, or remove rows that are no incidents. Requests with an empty `key` all share one key.',
+    {
+      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, column: took } } } }',
+      files: { './repairs.csv': 'state,took\nclosed,5m\nopen,\n' },
+    },
+    {
+      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, column: took } } } }',
+      files: { './repairs.csv': 'state,took\nclosed,5m\nopen,9h\n' },
+    },
+  ),
 ]

@@ -5,5 +5,5 @@
 export type { Cell } from './column.js'
 export { FORMATS, type Format, isOfDates } from './format.js'
 export { holdsMoments, readDurations, readMoments } from './read-column.js'
-export { cellsOf, everyCell, findColumn, type Refusal, readTable, type Table } from './table.js'
+export { cellsOf, everyCell, findColumn, linesWithout, type Refusal, readTable, type Table } from './table.js'
 export { refuseTotal } from './total-row.js'

@@ -18,7 +18,7 @@ export function readDurations(
     what: 'a duration from zero on',
     help: say`durations must be numbers, or written as ${'1h 30m'} or ${'0:42:00'}`,
     show: formatDuration,
-    why: text => causeOf(text),
+    why: causeOf,
   })
 }
 
@@ -44,8 +44,12 @@ function dayOf(moment: number): string {
   return printDate({ ...start, day: 1 + days - dayNumber(start) })
 }
 
-/** Why a cell with a unit is not a duration; null for other cells. */
+/** What exports write in place of a value. */
+const NO_VALUE = /^(?:[-–—?]+|#?n\/?a|nan|nat|null|none|\\N|open|ongoing)$/i
+
+/** Why a cell with a unit, or a mark for a missing value, is not a duration; null for other cells. */
 function causeOf(text: string): string | null {
+  if (NO_VALUE.test(text)) return 'for an incident that is still open, write at least its duration so far'
   const parsed = /^[\d.,]+\s*\p{L}/u.test(text) ? parseMeanDuration(text) : null
   return parsed === null || parsed.ok ? null : parsed.reason
 }

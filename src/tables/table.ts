@@ -25,6 +25,8 @@ export interface Table {
   readonly rows: readonly (readonly string[])[]
   /** The line of the file on which each row begins. */
   readonly lines: readonly number[]
+  /** The lines of blank rows in a file of one column, where they look the same as rows without a value. */
+  readonly gaps: readonly number[]
   /** Whether the header was found by the requested names. */
   readonly sure: boolean
 }
@@ -66,7 +68,7 @@ export function readTable(text: string, file: string, asked: readonly string[]):
   const fitting = found.filter(({ rows, header }) => rows.badQuote === null && longRow(rows, header) < 0)
   let refusal: Refusal | null = null
   for (const layout of fitting.length > 0 ? fitting : found.slice(0, 1)) {
-    const table = below(layout.header, readRows(body, layout.separator, line, mostRows + 2), file)
+    const table = below(layout.header, readRows(body, layout.separator, line, mostRows + 1), file)
     if (!('refused' in table)) return { ...table, sure: asked.length > 0 }
     refusal ??= table
   }
@@ -75,10 +77,10 @@ export function readTable(text: string, file: string, asked: readonly string[]):
 
 /** The rows below the header of a file. */
 function below(header: number, rows: Rows, file: string): Omit<Table, 'sure'> | Refusal {
-  const { cells, lines, badQuote } = rows
+  const { cells, lines, blank, isCut, badQuote } = rows
   if (badQuote !== null)
     return refuse(say`the quotes in row ${badQuote} of ${file} are not closed, or text follows them`)
-  if (cells.length > mostRows + 1) return refuse(say`${file} has more than ${mostRows} rows`)
+  if (isCut) return refuse(say`${file} has more than ${mostRows} rows`)
   const names = cells[header]
   const count = (row: number) => {
     const { length } = trimmedRow(cells[row])
@@ -90,7 +92,8 @@ function below(header: number, rows: Rows, file: string): Omit<Table, 'sure'> | 
   if (names.length > 1 && values.length > 0 && values.every(row => row.length === 1)) {
     return refuse(count(header + 1), words('the header and the rows below it must have the same separator'))
   }
-  return { file, header: names.map(name => name.trim()), rows: values, lines: lines.slice(header + 1) }
+  const gaps = names.filter(name => !isBlank(name)).length > 1 ? [] : blank.filter(line => line > lines[header])
+  return { file, header: names.map(name => name.trim()), rows: values, lines: lines.slice(header + 1), gaps }
 }
 
 export function refuse(refused: Phrase, ...help: readonly Phrase[]): Refusal {
@@ -120,6 +123,12 @@ export function cellsOf(table: Table, column: number): Cell[] {
   return everyCell(table, column).filter(({ text }) => text !== '')
 }
 
+/** The lines of the rows that have no value in a column, in order. */
+export function linesWithout(table: Table, column: number): number[] {
+  const empty = everyCell(table, column).filter(({ text }) => text === '')
+  return [...table.gaps, ...empty.map(({ line }) => line)].sort((a, b) => a - b)
+}
+
 /** The cells of a column, one for each row, including blank ones. */
 export function everyCell({ rows, lines }: Table, column: number): Cell[] {
   return rows.map((row, i) => ({ text: (row[column] ?? '').trim(), line: lines[i] }))
@@ -128,7 +137,8 @@ export function everyCell({ rows, lines }: Table, column: number): Cell[] {
 /** The text without its byte-order mark and without a first line `sep=;`, which tells Excel the separator. */
 function unmarked(text: string): { readonly body: string; readonly line: number; readonly separator: string | null } {
   const plain = text.charCodeAt(0) === 0xfeff ? text.slice(1) : text
-  const body = plain.includes('\r') ? plain.replace(/\r\n?/g, '\n') : plain
+  // Python's `csv` ends lines with CR CR LF on Windows, unless the file is opened with `newline=''`.
+  const body = plain.includes('\r') ? plain.replace(/\r(?:\r?\n)?/g, '\n') : plain
   const told = /^"?sep=(.)"?\n/i.exec(body)
   if (told === null) return { body, line: 1, separator: null }
   return { body: body.slice(told[0].length), line: 2, separator: told[1] }

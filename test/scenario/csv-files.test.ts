@@ -102,3 +102,42 @@ describe('a CSV file of requests', () => {
     ])
   })
 })
+
+describe('rows without a value', () => {
+  it.each([
+    ['empty cells', 'id,took\n1,5m\n2,\n3," "\n4,7m\n', '2 of 4 rows of `f.csv` have no value in `took`: rows 3, 4'],
+    ['a short last row', 'id;took\n1;5m\n2;7m\n3', '1 of 3 rows of `f.csv` has no value in `took`: row 4'],
+    ['an empty last cell', 'id\ttook\n1\t5m\n2\t7m\n3\t\n', '1 of 3 rows of `f.csv` has no value in `took`: row 4'],
+    ['an empty line in one column', 'took\n5m\n\n7m\n\n', '1 of 3 rows of `f.csv` has no value in `took`: row 3'],
+    ['quotes at the end of one column', 'took\n5m\n7m\n""\n', '1 of 3 rows of `f.csv` has no value in `took`: row 4'],
+    [
+      'many',
+      `id,took\n1,5m\n2,7m\n${'3,\n'.repeat(8)}`,
+      '8 of 10 rows of `f.csv` have no value in `took`: rows 4, 5, 6, 7, 8 and 3 more',
+    ],
+  ])('are left out and counted: %s', (_, csv, message) => {
+    expect(samples(', column: took', csv).values).toEqual([5 * MINUTE, 7 * MINUTE])
+    expect(told(scenario('{ empirical: { csv: f.csv, column: took } }'), csv)).toEqual([`S129 ${message}`])
+  })
+
+  it.each(['id,took\n1,5m\n\n,\n2,7m\n,\n', 'took\r\r\n5m\r\r\n7m\r\r\n', 'took;;\n5m;;\n7m;;\n;;\n\n'])(
+    'are not the padding in %j',
+    csv => expect(samples(', column: took', csv)).toMatchObject({ values: [5 * MINUTE, 7 * MINUTE], codes: [] }),
+  )
+
+  it.each(['-', 'n/a', '#N/A', 'NULL'])('are refused if they say %s', mark => {
+    const [problem] = load(scenario('{ empirical: { csv: f.csv } }'), `took\n5m\n${mark}\n`).problems
+    expect([problem.code, JSON.stringify(problem.help)]).toEqual(['S123', expect.stringContaining('still open')])
+  })
+
+  it('are counted in times and keys of requests', () => {
+    expect(told(replay('column: t'), 't\n1\n\n3\n')).toEqual(['S129 1 of 3 rows of `f.csv` has no value in `t`: row 3'])
+    expect(told(replay('column: t, key: k'), 't,k\n1,a\n2,\n')).toEqual([
+      'S129 1 of 2 rows of `f.csv` has no value in `k`: row 3',
+    ])
+  })
+
+  it('do not hide the end of a file that is too long', () => {
+    expect(samples('', `took\n5m\n${'\n'.repeat(1_000_001)}9h\n`).codes).toEqual(['S123'])
+  })
+})

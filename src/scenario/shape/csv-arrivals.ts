@@ -2,7 +2,7 @@ import { say, words } from '../../diagnostics/index.js'
 import { everyCell, type Format, holdsMoments, isOfDates, readMoments, type Table } from '../../tables/index.js'
 import { formatDuration, HOUR } from '../../units/index.js'
 import { entryOf, type Place, type Tree } from '../text/tree.js'
-import { bad, columnOf, durationsOf, fetchTable, misfit, refused } from './csv.js'
+import { bad, columnOf, durationsOf, fetchTable, misfit, refused, warnOfEmpty } from './csv.js'
 import { type Reading, report } from './reading.js'
 
 interface ArrivalsFile {
@@ -53,6 +53,13 @@ export function readArrivals(file: ArrivalsFile, tree: Tree, reading: Reading): 
     return bad(say`row ${table.lines[back]} of ${table.file} must not be earlier than the row above it`, tree, reading)
   const work = worked < 0 ? null : workOf(table, worked, file, tree, reading)
   if (worked >= 0 && work === null) return null
+  warnOfEmpty(
+    { table, column: at, key: 'column' },
+    'they are no requests; remove them, or add their times',
+    tree,
+    reading,
+  )
+  if (keyed >= 0) warnOfEmpty({ table, column: keyed, key: 'key' }, 'these requests all share one key', tree, reading)
   const namesIn = (column: number) => everyCell(table, column).map(({ text }) => text)
   const place = entryOf(tree, 'class')?.value.place ?? tree.place
   return {

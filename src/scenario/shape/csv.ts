@@ -5,6 +5,7 @@ import {
   type Format,
   findColumn,
   isOfDates,
+  linesWithout,
   type Refusal,
   readDurations,
   readTable,
@@ -112,6 +113,30 @@ function unitNamedBy(column: string): string | null {
   return DURATION_UNITS.find(([, each]) => each === length)?.[0] ?? null
 }
 
+/** Rows of which a warning names the lines. */
+const LISTED = 5
+
+/** Warns of the rows without a value in a column, at the key that names it. `effect` is what becomes of them. */
+export function warnOfEmpty(
+  { table, column, key }: { readonly table: Table; readonly column: number; readonly key: string },
+  effect: string,
+  tree: Tree,
+  reading: Reading,
+): void {
+  const lines = linesWithout(table, column)
+  if (lines.length === 0) return
+  const [rows, have] = lines.length === 1 ? ['row', 'has'] : ['rows', 'have']
+  const share = words(`${lines.length} of ${table.rows.length + table.gaps.length} rows`)
+  const more = lines.length > LISTED ? ` and ${lines.length - LISTED} more` : ''
+  const listed = words(`${rows} ${lines.slice(0, LISTED).join(', ')}${more}`)
+  const message = say`${share} of ${table.file} ${words(have)} no value in ${table.header[column]}: ${listed}`
+  const place = (entryOf(tree, key) ?? entryOf(tree, 'csv'))?.value.place ?? tree.place
+  report(reading, 'S129', place, message, { help: [words(effect)] }, 'warning')
+}
+
+const LEFT_OUT =
+  'they are left out; incidents that are still open tend to be the long ones, so write at least their duration so far'
+
 /** The values of a column in microseconds, without blank cells. Returns null after a report. */
 export function readSamples(samples: Samples, tree: Tree, reading: Reading): readonly number[] | null {
   const { unit, format } = samples
@@ -122,6 +147,7 @@ export function readSamples(samples: Samples, tree: Tree, reading: Reading): rea
   if (cells.length === 0) return bad(say`${table.file} has no values`, tree, reading)
   if (format !== null && isOfDates(format)) return misfit(format, table, tree, reading)
   const values = durationsOf({ table, column, cells }, tree, { unit, unitKey: 'unit', format }, reading)
+  if (values !== null) warnOfEmpty({ table, column, key: 'column' }, LEFT_OUT, tree, reading)
   const total = values === null ? null : refuseTotal(table, cells, values)
   return total === null ? values : refused(total, 'csv', tree, reading)
 }
