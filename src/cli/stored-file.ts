@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { decodeText } from '../diagnostics/index.js'
+import { commentInJson, decodeText } from '../diagnostics/index.js'
 import type { Baseline, Part } from '../results/index.js'
 import { fileError, usageError } from './failure.js'
 import type { World } from './world.js'
@@ -44,7 +44,7 @@ export async function readStored<F extends keyof Stored>(world: World, file: str
   const decoded = decodeText(bytes)
   if (!decoded.ok) throw refuse(`it ${decoded.why}`)
   const found = objectIn(decoded.text)
-  if (found === null) throw refuse(bytes.length === 0 ? 'it is empty' : 'it is not JSON, or it is cut off')
+  if (found === null) throw refuse(bytes.length === 0 ? 'it is empty' : whyNotJson(decoded.text))
   const { checksum, ...document } = found
   if (document.format !== format)
     throw refuse(
@@ -63,4 +63,10 @@ export function objectIn(text: string): { readonly [field: string]: unknown } | 
   } catch {
     return null
   }
+}
+
+/** Why a text could not be parsed. `place` is where the parser stopped, if that is known. */
+export function whyNotJson(text: string, place = ''): string {
+  const comment = commentInJson(text)
+  return comment === null ? `it is not JSON, or it is cut off${place}` : `${comment.why} (line ${comment.line})`
 }

@@ -15,7 +15,7 @@ export function guardStreams(): Streams {
   let isLost = false
   const stderr = guarded(process.stderr, () => {})
   const stdout = guarded(process.stdout, error => {
-    // `nines run … | head` closes the pipe early, which is no error.
+    // `nines run … | head` closes the pipe early. This is not an error.
     if (error.code === 'EPIPE') return
     isLost = true
     stderr.write(`error: cannot write the results: ${reasonOf(error) ?? error}\n`)

@@ -4,6 +4,7 @@ export { type DecodedText, decodeText } from './decode-text.js'
 export { displayWidth } from './display-width.js'
 export { escapeControls } from './escape.js'
 export type { Paint, Role } from './frame.js'
+export { commentInJson } from './json-comment.js'
 export type { Example, Page } from './page.js'
 export { listing, type Phrase, plain, say, words } from './phrase.js'
 export {

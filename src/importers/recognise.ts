@@ -1,4 +1,4 @@
-import { type Source, words } from '../diagnostics/index.js'
+import { commentInJson, type Source, words } from '../diagnostics/index.js'
 import { Rejection, rejectTemplate } from './place.js'
 import { at, documentsOf, type Field } from './yaml-fields.js'
 
@@ -14,6 +14,8 @@ const nginxDirective = /^[ \t]*(?:proxy_\w+|server|include|upstream)\s.*;[ \t]*$
 
 /** The kind of a file by its content. YAML is tested first, because a ConfigMap may contain the other kinds. */
 export function recognise(source: Source): Recognised {
+  const comment = commentInJson(source.text)
+  if (comment !== null) throw new Rejection('S271', { source, offset: comment.at }, words(comment.why), 'remove it')
   const text = source.text.replace(/(^|[ \t])#.*/gm, '')
   const reject = (message: string, help: string): Rejection =>
     new Rejection('S270', { source, offset: 0 }, words(message), help)

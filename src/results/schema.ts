@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { commentInJson } from '../diagnostics/index.js'
 import { failoverFields } from './failover-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
@@ -245,7 +246,12 @@ export function parseResult(json: string): ParsedResult {
   try {
     data = JSON.parse(json)
   } catch {
-    return { ok: false, reason: 'not JSON', path: '' }
+    const comment = commentInJson(json)
+    return {
+      ok: false,
+      reason: `not JSON${comment === null ? '' : `: ${comment.why} (line ${comment.line})`}`,
+      path: '',
+    }
   }
   const format = formatOf(data)
   if (format !== 'nines.run/1') {

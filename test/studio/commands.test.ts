@@ -103,7 +103,7 @@ describe('--format html', () => {
   })
 
   it('is refused for a terminal, and is needed for --light', async () => {
-    const { nines, files } = place()
+    const { nines } = place()
     expect(await nines('run a.yaml --format html', true)).toMatchObject({
       code: 2,
       out: '',

@@ -26,7 +26,9 @@ expect:
   - availability(shop) >= 99.95%
 \`\`\`
 
-- A scenario is one YAML file (1.2, without merge keys or custom tags). Keys that are not listed here are errors.
+- A scenario is one YAML file (1.2, without custom tags). JSON is YAML too, so its comments begin with \`#\`. Keys that are not listed here are errors.
+- \`db: { <<: *machine, speed: 2 }\` takes the keys of the map with the anchor \`&machine\`, and \`<<: [*one, *other]\` those of several. A map's own keys
+  win, then those of the earlier map. Inner maps are replaced whole. A variant or \`--vary\` changes only the path that it names, not the other users of an anchor.
 - Nodes, services and the like are maps by name, so that \`extends\` can merge them. Maps are merged key by key, other values are replaced, and \`null\` removes a
   key.
 - \`nines print --resolved FILE\` shows every default of a scenario.
@@ -111,6 +113,8 @@ const CSV = `## CSV files
 - **Dates**: \`2025-04-03 10:42:00\`, with or without a time zone, or the formats of most countries. Without a time zone they are UTC.
 - **Ambiguous cells**: \`1.234\` may have a decimal point or thousands, \`0:42\` hours or minutes, \`03/04/2025\` is in April or March. Other cells of the
   column decide, such as \`0.5\` or \`25/04/2025\`. If none does, the file is rejected until \`format\` names the format.
+- **Empty cells**: \`empirical\` leaves out their rows, with a warning (S129). In a file of one column, an empty line between values counts as such a row.
+  An empty cell for the time or work of a request is rejected. \`-\` and \`n/a\` are rejected too.
 - **Text**: UTF-8 or UTF-16. Other files are read as Windows-1252, with a warning.
 - **Rows** in messages are line numbers of the file.
 `

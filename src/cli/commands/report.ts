@@ -11,7 +11,7 @@ import { scenarioFrom } from '../load.js'
 import { checkOutput, emit } from '../output.js'
 import { inOrder, renderPage } from '../pages.js'
 import { shippedScenarios } from '../shipped.js'
-import { MOST_STORED } from '../stored-file.js'
+import { MOST_STORED, whyNotJson } from '../stored-file.js'
 import type { World } from '../world.js'
 
 const DRAWABLE = /^nines\.(run|solve|fault-tree|compare|influence|check|mutants|history)\/1$/
@@ -49,7 +49,7 @@ async function resultsIn(file: string, world: World): Promise<Drawable[]> {
       try {
         return JSON.parse(json)
       } catch (error) {
-        throw refuse(`it is not JSON, or it is cut off${json === text ? placeOf(error, text) : ''}`)
+        throw refuse(json === text ? whyNotJson(text, placeOf(error, text)) : whyNotJson(''))
       }
     },
   )

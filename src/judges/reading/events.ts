@@ -35,7 +35,7 @@ const uncoloured = (text: string): string => text.replace(COLOUR, code => ' '.re
 const headOf = (text: string): string =>
   text
     .slice(0, 65_536)
-    .replace(/^[ \t]*(?:;|\/\/).*/gm, '')
+    .replace(/^[ \t]*(?:(?:;|\/\/).*|\/\*[\s\S]*?\*\/)/gm, '')
     .trimStart()
 
 function syntaxOf(text: string): 'edn' | 'json' | 'log' {

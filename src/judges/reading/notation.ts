@@ -3,7 +3,7 @@ import { Flaw } from '../flaw.js'
 import type { Value } from '../value.js'
 
 const MOST_DEPTH = 200
-const TOKEN = { edn: /\\\W|[^\s,;"()[\]{}]+/y, json: /[^\s,:"()[\]{}]+/y }
+const TOKEN = { edn: /\\\W|[^\s,;"()[\]{}]+/y, json: /(?:(?!\/[/*])[^\s,:"()[\]{}])+/y }
 const COMMENT = /[^\r\n]*/y
 const NUMBER = /^[+-]?\d+(?:N|(\.\d*)?([eE][+-]?\d+)?M?)$/
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' }
@@ -31,6 +31,7 @@ export class Notation {
       const c = text[this.at]
       if (c === ' ' || c === ',' || ((c < ' ' || c > '~') && /\s/.test(c))) this.at++
       else if (c === ';' || (c === '/' && text[this.at + 1] === '/')) this.match(COMMENT)
+      else if (c === '/' && text[this.at + 1] === '*' && this.syntax === 'json') this.skipBlockComment()
       else if (c === '#' && text[this.at + 1] === '_') {
         this.at += 2
         this.value(depth + 1)
@@ -66,6 +67,12 @@ export class Notation {
     if (c !== '' && c !== ']' && c !== ')' && c !== '}') return true
     const help = `add \`${closer}\`; if the file was cut off, remove its last event`
     throw this.flaw(say`this ${this.text[open]} is not closed`, help, open)
+  }
+
+  private skipBlockComment(): void {
+    const close = this.text.indexOf('*/', this.at + 2)
+    if (close < 0 || close + 2 > this.end) throw this.flaw(say`this comment is not closed`, 'add `*/`')
+    this.at = close + 2
   }
 
   private items(depth: number): Value[] {

@@ -12,7 +12,17 @@ import {
   type Scalar,
   type YAMLError,
 } from 'yaml'
-import { lineAt, lineText, type Problem, problem, type Source, say, spanIn, words } from '../../diagnostics/index.js'
+import {
+  commentInJson,
+  lineAt,
+  lineText,
+  type Problem,
+  problem,
+  type Source,
+  say,
+  spanIn,
+  words,
+} from '../../diagnostics/index.js'
 import { full } from '../shape/reading.js'
 import { type Entry, isNull, type MapTree, type Place, type ScalarTree, spanOf, type Tree } from './tree.js'
 import { unspacedPair } from './unspaced-colon.js'
@@ -22,11 +32,15 @@ const deepest = 64
 const mostParts = 100_000
 const mostSyntaxErrors = 5
 
+const MERGE = '<<'
+
 interface Parsing {
   readonly source: Source
   readonly problems: Problem[]
   /** The values of anchors; null while a value is being read, so that circles are detected. */
   readonly anchors: Map<string, Measured | null>
+  /** The number of entries that merge keys have offered so far. */
+  merged: number
 }
 
 /** A tree with its size and height after aliases are expanded. */
@@ -34,14 +48,29 @@ interface Measured {
   readonly tree: Tree
   readonly size: number
   readonly height: number
+  /** The items of a list, or the values of a map. */
+  readonly parts: readonly Measured[]
 }
 
+/** An entry of a map, with its measured value. */
+type Member = readonly [Entry, Measured]
+
 /**
- * Parses YAML 1.2 (core schema) to a tree whose root is a map. Returns null if that fails; `problems` then has the
+ * Parses YAML 1.2 (core schema, with merge keys) to a tree whose root is a map. Returns null if that fails; `problems` then has the
  * reason.
  */
 export function parseTree(source: Source, problems: Problem[]): MapTree | null {
-  const parsing: Parsing = { source, problems, anchors: new Map() }
+  const parsing: Parsing = { source, problems, anchors: new Map(), merged: 0 }
+  const comment = commentInJson(source.text)
+  if (comment !== null)
+    return refuse(
+      parsing,
+      'S100',
+      comment.at,
+      comment.at + 2,
+      comment.why,
+      'remove it, or begin it with `#` as in YAML',
+    )
   const document = compose(parsing)
   if (document === null) return null
   const root = document.contents
@@ -163,7 +192,7 @@ function toTree(node: Node, parsing: Parsing): Measured | null {
 }
 
 function collect(node: Node, place: Place, parsing: Parsing): Measured | null {
-  if (isScalar(node)) return { tree: scalarTree(node, place), size: 1, height: 0 }
+  if (isScalar(node)) return { tree: scalarTree(node, place), size: 1, height: 0, parts: [] }
   if (isSeq<Node>(node)) return listTree(node.items, place, parsing)
   if (isMap<Node, Node | null>(node)) return mapTree(node.items, place, parsing)
   return refuse(parsing, 'S100', place.start, place.end, 'this cannot be read')
@@ -197,9 +226,8 @@ function listTree(nodes: readonly Node[], place: Place, parsing: Parsing): Measu
 }
 
 function mapTree(pairs: readonly Pair<Node, Node | null>[], place: Place, parsing: Parsing): Measured | null {
-  const entries: Entry[] = []
+  const members = new Map<string, Member>()
   const seen = new Map<string, Place>()
-  const parts: Measured[] = []
   for (const { key, value } of pairs) {
     const keyPlace = placeOf(key, parsing.source)
     if (!isScalar(key)) return refuse(parsing, 'S100', keyPlace.start, keyPlace.end, 'a key must be a plain word')
@@ -212,15 +240,45 @@ function mapTree(pairs: readonly Pair<Node, Node | null>[], place: Place, parsin
       continue
     }
     seen.set(name, keyPlace)
-    parts.push(measured)
-    entries.push({ key: name, keyPlace, value: isNull(measured.tree) ? nothing(keyPlace).tree : measured.tree })
+    if (name === MERGE && key.type === 'PLAIN') {
+      const offered = mergedBy(keyPlace, measured, parsing)
+      if (offered === null) return null
+      for (const member of offered) if (!members.has(member[0].key)) members.set(member[0].key, member)
+    } else {
+      const tree = isNull(measured.tree) ? nothing(keyPlace).tree : measured.tree
+      members.set(name, [{ key: name, keyPlace, value: tree }, measured])
+    }
   }
+  const entries = Array.from(members.values(), ([entry]) => entry)
+  const parts = Array.from(members.values(), ([, part]) => part)
   return measure({ kind: 'map', place, entries }, parts, parsing)
+}
+
+/** The entries of the map or maps after `<<`, in order of precedence. They keep the places where they are written. */
+function mergedBy({ start, end }: Place, value: Measured, parsing: Parsing): Member[] | null {
+  const members: Member[] = []
+  for (const { tree, parts } of value.tree.kind === 'list' ? value.parts : [value]) {
+    if (tree.kind !== 'map') {
+      const help = 'write `<<: *name` or `<<: [*one, *other]`, with anchors such as `&name` at maps above'
+      return refuse(parsing, 'S103', start, end, '`<<` needs a map or a list of maps', help)
+    }
+    // Entries that lose do not count in the size of the tree, but they cost time.
+    parsing.merged += 1 + tree.entries.length
+    if (parsing.merged > mostParts)
+      return refuse(parsing, 'S112', start, end, `the merge keys expand to more than ${mostParts} values`)
+    for (const [i, entry] of tree.entries.entries()) members.push([entry, parts[i]])
+  }
+  return members
 }
 
 /** A missing value is reported at its key. */
 function nothing(keyPlace: Place): Measured {
-  return { tree: { kind: 'scalar', place: keyPlace, text: '', type: 'null', offset: null }, size: 1, height: 0 }
+  return {
+    tree: { kind: 'scalar', place: keyPlace, text: '', type: 'null', offset: null },
+    size: 1,
+    height: 0,
+    parts: [],
+  }
 }
 
 function duplicate(name: string, again: Place, first: Place, parsing: Parsing): void {
@@ -229,6 +287,7 @@ function duplicate(name: string, again: Place, first: Place, parsing: Parsing): 
     problem('S104', 'error', say`duplicate key ${name}`, {
       span: spanOf(again),
       label: words('second value'),
+      help: name === MERGE ? [words('merge several maps by `<<: [*one, *other]`')] : [],
       secondary: [{ span: spanOf(first), text: words('first value') }],
     }),
   )
@@ -241,7 +300,7 @@ function measure(tree: Tree, parts: readonly Measured[], parsing: Parsing): Meas
     size = Math.min(size + part.size, mostParts + 1)
     height = Math.max(height, part.height + 1)
   }
-  if (height <= deepest) return { tree, size, height }
+  if (height <= deepest) return { tree, size, height, parts }
   return refuse(parsing, 'S111', tree.place.start, tree.place.start + 1, `values are nested more than ${deepest} deep`)
 }
 
