@@ -2,7 +2,8 @@ import { type Baseline, version } from '../results/index.js'
 import type { Measure } from '../scenario/index.js'
 import type { Contender, Side } from './contender.js'
 import { Evidence } from './evidence.js'
-import { textOf } from './measures.js'
+import { hasFailed, LatencyEvidence, withFailed } from './failed-requests.js'
+import { failuresOf, textOf } from './measures.js'
 import { estimatorOf } from './observing.js'
 import { CannotCompare } from './request.js'
 
@@ -46,19 +47,40 @@ export function earlierVariants(
     const old = baseline.variants.find(one => baseline.variants.length === 1 || one.name === contender.name)
     if (old === undefined) throw foreign(`has no variant \`${contender.name}\``)
     if (old.horizon !== contender.scenario.horizon) throw foreign('has another horizon')
-    const restored = measures.map((measure): [string, Evidence] => {
-      const stored = old.metrics.find(({ metric }) => metric === textOf(measure))
-      if (stored === undefined) throw foreign(`has no \`${textOf(measure)}\``)
-      const { exact, digest, error, kinds, observations } = stored
+    const storedOf = (measure: Measure) => old.metrics.find(({ metric }) => metric === textOf(measure))
+    const absent = measures.find(measure => storedOf(measure) === undefined)
+    if (absent !== undefined) throw foreign(`has no \`${textOf(absent)}\``)
+    const restored = contender.measures.flatMap((measure): [string, Evidence][] => {
+      const stored = storedOf(measure)
+      if (stored === undefined) return []
+      if (measure.metric === 'latency')
+        return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
       // A formula counts only against another formula. Both sides have trials otherwise.
-      const evidence = new Evidence(
-        estimatorOf(measure),
-        contender.evidence(measure).exact === null ? null : exact,
-        digest,
-      )
-      return [stored.metric, Object.assign(evidence, { error, kinds, observations })]
+      const exact = contender.evidence(measure).exact === null ? null : stored.exact
+      return [[stored.metric, filled(new Evidence(estimatorOf(measure), exact, stored.digest), stored)]]
     })
     const known = new Map(restored)
-    return { name: 'baseline', evidence: measure => known.get(textOf(measure))! }
+    return {
+      name: 'baseline',
+      measures: contender.measures.filter(measure => known.has(textOf(measure))),
+      evidence: measure => known.get(textOf(measure))!,
+    }
   })
+}
+
+type Stored = Baseline['variants'][number]['metrics'][number]
+
+const filled = <E extends Evidence>(evidence: E, { error, kinds, observations }: Stored): E =>
+  Object.assign(evidence, { error, kinds, observations })
+
+/** Earlier versions stored only the answers. The failed requests come from their own metric, if that was stored too. */
+function latencyOf(measure: Measure, stored: Stored, failed: Stored | undefined): LatencyEvidence {
+  const failures = new Evidence(estimatorOf(failuresOf(measure.subject)), null, stored.digest)
+  const observations = stored.observations.map((trial, t) =>
+    hasFailed(trial) ? trial : [...withFailed(trial, failed?.observations[t]?.[0] ?? 0)],
+  )
+  filled(failures, failed ?? { ...stored, error: 0, kinds: [], observations: observations.map(() => [0, 1]) })
+  const evidence = new LatencyEvidence(estimatorOf(measure), stored.digest, measure.quantile, failures)
+  evidence.complete = failed !== undefined
+  return filled(evidence, { ...stored, observations })
 }

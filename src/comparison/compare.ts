@@ -1,15 +1,16 @@
 import { Batches, eventsOfPiece, measured, rowsOf } from '../experiments/index.js'
 import type { TrialSummary } from '../measures/index.js'
 import { sum } from '../numerics/index.js'
-import type { CompareResult, TrialRow } from '../results/index.js'
+import type { CompareResult, Estimate, TrialRow } from '../results/index.js'
+import type { Measure } from '../scenario/index.js'
 import { FIRST_LOOK, nextLook } from '../statistics/decisions/index.js'
 import type { Design } from './design.js'
 import { trialsToSee } from './evidence.js'
-import { needsRequests } from './measures.js'
+import { failuresOf, needsRequests } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import type { Execution } from './request.js'
 import { type Ending, resultOf } from './result.js'
-import { standingOf } from './standing.js'
+import { deciding, standingOf } from './standing.js'
 import { Tally } from './tally.js'
 
 export interface CompareExecution extends Execution {
@@ -51,10 +52,22 @@ export async function compare(design: Design, execution: CompareExecution): Prom
   const run = new Run(design, execution)
   try {
     const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
-    return resultOf(design, run.tallies, ending, execution.timelines === true)
+    return resultOf(deciding(design), run.tallies, ending, execution.timelines === true)
   } finally {
     await run.batches.close()
   }
+}
+
+/** A quantile of all requests is a higher one of the answers. How much higher is as uncertain as the failed share. */
+function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null): Estimate | null {
+  const failed = seen(failuresOf(latency.subject))
+  if (failed === null) return null
+  const [low, value, high] = [failed.low, failed.value, failed.high].map(share => {
+    const quantile = latency.quantile / (1 - share)
+    return quantile < 1 || latency.quantile === 1 ? seen({ ...latency, quantile: Math.min(1, quantile) }) : null
+  })
+  // Where the quantile reaches the failed requests, the interval has no upper end anyway.
+  return value === null ? low : { ...value, low: (low ?? value).low, high: (high ?? value).high }
 }
 
 class Run {
@@ -96,7 +109,7 @@ class Run {
       trials = await this.#extend(wanted, until)
       const tallies = [...this.tallies.values()]
       most ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
-      const { open, unjudged, unseen } = standingOf(design)
+      const { open, unjudged, unseen } = standingOf(deciding(design))
       // With a smallest difference the needs of the guard do not depend on the trials.
       const hopeless =
         maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > most
@@ -143,8 +156,9 @@ class Run {
     if (study === null) return
     this.#count(v, study.trials)
     const level = levelOfOne(LEVEL, contenders.length, study.trials.length, rules)
+    const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
     for (const measure of contenders[v].measures.filter(needsRequests)) {
-      const found = measured({ ...study, seenOnly: true }, { ...measure, level })
+      const found = measure.metric === 'latency' ? amongAll(measure, seen) : seen(measure)
       if (found !== null)
         contenders[v].evidence(measure).error = Math.max(found.high - found.value, found.value - found.low)
     }

@@ -2,7 +2,8 @@ import { formulaFor, Model, runningCost } from '../models/index.js'
 import type { RunningCost } from '../results/index.js'
 import { type Measure, type Scenario, scenarioDigest } from '../scenario/index.js'
 import { Evidence } from './evidence.js'
-import { textOf, toSimulate } from './measures.js'
+import { LatencyEvidence } from './failed-requests.js'
+import { failuresOf, textOf, toSimulate } from './measures.js'
 import { estimatorOf } from './observing.js'
 import type { CompareRequest } from './request.js'
 import type { Variant } from './variants.js'
@@ -10,28 +11,35 @@ import type { Variant } from './variants.js'
 /** A variant, or its baseline, with what is known about its metrics. */
 export interface Side {
   readonly name: string
+  readonly measures: readonly Measure[]
   evidence(measure: Measure): Evidence
 }
 
 export interface Contender extends Variant, Side {
   /** The scenario as it is simulated. */
   readonly simulated: Scenario
-  readonly measures: readonly Measure[]
   /** Null unless all variants have prices. */
   readonly cost: RunningCost | null
 }
 
 export function contenderOf(variant: Variant, wanted: readonly Measure[], request: CompareRequest): Contender {
-  const measures = [...new Map(wanted.map(measure => [textOf(measure), measure])).values()]
+  // A latency needs the evidence of its failed requests, which therefore comes first.
+  const failures = wanted.flatMap(({ metric, subject }) => (metric === 'latency' ? [failuresOf(subject)] : []))
+  const measures = [...new Map([...failures, ...wanted].map(measure => [textOf(measure), measure])).values()]
   const simulated = toSimulate(variant.scenario, measures, request)
   const model = new Model(variant.scenario)
-  const evidence = new Map(
-    measures.map(measure => {
-      const formula = request.simulate || request.trials !== undefined ? null : formulaFor(model, measure)
-      const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
-      return [textOf(measure), new Evidence(estimatorOf(measure), formula?.exact ? formula.value : null, digest)]
-    }),
-  )
+  const evidence = new Map<string, Evidence>()
+  for (const measure of measures) {
+    const formula = request.simulate || request.trials !== undefined ? null : formulaFor(model, measure)
+    const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
+    const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
+    evidence.set(
+      textOf(measure),
+      measure.metric === 'latency'
+        ? new LatencyEvidence(estimator, digest, measure.quantile, failed!)
+        : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
+    )
+  }
   const cost = evidence.has('cost') ? runningCost(model) : null
   return { ...variant, simulated, measures, cost, evidence: measure => evidence.get(textOf(measure))! }
 }

@@ -1,21 +1,14 @@
 import { outagePrices } from '../models/index.js'
 import type { Baseline, ComparedAxis, CompareResult, Note } from '../results/index.js'
-import { leadService, type Measure, type Scenario } from '../scenario/index.js'
+import type { Measure, Scenario } from '../scenario/index.js'
 import { isHigherBetter, metricNamed, readAmount, readThreshold, whyUnmeasured } from '../scenario/variants/index.js'
 import { FIRST_LOOK } from '../statistics/decisions/index.js'
 import { monthLength, type Parsed, parseDuration, yearLength } from '../units/index.js'
 import { earlierVariants } from './baseline.js'
 import { type Check, checksOf } from './checks.js'
 import { type Contender, contenderOf, type Side } from './contender.js'
-import {
-  availabilityOf,
-  decidingMeasure,
-  failuresBeside,
-  needsRequests,
-  requireMeasure,
-  TOTAL_COST,
-  textOf,
-} from './measures.js'
+import { decidingMeasure, topServices } from './default-metric.js'
+import { availabilityOf, failuresBeside, needsRequests, requireMeasure, TOTAL_COST, textOf } from './measures.js'
 import type { Rules } from './ranking.js'
 import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
 import { type Variant, variantNamed, variantsOf } from './variants.js'
@@ -29,6 +22,8 @@ export interface Design {
   readonly axes: readonly ComparedAxis[]
   readonly seed: string
   readonly by: Measure
+  /** The failed requests, if they may decide instead of `by`; otherwise null. */
+  readonly otherwise: Measure | null
   /** Availability of the main service; null unless all variants have that service. */
   readonly availability: Measure | null
   readonly checks: readonly Check[]
@@ -60,17 +55,19 @@ export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
   const [{ scenario: first }] = variants
   const question = questionOf(inquiry.request, variants.length, axes, stored)
   const request = { ...inquiry.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
-  const by = decidingMeasure(inquiry, first)
+  const scenarios = variants.map(({ scenario }) => scenario)
+  // A baseline has only the metrics that were asked for, so later variants must not change the choice.
+  const choice = decidingMeasure(inquiry, scenarios, (stored.against ?? stored.save) ? 'never' : 'balancers')
+  const { by, otherwise } = choice
   const { checks, notes } = checksOf(inquiry, variants, stored.against !== undefined)
   const asked = [by, ...checks.map(({ expectation }) => expectation)]
   for (const { name, scenario } of variants) for (const measure of asked) requireMeasure(name, scenario, measure)
   const isCommon = (measure: Measure): boolean => variants.every(v => whyUnmeasured(v.scenario, measure) === null)
-  const main =
-    first.services.find(({ id }) => id === (request.service ?? by.subject)) ?? first.services[leadService(first)]
-  const availability = main !== undefined && isCommon(availabilityOf(main.id)) ? availabilityOf(main.id) : null
+  const main = request.service ?? mainService(scenarios, by)
+  const availability = main !== undefined && isCommon(availabilityOf(main)) ? availabilityOf(main) : null
   const further = [
     TOTAL_COST,
-    ...failuresBeside(by),
+    ...failuresBeside(by, first),
     ...(availability === null ? [] : [availability]),
     ...(stored.save ? worthSaving(first, request) : []),
   ]
@@ -86,7 +83,7 @@ export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
     enough: first.trials,
   }
   return {
-    ...{ inquiry, question, contenders, axes, seed, by, availability, checks, rules, trials, stored },
+    ...{ inquiry, question, contenders, axes, seed, by, otherwise, availability, checks, rules, trials, stored },
     simulate: request.simulate === true && request.trials === undefined,
     reference: request.reference === undefined ? null : variantNamed(variants, request.reference),
     target:
@@ -94,8 +91,18 @@ export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
         ? null
         : accepted('--target', by, readThreshold(metricNamed(by.metric), request.target)),
     earlier: stored.against === undefined ? null : earlierVariants(stored.against, contenders, asked, seed),
-    notes: [...notes, ...costNotes(variants, question)],
+    notes: [...choice.notes, ...notes, ...costNotes(variants, question)],
   }
+}
+
+/** The service that the metric concerns, or else the first that an expectation names, or else the outermost. */
+function mainService(scenarios: readonly Scenario[], by: Measure): string | undefined {
+  const [{ services, workloads, expectations }] = scenarios
+  const load =
+    needsRequests(by) && by.metric !== 'imbalance' ? workloads.find(({ id }) => id === by.subject) : undefined
+  if (load !== undefined) return services[load.service].id
+  const named = [by, ...expectations].find(({ subject }) => services.some(({ id }) => id === subject))
+  return named?.subject ?? topServices(scenarios)[0]
 }
 
 function questionOf(

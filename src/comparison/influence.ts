@@ -2,13 +2,15 @@ import type { Problem } from '../diagnostics/index.js'
 import { Batches, eventsOfPiece, turn } from '../experiments/index.js'
 import { formulaFor, Model } from '../models/index.js'
 import { SeedTree } from '../random/index.js'
-import { type InfluenceResult, type Note, version } from '../results/index.js'
+import { INFINITE_LATENCY, type InfluenceResult, type Note, version } from '../results/index.js'
 import type { Measure, Scenario } from '../scenario/index.js'
 import { type Input, readVariant, scaledInputs, uncertainInputs } from '../scenario/variants/index.js'
-import { sobolIndices } from '../statistics/decisions/index.js'
+import { type Observation, sobolIndices } from '../statistics/decisions/index.js'
 import { readVaried, within } from './axes.js'
+import { decidingMeasure } from './default-metric.js'
 import { trialsToSee } from './evidence.js'
-import { decidingMeasure, described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
+import { capped } from './failed-requests.js'
+import { described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
 import { estimatorOf, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'
 import { LEVEL } from './ranking.js'
@@ -50,11 +52,29 @@ export async function whatMatters(
   factor: number | undefined,
   execution: Execution,
 ): Promise<InfluenceResult | null> {
+  const [{ scenario, original }] = inquiry.files
+  const inputs = inputsOf(inquiry, factor)
+  const ends = inputs.flatMap(({ name, at }) =>
+    [0, 1].flatMap(share => readVariant(original, { name, changes: at(share) }, [])?.scenario ?? []),
+  )
+  const { by, otherwise, notes } = decidingMeasure(inquiry, [scenario, ...ends], 'nothing-else')
+  // Failed requests come first. Where none fails, the latency is left.
+  const failed = otherwise && (await influenceOn(otherwise, inquiry, inputs, factor, execution))
+  const found =
+    otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, inquiry, inputs, factor, execution)
+  return found && { ...found, notes: [...found.notes, ...notes] }
+}
+
+async function influenceOn(
+  by: Measure,
+  inquiry: Inquiry,
+  inputs: readonly Input[],
+  factor: number | undefined,
+  execution: Execution,
+): Promise<InfluenceResult | null> {
   const { request } = inquiry
   const [{ file, scenario, original }] = inquiry.files
-  const by = decidingMeasure(inquiry, scenario)
   requireMeasure(file, scenario, by)
-  const inputs = inputsOf(inquiry, factor)
   const solvable = !request.simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
   const { seed = scenario.seed, points = solvable ? POINTS.solved : POINTS.simulated } = request
   if (points < FEWEST_POINTS) throw new CannotCompare(`--what-matters needs at least ${FEWEST_POINTS} --points`)
@@ -165,9 +185,18 @@ async function simulateAll(sample: Sample, { request }: Inquiry, execution: Exec
         yield { variant, first: Math.floor(variant / width) * 2 * half + 1, count: 2 * half }
     }
     const values: [number, number][] = []
+    const estimator = estimatorOf(by)
+    let infinite = false
+    // An infinite latency has no variance.
+    const finite = (trials: readonly Observation[]) => {
+      const found = estimator(trials)
+      if (by.metric !== 'latency' || found?.value !== INFINITE_LATENCY) return found
+      infinite = true
+      return estimator(capped(trials, by.quantile))
+    }
     await batches.run(ranges(), count * 2 * half, (point, trials) => {
       const observations = trials.map(observerOf(batches.plans.of(point).plan, by))
-      const [x, y] = [observations.slice(0, half), observations.slice(half)].map(estimatorOf(by))
+      const [x, y] = [observations.slice(0, half), observations.slice(half)].map(finite)
       if (x === null || y === null)
         throw new CannotCompare(
           `${2 * half} trials show too little for \`${textOf(by)}\``,
@@ -180,7 +209,12 @@ async function simulateAll(sample: Sample, { request }: Inquiry, execution: Exec
     const [main] = outageEffects(batches.plans.of(0).plan, by).sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))
     const rare = main !== undefined && trialsToSee(main) > (count / width) * 2 * half
     const message = `outages by "${main?.label}" are too rare for these trials; raise --trials or the horizon`
-    return { values, trials: 2 * half, notes: rare ? [{ code: 'R432', severity: 'warning', message }] : [] }
+    const notes: Note[] = rare ? [{ code: 'R432', severity: 'warning', message }] : []
+    if (infinite) {
+      const message = `so many requests fail at some points that ${textOf(by)} is infinite, and the slowest answer stands for it; --by can name request-availability`
+      notes.push({ code: 'R438', severity: 'warning', message })
+    }
+    return { values, trials: 2 * half, notes }
   } finally {
     await batches.close()
   }

@@ -1,18 +1,22 @@
-import { suggest } from '../diagnostics/index.js'
 import { vary } from '../experiments/index.js'
 import type { ComparedMetric } from '../results/index.js'
 import { keepsLog, type Measure, type Scenario, scalesWithLoad, timeOnly, unsampled } from '../scenario/index.js'
-import { metricNamed, readMeasure, whyUnmeasured } from '../scenario/variants/index.js'
+import { metricNamed, whyUnmeasured } from '../scenario/variants/index.js'
 import { monthLength } from '../units/index.js'
-import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
+import { CannotCompare, type CompareRequest } from './request.js'
 
 export const TOTAL_COST: Measure = { metric: 'cost', subject: '', quantile: 0 }
 
 export const availabilityOf = (subject: string): Measure => ({ metric: 'availability', subject, quantile: 0 })
 
-/** Latency counts only answered requests, so a comparison by latency also watches the share that fails. */
-export const failuresBeside = ({ metric, subject }: Measure): Measure[] =>
-  metric === 'latency' ? [{ metric: 'request-availability', subject, quantile: 0 }] : []
+export const failuresOf = (subject: string): Measure => ({ metric: 'request-availability', subject, quantile: 0 })
+
+/** The failed requests that belong to a metric: those in a latency, and those that an idle service turns away. */
+export function failuresBeside({ metric, subject }: Measure, { services, workloads }: Scenario): Measure[] {
+  if (metric === 'latency') return [failuresOf(subject)]
+  const load = workloads.find(({ service, caller }) => caller === undefined && services[service].id === subject)
+  return metric === 'imbalance' && load !== undefined ? [failuresOf(load.id)] : []
+}
 
 /** As in an expectation: `latency(users, p99)`. */
 export function textOf({ metric, subject, quantile }: Measure): string {
@@ -24,22 +28,6 @@ export function textOf({ metric, subject, quantile }: Measure): string {
 export function described(measure: Measure, { calendar }: Scenario): ComparedMetric {
   const { metric } = measure
   return { text: textOf(measure), metric, unit: metricNamed(metric).unit, month: monthLength(calendar) }
-}
-
-/** The metric of `--by`, or else of the first expectation, or else the availability of the first service. */
-export function decidingMeasure(inquiry: Inquiry, scenario: Scenario): Measure {
-  const { by, service } = inquiry.request
-  const ids = scenario.services.map(({ id }) => id)
-  if (service !== undefined && !ids.includes(service)) {
-    const meant = suggest(service, ids)
-    throw new CannotCompare(`there is no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
-  }
-  if (by !== undefined) return inquiry.read(`--by ${by}`, (source, problems) => readMeasure(source, scenario, problems))
-  const written = [...scenario.expectations, ...(scenario.differences ?? [])]
-  const first = written.find(({ subject }) => service === undefined || subject === service)
-  if (first !== undefined) return first
-  if (ids.length > 0) return availabilityOf(service ?? ids[0])
-  throw new CannotCompare('the scenario has no service and no expectation', 'name a metric with --by')
 }
 
 export function requireMeasure(name: string, scenario: Scenario, measure: Measure): void {

@@ -1,9 +1,13 @@
-import { type Note, notesOnComparing, version } from '../results/index.js'
+import { outagePrices } from '../models/index.js'
+import { INFINITE_LATENCY, type Note, notesOnComparing, version } from '../results/index.js'
+import type { Side } from './contender.js'
 import type { Design } from './design.js'
-import { estimateOf, trialsToSee } from './evidence.js'
-import { failuresBeside, needsRequests, textOf } from './measures.js'
-import { LEVEL } from './ranking.js'
+import { trialsToSee } from './evidence.js'
+import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
+import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
+import { duel, LEVEL } from './ranking.js'
 import type { Standing } from './standing.js'
+import { unfinishedShare } from './unfinished.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -13,12 +17,22 @@ const MOST_NAMED = 5
 const some = (names: readonly string[]): string =>
   names.slice(0, MOST_NAMED).join(', ') + (names.length > MOST_NAMED ? ' and others' : '')
 
-/** @param blind the variants whose trials show too little for the metric */
-export function notesOf(design: Design, standing: Standing, blind: readonly string[]): Note[] {
+/**
+ * @param best the winner, if there is one
+ * @param blind the variants whose trials show too little for the metric
+ */
+export function notesOf(
+  design: Design,
+  standing: Standing,
+  best: number | undefined,
+  blind: readonly string[],
+): Note[] {
   const { uncertain } = design.contenders[0].scenario
   return [
     ...onTrials(design, standing, blind),
-    ...onMetric(design),
+    ...onDowntime(design, standing, best),
+    ...onFailures(design),
+    ...onMetric(design, standing),
     ...onBaseline(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
@@ -52,25 +66,96 @@ function* onTrials(
     yield warning('R436', 'the variants have different horizons, so they share only a part of their faults')
 }
 
-/** Failed requests matter for a quantile if they are more than this share of those beyond it. */
-const OF_TAIL = 0.1
-
-function* onMetric({ contenders, by }: Design): Generator<Note> {
+function* onMetric(design: Design, { duels }: Standing): Generator<Note> {
+  const { contenders, by, earlier } = design
   const metric = textOf(by)
   if (by.quantile === 1 || ['longest-outage', 'two-at-once', 'imbalance'].includes(by.metric))
     yield note('R434', `${metric} is taken in each trial, and averaged over trials`)
-  if (new Set(contenders.map(({ evidence }) => evidence(by).digest)).size < contenders.length && !needsRequests(by))
+  const isSame = (v: number): boolean => duels[v]?.gap.equal === true && contenders[v].scenario.workloads.length > 0
+  const unseen =
+    earlier === null
+      ? new Set(contenders.map(({ evidence }) => evidence(by).digest)).size < contenders.length
+      : contenders.some(
+          ({ text }, v) => isSame(v) && !design.stored.against!.baseline.variants.some(old => old.text === text),
+        )
+  if (unseen && !needsRequests(by))
     yield note(
       'R437',
       `some variants differ at most in balancers and requests, which do not affect ${metric}; --by can name a metric of a workload`,
     )
-  const failing = failuresBeside(by).flatMap(measure =>
-    contenders.flatMap(({ name, evidence }) => {
-      const failed = estimateOf(evidence(measure), LEVEL)?.value ?? 0
-      return failed > OF_TAIL * (1 - by.quantile) ? [`${Number((100 * failed).toPrecision(2))}% of ${name}`] : []
-    }),
-  )
-  if (failing.length > 0) yield warning('R438', `${metric} leaves out requests that fail: ${some(failing)}`)
+}
+
+/** Requests without an answer, where they affect a metric that was asked for. */
+function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Note> {
+  const waiting = contenders.flatMap(one => {
+    const share = unfinishedShare(one, by)
+    return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
+  })
+  if (waiting.length > 0)
+    yield warning(
+      'R438',
+      `${textOf(by)} leaves out requests that still waited when the trials ended: ${some(waiting)}; use a longer horizon or a shorter timeout`,
+    )
+  const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => metric === 'latency')
+  for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
+    const sides = [...contenders, ...(earlier ?? [])]
+    const names = sides.flatMap(({ name, evidence }) =>
+      boundsOf(evidence(measure), LEVEL)?.high === INFINITE_LATENCY ? [name] : [],
+    )
+    const limit =
+      measure.quantile === 1
+        ? 'a request fails'
+        : `over ${Number((100 * (1 - measure.quantile)).toPrecision(9))}% of requests fail`
+    const found = `${textOf(measure)} is infinite where ${limit}`
+    const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
+    if (contenders.every(({ evidence }) => isInfinite(evidence(measure))))
+      yield warning('R438', `${found}, as in every variant; ${instead}`)
+    else if (names.length > 0) yield note('R438', `${found}; that is so, or may be, for ${some([...new Set(names)])}`)
+    if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
+      yield warning(
+        'R438',
+        `the baseline has ${textOf(measure)} only for answered requests, so it may seem faster than it was; write a new one with --save-baseline`,
+      )
+  }
+}
+
+/** Metrics that count the time in which a service is down, or the requests that it fails. */
+const COUNTS_DOWNTIME = ['availability', 'nines', 'downtime', 'request-availability', 'latency', 'goodput']
+
+/**
+ * Other metrics can improve because a service is down: one long outage is fewer outages than two short ones, and a
+ * service that is down is not degraded. So the winner is held against the variants that it beats.
+ */
+function* onDowntime(design: Design, standing: Standing, best: number | undefined): Generator<Note> {
+  const { contenders, by, rules, availability, earlier, question } = design
+  const [{ scenario }] = contenders
+  const isPriced = by.metric === 'cost' && outagePrices(scenario).length > 0
+  if (by.metric === 'cost' && scenario.workloads.length > 0)
+    yield note(
+      'R437',
+      'cost has no price for requests that fail while a service is up; --by can name a metric of a workload',
+    )
+  if (COUNTS_DOWNTIME.includes(by.metric) || isPriced) return
+  const wins = (v: number): boolean =>
+    question === 'target' ? standing.meets[v] === 'fail' : !standing.tied.includes(v)
+  const pairs = contenders.flatMap((variant, v): [Side, Side][] => {
+    if (earlier !== null) return standing.duels[v]?.finding === 'better' ? [[variant, earlier[v]]] : []
+    return best === undefined || v === best || !wins(v) ? [] : [[contenders[best], variant]]
+  })
+  for (const measure of [...(availability === null ? [] : [availability]), ...failuresBeside(by, scenario)]) {
+    const found = pairs.find(
+      sides =>
+        sides.every(({ measures }) => measures.some(one => textOf(one) === textOf(measure))) &&
+        duel(sides[0].evidence(measure), sides[1].evidence(measure), pairs.length, { ...rules, sign: 1 })?.finding ===
+          'worse',
+    )
+    if (found === undefined) continue
+    yield warning(
+      'R442',
+      `${found[0].name} beats ${found[1].name} by ${textOf(by)}, but is worse by ${textOf(measure)}`,
+    )
+    return
+  }
 }
 
 function* onBaseline({ stored: { against }, checks }: Design): Generator<Note> {

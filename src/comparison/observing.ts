@@ -7,6 +7,7 @@ import type { Measure, MetricName } from '../scenario/index.js'
 import { type Linearised, type Observation, pooledQuantile, pooledRatio } from '../statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../statistics/index.js'
 import { nines, SECOND, yearLength } from '../units/index.js'
+import { countingFailed, HALF_BUCKET, withFailed } from './failed-requests.js'
 
 /** Reduces a trial to what it says about one metric. */
 export type Observer = (trial: TrialSummary) => Observation
@@ -76,12 +77,15 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   const { horizon, calendar } = plan.scenario
   const subject = { plan, ...subjectOf(plan.scenario, measure), years: horizon / yearLength(calendar) }
   const observe = observers[measure.metric as MetricName](subject)
-  if (measure.quantile < 1) return observe
-  // The maximum of a study grows with its trials and has no interval. That of a trial has a mean.
-  return trial => {
-    const most = observe(trial).reduce((a, b, i) => (i % 2 === 0 ? Math.max(a, b) : a), 0)
-    return [most, 1, Math.min(1, most)]
-  }
+  const reduce: Observer = measure.quantile < 1 ? observe : trial => maximumOf(observe(trial))
+  if (measure.metric !== 'latency') return reduce
+  return trial => withFailed(reduce(trial), trial.workloads[subject.place].failed)
+}
+
+/** The maximum of a study grows with its trials and has no interval. That of a trial has a mean. */
+function maximumOf(values: Observation): Observation {
+  const most = values.reduce((a, b, i) => (i % 2 === 0 ? Math.max(a, b) : a), 0)
+  return [most, 1, Math.min(1, most)]
 }
 
 function downShare({ kind, place }: Subject): Observer {
@@ -108,17 +112,15 @@ function totalCost({ scenario }: Plan): Observer {
   }
 }
 
-/** The middle of a histogram's bucket differs from the values in it by at most this share. */
-const HALF_BUCKET = 1 / 256
-
 export function estimatorOf({ metric, quantile }: Measure): Estimator {
-  return trials => {
+  const estimator: Estimator = trials => {
     const found = quantile > 0 && quantile < 1 ? pooledQuantile(trials, quantile) : pooledRatio(trials)
     if (found === null) return null
     if (metric === 'latency' || metric === 'detection') return { ...found, resolution: found.value * HALF_BUCKET }
     if (metric === 'cost') return { ...found, value: found.value + trials[0][3] }
     return metric === 'nines' ? inNines(found) : found
   }
+  return metric === 'latency' ? countingFailed(estimator, quantile) : estimator
 }
 
 function inNines({ value, influences, grain }: Linearised): Linearised | null {

@@ -1,6 +1,7 @@
-import type { Difference, Estimate } from '../results/index.js'
+import { type Difference, type Estimate, INFINITE_LATENCY } from '../results/index.js'
 import { FIRST_LOOK, halfWidth, kimNelsonMargin, shareOfError, zoneFreeMargin } from '../statistics/decisions/index.js'
 import { type Evidence, type Gap, gapAfter, gapBetween, intervalOf, trialsToSee } from './evidence.js'
+import { failedShareOf, isInfinite, openDifference, outagesBehind } from './failed-requests.js'
 import type { OutageEffect } from './outage-effects.js'
 
 export const LEVEL = 0.95
@@ -26,7 +27,8 @@ export function levelOfOne(level: number, intervals: number, trials: number, { s
 export interface Duel {
   readonly gap: Gap
   readonly estimate: Estimate
-  readonly finding: Exclude<Difference['finding'], 'unknown'>
+  /** `unknown` where infinite latencies leave it open. */
+  readonly finding: Difference['finding']
   /** The rarest kind of outage that could decide, if the trials are too few for it. */
   readonly unseen: OutageEffect | null
   /** Whether further trials would not change what is reported. */
@@ -40,8 +42,9 @@ const NEGLIGIBLE = 0.001
 
 /** @param intervals the number of intervals that must hold together */
 export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, level = LEVEL): Duel | null {
-  const gap = gapBetween(a, b)
-  if (gap === null) return null
+  const seen = gapBetween(a, b)
+  if (seen === null) return null
+  const gap = seen.trials === 0 ? seen : { ...seen, kinds: [...seen.kinds, ...outagesBehind(a, b)] }
   // Where only one has a formula, the sharper of two intervals was chosen.
   const own = levelOfOne(
     level,
@@ -49,6 +52,19 @@ export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, 
     gap.trials,
     rules,
   )
+  const open = gap.trials === 0 ? null : openDifference(a, b, own)
+  if (open !== null) {
+    const { low, high } = open.estimate
+    const finding = low > 0 ? 'worse' : high < 0 ? 'better' : 'unknown'
+    const estimate = { ...open.estimate, level }
+    return {
+      gap: { ...gap, pairing: null },
+      estimate,
+      finding,
+      unseen: finding === 'unknown' ? open.unseen : null,
+      settled: finding !== 'unknown' || open.hopeless,
+    }
+  }
   const estimate = { ...intervalOf(gap, own), level }
   const noise = halfWidth(gap, own)
   const rarest = rarestAbove(gap, rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size))
@@ -72,7 +88,10 @@ export const pairsAmong = (variants: number): number => Math.max(1, (variants * 
 export function leaderOf(all: readonly Evidence[], { sign }: Rules): number {
   const most = Math.max(...all.map(({ exact, trials }) => (exact === null ? trials : 0)))
   const current = [...all.keys()].filter(v => all[v].exact !== null || (all[v].trials === most && all[v].after(most)))
-  const beats = (v: number, other: number): boolean => sign * (gapBetween(all[v], all[other])?.value ?? 0) < 0
+  const beats = (v: number, other: number): boolean =>
+    isInfinite(all[v]) && isInfinite(all[other])
+      ? failedShareOf(all[v]) < failedShareOf(all[other])
+      : sign * (gapBetween(all[v], all[other])?.value ?? 0) < 0
   return current.reduce((leader, v) => (beats(v, leader) ? v : leader), current[0] ?? 0)
 }
 
@@ -83,6 +102,7 @@ export function isDropped(variant: Evidence, leader: Evidence, variants: number,
   const { gap, settled, finding } = found
   const { trials, paired } = gap
   if (trials === 0) return true
+  if (Math.max(-found.estimate.low, found.estimate.high) === INFINITE_LATENCY) return settled
   const behind = rules.sign * gap.value
   const race = { variants, error: 1 - LEVEL, trials, variance: trials * gap.variance }
   const { matters } = rules

@@ -3,6 +3,7 @@ import {
   type ComparedVariant,
   type CompareResult,
   type Estimate,
+  INFINITE_LATENCY,
   type VariantCost,
   type Verdict,
   version,
@@ -11,12 +12,14 @@ import {
 import type { Measure } from '../scenario/index.js'
 import { metricNamed } from '../scenario/variants/index.js'
 import type { Design } from './design.js'
-import { estimateOf, gapBetween } from './evidence.js'
-import { described, protocolOptions, TOTAL_COST } from './measures.js'
+import { gapBetween } from './evidence.js'
+import { boundsOf, failedShareOf } from './failed-requests.js'
+import { described, failuresBeside, protocolOptions, TOTAL_COST } from './measures.js'
 import { notesOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { priceOf, type Standing, standingOf } from './standing.js'
 import type { Tally } from './tally.js'
+import { unfinishedShare } from './unfinished.js'
 
 export interface Ending {
   readonly stopped: CompareResult['stopped']
@@ -45,8 +48,13 @@ export function resultOf(
   const blind = contenders.filter(
     (_, v) => estimates[v] === null || (design.earlier !== null && standing.duels[v] === null),
   )
-  const ranked = question === 'ranking' && standing.unseen === null && blind.length === 0
-  const order = orderOf(design, estimates, ranked ? standing.leader : null)
+  const [failures = []] = by.metric === 'latency' ? failuresBeside(by, contenders[0].scenario).map(of) : []
+  // Infinite latencies cannot be told apart.
+  const undecided =
+    (question === 'ranking' && standing.unranked) ||
+    (question === 'baseline' && standing.duels.some(duel => duel?.finding === 'unknown'))
+  const ranked = question === 'ranking' && standing.unseen === null && blind.length === 0 && !undecided
+  const order = orderOf(design, estimates, ranked || (undecided && question === 'ranking') ? standing.leader : null)
   const best = ranked ? standing.leader : order.find(v => standing.meets[v] === 'pass')
   const traced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
   const variants = order.map((v): ComparedVariant => {
@@ -54,6 +62,7 @@ export function resultOf(
     return {
       ...{ name, at, text, exact: evidence(by).exact !== null, trials: tally?.trials ?? 0 },
       estimate: estimates[v],
+      ...(failures[v] && { failed: failures[v] }),
       unavailability: unavailabilities[v] ?? null,
       difference: duel && {
         to: duel.to,
@@ -67,7 +76,9 @@ export function resultOf(
       ...(traced && tally?.worstOutage(contenders[v], seed)),
     }
   })
-  const answered = blind.length > 0 ? 'unknown' : verdictOnAnswer(design, standing)
+  const winners = question === 'baseline' ? contenders : best === undefined ? [] : [contenders[best]]
+  const flattered = winners.some(one => unfinishedShare(one, by) > 0)
+  const answered = blind.length > 0 || undecided || flattered ? 'unknown' : verdictOnAnswer(design, standing)
   return {
     format: 'nines.compare/1',
     version,
@@ -89,6 +100,7 @@ export function resultOf(
     notes: notesOf(
       design,
       standing,
+      best,
       blind.map(({ name }) => name),
     ),
     events: sum([...tallies.values()].map(({ events }) => events)),
@@ -102,12 +114,13 @@ export function resultOf(
  */
 function estimatesOf({ contenders, question }: Design, measure: Measure, leader: number): Estimates {
   const lead = contenders[leader].evidence(measure)
-  const base = question === 'ranking' ? estimateOf(lead, LEVEL) : null
+  const base = question === 'ranking' ? boundsOf(lead, LEVEL) : null
   const { unit } = metricNamed(measure.metric)
   const within = (x: number): number => Math.max(0, unit === 'unavailability' || unit === 'share' ? Math.min(1, x) : x)
   return contenders.map(({ evidence }) => {
-    const own = estimateOf(evidence(measure), LEVEL)
+    const own = boundsOf(evidence(measure), LEVEL)
     if (own === null || evidence(measure).exact !== null) return own
+    if (own.high === INFINITE_LATENCY || base?.high === INFINITE_LATENCY) return own
     const gap =
       evidence(measure).trials === lead.trials && lead.exact === null ? null : gapBetween(evidence(measure), lead)
     const value = within(base === null || gap === null ? own.value : base.value + gap.value)
@@ -118,7 +131,9 @@ function estimatesOf({ contenders, question }: Design, measure: Measure, leader:
 /** @param leader null if there is no ranking */
 function orderOf(design: Design, estimates: Estimates, leader: number | null): number[] {
   const { contenders, question, rules } = design
-  const worse = (a: number, b: number): number => rules.sign * ((estimates[a]?.value ?? 0) - (estimates[b]?.value ?? 0))
+  const failed = (v: number): number => failedShareOf(contenders[v].evidence(design.by))
+  const worse = (a: number, b: number): number =>
+    rules.sign * ((estimates[a]?.value ?? 0) - (estimates[b]?.value ?? 0)) || failed(a) - failed(b)
   const all = [...contenders.keys()]
   if (leader !== null) return [leader, ...all.filter(v => v !== leader).sort(worse)]
   if (question !== 'target') return all

@@ -1,8 +1,9 @@
-import type { ExpectationResult, Verdict } from '../results/index.js'
+import { type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../results/index.js'
 import { judgeDifference } from './checks.js'
 import type { Side } from './contender.js'
 import type { Design } from './design.js'
-import { estimateOf, trialsToSee } from './evidence.js'
+import { trialsToSee } from './evidence.js'
+import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import type { OutageEffect } from './outage-effects.js'
 import { type Duel, duel, isDropped, LEVEL, leaderOf, levelOfOne, pairsAmong } from './ranking.js'
 
@@ -19,9 +20,29 @@ export interface Standing {
   readonly open: readonly number[]
   /** The rarest kind of outage that prevents a ranking, or null. */
   readonly unseen: OutageEffect | null
+  /** Whether latencies that may be infinite prevent a ranking. */
+  readonly unranked: boolean
   readonly expectations: readonly ExpectationResult[]
   /** Variants in expectations that have no verdict yet. */
   readonly unjudged: readonly number[]
+}
+
+/**
+ * The design with the metric that decides by the trials so far. A latency that nobody asked for gives way to the failed
+ * requests if it is infinite in the fastest variants, or if one of the fastest is found to fail more of them than another.
+ */
+export function deciding(design: Design): Design {
+  const { contenders, by, otherwise, rules } = design
+  if (otherwise === null) return design
+  const [latencies, failures] = [by, otherwise].map(measure => contenders.map(({ evidence }) => evidence(measure)))
+  const [fastest, safest] = [latencies, failures].map(all => leaderOf(all, rules))
+  const finding = (all: typeof latencies, v: number, other: number) =>
+    v === other ? 'none' : duel(all[v], all[other], pairsAmong(all.length), rules)?.finding
+  const misleads = [...contenders.keys()].some(v => {
+    const slower = finding(latencies, v, fastest)
+    return slower === 'unknown' || (slower !== 'worse' && finding(failures, v, safest) === 'worse')
+  })
+  return misleads || isInfinite(latencies[fastest]) ? { ...design, by: otherwise } : design
 }
 
 /** A pure function of the trials so far. So a comparison that is resumed, or stopped by the clock, can be repeated. */
@@ -36,7 +57,16 @@ export function standingOf(design: Design): Standing {
     const found = other === contender ? null : duel(all[v], other.evidence(by), intervals, rules)
     return found === null ? null : { ...found, to: other.name }
   })
-  const common = { leader, duels, meets: [], tied: [], open: [], unseen: null, ...judged(design, referenceOf) }
+  const common = {
+    leader,
+    duels,
+    meets: [],
+    tied: [],
+    open: [],
+    unseen: null,
+    unranked: false,
+    ...judged(design, referenceOf),
+  }
   if (question === 'target') return { ...common, ...againstTarget(design) }
   if (question !== 'ranking') return common
   const rivals = [...all.keys()].filter(v => v !== leader && !isDropped(all[v], all[leader], all.length, rules))
@@ -47,7 +77,8 @@ export function standingOf(design: Design): Standing {
   const [unseen = null] = [...duels, ...toLeader]
     .flatMap(one => one?.unseen ?? [])
     .sort((a, b) => trialsToSee(b) - trialsToSee(a))
-  return { ...common, tied, open: [...all.keys()].filter(v => open.includes(v)), unseen }
+  const unranked = isInfinite(all[leader]) || tied.some(v => toLeader[v]?.finding === 'unknown')
+  return { ...common, tied, open: [...all.keys()].filter(v => open.includes(v)), unseen, unranked }
 }
 
 function judged(
@@ -60,10 +91,14 @@ function judged(
       const sides = [contenders[v], named.length > 1 ? contenders[named[1]] : referenceOf(v)]
       const [a, b] = sides.map(side => side.evidence(expectation))
       const found = duel(a, b, chosen.length, rules, expectation.level)
-      return { sides, result: judgeDifference(expectation, `${sides[0].name} minus ${sides[1].name}`, found) }
+      // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
+      const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
+      const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
+      const result = judgeDifference(expectation, `${sides[0].name} minus ${sides[1].name}`, known)
+      return { sides, result, hopeless: found?.finding === 'unknown' && found.settled }
     })
   })
-  const unknown = new Set(all.flatMap(({ sides, result }) => (result.verdict === 'unknown' ? sides : [])))
+  const unknown = new Set(all.flatMap(one => (one.result.verdict === 'unknown' && !one.hopeless ? one.sides : [])))
   const unjudged = [...contenders.keys()].filter(v => unknown.has(contenders[v]))
   return { expectations: all.map(({ result }) => result), unjudged }
 }
@@ -76,7 +111,7 @@ export const priceOf = ({ contenders }: Design, v: number): number =>
 function againstTarget(design: Design): Pick<Standing, 'meets' | 'open'> {
   const { contenders, by, rules, target } = design
   const meets = contenders.map(({ evidence }): Verdict => {
-    const found = estimateOf(evidence(by), levelOfOne(LEVEL, contenders.length, evidence(by).trials, rules))
+    const found = boundsOf(evidence(by), levelOfOne(LEVEL, contenders.length, evidence(by).trials, rules))
     if (found === null) return 'unknown'
     const [low, high] = [found.low, found.high].map(end => rules.sign * (end - target!) <= 0)
     return low && high ? 'pass' : low || high ? 'unknown' : 'fail'

@@ -44,8 +44,18 @@ export const comparingPages: readonly Page[] = [
   ),
   warningPage(
     'R438',
-    'failed requests have no latency',
-    'Latency is measured for answered requests. A variant that rejects requests or lets them time out can therefore look faster. Compare by `request-availability` too, or raise the `timeout` of the workload.',
+    'a failed request is slower than any answer',
+    'A comparison takes quantiles of the latency over all requests, and a request that fails counts as infinitely slow. So p99 is infinite where more than 1% of requests fail. Such a variant misses every target and is worse than any with a finite p99. Two infinite latencies cannot be ranked: compare by `request-availability`, take a lower quantile, or raise the `timeout` of the workload. Requests that still wait at the end of a trial are not counted; if the winner has many of them, the verdict is open. `nines run` reports the latency of answered requests, with the failed share beside it.',
+  ),
+  notePage(
+    'R439',
+    'the metric was chosen for you',
+    'Without `--by`, a comparison takes a metric that can see what the variants change. Balancers, queues, time-outs and retries show only in requests, so a workload decides between them. Among services, the one that nothing depends on decides. `--by` names another metric, and `--service` another service.',
+  ),
+  warningPage(
+    'R442',
+    'the winner is down longer',
+    'Some metrics improve when a service is down or turns work away. One long outage is fewer outages than two short ones, many short ones lower the mean outage, and a service that is down is not degraded. The cheapest variant may have no spare. The winner by such a metric was found worse in availability, or in failed requests, than a variant that it beats. Compare by `availability` too, or give outages a price with `per-outage-hour`.',
   ),
 ]
 

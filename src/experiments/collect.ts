@@ -68,7 +68,14 @@ export function collect(
   const ofDomains = seen ? domainUnavailabilities(study, level) : []
   const nodeFailures = failuresOf(trials, 'nodes')
   const domainFailures = failuresOf(trials, 'domains')
-  const called = ofWorkloads(({ caller }) => caller !== undefined)
+  const workloads = seen
+    ? ofWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level))
+    : []
+  const calls = seen ? ofWorkloads(({ caller }) => caller !== undefined).map(w => callResult(study, w, level)) : []
+  const withFailed = (e: ExpectationResult): ExpectationResult => {
+    const load = e.metric === 'latency' ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
+    return load === undefined ? e : { ...e, failedShare: load.unavailability.value }
+  }
   return {
     format: 'nines.run/1',
     version,
@@ -81,7 +88,7 @@ export function collect(
     },
     fidelity: fidelityOf(study, how.timeOnly),
     verdict: verdictOf(expectations),
-    expectations,
+    expectations: expectations.map(withFailed),
     services: seen ? scenario.services.map((_, s) => serviceResult(study, s, level)) : [],
     nodes: seen
       ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, ofNodes[n], nodeFailures[n]))
@@ -90,9 +97,9 @@ export function collect(
       ? scenario.domains.map(({ id, kind }, d) => component(id, kind, ofDomains[d], domainFailures[d]))
       : [],
     detectors: seen ? scenario.detectors.map((_, d) => detection(study, d)) : [],
-    workloads: seen ? ofWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level)) : [],
+    workloads,
     ...(sampled !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
-    ...(seen && called.length > 0 && { calls: called.map(w => callResult(study, w, level)) }),
+    ...(calls.length > 0 && { calls }),
     notes: seen ? notesOf(study, level, { leftOut: how.leftOut, precision: missed, judged: expectations }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),

@@ -2,7 +2,7 @@ import type { ComparedVariant, CompareResult, Verdict } from '../results/index.j
 import { amountText, differenceText, estimateText, periodOf, valueText } from './compare-numbers.js'
 import type { Fact } from './facts.js'
 import { money } from './money.js'
-import { counted, grouped } from './numbers.js'
+import { counted, grouped, shareText } from './numbers.js'
 import type { Table } from './text-table.js'
 
 /** The sentences and tables of a comparison, for text and Markdown. */
@@ -10,6 +10,13 @@ import type { Table } from './text-table.js'
 /** Null if nothing was promised and the question is answered. */
 export const shownVerdict = ({ verdict, expectations, target }: CompareResult): Verdict | null =>
   verdict === 'pass' && expectations.length === 0 && target === null ? null : verdict
+
+/** The answer in one sentence, with the warning that a winner is down longer. */
+export function shortAnswerOf(result: CompareResult): string {
+  return [answerOf(result), ...result.notes.flatMap(({ code, message }) => (code === 'R442' ? [message] : []))].join(
+    '; ',
+  )
+}
 
 /** The answer in one sentence. */
 export function answerOf(result: CompareResult): string {
@@ -37,14 +44,23 @@ function againstBaseline({ variants, by }: CompareResult): string {
   if (variants.length > 1) return `${worse} of ${variants.length} variants found worse than the baseline by ${by.text}`
   const figure = `${by.text} ${estimateText(estimate, by)}`
   if (difference === null) return figure
+  if (difference.finding === 'unknown') return `not ranked against the baseline: ${figure}`
   return `${difference.finding === 'none' ? 'no difference found to' : `${difference.finding} than`} the baseline: ${figure}`
 }
 
 const FINDINGS = { better: 'better', worse: 'worse', none: 'no difference found', unknown: 'not ranked' } as const
 const MEETS = { pass: 'meets it', fail: 'misses it', unknown: 'not known' } as const
 
-/** One row for each variant. */
+/** One row for each variant. A latency has the share of failed requests beside it. */
 export function variantTable(result: CompareResult): Table {
+  const table = metricTable(result)
+  const shares = result.variants.map(({ failed }) => failed?.value ?? 0)
+  if (shares.every(share => share === 0)) return table
+  const rows = table.rows.map((row, v) => row.toSpliced(2, 0, shareText(shares[v])))
+  return { ...table, titles: table.titles.toSpliced(2, 0, 'failed'), rows }
+}
+
+function metricTable(result: CompareResult): Table {
   const { question, variants, by, best } = result
   const reference = variants.find(({ difference }) => difference !== null)?.difference?.to
   if (question === 'target') {

@@ -1,4 +1,4 @@
-import type { ComparedMetric, Estimate, ExpectationResult } from '../results/index.js'
+import { type ComparedMetric, type Estimate, type ExpectationResult, INFINITE_LATENCY } from '../results/index.js'
 import { DAY, formatAvailability, HOUR, MILLISECOND, MINUTE, SECOND } from '../units/index.js'
 import { money } from './money.js'
 import { availabilityInterval, duration, durationInterval, grouped, numberInterval, shareInterval } from './numbers.js'
@@ -11,13 +11,24 @@ const decimalsFor = (x: number, digits: number): number =>
 
 const withDigits = (x: number, digits: number): string => (x === 0 ? '0' : grouped(x.toFixed(decimalsFor(x, digits))))
 
+/** Whether a value is finite. A latency is not if it is that of a failed request. */
+export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY
+
+/** An interval of durations with an infinite end. */
+function openText({ low, value, high }: Estimate, plus: string): string {
+  const texts = [low, value, high].map(
+    x => (x < 0 ? '-' : x > 0 ? plus : '') + (isBounded(x) ? duration(Math.abs(x)) : 'inf'),
+  )
+  return low === high ? texts[1] : `[${texts.join(', ')}]`
+}
+
 /** A value of the metric without its interval. `digits` are those of an unavailability or a share. */
 export function valueText(value: number | undefined, { metric, unit }: Metric, digits = 3): string {
   if (value === undefined) return 'no data'
   if (metric === 'cost') return money(value)
   if (unit === 'unavailability')
     return value === 0 ? '100%' : formatAvailability(value, decimalsFor(100 * value, digits))
-  if (unit === 'duration') return duration(value, digits)
+  if (unit === 'duration') return isBounded(value) ? duration(value, digits) : 'inf'
   return unit === 'share' ? `${withDigits(100 * value, digits)}%` : withDigits(value, digits + 1)
 }
 
@@ -25,6 +36,7 @@ export function valueText(value: number | undefined, { metric, unit }: Metric, d
 export function estimateText(estimate: Estimate | null, metric: Metric): string {
   if (estimate === null || estimate.low === estimate.high) return valueText(estimate?.value, metric)
   const { unit } = metric
+  if (unit === 'duration' && !isBounded(estimate.high)) return openText(estimate, '')
   if (unit === 'unavailability') return availabilityInterval(estimate)
   return (unit === 'duration' ? durationInterval : unit === 'share' ? shareInterval : numberInterval)(estimate)
 }
@@ -66,9 +78,11 @@ export function amountText(size: number, by: ComparedMetric): string {
  *
  * @param month 0 for a difference of availability in percentage points
  */
-export function differenceText({ low, value, high }: Estimate, metric: Metric, month: number): string {
+export function differenceText(estimate: Estimate, metric: Metric, month: number): string {
+  const { low, value, high } = estimate
   const size = Math.max(-low, high)
   if (size === 0) return '0'
+  if (!isBounded(size)) return openText(estimate, '+')
   const [unit, name] = unitFor(size, metric, month)
   const ends = [low, value, high].map(x => x / unit).sort((a, b) => a - b)
   const most = decimalsFor(Math.abs(size / unit), 3)

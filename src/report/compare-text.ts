@@ -1,5 +1,13 @@
 import type { CompareResult } from '../results/index.js'
-import { answerOf, boundsOf, costTable, methodFacts, shownVerdict, variantTable } from './compare-facts.js'
+import {
+  answerOf,
+  boundsOf,
+  costTable,
+  methodFacts,
+  shortAnswerOf,
+  shownVerdict,
+  variantTable,
+} from './compare-facts.js'
 import { observedDifference } from './compare-numbers.js'
 import { curveLines, gridLines } from './curve-text.js'
 import { headline, shade, verdictLine } from './headline.js'
@@ -19,7 +27,7 @@ export function renderCompareText(
   const page = new Page(options)
   const verdict = shownVerdict(result)
   if (options.quiet) {
-    verdictLine(page, verdict, answerOf(result))
+    verdictLine(page, verdict, shortAnswerOf(result))
     return page.toString()
   }
   headline(page, verdict, answerOf(result), '')

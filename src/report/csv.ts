@@ -1,5 +1,6 @@
 import type { CompareResult, InfluenceResult, TrialRow, Unit } from '../results/index.js'
 import { SECOND } from '../units/index.js'
+import { isBounded } from './compare-numbers.js'
 import { forCsv } from './escape.js'
 
 type Cell = string | number | null | undefined
@@ -37,18 +38,32 @@ export function renderTrialsCsv(rows: readonly TrialRow[]): string {
 const SUFFIXES: { readonly [unit: string]: string } = { s: '_s', '/s': '_per_s', '%': '_percent', ppm: '_ppm', '': '' }
 
 const asCell = (value: number, unit: Unit): number =>
-  unit === 'unavailability' ? 1 - value : unit === 'duration' ? value / SECOND : value
+  unit === 'unavailability' ? 1 - value : unit !== 'duration' ? value : isBounded(value) ? value / SECOND : Infinity
 
 /** A row for each point of a curve or grid. */
 export function renderCurveCsv({ axes, by, variants }: CompareResult): string {
-  const rows = variants.map(({ name, at, estimate, trials, cost }) => {
+  const isLatency = by.metric === 'latency'
+  const rows = variants.map(({ name, at, estimate, trials, cost, failed }) => {
     const ends = estimate === null ? [] : [estimate.low, estimate.value, estimate.high].map(x => asCell(x, by.unit))
-    const [low, value, high] = ends.sort((a, b) => a - b)
+    const [low, value, high] = by.unit === 'unavailability' ? ends.reverse() : ends
     const inputs = axes.map(({ numbers, labels }, a) => (numbers ?? labels)[at[a]])
-    return [name, ...inputs, by.text, value, low, high, trials, cost?.running]
+    return [name, ...inputs, by.text, value, low, high, trials, cost?.running, ...(isLatency ? [failed?.value] : [])]
   })
   const inputs = axes.map(({ name, unit }) => name + SUFFIXES[unit])
-  return csv(['variant', ...inputs, 'metric', 'value', 'low', 'high', 'trials', 'running_cost'], rows)
+  return csv(
+    [
+      'variant',
+      ...inputs,
+      'metric',
+      'value',
+      'low',
+      'high',
+      'trials',
+      'running_cost',
+      ...(isLatency ? ['failed_share'] : []),
+    ],
+    rows,
+  )
 }
 
 export function renderInfluenceCsv({ inputs }: InfluenceResult): string {

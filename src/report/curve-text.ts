@@ -1,6 +1,6 @@
 import { displayWidth } from '../diagnostics/index.js'
 import type { CompareResult } from '../results/index.js'
-import { valueText } from './compare-numbers.js'
+import { isBounded, valueText } from './compare-numbers.js'
 import { cut, padStart } from './layout.js'
 import { COLUMNS, type Page } from './page.js'
 import { tableLines } from './text-table.js'
@@ -9,9 +9,11 @@ const ROWS = 13
 /** Rows from one label to the next. */
 const TICK = 4
 
-/** Draws the metric over one input, each point with its interval. */
+/** Draws the metric over one input, each point with its interval. Latencies that may be infinite are left out. */
 export function curveLines(page: Page, { variants, axes: [axis], by }: CompareResult): void {
-  const points = variants.flatMap(({ estimate, at }) => (estimate === null ? [] : [{ ...estimate, at: at[0] }]))
+  const points = variants.flatMap(({ estimate, at }) =>
+    estimate === null || !isBounded(estimate.high) ? [] : [{ ...estimate, at: at[0] }],
+  )
   const label = (value: number, digits: number): string => valueText(value, by, digits)
   plotLines(page, { points, axis, lowestOnTop: by.unit === 'unavailability', label })
 }

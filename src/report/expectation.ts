@@ -7,11 +7,13 @@ import {
   grouped,
   numberInterval,
   shareInterval,
+  shareText,
 } from './numbers.js'
 
 /** The observed value in the unit of the expectation: `[99.981% 99.984% 99.987%]`. */
 export function observed(e: ExpectationResult): string {
-  return e.observed === null ? 'no data' : inUnit(e.observed, e)
+  const value = e.observed === null ? 'no data' : inUnit(e.observed, e)
+  return e.failedShare ? `${value}; ${shareText(e.failedShare)} failed` : value
 }
 
 function inUnit(value: Estimate, e: ExpectationResult): string {

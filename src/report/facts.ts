@@ -27,6 +27,7 @@ import {
   grouped,
   percent,
   shareInterval,
+  shareText,
   simulatedTime,
 } from './numbers.js'
 import { quantileText } from './quantiles.js'
@@ -147,7 +148,10 @@ export function workloadFacts(workload: WorkloadResult): Fact[] {
     facts.push({ label: 'in time', value: `all ${counted(requests, 'request')}; at least ${atLeast(u.high)}` })
   } else {
     facts.push({ label: 'in time', value: `${availabilityInterval(u)}  ${formatNines(u.value)} nines` })
-    facts.push({ label: 'failed', value: `${grouped(failed)} of ${counted(requests, 'request')}` })
+    facts.push({
+      label: 'failed',
+      value: `${grouped(failed)} of ${counted(requests, 'request')} (${shareText(u.value)})`,
+    })
   }
   if (latency !== null) facts.push({ label: 'latency', value: quantileText(latency) })
   const sorted = [...errors].sort((a, b) => b.count - a.count)

@@ -124,6 +124,13 @@ export function percent(part: number, whole: number): string {
   return share > 99.5 && part < whole ? '>99%' : `${Math.round(share)}%`
 }
 
+/** A share as a percentage with two digits. Only a share of 1 is `100%`. */
+export function shareText(share: number): string {
+  const decimals = Math.max(0, 1 - Number((100 * share).toExponential(1).split('e')[1]))
+  if (share > 0.995 && share < 1) return '>99%'
+  return share === 0 ? '0%' : `${(100 * share).toFixed(Math.min(MOST_DECIMALS, decimals))}%`
+}
+
 /** 12345 as `12,345`. */
 export function grouped(n: number | string): string {
   const [whole, fraction] = String(n).split('.')

@@ -1,6 +1,12 @@
 import type { Unit } from './comparison.js'
 import type { Estimate, ExpectationResult, Note, Verdict, WorstOutage } from './result.js'
 
+/**
+ * The latency of a failed request in a comparison. JSON has no infinity, and this number is above every duration. With a
+ * minus sign it is the lower end of a difference that has none.
+ */
+export const INFINITE_LATENCY = Number.MAX_SAFE_INTEGER
+
 /** What the answers of `nines compare` have in common. */
 interface Compared {
   /** Version of nines. */
@@ -82,8 +88,10 @@ export interface ComparedVariant {
   readonly exact: boolean
   /** Number of its trials. */
   readonly trials: number
-  /** The metric; null if too little was seen. */
+  /** The metric; null if too little was seen. In a latency and its differences, 9007199254740991 means infinite. */
   readonly estimate: Estimate | null
+  /** Share of requests that failed; absent unless the metric is a latency. */
+  readonly failed?: Estimate
   /** Unavailability of the main service; null without services. */
   readonly unavailability: Estimate | null
   /** Null for the reference itself, and if too little was seen. */
@@ -103,7 +111,7 @@ export interface Difference {
   readonly to: string
   /** The metric of the variant minus that of the reference. */
   readonly estimate: Estimate
-  /** `none`: the interval contains zero. `unknown`: outages that could decide were too rare. */
+  /** `none`: the interval contains zero. `unknown`: outages that could decide were too rare, or a latency may be infinite. */
   readonly finding: 'better' | 'worse' | 'none' | 'unknown'
   /** Factor by which common random numbers reduced the variance; null if trials are not paired or do not differ. */
   readonly pairing: number | null

@@ -21,6 +21,7 @@ export type {
   RunningCost,
   VariantCost,
 } from './compared.js'
+export { INFINITE_LATENCY } from './compared.js'
 export { type AsWritten, asWritten, keeps, type Operator, type Unit } from './comparison.js'
 export type { FailoverData, FailoverSteps, Halving, Lengths, PresetResult, StepOwner, StepResult } from './failover.js'
 export type {

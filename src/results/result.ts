@@ -382,6 +382,8 @@ export interface ExpectationResult {
   readonly why: string
   /** The promise as the file states it. Absent in results of earlier versions. */
   readonly asWritten?: AsWritten
+  /** For a latency, the share of requests that failed, which it leaves out. Absent in results of earlier versions. */
+  readonly failedShare?: number
 }
 
 export interface Note {

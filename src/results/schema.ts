@@ -54,6 +54,7 @@ const expectation = z.strictObject({
   moreTrials: count.nullable(),
   why: z.string(),
   asWritten: asWrittenSchema.optional(),
+  failedShare: number.optional(),
 })
 
 const phases = z.strictObject({ detect: time, decide: time, restore: time, repair: time })

@@ -50,7 +50,10 @@ export function addCompare(program: Command, world: World, report: Report): void
     .option('--with <path=values>', 'values that change together with those of the --vary before it', together)
     .option('--points <n>', 'points of a range (default: 12), or of --what-matters', twoUpTo(100_000))
     .addOption(new Option('--scale <scale>', 'spacing of points (default: linear)').choices(['linear', 'log']))
-    .option('--by <metric>', "such as 'latency(users, p99)' or cost (default: that of the first expectation)")
+    .option(
+      '--by <metric>',
+      "such as 'latency(users, p99)' or cost (default: that of the first expectation; requests where balancers differ)",
+    )
     .option('--service <id>', 'the service to report on')
     .option('--reference <name>', 'the variant that is subtracted (default: the best)')
     .option('--matters <amount>', 'the smallest difference that matters, such as 1m/month or 5ms')

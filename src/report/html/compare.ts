@@ -1,11 +1,11 @@
 import type { ComparedMetric, CompareResult, Estimate, InfluenceResult } from '../../results/index.js'
 import { answerOf, boundsOf, costTable, methodFacts, shownVerdict, variantTable } from '../compare-facts.js'
-import { differenceText, estimateText, observedDifference, valueText } from '../compare-numbers.js'
+import { differenceText, estimateText, isBounded, observedDifference, valueText } from '../compare-numbers.js'
 import { type Content, html } from '../drawing/markup.js'
 import { influenceAnswer, influenceFacts, influenceTable } from '../influence.js'
 import { cut } from '../layout.js'
 import { money } from '../money.js'
-import { percent } from '../numbers.js'
+import { percent, shareText } from '../numbers.js'
 import { aside, badge, facts, figure, grid, header, method, notes, section, table } from './blocks.js'
 import { curves } from './plots.js'
 import { bars, intervals } from './row-charts.js'
@@ -66,7 +66,7 @@ function rangeOf({ variants, by }: CompareResult): string {
 function valueChart(result: CompareResult): Content {
   const { variants, by, target } = result
   const rows = variants.flatMap(({ name, estimate, meets }) =>
-    estimate === null
+    estimate === null || !isBounded(estimate.high)
       ? []
       : [
           {
@@ -86,10 +86,11 @@ function valueChart(result: CompareResult): Content {
       key: variants.every(({ exact }) => exact)
         ? 'Exact values by formula.'
         : 'The band around a point is its interval.',
-      titles: ['variant', by.text, 'target'],
-      rows: variants.map(({ name, estimate, meets }) => [
+      titles: ['variant', by.text, ...(by.metric === 'latency' ? ['failed'] : []), 'target'],
+      rows: variants.map(({ name, estimate, meets, failed }) => [
         name,
         estimateText(estimate, by),
+        ...(by.metric === 'latency' ? [failed === undefined ? '' : shareText(failed.value)] : []),
         meets === null ? '' : badge(meets),
       ]),
     },
@@ -104,7 +105,8 @@ function differenceChart(result: CompareResult): Content {
   // As in the table, a difference of availability is downtime, and that of other unavailabilities changes its sign.
   const factor =
     by.metric === 'availability' ? by.month : by.unit === 'unavailability' ? -100 : by.unit === 'share' ? 100 : 1
-  const rows = all.map(({ name, estimate, finding }) => ({
+  const drawn = all.filter(({ estimate }) => isBounded(estimate.low) && isBounded(estimate.high))
+  const rows = drawn.map(({ name, estimate, finding }) => ({
     ...{ low: factor * estimate.low, value: factor * estimate.value, high: factor * estimate.high, limit: 0 },
     ...{ label: name, text: differenceText(estimate, by, by.month), isBad: finding === 'worse' },
   }))
@@ -159,7 +161,9 @@ function curveChart(result: CompareResult): Content {
     .map(([place, name]) => ({
       name,
       points: variants.flatMap(({ at, estimate }) =>
-        estimate === null || (at[1 - across] ?? 0) !== place ? [] : [{ ...estimate, x: x(at[across]) }],
+        estimate === null || !isBounded(estimate.high) || (at[1 - across] ?? 0) !== place
+          ? []
+          : [{ ...estimate, x: x(at[across]) }],
       ),
     }))
     .filter(({ points }) => points.length > 1)
