@@ -14,7 +14,7 @@ export const workersOf = (world: World, asked = world.cpus): number =>
 export async function executing<T>(
   world: World,
   { workers, quiet }: { readonly workers?: number; readonly quiet?: boolean },
-  work: (execution: Required<Omit<Execution, 'store'>>) => Promise<T>,
+  work: (execution: Required<Omit<Execution, 'store' | 'versions'>>) => Promise<T>,
 ): Promise<T> {
   const line = progressOn(world, '')
   const { stop, release } = listenForInterrupt(world, line.clear)

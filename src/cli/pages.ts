@@ -48,8 +48,9 @@ export async function renderPage(
   for (const [i, given] of results.entries()) {
     const [result, file] = [await inOrder(given), files[i]]
     const carried = file && carriedOf(file, light, world)
-    // After Ctrl-C no trial runs again.
-    if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete) all.push({ result, carried })
+    // After Ctrl-C no trial runs again. Trials of another version might run to other events.
+    if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy)
+      all.push({ result, carried })
     else {
       const { worstTimelines } = await import('../experiments/index.js')
       all.push({
@@ -68,8 +69,10 @@ export async function renderPage(
  * @throws ZodError if the result does not match its schema
  */
 export async function inOrder(result: Drawable): Promise<Drawable> {
-  const { runResultSchema, solveResultSchema, faultTreeResultSchema } = await import('../results/index.js')
-  if (result.format === 'nines.run/1') return runResultSchema.parse(result)
-  if (result.format === 'nines.solve/1') return solveResultSchema.parse(result)
-  return result.format === 'nines.fault-tree/1' ? faultTreeResultSchema.parse(result) : result
+  const { runResultSchema, solveResultSchema, faultTreeResultSchema, withLaterFields } = await import(
+    '../results/index.js'
+  )
+  if (result.format === 'nines.run/1') return withLaterFields(runResultSchema, result)
+  if (result.format === 'nines.solve/1') return withLaterFields(solveResultSchema, result)
+  return result.format === 'nines.fault-tree/1' ? withLaterFields(faultTreeResultSchema, result) : result
 }

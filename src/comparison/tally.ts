@@ -17,7 +17,7 @@ export class Tally {
   readonly #main: number
   readonly #windows: number[] = []
   readonly #early = new Map<number, TrialSummary>()
-  #worst = { trial: 0, length: 0 }
+  #worst = { trial: 0, start: 0, length: 0 }
 
   constructor({ measures, evidence }: Contender, plan: Plan, service: string | undefined) {
     this.#plan = plan
@@ -37,7 +37,7 @@ export class Tally {
       const { windows, longest } = next.services[this.#main]
       addWindows(this.#windows, windows)
       if (longest !== null && longest.length > this.#worst.length)
-        this.#worst = { trial: next.trial, length: longest.length }
+        this.#worst = { trial: next.trial, start: longest.start, length: longest.length }
     }
   }
 
@@ -47,7 +47,7 @@ export class Tally {
 
   /** Runs the trial with the longest outage again. */
   worstOutage({ simulated }: Contender, seed: string): Pick<ComparedVariant, 'worstOutage'> {
-    const { trial } = this.#worst
-    return trial === 0 ? {} : worstOutageIn(simulated, { seed, trial, service: simulated.services[this.#main].id })
+    if (this.#worst.trial === 0) return {}
+    return worstOutageIn(simulated, { ...this.#worst, seed, service: simulated.services[this.#main].id })
   }
 }

@@ -109,4 +109,9 @@ export const runningPages: readonly Page[] = [
     `horizon: 60d\ntrials: 1\nprecision: 5%\n${shop}`,
     `horizon: 10y\ntrials: 100\nprecision: 5%\n${shop}`,
   ),
+  warningPage(
+    'R419',
+    'trials of another version',
+    'Parts or a file of `--resume` contained trials that another version of nines simulated. They are used as they are, so corrections of the simulator since that version are not in them. Intervals and verdicts are computed by this version. The command of the result, and `nines trace`, simulate with this version, and may show other outages. To use only this version, run the study without these files.',
+  ),
 ]

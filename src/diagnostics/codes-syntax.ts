@@ -2,6 +2,8 @@ import { type Page, errorPage as page, warningPage } from './page.js'
 
 const whole = (text: string) => ({ text, whole: true })
 const minimal = 'version: 1\nname: pair\nhorizon: 1y\nnodes: { web: { mtbf: 60d, mttr: 5m } }'
+const story = (step: string): string =>
+  `nodes: { db: { count: 3 } }\nservices: { store: { on: db, protocol: raft } }\nschedule: { version: 1, service: store, steps: [{ ${step} }] }`
 
 /** S1xx: errors in the text of a scenario file. */
 export const syntaxPages: readonly Page[] = [
@@ -252,5 +254,12 @@ export const syntaxPages: readonly Page[] = [
       text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, column: took } } } }',
       files: { './repairs.csv': 'state,took\nclosed,5m\nopen,9h\n' },
     },
+  ),
+  warningPage(
+    'S130',
+    'an unknown key in a schedule',
+    '`nines check` writes schedules, and a later version may add keys to them. This version plays the steps without such a key. Use the version that wrote the file, or remove the key. A key that resembles a known one is an error (S101).',
+    story('at: 1s, on: db-1, do: crash, weather: fine'),
+    story('at: 1s, on: db-1, do: crash'),
   ),
 ]

@@ -7,11 +7,14 @@ import type { Study } from './study-trials.js'
 import { eventsOfPiece, rangeSize, shortRanges, Team } from './team.js'
 import type { TrialStore } from './trial-store.js'
 import { localRunner, type TrialRange } from './trials.js'
+import type { VersionCount } from './version-count.js'
 
 export interface BatchOptions {
   readonly seed: string
   readonly workers: number
   readonly store?: TrialStore
+  /** Counts every trial that reaches a sink. */
+  readonly versions?: VersionCount
   readonly onTurn?: () => void
 }
 
@@ -78,7 +81,9 @@ export class Batches {
       const { done, value: range } = ranges.next()
       if (done) return false
       taken += range.count
-      sink(range.variant, await runner.run({ ...range, seed: this.#options.seed }))
+      const made = await runner.run({ ...range, seed: this.#options.seed })
+      this.#options.versions?.add(made)
+      sink(range.variant, made)
       return true
     }, left)
   }

@@ -176,6 +176,9 @@ class PackedTrial implements TrialSummary {
   get groups(): TrialSummary['groups'] {
     return this.read('groups')
   }
+  get simulatedBy(): TrialSummary['simulatedBy'] {
+    return this.read('simulatedBy')
+  }
 }
 
 class PackedService implements ServiceSummary {

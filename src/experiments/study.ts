@@ -23,6 +23,7 @@ import type { TrialStore } from './trial-store.js'
 import { localRunner } from './trials.js'
 import { unavailability } from './unavailability.js'
 import { type Variation, vary } from './variation.js'
+import { VersionCount } from './version-count.js'
 
 export interface StudyOptions extends Variation {
   /** By default that of the scenario, like the next two options. */
@@ -111,10 +112,11 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     const sampled = plan.exposed.length > 0 && trials.length > 0
     const weighed = sampled ? await secondPass({ team, plans, variant: 0, seed, stop }, trials) : null
     options.onRows?.((weighed?.trials ?? trials).flatMap(trial => rowsOf(options.file, scenario, trial)))
-    const result =
+    const collected =
       weighed === null
         ? collect(plan, trials, sampled ? { ...how, stopped: 'interrupted' } : how)
         : collect(plan, weighed.trials, how, { scenario, sample: weighed.sample })
+    const result = options.store === undefined ? collected : new VersionCount().add(trials).stated(collected)
     return options.text === undefined ? result : { ...result, text: options.text, ...worstOutageOf(scenario, result) }
   } finally {
     await team.close()
@@ -126,7 +128,7 @@ function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, '
   if (result.trials.incomplete || services.length === 0) return {}
   for (const { id, outages } of [services[leadService(scenario)], ...services])
     if (outages.longest !== null)
-      return worstOutageIn(scenario, { seed: result.scenario.seed, service: id, trial: outages.longest.trial })
+      return worstOutageIn(scenario, { seed: result.scenario.seed, service: id, ...outages.longest })
   return {}
 }
 

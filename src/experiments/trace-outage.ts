@@ -1,7 +1,14 @@
 import { compile, type Plan, restoreWorld, startWorld, summarise } from '../cluster/index.js'
 import { Trace, type TraceRecord } from '../kernel/index.js'
 import type { OutageRecord } from '../measures/index.js'
-import { type OutageStory, operand, shellCommand, type TraceLine, type WorstOutage } from '../results/index.js'
+import {
+  type OutageRef,
+  type OutageStory,
+  operand,
+  shellCommand,
+  type TraceLine,
+  type WorstOutage,
+} from '../results/index.js'
 import { leadService, type Scenario } from '../scenario/index.js'
 import { type Checkpoint, nearest, runWithCheckpoints } from './checkpoints.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
@@ -67,14 +74,15 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   }
 }
 
-/** The timeline of the longest outage in a trial, as a field of a result. */
+/** The timeline of the longest outage in a trial, as a field of a result. It is left out if it does not recur. */
 export function worstOutageIn(
   scenario: Scenario,
-  { seed, service, trial }: { readonly seed: string; readonly service: string; readonly trial: number },
+  { seed, service, trial, start, length }: { readonly seed: string; readonly service: string } & OutageRef,
 ): { readonly worstOutage?: WorstOutage } {
   const story = traceOutage(scenario, { seed, service, trial, outage: 'worst', file: '' })
-  if (story === null) return {}
-  const { start, length, lines, omitted } = story
+  // Another version may have simulated the stored trial, to other events.
+  if (story?.start !== start || story.length !== length) return {}
+  const { lines, omitted } = story
   return { worstOutage: { service, trial, start, length, lines, omitted } }
 }
 

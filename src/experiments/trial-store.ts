@@ -4,7 +4,8 @@ import type { TrialRunner } from './trials.js'
 
 /** Finished trials of one seed, by the digest of their scenario. A study takes what is there and adds the rest. */
 export interface TrialStore {
-  get(digest: string, trial: number): TrialSummary | undefined
+  /** @param scenario the one with this digest. An earlier version may have stored its trials under another. */
+  get(digest: string, trial: number, scenario: Scenario): TrialSummary | undefined
   put(digest: string, trials: readonly TrialSummary[]): void
 }
 
@@ -19,22 +20,26 @@ export function storing(
     sample: runner.sample,
     async run(range) {
       const { variant, first, count } = range
-      digests[variant] ??= scenarioDigest(scenarios[variant])
-      const known: TrialSummary[] = []
-      while (known.length < count) {
-        const trial = store.get(digests[variant], first + known.length)
-        if (trial === undefined) break
-        known.push(trial)
+      const digest = (digests[variant] ??= scenarioDigest(scenarios[variant]))
+      const known = Array.from({ length: count }, (_, i) => store.get(digest, first + i, scenarios[variant]))
+      const trials: TrialSummary[] = []
+      // Only the gaps run. Another version may simulate a trial differently, and ranges must not affect the result.
+      while (trials.length < count) {
+        const at = trials.length
+        const stored = known[at]
+        if (stored !== undefined) {
+          trials.push(stored)
+          continue
+        }
+        const next = known.findIndex((trial, i) => i > at && trial !== undefined)
+        const missing = (next < 0 ? count : next) - at
+        const made = await runner.run({ ...range, first: first + at, count: missing, packed: false })
+        store.put(digest, made)
+        for (const trial of made) trials.push(trial)
+        // The study was interrupted.
+        if (made.length < missing) break
       }
-      if (known.length === count) return known
-      const rest = await runner.run({
-        ...range,
-        first: first + known.length,
-        count: count - known.length,
-        packed: false,
-      })
-      store.put(digests[variant], rest)
-      return [...known, ...rest]
+      return trials
     },
   })
 }

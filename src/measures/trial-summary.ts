@@ -10,6 +10,9 @@ import type { ClassTally } from './requests.js'
  * The report of one trial: plain, JSON-safe data that crosses threads and processes. `services`, `nodes`, `domains`,
  * `detectors` and `workloads` have the order of the scenario. Durations are in microseconds, and times are from the
  * start of measuring. Sums and counts are exact.
+ *
+ * Parts and files of `--resume` store it, and every later version reads them. So a new field must be optional, and its
+ * absence must not be read as a zero that was measured.
  */
 export interface TrialSummary {
   readonly format: 'nines.trial/1'
@@ -29,6 +32,8 @@ export interface TrialSummary {
   readonly groups: readonly GroupSummary[]
   /** Configurations of every called service, where traffic is sampled and this trial has no requests. */
   readonly exposures?: readonly Exposure[]
+  /** The version that simulated a stored trial; absent if it is this one. */
+  readonly simulatedBy?: string
 }
 
 /** Time that was leapt over for a group of processes that exchange heartbeats. */

@@ -1,5 +1,6 @@
 import type { Unit } from './comparison.js'
 import type { Estimate, ExpectationResult, Note, Verdict, WorstOutage } from './result.js'
+import type { SimulatedBy } from './simulated-by.js'
 
 /**
  * The latency of a failed request in a comparison. JSON has no infinity, and this number is above every duration. With a
@@ -11,6 +12,8 @@ export const INFINITE_LATENCY = Number.MAX_SAFE_INTEGER
 interface Compared {
   /** Version of nines. */
   readonly version: string
+  /** The trials by the version that simulated them; absent if that is `version` for all. */
+  readonly simulatedBy?: readonly SimulatedBy[]
   /** Name of the first scenario. */
   readonly name: string
   /** Seed of all variants. */

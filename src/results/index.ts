@@ -35,6 +35,7 @@ export type {
 export { faultTreeResultSchema, writeFaultTreeResult } from './fault-tree-schema.js'
 export type { Forecast } from './forecast.js'
 export { type JudgeContext, judge, type Threshold } from './judge.js'
+export { withLaterFields } from './later-fields.js'
 export { notesOnComparing } from './notes-on-comparing.js'
 export type {
   BudgetUse,
@@ -69,6 +70,7 @@ export type {
   SampledWorkload,
 } from './sampled-traffic.js'
 export { type ParsedResult, parseResult, runResultSchema, writeResult } from './schema.js'
+export type { SimulatedBy } from './simulated-by.js'
 export type {
   Change,
   ComponentImportance,

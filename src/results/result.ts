@@ -5,6 +5,7 @@ export type { Estimate, QuantileTable }
 
 import type { AsWritten, Unit } from './comparison.js'
 import type { SampledTrafficResult } from './sampled-traffic.js'
+import type { SimulatedBy } from './simulated-by.js'
 import type { TraceLine } from './trace-line.js'
 import type { CallResult, WorkloadResult } from './workload.js'
 
@@ -18,6 +19,8 @@ export interface RunResult {
   readonly format: 'nines.run/1'
   /** Version of nines. */
   readonly version: string
+  /** The trials by the version that simulated them; absent if that is `version` for all. */
+  readonly simulatedBy?: readonly SimulatedBy[]
   /** The simulated scenario. */
   readonly scenario: ScenarioSummary
   /** Number of requested and completed trials, and what ended the study. */

@@ -1,8 +1,10 @@
-import { z } from 'zod'
+import { ZodError, z } from 'zod'
 import { commentInJson } from '../diagnostics/index.js'
 import { failoverFields } from './failover-schema.js'
+import { withLaterFields } from './later-fields.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
+import { version } from './version.js'
 
 const number = z.number()
 const count = z.int().nonnegative()
@@ -212,6 +214,7 @@ const worstOutage = z.strictObject({
 export const runResultSchema: z.ZodType<RunResult> = z.strictObject({
   format: z.literal('nines.run/1'),
   version: z.string(),
+  simulatedBy: z.array(z.strictObject({ version: z.string(), trials: count })).optional(),
   scenario: scenarioSchema,
   trials: z.strictObject({
     asked: count,
@@ -241,7 +244,7 @@ export type ParsedResult =
   | { readonly ok: true; readonly value: RunResult }
   | { readonly ok: false; readonly reason: string; readonly path: string }
 
-/** Parses what `--format json` wrote. `reason` explains the error at `path`. */
+/** Parses what `--format json` wrote, with the fields that a later version may have added. `reason` explains the error at `path`. */
 export function parseResult(json: string): ParsedResult {
   let data: unknown
   try {
@@ -259,10 +262,13 @@ export function parseResult(json: string): ParsedResult {
     const found = format === null ? 'it has no format' : `the format is ${JSON.stringify(format)}`
     return { ok: false, reason: `not a result of nines: ${found}, not "nines.run/1"`, path: 'format' }
   }
-  const parsed = runResultSchema.safeParse(data)
-  if (parsed.success) return { ok: true, value: parsed.data }
-  const issue = parsed.error.issues[0]
-  return { ok: false, reason: issue.message, path: issue.path.map(String).join('.') }
+  try {
+    return { ok: true, value: withLaterFields(runResultSchema, data) }
+  } catch (error) {
+    if (!(error instanceof ZodError)) throw error
+    const [issue] = error.issues
+    return { ok: false, reason: issue.message, path: issue.path.map(String).join('.') }
+  }
 }
 
 function formatOf(data: unknown): string | null {
@@ -277,7 +283,9 @@ function formatOf(data: unknown): string | null {
  * @throws ZodError when the result does not match its schema, for example for a NaN
  */
 export function writeResult(result: RunResult | readonly RunResult[]): string {
-  const document = isOne(result) ? runResultSchema.parse(result) : result.map(one => runResultSchema.parse(one))
+  const checked = (one: RunResult): RunResult =>
+    one.version === version ? runResultSchema.parse(one) : withLaterFields(runResultSchema, one)
+  const document = isOne(result) ? checked(result) : result.map(checked)
   return JSON.stringify(document, null, 2) + '\n'
 }
 

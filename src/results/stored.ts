@@ -51,7 +51,8 @@ const options = z.object({
 
 const study = z.object({
   command: z.enum(['run', 'compare']),
-  options,
+  // A later version may have more. `partOptions` leaves them out.
+  options: options.loose(),
   files: z
     .array(z.object({ file: z.string(), text: z.string(), tables: z.array(z.tuple([z.string(), z.string()])) }))
     .min(1),
@@ -71,5 +72,5 @@ export type Part = z.infer<typeof part>
 
 export const storedSchemas = { 'nines.baseline/1': baseline, 'nines.part/1': part } as const
 
-/** The options of a command line that a part stores. */
-export const partOptions = (all: object): Part['study']['options'] => options.parse(all)
+/** The options that a part stores, out of those of a command line or of another version's part. */
+export const partOptions = (all: object): z.infer<typeof options> => options.parse(all)

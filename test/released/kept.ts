@@ -10,7 +10,9 @@ import { fieldsMissing } from '../support/fields.js'
 /**
  * The promise to users: what worked with version 0.1.0 (commit 65ce72d) works with this one. The files beside this one
  * are of that commit: its exports, flags and scenario keys, scenarios that use them, and what its commands wrote. They never
- * change. A result that was wrong may.
+ * change. A result that was wrong may. The folder `0.7.0` has the same of commit 95c08436, and the files that it stored.
+ * Its `calls.txt` has the commands that wrote them. A line of its `digests.txt` has a scenario, its digest, and the
+ * number and a hash of its causes.
  */
 const folder = fileURLToPath(new URL('.', import.meta.url))
 export const kept = (path: string): string => readFileSync(join(folder, path), 'utf8')

@@ -7,12 +7,27 @@ import { keysMissing } from '../support/scenario-keys.js'
 import { shippedFolder } from '../support/shipped.js'
 import { kept, keptScenarios, linesOf, nines, stillRuns } from './kept.js'
 
-describe('what worked with version 0.1.0', () => {
+describe.each([
+  ['0.1.0', ''],
+  ['0.7.0', '0.7.0/'],
+])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../house/public-exports.txt', import.meta.url), 'utf8')))
-    expect(exportsIn(kept('exports.txt')).filter(name => !now.has(name))).toEqual([])
+    expect(exportsIn(kept(`${at}exports.txt`)).filter(name => !now.has(name))).toEqual([])
   })
 
+  it('every flag of every command is understood', async () => {
+    const now = new Set(await flags())
+    expect(linesOf(`${at}flags.txt`).filter(flag => !now.has(flag))).toEqual([])
+  })
+
+  it('keys and words of the scenario language are understood', () => {
+    const now = JSON.parse(readFileSync(new URL('../../scenario.schema.json', import.meta.url), 'utf8'))
+    expect(keysMissing(JSON.parse(kept(`${at}scenario-keys.json`)), now)).toEqual([])
+  })
+})
+
+describe('what worked with version 0.1.0', () => {
   it('a subclass of Simulation has its own fields, and can be written as JSON', () => {
     class Shop extends Simulation {
       queue = []
@@ -22,16 +37,6 @@ describe('what worked with version 0.1.0', () => {
     shop.schedule(1, 0, 7)
     shop.run(({ target }) => shop.queue.push(target))
     expect(JSON.stringify(shop)).toBe('{"maxEvents":9,"queue":[7],"count":0}')
-  })
-
-  it('every flag of every command is understood', async () => {
-    const now = new Set(await flags())
-    expect(linesOf('flags.txt').filter(flag => !now.has(flag))).toEqual([])
-  })
-
-  it('keys and words of the scenario language are understood', () => {
-    const now = JSON.parse(readFileSync(new URL('../../scenario.schema.json', import.meta.url), 'utf8'))
-    expect(keysMissing(JSON.parse(kept('scenario-keys.json')), now)).toEqual([])
   })
 
   it.each(linesOf('calls.txt'))('%s', async line => {

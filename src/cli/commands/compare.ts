@@ -8,7 +8,7 @@ import {
   whatMatters,
 } from '../../comparison/index.js'
 import { escapeControls } from '../../diagnostics/index.js'
-import type { TrialStore } from '../../experiments/index.js'
+import { type TrialStore, VersionCount } from '../../experiments/index.js'
 import {
   counted,
   renderCompareMarkdown,
@@ -110,15 +110,18 @@ async function carryOut(
   const keep = (found: readonly TrialRow[]): void => {
     for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
   }
-  const result = await executing(world, options, execution =>
+  const versions = new VersionCount()
+  const compared = await executing(world, options, execution =>
     compare(design, {
       ...execution,
       store,
+      versions,
       timelines: format === 'json' || format === 'html',
       ...(time !== undefined && { isLate: () => 1000 * world.now() >= time }),
       ...(format === 'csv' && !isCurve && { onRows: keep }),
     }),
   )
+  const result = versions.stated(compared)
   const text = (to: string | null): string => renderCompareText(result, { ...lookFor(world, options.color, to), quiet })
   const renderers = {
     text: () => text(output),
@@ -138,7 +141,9 @@ async function carryOut(
   } finally {
     // The trials are worth keeping even if the report cannot be written.
     if (isWhole && options.saveBaseline !== undefined) {
-      await emit(world, sealed(baselineOf(contenders, seed)), options.saveBaseline)
+      // A later comparison needs to know whose random draws these are.
+      const { version } = result.simulatedBy?.[0] ?? result
+      await emit(world, sealed({ ...baselineOf(contenders, seed), version }), options.saveBaseline)
       if (!quiet) world.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
     }
   }
@@ -148,10 +153,12 @@ async function carryOut(
 async function influence(inquiry: Inquiry, options: CompareOptions, world: World): Promise<number> {
   const { quiet, output = null, seed = inquiry.files[0].scenario.seed } = options
   const store = await openFiles(inquiry, seed, options, world)
-  const result = await executing(world, options, execution =>
-    whatMatters(inquiry, options.factor, { ...execution, store }),
+  const versions = new VersionCount()
+  const found = await executing(world, options, execution =>
+    whatMatters(inquiry, options.factor, { ...execution, store, versions }),
   )
-  if (result === null) return EXIT.interrupted
+  if (found === null) return EXIT.interrupted
+  const result = versions.stated(found)
   const renderers = {
     text: () => renderInfluenceText(result, { ...lookFor(world, options.color, output), quiet }),
     json: () => asJson(result),

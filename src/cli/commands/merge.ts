@@ -1,10 +1,12 @@
+import { escapeControls } from '../../diagnostics/index.js'
 import type { TrialStore } from '../../experiments/index.js'
-import type { Part } from '../../results/index.js'
+import { type Part, partOptions } from '../../results/index.js'
 import { loadScenario, type ReadFile } from '../../scenario/index.js'
 import type { ColorChoice } from '../appearance.js'
 import { usageError } from '../failure.js'
 import type { Format } from '../formats.js'
 import { CliExit, EXIT } from '../io.js'
+import { KnownTrials } from '../known-trials.js'
 import { type Loaded, shown } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
 import { readStored } from '../stored-file.js'
@@ -26,34 +28,50 @@ type Head = Omit<Part, 'trials'> & { readonly file: string }
 /** Runs the command of the parts, with their trials in place of simulation. So the output is that of a single run. */
 export async function merge(files: readonly string[], options: MergeOptions, world: World): Promise<number> {
   const heads: Head[] = []
-  // Buffers lie outside the heap, which the study needs.
-  const known = new Map<string, Buffer>()
+  let known: KnownTrials | undefined
   const guard = memoryGuard(world)
   for (const file of files) {
     const { trials, ...head } = await readStored(world, file, 'nines.part/1')
     heads.push({ ...head, file })
-    for (const [digest, summary] of trials)
-      known.set(`${digest} ${summary.trial}`, Buffer.from(JSON.stringify(summary)))
+    known ??= new KnownTrials(head.version, world.version)
+    for (const [digest, summary] of trials) known.add(digest, summary.trial, Buffer.from(JSON.stringify(summary)))
     guard()
   }
-  const { study } = requireWhole(heads, world)
-  const store: TrialStore = {
-    get(digest, trial) {
-      const summary = known.get(`${digest} ${trial}`)
-      if (summary !== undefined) return JSON.parse(summary.toString())
-      throw usageError(
-        world,
-        'the trials in the parts do not fit their scenario',
-        'name the --protocol modules that the shards had',
-      )
-    },
-    put() {},
-  }
+  requireOneVersion(heads, world)
+  const { study, version } = requireWhole(heads, world)
   const scenarios = study.files.map(file => restored(file, options.color, world))
-  const all = { ...study.options, ...options }
+  const understood = partOptions(study.options)
+  const ignored = Object.keys(study.options).filter(name => !Object.hasOwn(understood, name))
+  const tell = (line: string) => world.stderr.write(`${escapeControls(line)}\n`)
+  if (version !== world.version) tell(`note: the parts were written by nines ${version}`)
+  if (ignored.length > 0) tell(`warning: this version does not know these options of the parts: ${ignored.join(', ')}`)
+  const store = storeOf(known!, version, world)
+  const all = { ...understood, ...options }
   if (study.command === 'run') return runLoaded({ scenarios, refused: [] }, all, world, store)
   if (all.format === 'junit') throw usageError(world, 'a comparison does not support --format junit')
   return compareLoaded(scenarios, { ...all, format: all.format }, world, store)
+}
+
+/** The study simulates a trial that the store lacks. With parts of this version that is a mistake of the user. */
+function storeOf(known: KnownTrials, version: string, world: World): TrialStore {
+  let isWarned = false
+  return {
+    get(digest, trial, scenario) {
+      const summary = known.get(digest, trial, scenario)
+      if (summary !== undefined || isWarned) return summary
+      if (version === world.version) {
+        const help = 'name the --protocol modules that the shards had'
+        throw usageError(world, 'the trials in the parts do not fit their scenario', help)
+      }
+      isWarned = true
+      world.stderr.write(
+        'warning: this version needs other trials than the parts have, and simulates them\n' +
+          `  = help: nines ${escapeControls(version)} merges the parts without simulating\n`,
+      )
+      return undefined
+    },
+    put() {},
+  }
 }
 
 function restored({ file, text, tables }: Part['study']['files'][number], color: ColorChoice, world: World): Loaded {
@@ -66,9 +84,16 @@ function restored({ file, text, tables }: Part['study']['files'][number], color:
   return loaded
 }
 
+/** Versions may simulate a trial differently, so the result would depend on which machine ran which shard. */
+function requireOneVersion([first, ...rest]: readonly Head[], world: World): void {
+  const other = rest.find(({ version }) => version !== first.version)
+  if (other === undefined) return
+  const [one, two] = [first, other].map(({ file, version }) => `\`${file}\` is of nines ${version}`)
+  throw usageError(world, `the parts are of different versions: ${one}, ${two}`, 'run all shards with one version')
+}
+
 /** What all parts of a study have in common, by the words for a difference in it. */
 const TRAITS: { readonly [words: string]: (head: Head) => unknown } = {
-  'another version of nines': ({ version }) => version,
   'another number of shards': ({ shard }) => shard.of,
   'another seed': ({ study }) => study.options.seed,
   'another number of trials': ({ study }) => study.options.trials,
@@ -94,8 +119,6 @@ function requireWhole(heads: readonly Head[], world: World): Head {
   const { of } = usual.shard
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter(index => !seen.has(index))
   if (missing.length > 0) errors.push(`missing of ${of} parts: ${inRanges(missing)}`)
-  if (usual.version !== world.version)
-    errors.push(`the parts were written by nines ${usual.version}, and this is ${world.version}`)
   const [exit] = errors.map(message => usageError(world, message))
   if (exit !== undefined) throw exit
   return seen.get(1)!

@@ -64,11 +64,8 @@ async function resultsIn(file: string, world: World): Promise<Drawable[]> {
       // Only some formats have a schema. Drawing finds the fields that the others lack.
       articleOf({ result: document })
     } catch (error) {
-      const [issue] = (error as { issues?: { path: unknown[]; keys?: string[] }[] }).issues ?? []
-      const path = issue && [...issue.path, ...(issue.keys?.slice(0, 1) ?? [])].join('.')
-      throw refuse(
-        `${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is ${issue?.keys ? 'unknown' : 'missing or wrong'}`,
-      )
+      const path = (error as { issues?: { path: unknown[] }[] }).issues?.[0].path.join('.')
+      throw refuse(`${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is missing or wrong`)
     }
   }
   return results

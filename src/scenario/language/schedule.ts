@@ -1,6 +1,7 @@
 import { plainSteps } from '../schedule.js'
 import { listOf, mapOf } from '../shape/collection.js'
-import { type Fields, maybe, object, preset, required } from '../shape/object.js'
+import { storedObject } from '../shape/later-keys.js'
+import { type Fields, maybe, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { exactlyOne, needs } from '../shape/rule.js'
 import { choice, count, duration, flag, integer, positiveNumber, signedDuration, text } from '../shape/scalar.js'
@@ -22,7 +23,7 @@ const events = {
   'clock-step': maybe(signedDuration, 'the wall clock steps by this time'),
 } satisfies Fields
 
-const step = object(
+const step = storedObject(
   {
     at: required(duration, 'time of the step, from the start of the members'),
     on: required(member, 'the member at which it happens'),
@@ -41,7 +42,7 @@ const step = object(
   ],
 )
 
-export const schedule = object({
+export const schedule = storedObject({
   version: required(count(1, 1), 'the version of this section, 1'),
   service: required(reference('the name of a service'), 'a service with a protocol'),
   breaks: preset(text, '', 'the property that the steps broke when they were recorded'),

@@ -1,4 +1,5 @@
 /** Variants of a scenario file, and the options of a comparison that use the scenario language. */
+export { digestsOfReleases } from '../earlier-digests.js'
 export type { Original } from '../load.js'
 export { isHigherBetter, metricNamed } from '../metrics.js'
 export { readAmount, readThreshold } from '../resolve/expectations.js'

@@ -1,0 +1,29 @@
+import { say, suggest, words } from '../../diagnostics/index.js'
+import type { Tree } from '../text/tree.js'
+import { type Fields, type FieldsOf, object } from './object.js'
+import { inWhere, report } from './reading.js'
+import type { Rule } from './rule.js'
+import type { Shape } from './shape.js'
+
+/**
+ * A map that `nines` itself writes, so a later version may have added keys. These are skipped with a warning. A key
+ * that resembles a known one is still a mistake.
+ */
+export function storedObject<F extends Fields>(fields: F, rules: readonly Rule[] = []): Shape<FieldsOf<F>> {
+  const shape = object(fields, rules)
+  const keys = Object.keys(fields)
+  const isLater = (key: string): boolean =>
+    /^[a-z][\w-]*$/i.test(key) && !keys.includes(key) && suggest(key, keys) === null
+  const known = (tree: Tree): Tree =>
+    tree.kind === 'map' ? { ...tree, entries: tree.entries.filter(({ key }) => !isLater(key)) } : tree
+  return {
+    ...shape,
+    read(tree, reading) {
+      const help = [words('a later version of nines may have written it, and may play the steps differently')]
+      for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : [])
+        if (isLater(key))
+          report(reading, 'S130', keyPlace, say`unknown key ${key}${inWhere(reading)} is ignored`, { help }, 'warning')
+      return shape.read(known(tree), reading)
+    },
+  }
+}

@@ -1,0 +1,228 @@
+import { createHash } from 'node:crypto'
+import { readdirSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { sealed } from '../../src/cli/stored-file.js'
+import { compile } from '../../src/cluster/index.js'
+import { parseResult, runResultSchema, version, writeResult } from '../../src/results/index.js'
+import { loadScenario } from '../../src/scenario/index.js'
+import { digestsOfReleases } from '../../src/scenario/variants/index.js'
+import { folder } from '../support/comparing.js'
+import { fieldsMissing } from '../support/fields.js'
+import { kept, linesOf } from './kept.js'
+
+/** The files of `0.7.0`, as the commands in its `calls.txt` name them. */
+const all: Record<string, string> = { 'tree.xml': kept('tree.xml') }
+for (const part of ['scenarios', 'results', 'stored'])
+  for (const file of readdirSync(new URL(`./0.7.0/${part}`, import.meta.url)))
+    all[part === 'scenarios' ? file : `${part}/${file}`] = kept(`0.7.0/${part}/${file}`)
+
+const stored = (file: string) => JSON.parse(all[file])
+const old = (trials: number) => ({ version: '0.7.0', trials })
+const SHOP = 'stored/shop-2.json stored/shop-1.json'
+
+/** A part or a baseline after a change, with its new checksum. */
+function rewritten(file: string, change: (document: ReturnType<typeof stored>) => unknown): string {
+  const { checksum: _, ...document } = stored(file)
+  return sealed(change(document) as never)
+}
+
+/** Counts by name. A report lists a name that it does not know with the others. */
+const COUNTS = ['faults', 'operations', 'keys']
+
+/** With one more field in every object. */
+const later = <T>(value: T): T =>
+  JSON.parse(JSON.stringify(value), (key, part) =>
+    part?.constructor === Object && !COUNTS.includes(key) ? { ...part, addedLater: [1] } : part,
+  )
+
+describe('stored trials of version 0.7.0', () => {
+  // Trials name their scenario by its digest, and the causes of their downtime by their numbers.
+  it.each(linesOf('0.7.0/digests.txt').map(line => line.split(' ')))(
+    'would be found for %s',
+    (file, digest, count, ids) => {
+      const readFile = (path: string) => ({ file: path, text: kept(`${dirname(file)}/${path}`) })
+      const scenario = loadScenario(kept(file), file, { readFile }).scenario!
+      expect(digestsOfReleases(scenario), 'see src/scenario/earlier-digests.ts').toContain(digest)
+      const causes = compile(scenario).causes.slice(0, Number(count))
+      const hash = createHash('sha256').update(causes.map(({ id }) => id).join('\n'))
+      expect(hash.digest('hex').slice(0, 16), 'new causes must come last').toBe(ids)
+    },
+  )
+})
+
+describe('parts of version 0.7.0', () => {
+  it('merge to the figures of its own run, and the result names that version', async () => {
+    const { nines, json } = folder(all)
+    const [merged, run] = [await json(`merge ${SHOP}`), stored('results/run.json')]
+    expect(merged).toMatchObject({ version, simulatedBy: [old(4)], fingerprint: run.fingerprint, events: run.events })
+    expect(merged.services).toMatchObject(
+      run.services.map(({ downtime, causes, phases }) => ({ downtime, causes, phases })),
+    )
+    for (const format of ['text', 'markdown', 'html --light'])
+      expect((await nines(`merge ${SHOP} --format ${format}`)).out).toContain('nines 0.7.0 simulated the trials')
+  })
+
+  it.each(['pods', 'requests', 'sampled', 'log'])('merge for %s', async name => {
+    const merged = await folder(all).json(`merge stored/${name}.json`)
+    const [[, first], [, second]] = stored(`stored/${name}.json`).trials
+    expect(merged.simulatedBy).toEqual([old(2)])
+    expect(merged.services[0].downtime).toBe(first.services[0].downtime + second.services[0].downtime)
+  })
+
+  it('merge for a comparison', async () => {
+    const merged = await folder(all).json('merge stored/compare.json')
+    const { events, variants } = stored('results/compare.json')
+    expect(merged).toMatchObject({ simulatedBy: [old(8)], events })
+    expect(merged.variants).toMatchObject(
+      variants.map(({ name, estimate }) => ({ name, estimate: { value: estimate.value } })),
+    )
+  })
+
+  it('get no timeline of an outage that this version simulates differently', async () => {
+    const { json, files } = folder(all)
+    files.moved = rewritten('stored/log.json', part => {
+      for (const [, { services }] of part.trials)
+        for (const outage of [services[0].longest, ...services[0].records]) outage.start++
+      return part
+    })
+    const merged = await json('merge moved')
+    expect([merged.simulatedBy, merged.worstOutage]).toEqual([[old(2)], undefined])
+  })
+
+  it('are simulated again, with a warning, if they are of a scenario that this version does not make', async () => {
+    const { nines, files } = folder(all)
+    files.other = rewritten('stored/log.json', part => ({
+      ...part,
+      trials: part.trials.map(([, trial]) => ['0', trial]),
+    }))
+    const { out, err } = await nines('merge other --format json')
+    expect(err).toContain('this version needs other trials than the parts have')
+    expect(out).toBe((await nines('run log.yaml --trials 2 --format json')).out)
+  })
+
+  it('do not merge with parts of another version', async () => {
+    const { nines } = folder(all)
+    await nines('run shop.yaml --shard 2/2 -o new.json')
+    expect(await nines('merge stored/shop-1.json new.json')).toMatchObject({
+      code: 2,
+      out: '',
+      err: expect.stringContaining('`stored/shop-1.json` is of nines 0.7.0, `new.json` is of nines 9.9.9'),
+    })
+  })
+})
+
+describe('a file of --resume of version 0.7.0', () => {
+  it.each([
+    ['run shop.yaml', 'shop', 1],
+    ['run pods.yaml', 'pods', 1],
+    ['compare shop.yaml --vary db.mttr=1h,2h', 'compare', 2],
+  ])('keeps its trials in `%s`, and each trial keeps its version', async (command, name, variants) => {
+    const { nines, json, files } = folder(all)
+    const file = `stored/${name}.resume`
+    const line = `${command} --resume ${file} --trials`
+    const mixed = await json(`${line} 5`)
+    expect(mixed.simulatedBy).toEqual([old(2 * variants), { version, trials: 3 * variants }])
+    const grown = files[file]
+    expect([grown.startsWith(all[file]), grown.trimEnd().split('\n').length]).toEqual([true, 1 + 5 * variants])
+    expect(await json(`${line} 5`)).toEqual(mixed)
+    expect((await nines(`${line} 5`)).out).toContain(`${2 * variants} by nines 0.7.0`)
+    expect((await json(`${line} 2`)).simulatedBy).toEqual([old(2 * variants)])
+    expect(files[file]).toBe(grown)
+  })
+
+  it('keeps the trials after a damaged line, and with the line breaks of Windows', async () => {
+    const { json, files } = folder(all)
+    files.log = `\ufeff${all['stored/compare.resume'].replace('"downtime":', '"downtime":9').replaceAll('\n', '\r\n')}`
+    const { simulatedBy } = await json('compare shop.yaml --vary db.mttr=1h,2h --trials 2 --resume log')
+    expect(simulatedBy).toEqual([old(3), { version, trials: 1 }])
+  })
+
+  it('passes the version of its trials on to a part and a baseline', async () => {
+    const { nines, json, files } = folder(all)
+    await nines('run shop.yaml --shard 1/1 --resume stored/shop.resume -o part.json')
+    expect((await json('merge part.json')).simulatedBy).toEqual([old(2), { version, trials: 2 }])
+    await nines('compare shop.yaml --trials 2 --resume stored/shop.resume --save-baseline base.json')
+    expect(JSON.parse(files['base.json']).version).toBe('0.7.0')
+  })
+
+  it.each(['run shop.yaml --seed 7', 'run log.yaml'])('is refused by `%s`', async command => {
+    expect(await folder(all).nines(`${command} --resume stored/shop.resume`)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('another scenario or seed'),
+    })
+  })
+})
+
+describe('results of version 0.7.0', () => {
+  const calls = linesOf('0.7.0/calls.txt').flatMap(line => (line.includes('> results/') ? [line.split(' > ')] : []))
+
+  it.each(calls)('have only fields that `%s` still writes', async (call, file) => {
+    const made = JSON.parse((await folder(all).nines(call)).out)
+    expect(fieldsMissing(stored(file), made)).toEqual([])
+  })
+
+  it.each(['run', 'solve', 'fault-tree', 'compare', 'influence', 'check', 'mutants', 'history'])(
+    'of the kind %s are drawn whole, also with fields of a later version',
+    async kind => {
+      const result = stored(`results/${kind}.json`)
+      const data = /(?<=data-name="result">)[^<]*/
+      const pictures: string[] = []
+      for (const document of [result, later(result)]) {
+        const { out, err } = await folder({ 'r.json': JSON.stringify(document) }).nines('report r.json --light')
+        expect(JSON.parse(data.exec(out)?.[0] ?? 'null'), err).toEqual(document)
+        pictures.push(out.replace(data, ''))
+      }
+      expect(pictures[1]).toBe(pictures[0])
+    },
+  )
+})
+
+describe('fields of a later version', () => {
+  it('are kept by parseResult and writeResult, and hide no field that is wrong', () => {
+    const result = later({ ...stored('results/run.json'), version: '9.0.0' })
+    expect(parseResult(JSON.stringify(result))).toEqual({ ok: true, value: result })
+    expect(JSON.parse(writeResult(result))).toEqual(result)
+    expect(parseResult(JSON.stringify({ ...result, events: 'many' }))).toMatchObject({ ok: false, path: 'events' })
+    expect(runResultSchema.safeParse(result).success).toBe(false)
+  })
+
+  it('change nothing in parts, and options that are unknown are named', async () => {
+    const { nines, files } = folder(all)
+    files.part = rewritten('stored/requests.json', later)
+    const { out, err } = await nines('merge part')
+    expect(out).toBe((await nines('merge stored/requests.json')).out)
+    expect(err).toContain('does not know these options of the parts: addedLater')
+  })
+
+  it('change nothing in a baseline', async () => {
+    const { json, files } = folder(all)
+    files.base = rewritten('stored/baseline.json', later)
+    const [plain, extended] = [
+      await json('compare shop.yaml --baseline stored/baseline.json'),
+      await json('compare shop.yaml --baseline base'),
+    ]
+    expect(plain.variants).toMatchObject([{ trials: 4, difference: { to: 'baseline' } }])
+    expect(extended.variants).toEqual(plain.variants)
+  })
+
+  it('change nothing in a file of --resume', async () => {
+    const { json, files } = folder(all)
+    files.log = all['stored/shop.resume'].replace('{', `{"addedLater":"${'x'.repeat(2000)}",`)
+    expect((await json('run shop.yaml --trials 2 --resume log')).simulatedBy).toEqual([old(2)])
+  })
+
+  it('are skipped in a story with a warning, unless they look like a slip', async () => {
+    const { nines, files } = folder(all)
+    const story = all['stored/log.story.yaml']
+    files['later.yaml'] = story
+      .replace('  steps:', '  weather: fine\n  steps:')
+      .replace('timer: election', '$&, mood: 1')
+    files['slip.yaml'] = story.replace('timers:', 'timres:')
+    const play = (file: string) => nines(`check ${file} --mutant raft-acts-before-sync --no-cost`)
+    expect(await play('stored/log.story.yaml')).toMatchObject({ code: 1, out: expect.stringContaining('durability') })
+    const { code, err } = await play('later.yaml')
+    expect([code, err.match(/S130/g)]).toEqual([1, ['S130', 'S130']])
+    expect(await play('slip.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('S101') })
+  })
+})
