@@ -16,13 +16,13 @@ function expectWithin(values: readonly number[], low: number, high: number): voi
 }
 
 describe('a lost node', () => {
-  it('is noticed after grace − U(0, renewal) + U(0, period), and loses its pods five minutes later', () => {
+  it('is noticed after grace − U(0, renewal) + U(0, period), and loses its pods one check and five minutes later', () => {
     const all = stories(cluster('start: 20s', lost()), 150)
     const noticed = all.map(({ times }) => times(/NotReady/)[0] - 100)
     expectWithin(noticed, 40, 55)
     expect(Math.abs(average(noticed) - 47.5)).toBeLessThan(3 * Math.sqrt((100 + 25) / 12 / 150))
     for (const [i, { downtime, summary }] of all.entries()) {
-      expect(downtime).toBeCloseTo(noticed[i] + 300 + 20, 5)
+      expect(downtime).toBeCloseTo(noticed[i] + 5 + 300 + 20, 5)
       expect(summary.services[0].failovers).toEqual([summary.services[0].downtime])
     }
   })
@@ -62,7 +62,7 @@ describe('a lost node', () => {
     const service = 'needs: all'
     expect(story(cluster('replicas: 3, anti-affinity: true', lost(), { service })).downtime).toBe(3601)
     expect(story(cluster('replicas: 3', lost(), { service, settings: 'max-pods: 1' })).downtime).toBe(3601)
-    expectWithin([story(cluster('replicas: 3', lost(), { service })).downtime], 341, 356)
+    expectWithin([story(cluster('replicas: 3', lost(), { service })).downtime], 346, 361)
   })
 
   it('is evicted at one node in ten seconds, and not when most or all nodes are lost', () => {
@@ -72,6 +72,82 @@ describe('a lost node', () => {
     // The first node may be tainted before the others are noticed.
     expect(evictions(5).length).toBeLessThan(2)
     expect(evictions(3)).toEqual([])
+  })
+})
+
+describe('three lost nodes of four', () => {
+  // Kubernetes 1.32.3 began an eviction in 3 of 24 zones. The last renewals fall into three checks, and an eviction needs
+  // a node in the first and one in the last. With a uniform phase that has the probability 3/16.
+  it('begin an eviction only if two checks lie between the first and the last', () => {
+    const all = stories(
+      cluster('replicas: 4, toleration: 1s', lost('crash: [worker-1, worker-2, worker-3]', '3m'), { nodes: 4 }),
+      200,
+    )
+    for (const { times } of all)
+      expect(times(/evicted/).length).toBe(times(/NotReady/)[2] - times(/NotReady/)[0] > 6 ? 1 : 0)
+    const share = average(all.map(({ times }) => times(/evicted/).length))
+    expect(Math.abs(share - 3 / 16)).toBeLessThan(3 * Math.sqrt((3 * 13) / 256 / 200))
+  })
+})
+
+describe('the first pods', () => {
+  const zonesOf = (pools: string, set: string, kind = 'deployments') => {
+    const { nodes, domains } = written(`domains: { a: { kind: zone }, b: { kind: zone }, c: { kind: zone } }
+nodes: { ${pools} }
+kubernetes: { ${kind}: { web: { on: [x, y, z], ${set} } } }
+services: { shop: { on: web } }`)
+    return nodes
+      .flatMap(({ pod }) => (pod === undefined || pod.vacant ? [] : domains[nodes[pod.home].domain].id))
+      .join('')
+  }
+  const equal = 'x: { count: 3, in: a }, y: { count: 3, in: b }, z: { count: 3, in: c }'
+
+  // Kubernetes 1.32.3 gave three zones to 20 of 20 such Deployments.
+  it.each(['deployments', 'replica-sets', 'stateful-sets'])('of %s are spread over one pool in each zone', kind => {
+    expect([3, 6].map(n => zonesOf(equal, `replicas: ${n}`, kind))).toEqual(['abc', 'abcabc'])
+  })
+
+  // With 8 nodes in 3 zones a pod weighs ln 10 on its node and ln 5 in its zone. Three in zone a outweigh one alone in b.
+  it('share a node before they crowd a zone, unless anti-affinity forbids it', () => {
+    const unequal = 'x: { count: 6, in: a }, y: { in: b }, z: { in: c }'
+    expect([zonesOf(unequal, 'replicas: 7'), zonesOf(unequal, 'replicas: 7, anti-affinity: true')]).toEqual([
+      'abcaabc',
+      'abcaaaa',
+    ])
+  })
+})
+
+describe('a pod that was deleted on a lost node', () => {
+  const recreate = (at: string, more = '') =>
+    story(cluster('replicas: 3, strategy: recreate', `${lost()}operations: [{ at: ${at}, rollout: web }, ${more}]`))
+
+  // The node returns at 3700 s, and pods are listed a second after their start.
+  it.each([110, 200, 1000])('holds up a `recreate` at %i s until the node returns', at => {
+    const { times, downtime } = recreate(`${at}s`)
+    expect(times(/is created/).slice(-3)).toEqual([3700, 3700, 3700])
+    expect(downtime).toBe(3701 - at)
+  })
+
+  it('holds it up until the node is deleted and its pods are collected', () => {
+    expectWithin(
+      recreate('1000s', '{ at: 2000s, delete-node: worker-1 }')
+        .times(/is created/)
+        .slice(-3),
+      2040,
+      2060,
+    )
+  })
+
+  it('holds up no `recreate` after the node returned, and no rolling update', () => {
+    expect(recreate('4000s').downtime).toBe(
+      story(cluster('replicas: 3, strategy: recreate', order('rollout: web'))).downtime,
+    )
+    expect(story(cluster('replicas: 3', `${lost()}operations: [{ at: 1000s, rollout: web }]`)).downtime).toBe(0)
+  })
+
+  it('holds up the drain of that node', () => {
+    const drain = 'operations: [{ at: 200s, drain-nodes: { nodes: worker, at-once: 1, down: 1m } }]'
+    expect(story(cluster('replicas: 3', lost() + drain)).times(/uncordoned/)[0]).toBe(3700 + 60)
   })
 })
 

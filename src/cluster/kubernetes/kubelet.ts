@@ -94,8 +94,10 @@ function reportReadiness(world: World, pod: Pod, host: Host): void {
 function terminate(world: World, pod: Pod, host: Host): void {
   const { kind, preStop } = specOf(world, pod.set)
   if (isLost(world, host)) {
-    // Only a StatefulSet waits for the node to confirm the end of the pod.
-    if (kind !== 'stateful-set') removePod(world, pod)
+    // Only the node can confirm the end of the pod. A StatefulSet needs its name, but other sets go on without it.
+    if (kind === 'stateful-set') return
+    host.terminating.push({ set: pod.set, revision: pod.revision })
+    removePod(world, pod)
   } else if (!world.state.nodes[pod.node].running) removePod(world, pod)
   else if (!pod.signalled && isDue(world, pod.deletedAt + preStop)) {
     pod.signalled = true

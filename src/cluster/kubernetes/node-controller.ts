@@ -18,11 +18,15 @@ export function watchNodes(world: World): void {
   for (const host of lost) {
     // Without any ready node the controller suspects its own connection, and evicts nothing.
     if (lost.length === known.length) host.taintedAt = -1
-    else if (host.taintedAt < 0) taint(world, host, known)
+    else if (host.taintedAt < 0 && isDue(world, earliestTaint(world, host))) taint(world, host, known)
   }
 }
 
+/** A check acts on the condition that a node had before it. So the check after the one that marks a node taints it. */
+export const earliestTaint = (world: World, host: Host): number => host.noticedAt + clusterOf(world).monitorPeriod
+
 function watch(world: World, host: Host): void {
+  if (host.terminating.length > 0 && (!isLost(world, host) || isDue(world, host.collectAt))) host.terminating = []
   if (!isLost(world, host)) {
     if (!host.ready) tell(world, host.node, 'is ready again')
     if (host.noticedAt >= 0) Object.assign(host, healthy)

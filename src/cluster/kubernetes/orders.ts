@@ -58,7 +58,7 @@ function continueDrain(world: World, drain: Drain, down: Law, cause: number): bo
     for (const pod of pods.filter(isActive))
       if (mayEvict(world, pod) && isDue(world, tickFrom(world.now, since, evictionRetry)))
         deletePod(world, pod, cause, 'is evicted')
-    if (pods.length > 0) return false
+    if (pods.length + kubeOf(world).hosts[node].terminating.length > 0) return false
     drain.backAt = after(world, down, node, 'drained')
     if (drain.backAt > world.now) stop(world, node, cause, 0)
   }

@@ -8,7 +8,20 @@ import { beginFailover, endFailover } from '../services/decisions.js'
 import { enterStep } from '../services/failover-steps.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { hostOf, isActive, isLost, isReady, kubeOf, type Pod, podAt, slotsOf, specOf } from './state.js'
+import { earliestTaint } from './node-controller.js'
+import {
+  hostOf,
+  hostsWithOldPods,
+  isActive,
+  isLost,
+  isReady,
+  kubeOf,
+  type Pod,
+  podAt,
+  type SetState,
+  slotsOf,
+  specOf,
+} from './state.js'
 
 /** Adds the causes for which a pod has no container. An unused slot has none. */
 export function findBlockers(world: World, n: NodeIndex, by: number[]): void {
@@ -29,7 +42,16 @@ export function chargePods(world: World, s: ServiceIndex, found: ChargeSets[]): 
       (causes.length > 0 ? causes : [pod.cause]).map(cause => ({ cause, phase: phaseFor(world, pod, cause) })),
     ])
   }
-  if (found.length === 0) found.push([[{ cause: kubeOf(world).sets[set].cause, phase: 'restore' }]])
+  if (found.length === 0) found.push(withoutPods(world, kubeOf(world).sets[set]))
+}
+
+/** A rollout that ends all old pods first may wait for lost nodes. Without them, or without it, there would be pods. */
+function withoutPods(world: World, set: SetState): ChargeSets {
+  const hosts = specOf(world, set.index).rolling === null ? hostsWithOldPods(world, set) : []
+  if (hosts.length === 0) return [[{ cause: set.cause, phase: 'restore' }]]
+  const lost = [...new Set(hosts.map(({ cause }) => cause))].map(cause => ({ cause, phase: phaseOf(world, cause) }))
+  const ordered = [{ cause: set.orderedBy, phase: 'restore' as const }]
+  return lost.some(({ cause }) => cause === set.orderedBy) ? [ordered] : [lost, ordered]
 }
 
 function phaseFor(world: World, pod: Pod, cause: number): Phase {
@@ -37,7 +59,8 @@ function phaseFor(world: World, pod: Pod, cause: number): Phase {
   if (host === undefined) return phaseOf(world, cause)
   if (isLost(world, host)) {
     if (host.ready) return 'detect'
-    const willMove = host.taintedAt >= 0 && specOf(world, pod.set).kind !== 'stateful-set'
+    const isTainted = host.taintedAt >= 0 || world.now < earliestTaint(world, host)
+    const willMove = isTainted && specOf(world, pod.set).kind !== 'stateful-set'
     return willMove || host.deleteAt >= 0 || host.collectAt >= 0 ? 'decide' : phaseOf(world, cause)
   }
   const { holds, pauses } = world.state.nodes[pod.node]

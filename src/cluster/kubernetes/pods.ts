@@ -1,4 +1,5 @@
 /** Creates, places, deletes and removes pods, and passes the faults of nodes on to them. */
+import { type PodCounts, spreadPod } from '../../scenario/index.js'
 import { hangsOf, remove } from '../faults/effects.js'
 import { releaseDeferred, releaseStalled, stopNode } from '../fleet/nodes.js'
 import { disturb, tell } from '../supervisors/life.js'
@@ -44,11 +45,11 @@ export function removePod(world: World, pod: Pod): void {
   again(world, -1)
 }
 
-/** Gives a pending pod the node with the fewest pods of its set. Ties go to the emptier zone, then the emptier node. */
+/** Gives a pending pod a node, if it fits on one. */
 export function schedulePod(world: World, pod: Pod): void {
   const { hosts, pods } = kubeOf(world)
   const spec = specOf(world, pod.set)
-  const [all, alike, active, inZone]: { [place: number]: number | undefined }[] = [{}, {}, {}, {}]
+  const [all, alike, active, inZone]: PodCounts[] = [{}, {}, {}, {}]
   for (const other of pods) {
     const host = hostOf(world, other)
     if (host === undefined) continue
@@ -60,11 +61,11 @@ export function schedulePod(world: World, pod: Pod): void {
     active[host.node] = (active[host.node] ?? 0) + 1
     inZone[host.zone] = (inZone[host.zone] ?? 0) + 1
   }
-  const more = (counts: typeof all, a: number, b: number): number => (counts[a] ?? 0) - (counts[b] ?? 0)
-  const [best] = spec.hosts
+  const candidates = spec.hosts
     .filter(n => hosts[n].ready && hosts[n].collectAt < 0 && hosts[n].cordons === 0)
     .filter(n => (all[n] ?? 0) < clusterOf(world).maxPods && !(spec.antiAffinity && alike[n]))
-    .sort((a, b) => more(active, a, b) || more(inZone, hosts[a].zone, hosts[b].zone) || more(all, a, b))
+    .map(n => hosts[n])
+  const best = spreadPod(candidates, { onNode: active, inZone, ofAllSets: all })
   if (best === undefined) return
   tell(world, pod.node, `is placed on ${world.endpointName(best)}`)
   bind(world, pod, best)

@@ -2,7 +2,17 @@
 import { rollingLimits } from '../../scenario/index.js'
 import type { World } from '../world/world.js'
 import { createPod, deletePod } from './pods.js'
-import { type Host, hostOf, isActive, isReady, type Pod, type SetState, slotsOf, specOf } from './state.js'
+import {
+  type Host,
+  hostOf,
+  hostsWithOldPods,
+  isActive,
+  isReady,
+  type Pod,
+  type SetState,
+  slotsOf,
+  specOf,
+} from './state.js'
 import { isDue } from './waiting.js'
 
 export function controlSet(world: World, set: SetState): void {
@@ -25,6 +35,7 @@ function controlReplicas(world: World, set: SetState, slots: readonly Pod[]): vo
   if (rolling === null) {
     shrink(world, set, old, old.length)
     if (slots.some(({ exists, revision }) => exists && revision !== set.revision)) return
+    if (missing > 0 && hostsWithOldPods(world, set).length > 0) return
   } else if (old.length > 0) {
     const { surge, unavailable } = rollingLimits(rolling, set.replicas)
     missing = Math.min(missing, set.replicas + surge - active.length)

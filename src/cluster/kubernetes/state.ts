@@ -44,6 +44,8 @@ export interface Host {
   /** Set while it is deleted: when its pods are removed. */
   collectAt: number
   cordons: number
+  /** Deleted pods that stay Terminating until it returns or is collected. Their slots are free again. */
+  terminating: { readonly set: number; readonly revision: number }[]
 }
 
 export interface Pod {
@@ -116,7 +118,7 @@ export function firstKube(plan: Plan): KubeState | null {
   const hosts: KubeState['hosts'] = {}
   for (const node of kubernetes.sets.flatMap(set => set.hosts)) {
     const zone = plan.domainsOfNode[node].find(d => domains[d].kind === 'zone') ?? -1
-    hosts[node] = { node, zone, phase: 0, cause, cordons: 0, ...healthy }
+    hosts[node] = { node, zone, phase: 0, cause, cordons: 0, terminating: [], ...healthy }
   }
   return {
     alarm: { kind: RECONCILE, handle: -1, at: 0 },
@@ -177,6 +179,12 @@ export const hostOf = (world: World, pod: Pod): Host | undefined =>
   kubeOf(world).hosts[world.state.nodes[pod.node].host]
 export const podsOn = (world: World, host: NodeIndex): Pod[] =>
   kubeOf(world).pods.filter(({ node }) => world.state.nodes[node].host === host)
+
+/** The lost nodes that have a pod of an earlier revision of a set. */
+export const hostsWithOldPods = (world: World, { index, revision }: SetState): Host[] =>
+  Object.values(kubeOf(world).hosts).filter(({ terminating }) =>
+    terminating.some(pod => pod.set === index && pod.revision !== revision),
+  )
 
 /** Whether a pod counts as a replica. One that terminates does not. */
 export const isActive = (pod: Pod): boolean => pod.exists && pod.deletedAt < 0

@@ -4,7 +4,8 @@ import type { PodSet, Probe } from '../kubernetes.js'
 import { repairOf } from '../language/failures.js'
 import type { KubernetesEntry, PodSetEntry } from '../language/kubernetes.js'
 import type { Root } from '../language/root.js'
-import type { ClusterNode, FailureMode } from '../scenario.js'
+import { type Candidate, type PodCounts, spreadPod } from '../pod-spread.js'
+import type { ClusterNode, Domain, FailureMode } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import { membersOf, type Names } from './context.js'
@@ -25,6 +26,11 @@ export function setEntries({ kubernetes }: Root): SetEntry[] {
   ]
 }
 
+interface Placed {
+  readonly machines: readonly ClusterNode[]
+  readonly domains: readonly Pick<Domain, 'kind' | 'parent'>[]
+}
+
 interface WithPods {
   readonly nodes: readonly ClusterNode[]
   readonly names: Names
@@ -32,13 +38,14 @@ interface WithPods {
 }
 
 /** Adds the slots of all sets to the nodes, each set as a group. */
-export function withPods(root: Root, machines: readonly ClusterNode[], known: Names, reading: Reading): WithPods {
+export function withPods(root: Root, { machines, domains }: Placed, known: Names, reading: Reading): WithPods {
   const { kubernetes } = root
   if (kubernetes === null) return { nodes: machines, names: known, sets: [] }
   const nodes = [...machines]
   const [ids, groups, brokenGroups] = [new Map(known.nodes), new Map(known.groups), new Set(known.brokenGroups)]
   const machineIds = machines.map(({ id }) => id)
-  const room = machines.map(() => kubernetes['max-pods'])
+  const cluster = { ofAllSets: {}, maxPods: kubernetes['max-pods'] }
+  const zoneAround = (d: number): number => (d < 0 || domains[d].kind === 'zone' ? d : zoneAround(domains[d].parent))
   const sets = setEntries(root).map(entry => {
     const { name, namePlace, value } = entry
     const claim = (id: string): void => {
@@ -54,7 +61,8 @@ export function withPods(root: Root, machines: readonly ClusterNode[], known: Na
     groups.set(name, slots)
     if (isTooMany || hosts.length === 0 || reading.broken.has(value)) brokenGroups.add(name)
     else {
-      const homes = homesOf(entry, hosts, room, reading)
+      const candidates = hosts.map(node => ({ node, zone: zoneAround(machines[node].domain) }))
+      const homes = homesOf(entry, candidates, cluster, reading)
       const common = commonOf(entry, kubernetes, reading)
       for (let i = 0; i < count; i++) {
         const [id, home] = [`${name}-${i + 1}`, homes[i] ?? hosts[i % hosts.length]]
@@ -78,25 +86,30 @@ function slotsFor({ name, value, kind }: SetEntry, { operations }: Root): number
   return kind === 'stateful-set' ? most : 2 * Math.max(most, value.autoscaler?.value['max-replicas'] ?? 0)
 }
 
-/** The first pods go to the nodes in turn, from the emptiest on, so that a fault can be aimed at the node of a pod. */
+/** The first pods are placed like later ones. The scenario has their nodes, so that a fault can be aimed at one. */
 function homesOf(
   { name, namePlace, value }: SetEntry,
-  hosts: readonly number[],
-  room: number[],
+  hosts: readonly Candidate[],
+  cluster: { readonly ofAllSets: PodCounts; readonly maxPods: number },
   reading: Reading,
 ): number[] {
   const homes: number[] = []
-  const order = hosts.toSorted((a, b) => room[b] - room[a])
-  const fits = (n: number): boolean => room[n] > 0 && !(value['anti-affinity'] && homes.includes(n))
+  const { ofAllSets, maxPods } = cluster
+  const [onNode, inZone]: PodCounts[] = [{}, {}]
+  const fits = ({ node }: Candidate): boolean =>
+    (ofAllSets[node] ?? 0) < maxPods && !(value['anti-affinity'] && onNode[node])
   while (homes.length < value.replicas) {
-    const home = order.slice(order.indexOf(homes.at(-1) ?? -1) + 1).find(fits) ?? order.find(fits)
+    const home = spreadPod(hosts.filter(fits), { onNode, inZone, ofAllSets })
     if (home === undefined) {
       const help = [words('add nodes, or change `replicas`, `anti-affinity` or `max-pods`')]
       const message = say`only ${homes.length} of ${value.replicas} pods of ${name} fit on its nodes`
       report(reading, 'S251', namePlace, message, { help })
       break
     }
-    room[home]--
+    const { zone } = hosts.find(({ node }) => node === home)!
+    onNode[home] = (onNode[home] ?? 0) + 1
+    inZone[zone] = (inZone[zone] ?? 0) + 1
+    ofAllSets[home] = (ofAllSets[home] ?? 0) + 1
     homes.push(home)
   }
   return homes

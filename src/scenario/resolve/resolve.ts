@@ -48,7 +48,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     unread,
     memberships: countMemberships(),
   }
-  const { nodes, names, sets } = withPods(root, machines, ofMachines, reading)
+  const { nodes, names, sets } = withPods(root, { machines, domains: placed }, ofMachines, reading)
   const nodeIds = nodes.map(node => node.id)
   const kubernetes = resolveKubernetes(root, { sets, names, nodeIds }, reading)
   const { network, domains } = resolveNetwork(root.network, placed)
