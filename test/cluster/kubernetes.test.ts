@@ -142,7 +142,8 @@ describe('a pod that was deleted on a lost node', () => {
     expect(recreate('4000s').downtime).toBe(
       story(cluster('replicas: 3, strategy: recreate', order('rollout: web'))).downtime,
     )
-    expect(story(cluster('replicas: 3', `${lost()}operations: [{ at: 1000s, rollout: web }]`)).downtime).toBe(0)
+    const rolled = story(cluster('replicas: 3', `${lost()}operations: [{ at: 1000s, rollout: web }]`))
+    expectWithin(rolled.times(/is created/).slice(-3), 1000, 1010)
   })
 
   it('holds up the drain of that node', () => {
