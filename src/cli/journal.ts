@@ -1,6 +1,7 @@
 import type { ComparedFile } from '../comparison/index.js'
 import { commentInJson, escapeControls } from '../diagnostics/index.js'
 import type { TrialStore } from '../experiments/index.js'
+import { counted } from '../report/index.js'
 import { digestsOfReleases } from '../scenario/variants/index.js'
 import { fileError, usageError } from './failure.js'
 import { readBytes } from './input.js'
@@ -53,7 +54,10 @@ export async function openJournal(
     throw refuse('it belongs to another scenario or seed')
   append(first === undefined ? `${JSON.stringify(header)}\n` : read.at(-1) === NEWLINE ? '' : '\n')
   const known = new KnownTrials(found.version, world.version)
-  for (const line of lines) addEntry(line, known)
+  let damaged = 0
+  for (const line of lines) if (line.length > 0 && !addEntry(line, known)) damaged++
+  if (damaged > 0)
+    world.stderr.write(`note: ${counted(damaged, 'damaged line')} of the file of --resume cannot be used\n`)
   const origin = isOwn ? '' : `, from a file that nines ${escapeControls(found.version)} began`
   if (known.size > 0) world.stderr.write(`resuming with ${known.size} finished trials${origin}\n`)
   return {
@@ -84,8 +88,10 @@ function* linesOf(bytes: Buffer): Generator<Buffer> {
   }
 }
 
-function addEntry(line: Buffer, known: KnownTrials): void {
+/** Returns whether the line is intact. */
+function addEntry(line: Buffer, known: KnownTrials): boolean {
   const [head, checksum, digest, trial] = /^(\w+) (\w+) (\d+) /.exec(line.toString('latin1', 0, 100)) ?? []
-  if (head !== undefined && checksum === checksumOf(line.subarray(checksum.length + 1)))
-    known.add(digest, Number(trial), line.subarray(head.length))
+  if (head === undefined || checksum !== checksumOf(line.subarray(checksum.length + 1))) return false
+  known.add(digest, Number(trial), line.subarray(head.length))
+  return true
 }

@@ -26,8 +26,8 @@ export class VersionCount {
     const others = [...this.#others].sort(([a], [b]) => (a < b ? -1 : 1))
     const counts = this.#own === 0 ? others : [...others, [version, this.#own] as const]
     const simulatedBy = counts.map(([by, trials]) => ({ version: by, trials }))
-    const shares = counts.map(([by, trials]) => `${trials} by nines ${by}`).join(', ')
-    const who = counts.length === 1 ? `nines ${counts[0][0]} simulated the trials` : `trials were simulated: ${shares}`
+    const shares = counts.map(([by, trials]) => `nines ${by} simulated ${counts.length === 1 ? 'the trials' : trials}`)
+    const who = counts.length === 1 ? shares[0] : `of the trials, ${shares.join(' and ')}`
     const message = `${who}; a new run or trace with nines ${version} may differ`
     return { ...result, simulatedBy, notes: [{ code: 'R419', severity: 'warning', message }, ...result.notes] }
   }

@@ -1,4 +1,5 @@
 import { scenarioDigest } from './digest.js'
+import type { PodSet } from './kubernetes.js'
 import type { Scenario } from './scenario.js'
 
 /**
@@ -6,11 +7,43 @@ import type { Scenario } from './scenario.js'
  * resolves a file differently adds a function at the top of this list, which undoes its change. A new field that is
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
-const UNDO: readonly ((scenario: Scenario) => Scenario)[] = []
+const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [withPodsInTurn]
 
 /** The digest of a scenario, and then those that earlier releases gave the same file, the latest first. */
 export function digestsOfReleases(scenario: Scenario): string[] {
   const forms = [scenario]
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
-  return forms.map(scenarioDigest)
+  const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
+  return forms.map(form => digests.get(form)!)
+}
+
+/** Version 0.7.0 put the first pods on the nodes in turn, whatever their zones. A pod has the settings of its node. */
+function withPodsInTurn(scenario: Scenario): Scenario {
+  const { kubernetes } = scenario
+  if (kubernetes === undefined) return scenario
+  const nodes = [...scenario.nodes]
+  const room = nodes.map(() => kubernetes.maxPods)
+  for (const set of kubernetes.sets) {
+    for (const [i, home] of homesInTurn(set, room).entries()) {
+      const { id, group, domain, failures, boot, process } = nodes[set.slots[i]]
+      const own = { id, group, domain, failures, boot, process, pod: { home, vacant: false } }
+      nodes[set.slots[i]] = { ...nodes[home], ...own, disk: { ...nodes[home].disk, stallEvery: null } }
+    }
+  }
+  return { ...scenario, nodes }
+}
+
+/** Begins at the emptiest node. Takes from `room`, which is the number of further pods that fit on each node. */
+function homesInTurn({ hosts, replicas, antiAffinity }: PodSet, room: number[]): number[] {
+  const homes: number[] = []
+  const order = hosts.toSorted((a, b) => room[b] - room[a])
+  const fits = (n: number): boolean => room[n] > 0 && !(antiAffinity && homes.includes(n))
+  while (homes.length < replicas) {
+    const home = order.slice(order.indexOf(homes.at(-1) ?? -1) + 1).find(fits) ?? order.find(fits)
+    // That version refused the file.
+    if (home === undefined) break
+    room[home]--
+    homes.push(home)
+  }
+  return homes
 }

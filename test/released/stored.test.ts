@@ -126,16 +126,17 @@ describe('a file of --resume of version 0.7.0', () => {
     const grown = files[file]
     expect([grown.startsWith(all[file]), grown.trimEnd().split('\n').length]).toEqual([true, 1 + 5 * variants])
     expect(await json(`${line} 5`)).toEqual(mixed)
-    expect((await nines(`${line} 5`)).out).toContain(`${2 * variants} by nines 0.7.0`)
+    expect((await nines(`${line} 5`)).out).toContain(`nines 0.7.0 simulated ${2 * variants} and`)
     expect((await json(`${line} 2`)).simulatedBy).toEqual([old(2 * variants)])
     expect(files[file]).toBe(grown)
   })
 
   it('keeps the trials after a damaged line, and with the line breaks of Windows', async () => {
-    const { json, files } = folder(all)
+    const { nines, files } = folder(all)
     files.log = `\ufeff${all['stored/compare.resume'].replace('"downtime":', '"downtime":9').replaceAll('\n', '\r\n')}`
-    const { simulatedBy } = await json('compare shop.yaml --vary db.mttr=1h,2h --trials 2 --resume log')
-    expect(simulatedBy).toEqual([old(3), { version, trials: 1 }])
+    const { out, err } = await nines('compare shop.yaml --vary db.mttr=1h,2h --trials 2 --resume log --format json')
+    expect(JSON.parse(out).simulatedBy).toEqual([old(3), { version, trials: 1 }])
+    expect(err).toContain('1 damaged line')
   })
 
   it('passes the version of its trials on to a part and a baseline', async () => {
