@@ -13,33 +13,110 @@ export function hostAndPort(address: string): { readonly host: string; readonly 
 
 export const isLocal = (host: string): boolean => /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1\]?)$/.test(host)
 
-const secret = /pass|pwd|secret|token|key(?!cloak)|credential|salt|auth$|webhook/i
-const notCalled = /advertise|listen|bind|allowed|origin|cors|no_proxy|public|virtual|redirect|callback|external/i
-const namesHost = /(host|hostname|addr|address|addresses|server|endpoint|broker|url|uri|connect|upstream)s?$/i
+/** The words of a name, as in `db_host` for `DB_HOST`, `dbHost` and `db.host`. */
+const wordsOf = (key: string): string =>
+  key
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .replace(/[^a-z\d]+/gi, '_')
+    .toLowerCase()
+
+const namesHost =
+  /(host|hostname|addr|address|addresses|server|endpoint|broker|url|uri|dsn|connect|connection_?string|upstream)s?$/
+const hasHostWord = /(^|_)(host|hostname|addr|address|server|endpoint|broker|url|uri|upstream|backend|service)s?(_|$)/
+/** Names whose value may be secret. It is searched for hosts like any other, but no part of it is printed. */
+const maybeSecret = /pass|pwd|secret|token|key|credential|salt|auth|webhook|dsn|connection/
+/** Names whose value is no host, even if it equals the name of one. */
+const namesOther =
+  /(pass(word|wd|phrase)?|pwd|secret|token|credential|(^|_|api|access|secret)key|salt|auth|user(_?name)?)s?$/
+/** Names of a unit's own address, or of those that call it. */
+const notCalled =
+  /(^|_)(advertised?|listen|listeners|bind|allowed|origins?|cors|no_proxy|public|virtual|redirect|callback)(_|$)|external_(url|uri|host|addr)/
+
+const HOST = String.raw`[a-z\d][\w.-]{0,252}`
+const PORT = String.raw`:\d{2,5}(?![\w.-])`
+/** What is an address by its form: after a scheme or a user, before a port, or as a setting such as `host=`. */
+const address = new RegExp(
+  String.raw`(?::///?|@|(?:host|hostname|server|addr|address|data source)s?["']? ?[=:] ?["']?(?:tcp:)?)(${HOST})|(?<![\w.-])(${HOST})(?=${PORT})|(?<![\w.-])(${HOST}\.svc)\b`,
+  'gi',
+)
+const addressList = new RegExp(`^(?:${HOST}${PORT}[,; ]*)+$`, 'i')
+
+const isRemote = (host: string): boolean =>
+  /^([\w-]*[a-z][\w.-]*|\d+(\.\d+){3}|\[[\da-f:]+\])$/.test(host) &&
+  !isLocal(host) &&
+  !/^(true|false|yes|no|none|\[::\])$/.test(host)
+
+/** A longer value is a file rather than an address. */
+const LONGEST_ADDRESS = 2000
 
 /** The hosts in the value of an environment variable or of an option. */
 export function callsIn({ key, text, place }: Written): Call[] {
-  if (secret.test(key) || notCalled.test(key) || text.length > 2000) return []
-  const confidential = /[@=]/.test(text)
-  const named = /(?:^|[; ])(?:host|server|data source)=([\w.-]+)/i.exec(text)
-  if (named !== null) return [{ host: named[1].toLowerCase(), place, confidential }]
-  if (!namesHost.test(key) && !/^[\w+:]+:\/\//.test(text) && !(/(backend|service)$/i.test(key) && /:\d+$/.test(text)))
-    return []
+  const name = wordsOf(key)
+  // In `IMAGE: postgres:16` the number is no port.
+  if (/(^|_)image$/.test(name) && /^[\w./-]+:\d\d$/.test(text)) return []
+  const isShort = text.length <= LONGEST_ADDRESS
+  const isNamed = namesHost.test(name) || /^[\w+:.-]+:\/\//.test(text)
+  const mayBeHost = isShort && !namesOther.test(name)
+  const stated = isShort ? statedIn(text, isNamed || (mayBeHost && addressList.test(text))) : []
+  const plain = mayBeHost && /^[\w.,; -]+$/.test(text) ? text.toLowerCase().split(/[,; ]+/) : []
+  // `admin:1234` has the form of an address too.
+  const confidential = !isNamed || /[@=]/.test(text) || maybeSecret.test(name)
+  const calls = (hosts: readonly string[], strength: Call['strength']): Call[] =>
+    hosts
+      .filter(isRemote)
+      .map(host => ({ host, place, confidential, strength: notCalled.test(name) ? 'mention' : strength }))
+  const found = [
+    ...calls(stated, 'address'),
+    ...calls(addressesIn(text), stated.length === 0 && /:\/\/|host["']? ?[=:]/i.test(text) ? 'address' : 'if-known'),
+    ...plain.flatMap(word => calls([word], hasHostWord.test(name) || word.includes('.') ? 'if-known' : 'mention')),
+  ]
+  const lacksHost = found.length === 0 && isShort && /^(\w+:\/\/(.*@)?)?(\$|\{\{)/.test(text)
+  return lacksHost ? unreadCalls({ key, place }, 'a variable without a value') : found
+}
+
+/** The hosts of a connection string, or of a value that is known to be an address. */
+function statedIn(text: string, isAddress: boolean): string[] {
+  const named = /(?:^|[; ])(?:host|server|data source)=(?:tcp:)?([\w.-]+)/i.exec(text)
+  if (named !== null) return [named[1].toLowerCase()]
+  if (!isAddress) return []
   // A password may contain separators, so it is cut off before the list is split.
   const [list] = text.slice(text.lastIndexOf('@') + 1).split(/[?;=]/)
   return list
     .split(',')
-    .filter((address, i) => i === 0 || address.includes(':') || !text.includes('='))
-    .map(address => hostAndPort(address.trim().replace(/^tcp\(/, '')).host)
-    .filter(host => /^[a-z][\w.-]*$/.test(host) && !isLocal(host) && !/^(true|false|yes|no|none)$/.test(host))
-    .map(host => ({ host, place, confidential }))
+    .filter((one, i) => i === 0 || one.includes(':') || !text.includes('='))
+    .map(one => hostAndPort(one.trim().replace(/^(tcp\(|dns:\/\/\/)/, '')).host)
 }
 
-/** The hosts in the options of a command: `--name=value` and `--name value`. */
+/** Whatever has the form of an address in any text, outside of users and passwords. */
+function addressesIn(text: string): string[] {
+  const cleaned = text
+    .replace(/(?<=^|:\/\/|[\s,="'])[\w.%-]{0,200}:(?!\/\/)[^\s@/]{0,200}@|(?<=:\/\/)[\w.%-]{1,200}@/g, '@')
+    .replace(/(password|passwd|pwd|secret|token) ?=[^\s;&,]*/gi, '')
+  return [...cleaned.matchAll(address)].map(([, ...hosts]) => hosts.find(host => host !== undefined)!.toLowerCase())
+}
+
+/** The hosts in a file that a unit reads. Such a file also names clients and optional peers, so they are only listed. */
+export const mentionsIn = ({ text, place }: Written): Call[] =>
+  addressesIn(text)
+    .filter(isRemote)
+    .map(host => ({ host, place, strength: 'mention' }))
+
+/** A call to an unknown host, if the name of a variable without a readable value stands for an address. */
+export function unreadCalls({ key, place }: Pick<Written, 'key' | 'place'>, source: string): Call[] {
+  const name = wordsOf(key)
+  return namesHost.test(name) && !notCalled.test(name) ? [{ host: '', place, unread: source }] : []
+}
+
+/** The hosts in a command: in `--name=value`, `--name value` and `NAME=value`, and addresses among its other words. */
 export function callsInCommand(parts: readonly Written[]): Call[] {
-  const all = parts.flatMap(({ text, place }) => text.split(/\s+/).map(word => ({ word, place })))
-  return all.flatMap(({ word, place }, i) => {
-    const option = /^--?([\w.-]+)(?:=(.*))?$/.exec(word)
-    return option === null ? [] : callsIn({ key: option[1], text: option[2] ?? all[i + 1]?.word ?? '', place })
+  const all = parts.flatMap(({ text, place }) =>
+    text.split(/\s+/).map(word => ({ word: word.replace(/^["']|["';]$/g, ''), place })),
+  )
+  return all.flatMap(({ word, place }, i): Call[] => {
+    const setting = /^-{0,2}([\w.-]+)=(.*)$/.exec(word)
+    if (setting !== null) return callsIn({ key: setting[1], text: setting[2], place })
+    const option = /^--?([\w.-]+)$/.exec(all[i - 1]?.word ?? '')
+    // A bare word of a command is no host, even if a workload has that name.
+    return option === null && !word.includes(':') ? [] : callsIn({ key: option?.[1] ?? '', text: word, place })
   })
 }

@@ -37,6 +37,13 @@ export interface Call {
   /** Whether it is declared as a dependency. Other calls are inferred from addresses. */
   readonly declared?: boolean
   readonly soft?: boolean
+  /**
+   * How sure an inferred call is. An `address` is a dependency, and is listed if its host is not in the files. `if-known`
+   * counts only if it is. A `mention` of such a host is listed, but is no dependency.
+   */
+  readonly strength?: 'address' | 'if-known' | 'mention'
+  /** Where the address comes from, if it cannot be read. The host is then empty. */
+  readonly unread?: string
   /** Whether the name comes from a value that may have a password, a part of which could be mistaken for the host. */
   readonly confidential?: boolean
 }

@@ -15,7 +15,7 @@ export async function servicesOf(system: System, sources: readonly Source[], fin
   const services = new Map<string, Field>()
   const seen = new Set<string>()
   for (const source of sources) await add(source)
-  return [...services.values()].filter(({ kind }) => kind !== 'null')
+  return [...services.values()].filter(({ kind }) => kind !== 'null').map(one => passedThrough(one, variables))
 
   async function add(source: Source): Promise<void> {
     if (seen.has(source.file)) return
@@ -56,6 +56,16 @@ export async function servicesOf(system: System, sources: readonly Source[], fin
   }
 }
 
+/** A variable of a container that has no value takes that of the project's variable with its name. */
+function passedThrough(service: Field, variables: ReadonlyMap<string, string>): Field {
+  const filled = (one: Field): Field =>
+    one.kind === 'null' && variables.has(one.key) ? { ...one, kind: 'text', text: variables.get(one.key)! } : one
+  const inner = service.inner.map(field =>
+    field.key === 'environment' ? { ...field, inner: field.inner.map(filled) } : field,
+  )
+  return { ...service, inner }
+}
+
 function declared(document: Field): Field[] {
   const services = at(document, 'services')?.inner ?? (isFirstFormat(document) ? document.inner : [])
   return services.map(service => ({ ...service, inner: service.inner.map(asMap) }))
@@ -67,7 +77,8 @@ function asMap(field: Field): Field {
   if (field.kind === 'map') return field
   const inner = itemsAt(field).map(item => {
     const [key, ...value] = item.text.split('=')
-    return { ...item, key, text: value.join('=') }
+    const kind = field.key === 'environment' && value.length === 0 ? 'null' : item.kind
+    return { ...item, kind, key, text: value.join('=') }
   })
   return { ...field, kind: 'map', inner }
 }

@@ -1,5 +1,5 @@
 import type { Source } from '../../diagnostics/index.js'
-import { callsIn, callsInCommand } from '../addresses.js'
+import { callsIn, callsInCommand, unreadCalls } from '../addresses.js'
 import { type Entry, entry, guess } from '../entry.js'
 import { type Call, type FindFiles, type System, vocabulary } from '../system.js'
 import { count, oneOf, read, taken, takenIfSet } from '../values.js'
@@ -50,6 +50,10 @@ export async function readCompose(system: System, sources: readonly Source[], fi
       ...itemsAt(service, 'networks').map(network => textAt(network, 'ipv4_address')),
       ...links.flatMap(([target, ...alias]) => (target === name ? alias : [])),
     ]
+    const calls = callsOf(service)
+    for (const { host, place, strength } of calls)
+      if (absent.has(host) && !jobs.includes(host) && strength !== 'mention')
+        system.omit(place, `a service refers to \`${host}\`, which is left out`)
     system.units.push({
       section: 'nodes',
       name,
@@ -59,7 +63,7 @@ export async function readCompose(system: System, sources: readonly Source[], fi
       machines: isSwarm ? SWARM_MACHINES : 1,
       image: textAt(service, 'image') || textAt(service, 'build') || textAt(service, 'build', 'context'),
       hosts: hosts.map(host => host.toLowerCase()),
-      calls: callsOf(service).filter(({ host }) => !absent.has(host)),
+      calls: calls.filter(({ host }) => !absent.has(host)),
       settings: [...(replicas.place === undefined ? [] : [replicas]), ...recoveryOf(service, isSwarm)],
       update: updateOf(system, at(service, 'deploy', 'update_config'), Number(replicas.value)),
     })
@@ -95,8 +99,12 @@ function callsOf(service: Field): Call[] {
   return [
     ...itemsAt(service, 'depends_on').map(one => declared(one.key, one)),
     ...itemsAt(service, 'links').map(one => declared(one.text.split(':')[0], one)),
-    ...(network?.text.startsWith('service:') ? [declared(network.text.split(':')[1], network)] : []),
-    ...itemsAt(service, 'environment').flatMap(callsIn),
+    ...(network !== undefined && /^(service|container):/.test(network.text)
+      ? [declared(network.text.split(':')[1], network)]
+      : []),
+    ...itemsAt(service, 'environment').flatMap(one =>
+      one.kind === 'null' ? unreadCalls(one, 'a variable of the shell') : callsIn(one),
+    ),
     ...callsInCommand([...itemsAt(service, 'entrypoint'), ...itemsAt(service, 'command')]),
   ]
 }

@@ -1,10 +1,9 @@
 import { SECOND } from '../../units/index.js'
-import { callsIn, callsInCommand } from '../addresses.js'
 import { atMost, type Entry, entry, guess } from '../entry.js'
-import { type Call, type System, vocabulary } from '../system.js'
+import { type System, vocabulary } from '../system.js'
 import { count, type Form, printTime, read, taken, takenIfSet } from '../values.js'
 import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
-import { type KubeObject, selects } from './objects.js'
+import { selects } from './objects.js'
 
 const GREATEST_THRESHOLD = 1000
 
@@ -44,7 +43,7 @@ function patienceOf(probe: Field): { readonly running: number; readonly starting
 }
 
 /** Init containers that restart are sidecars, and run as long as the pod. */
-const containersOf = (pod: Field): Field[] => [
+export const containersOf = (pod: Field): Field[] => [
   ...itemsAt(pod, 'containers'),
   ...itemsAt(pod, 'initContainers').filter(one => textAt(one, 'restartPolicy') === 'Always'),
 ]
@@ -152,19 +151,4 @@ export function antiAffinityOf(system: System, pod: Field, labels: Field | undef
     }
   }
   return own[0]
-}
-
-/** Hosts in arguments, variables and ConfigMaps. Secrets are not read. */
-export function callsOf(pod: Field, configMaps: readonly KubeObject[]): Call[] {
-  const dataOf = (reference: Field | undefined): Field | undefined =>
-    at(configMaps.find(({ name }) => name === textAt(reference, 'name'))?.body, 'data')
-  return containersOf(pod).flatMap(container => [
-    ...itemsAt(container, 'env').flatMap(variable => {
-      const reference = at(variable, 'valueFrom', 'configMapKeyRef')
-      const value = at(variable, 'value') ?? at(dataOf(reference), textAt(reference, 'key'))
-      return value === undefined ? [] : callsIn({ ...value, key: textAt(variable, 'name') })
-    }),
-    ...itemsAt(container, 'envFrom').flatMap(one => itemsAt(dataOf(at(one, 'configMapRef'))).flatMap(callsIn)),
-    ...callsInCommand([...itemsAt(container, 'command'), ...itemsAt(container, 'args')]),
-  ])
 }

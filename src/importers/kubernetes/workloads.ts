@@ -4,9 +4,10 @@ import { Rejection } from '../place.js'
 import { type System, type Unit, vocabulary } from '../system.js'
 import { type Form, oneOf, takenIfSet } from '../values.js'
 import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { callsOf } from './calls.js'
 import { autoscalerOf, budgetOf, MOST_REPLICAS, replicasOf, strategyOf } from './controllers.js'
 import { beside, hasLabels, type KubeObject, objectsOf, selects } from './objects.js'
-import { antiAffinityOf, callsOf, podSettings, seconds } from './pods.js'
+import { antiAffinityOf, podSettings, seconds } from './pods.js'
 
 const USUAL_NODES = 3
 

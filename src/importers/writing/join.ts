@@ -56,11 +56,14 @@ export function join(system: System): Joined {
   }
   const services = [...new Set([...homes.values(), ...pooled])]
   for (const service of pooled) linkProxy(system, service, homes)
-  // Declared dependencies come first, so that a circle is cut at an inferred one.
-  for (const declared of [true, false])
-    for (const service of services) linkCalls(system, service, members, homes, declared)
+  for (const pass of PASSES) for (const service of services) linkCalls(system, service, members, homes, pass)
   return { members, services }
 }
+
+/** The surest calls come first, so that a circle is cut at the least sure one. */
+const PASSES = ['declared', 'address', 'if-known', 'mention'] as const
+
+const passOf = ({ declared, strength = 'address' }: Call): (typeof PASSES)[number] => (declared ? 'declared' : strength)
 
 /** Units that replace each other: containers of one image whose names differ in a number. */
 function replicaSets(units: readonly Unit[]): { readonly name: string; readonly units: Unit[] }[] {
@@ -90,18 +93,27 @@ function linkCalls(
   service: Service,
   members: Members,
   homes: ReadonlyMap<Unit, Service>,
-  declared: boolean,
+  pass: (typeof PASSES)[number],
 ): void {
   // A proxy needs its pools, not each of their servers.
   const covered = new Set([service, ...service.dependencies.keys()].flatMap(unitsOf))
   for (const unit of unitsOf(service)) {
-    for (const call of unit.calls.filter(one => Boolean(one.declared) === declared)) {
+    for (const call of unit.calls.filter(one => passOf(one) === pass)) {
+      const omit = (text: string): void => system.omit(call.place, `\`${unit.name}\` ${text}`)
+      if (call.unread !== undefined) {
+        system.omit(call.place, `an address may come from ${call.unread}; add its dependency`)
+        continue
+      }
       const targets = targetsOf(system, members, unit, call)
       // The name of a host outside the cluster may be confidential.
-      const host = call.host.includes('.') || call.confidential ? 'a host that' : `\`${call.host}\`, which`
-      if (targets.length === 0) system.omit(call.place, `\`${unit.name}\` refers to ${host} is not in the files`)
+      const host = /[.:]/.test(call.host) || call.confidential ? 'a host that' : `\`${call.host}\`, which`
+      if (targets.length === 0 && (call.declared || call.strength === 'address'))
+        omit(`refers to ${host} is not in the files`)
       const others = targets.filter(one => !covered.has(one)).flatMap(one => homes.get(one) ?? [])
-      for (const target of others) depend(system, service, target, call)
+      for (const target of others) {
+        if (pass === 'mention') omit(`names \`${target.name}\`, but may not depend on it`)
+        else depend(system, service, target, call)
+      }
     }
   }
 }
