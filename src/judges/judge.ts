@@ -26,7 +26,7 @@ export function* judge(history: History, effort: Effort): Work<HistoryResult> {
   const parts = independentParts(effective).map((part): Part => ({ operations: part, end: 'steps', settled: 0 }))
   yield* decide(history, parts, effort)
   const broken = parts.filter(({ end }) => end === 'none')
-  const verdict = broken.length > 0 ? 'fail' : parts.every(({ end }) => end === 'found') ? 'pass' : 'unknown'
+  const isDecided = parts.every(({ end }) => end === 'found')
   const { impasse, bracket } = yield* firstFailure(history, broken, effort)
   const line = (at: number): number => lineAt(history.source, at) + 1
   const failure = impasse === null ? null : yield* explain(history, impasse, effort)
@@ -35,13 +35,16 @@ export function* judge(history: History, effort: Effort): Work<HistoryResult> {
   const answered = operations.filter(isRequired)
   const failed = operations.filter(({ exchange }) => exchange.failed).length
   const blind = !answered.some(({ actions }) => actions.some(observes))
+  // A history of writes alone is a choice of its author. If no read was answered, the system did not work.
+  const isVoid = blind && (answered.length === 0 || operations.some(triesToObserve))
+  const verdict = broken.length > 0 ? 'fail' : isDecided && !isVoid ? 'pass' : 'unknown'
   return {
     format: 'nines.history/1',
     file: history.source.file,
     model,
     inferred,
     verdict,
-    limit: verdict === 'pass' || failure !== null ? null : (effort.stopped ?? 'memory'),
+    limit: isDecided || failure !== null ? null : (effort.stopped ?? 'memory'),
     operations: { ok: answered.length, failed, unanswered: operations.length - answered.length - failed },
     processes: new Set(operations.map(({ exchange }) => exchange.call.process)).size,
     keys: { passed: keys('found'), failed: keys('none'), undecided: keys('steps', 'memory', 'stopped') },
@@ -55,6 +58,10 @@ export function* judge(history: History, effort: Effort): Work<HistoryResult> {
     ],
   }
 }
+
+/** A read without an answer has no actions. */
+const triesToObserve = ({ actions }: Operation): boolean =>
+  actions.length === 0 || actions.some(action => observes(action) || action.verb === 'discard')
 
 /** Searches the parts in rounds of growing length, so that a hard key does not hide the failure of another. */
 function* decide(history: History, parts: readonly Part[], effort: Effort): Work<void> {

@@ -80,10 +80,12 @@ describe.each(KINDS)('%s', kind => {
       const events = small(random, kind)
       const all = timed(events)
       const line = bruteForce(kind, all)
-      const { verdict, failure, keys } = judgeHistory(events, options)
-      expect(verdict, JSON.stringify(events)).toBe(line === Infinity ? 'pass' : 'fail')
+      const { verdict, failure, keys, notes } = judgeHistory(events, options)
+      const isBlind = notes.some(note => note.includes('cannot fail'))
+      const allowed = line !== Infinity ? ['fail'] : isBlind ? ['pass', 'unknown'] : ['pass']
+      expect(allowed, JSON.stringify(events)).toContain(verdict)
       expect(passesFewestFirst(events, options), JSON.stringify(events)).toBe(line === Infinity)
-      if (verdict === 'pass') continue
+      if (line === Infinity) continue
       failures++
       expect(failure!.operation.returnLine, JSON.stringify(events)).toBe(line)
       if (keys.passed + keys.failed === 1) checkExplanation(kind, all, failure!)

@@ -139,7 +139,7 @@ describe('broken histories', () => {
 
   it.each(pages.filter(({ code }) => code.startsWith('H')))('$code has true examples', ({ code, wrong, right }) => {
     expect(() => judgeHistory(wrong!.text)).toThrow(code)
-    expect(judgeHistory(right!.text).verdict).toBe('pass')
+    expect(judgeHistory(right!.text)).toMatchObject({ failure: null, limit: null })
   })
 
   it('gives a verdict or a diagnostic for any operations, and for damaged text', () => {

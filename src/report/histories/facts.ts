@@ -48,7 +48,7 @@ export function conclusion(judged: Judged): string {
   const { verdict, failure, limit, model, inferred } = judged
   const as = `as ${model}${inferred ? ' (inferred)' : ''}`
   if (failure !== null) return `not linearizable ${as}, line ${endOf(failure.operation)}`
-  if (limit === null) return `linearizable ${as}`
+  if (limit === null) return verdict === 'pass' ? `linearizable ${as}` : `undecided ${as}: no read was answered`
   return `${verdict === 'fail' ? `not linearizable ${as}, place unknown` : `undecided ${as}`}: ${LIMITS[limit]}`
 }
 
