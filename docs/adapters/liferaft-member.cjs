@@ -20,6 +20,8 @@ class Member {
   constructor(host) {
     const { config, self } = host
     this.host = host
+    // A member without this function is checked as an election, not as a store.
+    if (config.commands === 'none') this.request = undefined
     this.store = new Store(host)
     this.raft = new IndexedRaft(addressOf(self), {
       heartbeat: config.heartbeat / 1000,
@@ -44,7 +46,6 @@ class Member {
   async request(command, request) {
     const { host, raft } = this
     const { commands } = host.config
-    if (commands === 'none') return host.reply(request, { kind: 'refused', why: 'the setting `commands` is `none`' })
     if (raft.state !== Raft.LEADER) return host.reply(request, { kind: 'redirect', redirect: this.status().leader })
     if (commands === 'serial' && this.saving) return host.reply(request, { kind: 'busy' })
     this.waiting.add(request)

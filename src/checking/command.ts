@@ -34,7 +34,7 @@ export function searchCommand(
     ...option('service', services.length > 1 ? services[of.service].id : undefined),
     ...option('strategy', options.strategy),
     ...option('depth', options.depth),
-    ...(scope === undefined ? [...option('seed', options.seed ?? seed), ...option('runs', runs)] : []),
+    ...(options.strategy !== 'exhaustive' ? [...option('seed', options.seed ?? seed), ...option('runs', runs)] : []),
     ...option('scope', bounds.map(bound => bound.join('=')).join() || undefined),
     ...(options.symmetry === false ? ['--no-symmetry'] : []),
     ...option('faults', of.faults?.join()),

@@ -5,11 +5,11 @@ import type { Scenario, Service } from '../scenario/index.js'
 import { SECOND } from '../units/index.js'
 import { CheckError } from './check-error.js'
 import { shown } from './host/contract.js'
-import { guarded } from './host/guard.js'
+import { guarded, watchThisThread } from './host/guard.js'
 import { mutantNamed } from './mutants.js'
 import { chooseProperties } from './properties/choice.js'
 import { type FaultKind, faultKinds, plainSubject, type Subject } from './subject.js'
-import { auditedSurvey } from './survey.js'
+import { auditedSurvey, habitsOf } from './survey.js'
 
 /** What to check, as plain data that worker threads receive. */
 export interface Target {
@@ -33,22 +33,25 @@ export interface Prepared extends Subject {
 
 /** @throws CheckError for unknown names, and for a protocol that breaks the contract without any fault */
 export function prepare(target: Target): Prepared {
+  const service = target.scenario.services[target.service]
+  if (service.redundancy.kind === 'own') watchThisThread()
   return guarded(() => {
-    const service = target.scenario.services[target.service]
     let subject = bare(target.scenario, service)
     const seen = [...auditedSurvey(subject, true).waits]
     subject = timed(subject, seen)
-    // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
-    for (let round = 0, before = ''; round < 3 && before !== `${subject.tick} ${subject.patience}`; round++) {
-      before = `${subject.tick} ${subject.patience}`
-      const { habits, waits } = auditedSurvey(subject, false)
-      seen.push(...waits)
-      subject = { ...timed(subject, seen), habits }
-    }
     const { redundancy } = service
-    const invariants =
-      subject.traits.invariants?.(subject.config) ??
-      Object.entries((redundancy.kind === 'own' && ownProtocol(redundancy.name)?.invariants) || {})
+    const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name) : undefined
+    // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
+    for (let round = 1, isLast = false; !isLast; round++) {
+      const before = subject
+      const found = auditedSurvey(before, false)
+      seen.push(...found.waits)
+      subject = timed(before, seen)
+      isLast = round === 3 || (subject.tick === before.tick && subject.patience === before.patience)
+      const habits = isLast ? habitsOf(before, found, own?.traits?.keepsLog) : { ...before.habits, pace: found.pace }
+      subject = { ...subject, habits }
+    }
+    const invariants = subject.traits.invariants?.(subject.config) ?? Object.entries(own?.invariants ?? {})
     const exclusive = target.scenario.expectations.some(
       ({ metric, subject }) => metric === 'two-at-once' && subject === service.id,
     )
@@ -150,6 +153,10 @@ function chooseFaults(
     const reason = reasons[kind] || useless[kind]
     if (!reason) faults.add(kind)
     else if (reasons[kind] || asked !== undefined) spared.set(kind, reason)
+  }
+  if (faults.size === 0 && spared.size > 0 && asked !== undefined) {
+    const [[kind, reason]] = spared
+    throw new CheckError(`\`${kind}\` cannot be injected: ${reason}`, 'select other faults, or none')
   }
   return { faults, spared }
 }

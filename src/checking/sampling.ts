@@ -1,13 +1,38 @@
+import type { Answer } from './answer.js'
 import { CheckError } from './check-error.js'
 import { audit, DETERMINISM } from './host/audit.js'
 import { guarded } from './host/guard.js'
 import { CONTRACT, type Violation } from './host/step.js'
+import { prepare } from './prepare.js'
 import { execute, type Recipe } from './search/run.js'
-import type { Search } from './search/search.js'
+import { Search, type SearchOptions } from './search/search.js'
 import { type Case, type Finding, shortened } from './story/counterexample.js'
 import type { Story } from './story/player.js'
-import { losesMessages, type Subject } from './subject.js'
+import { faultKinds, losesMessages, type Subject } from './subject.js'
 import type { Resumption, Work } from './work.js'
+
+/** Searches runs with random faults. */
+export function* sampled(of: Case, options: SearchOptions): Work<Answer> {
+  const subject = prepare(of)
+  const search = new Search(options)
+  let end: Resumption['end'] = null
+  while (!search.isOver && end === null) end = yield* advance(of, subject, search, search.runs === 0)
+  const { runs, steps, visits, lastNew, overlaps, events } = search
+  const faults = Object.fromEntries([...subject.faults].map(kind => [kind, search.faults[faultKinds.indexOf(kind)]]))
+  return {
+    subject,
+    explored: { runs, steps, states: visits.size, lastNew, faults },
+    finding: search.failure && (yield* findingOf(of, subject, search.failure)),
+    events,
+    isComplete: end !== 'interrupt',
+    notes: [
+      end === 'interrupt' && 'the search was interrupted',
+      overlaps > 0 &&
+        `two members served at once in ${overlaps} of the runs; if that is a bug, check the property one-at-a-time`,
+      ...[...subject.spared].map(([kind, reason]) => `no ${kind} was injected: ${reason}`),
+    ],
+  }
+}
 
 /** Does the next batch of runs of a search. */
 export function* advance(

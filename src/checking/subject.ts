@@ -18,11 +18,18 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number]
 
-/** What a protocol did in a run without faults. It must do the same after faults have ended. */
+/** What a protocol must do for its clients after faults have ended, and how it behaves without faults. */
 export interface Habits {
+  /** It shows a sign of being a store, whether or not it works as one. */
+  readonly isStore: boolean
+  /** Its state or its disk depends on the values that clients write. */
+  readonly keepsValues: boolean
+  /** False if it states that it has no reads of written values. */
+  readonly offersReads: boolean
   readonly answersWrites: boolean
-  /** A read returned the value of a write. */
   readonly answersReads: boolean
+  /** For a store that does not work even without faults: how its author can state that this is intended. */
+  readonly help?: string
   /** By member: whether it applied a write. */
   readonly applies: readonly boolean[]
   /** Steps within one `patience`. A protocol that polls often and waits long needs longer runs. */
@@ -78,7 +85,16 @@ export function plainSubject(
     faults: new Set(),
     properties: new Set(),
     invariants: [],
-    habits: { answersWrites: false, answersReads: false, applies: [], pace: 0, term: 0 },
+    habits: {
+      isStore: false,
+      keepsValues: false,
+      offersReads: false,
+      answersWrites: false,
+      answersReads: false,
+      applies: [],
+      pace: 0,
+      term: 0,
+    },
     opensSession: traits.opensCheckedSession ?? traits.opensSession,
     patience: 1,
     longestWait: 1,

@@ -1,6 +1,7 @@
 import type { Tinypool } from 'tinypool'
 import { ownProtocol, ownProtocolNames } from '../protocols/index.js'
 import { CheckError } from './check-error.js'
+import { watchWorkers } from './host/guard.js'
 import { type Outcome, outcomesOf } from './search/run.js'
 import type { Task, WorkerData } from './search-worker.js'
 import { type Batch, hasFailure, type Resumption, type Work } from './work.js'
@@ -47,6 +48,7 @@ export class Team {
 
   async close(): Promise<void> {
     await this.#pool?.destroy()
+    watchWorkers(0)
   }
 
   #end(): Resumption['end'] {
@@ -65,7 +67,8 @@ export class Team {
         const chunk = next++
         try {
           // An error would lose its class between threads. The main thread meets it again.
-          done[chunk] = (await run({ target, recipes: chunks[chunk] })) ?? outcomesOf(subject, chunks[chunk])
+          const outcomes = await run({ target, recipes: chunks[chunk] })
+          if (!done.slice(0, chunk).some(isLast)) done[chunk] = outcomes ?? outcomesOf(subject, chunks[chunk])
         } catch (error) {
           if (!(error instanceof CheckError)) throw error
           done[chunk] = error
@@ -90,7 +93,7 @@ export class Team {
       minThreads: threads,
       maxThreads: threads,
       concurrentTasksPerWorker: 2,
-      workerData: { modules } satisfies WorkerData,
+      workerData: { modules, boards: watchWorkers(threads) } satisfies WorkerData,
     })
     // If the pool is closed first, or cannot load a module, the main thread does all runs.
     this.#pool.run(null, { name: 'ready' }).then(

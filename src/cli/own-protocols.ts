@@ -13,17 +13,23 @@ const HELP = 'docs/own-protocol.md describes what a module must export'
 
 /**
  * Loads the modules named by `--protocol`, so that scenarios can use their protocols. Only the command line names code,
- * because a scenario is data.
+ * because a scenario is data. `checks` is true for `nines check`, which also watches the code of the modules.
  *
  * @throws CliExit when a module cannot be loaded or is not a protocol
  */
-export async function adoptProtocols(world: World, files: readonly string[]): Promise<void> {
+export async function adoptProtocols(world: World, files: readonly string[], checks = false): Promise<void> {
+  const checking = checks ? await import('../checking/index.js') : null
+  checking?.watchThisThread()
   for (const file of files) {
     const bytes = await readBytes(world, file, MOST_BYTES)
     const url = pathToFileURL(resolve(file)).href
     const source = { file, url, digest: createHash('sha256').update(bytes).digest('hex') }
-    const own = readOwnProtocol(await load(world, file, url), source)
+    const loading = (): ReturnType<typeof load> => load(world, file, url)
+    const exported = await (checking?.watched(`${file}: loading the module`, loading) ?? loading())
+    const own = readOwnProtocol(exported, source)
     if (typeof own === 'string') throw usageError(world, `${file} is not a protocol: ${own}`, HELP)
+    const misspelt = checking?.misspeltExport(exported)
+    if (misspelt) throw usageError(world, `${file}: ${misspelt}`, 'docs/check.md describes these exports')
     const wrong = wrongDefault(own)
     if (wrong !== null) {
       throw usageError(world, `${file}: the default of setting \`${wrong}\` must be a ${own.settings[wrong].is}`, HELP)

@@ -99,7 +99,7 @@ function commandLine(world: World, report: Report): Command {
     const modules: readonly string[] = program.opts().protocol
     if (modules.length === 0) return
     const { adoptProtocols } = await import('./own-protocols.js')
-    await adoptProtocols(world, modules)
+    await adoptProtocols(world, modules, command.name() === 'check')
   })
   addRun(program, world, report, color)
   addSolve(program, world, report, color)

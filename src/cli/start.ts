@@ -15,6 +15,22 @@ export async function start(): Promise<void> {
       process.exitCode = EXIT.usage
     } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) process.exitCode = EXIT.usage
   })
-  code = await main(process.argv.slice(2), { ...machine(), stdout, stderr })
+  const world = { ...machine(), stdout, stderr }
+  let hasModules = false
+  const module: typeof world.module = url => {
+    hasModules = true
+    return world.module(url)
+  }
+  code = await main(process.argv.slice(2), { ...world, module })
   process.exitCode = code
+  if (hasModules) await leave(code)
+}
+
+/** Milliseconds after which timers, sockets and threads that a user's module left open no longer hold the process. */
+const LINGER = 500
+
+async function leave(code: number): Promise<void> {
+  for (const stream of [process.stdout, process.stderr]) await new Promise(resolve => stream.write('', resolve))
+  if (code === EXIT.usage) (await import('../checking/index.js')).exitIfStuck(code)
+  setTimeout(() => process.exit(), LINGER).unref()
 }

@@ -294,7 +294,7 @@ export interface Traits<C> {
   readonly opensCheckedSession?: Plain
   /** Lets exhaustive search skip states that differ only by the numbers of members. */
   readonly symmetry?: Symmetry<C>
-  /** Properties that a preset lacks by design, with the reason. `nines check` tests them only on request. */
+  /** Properties that the protocol lacks by design, with the reason. `nines check` tests them only on request. */
   readonly unclaimed?: { readonly [property: string]: string }
   /** Further conditions of a preset that `nines check` tests. */
   invariants?(config: C): readonly (readonly [name: string, holds: Invariant<unknown, unknown>])[]

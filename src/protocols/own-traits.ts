@@ -15,7 +15,7 @@ export const ownTraits: Traits<unknown> = {
 type Kind = 'string' | 'boolean' | 'function' | 'object'
 
 /** What `typeof` says of each trait. */
-const kinds: { readonly [name in Exclude<keyof Traits<unknown>, 'unclaimed' | 'invariants'>]: Kind } = {
+const kinds: { readonly [name in Exclude<keyof Traits<unknown>, 'invariants'>]: Kind } = {
   round: 'string',
   hasLeader: 'boolean',
   keepsLog: 'boolean',
@@ -31,6 +31,7 @@ const kinds: { readonly [name in Exclude<keyof Traits<unknown>, 'unclaimed' | 'i
   staleReads: 'boolean',
   opensCheckedSession: 'object',
   symmetry: 'object',
+  unclaimed: 'object',
 }
 
 /** What is wrong with the `traits` of a module, in a sentence; null when they can be used. */

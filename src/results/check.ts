@@ -23,7 +23,7 @@ export interface CheckResult {
   readonly strategy: 'random' | 'pct' | 'guided' | 'exhaustive' | 'replay'
   /** Seed of the search. */
   readonly seed: string
-  /** `unknown` after an interrupt, and for an exhaustive search that reached a limit. */
+  /** `unknown` after an interrupt, at a limit of an exhaustive search, and if no selected fault occurred. */
   readonly verdict: Verdict
   /** Built-in properties, then invariants. */
   readonly properties: readonly CheckedProperty[]
@@ -48,10 +48,12 @@ export interface CheckedProperty {
   readonly outcome: 'holds' | 'broken' | 'skipped'
   /** What it requires, or why it was skipped. */
   readonly text: string
+  /** False if it is skipped because no run could have broken it; else absent. */
+  readonly exercised?: false
 }
 
 export interface Explored {
-  /** Runs up to the first failure; 0 in an exhaustive search. */
+  /** Runs up to the first failure; 0 in an exhaustive search. A replay counts the runs of its search too. */
   readonly runs: number
   /** Steps of members. */
   readonly steps: number

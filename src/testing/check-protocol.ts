@@ -9,6 +9,7 @@ import {
   check,
   type FaultKind,
   finish,
+  misspeltExport,
   replayCommand,
 } from '../checking/index.js'
 import { renderText } from '../diagnostics/index.js'
@@ -54,7 +55,7 @@ export interface CheckProtocolOptions<C, S>
   readonly module?: string
 }
 
-/** A property broke, or an exhaustive search did not finish. The message is the report. */
+/** A property broke, or the verdict is `unknown`. The message is the report. */
 export class CheckFailure extends Error {
   readonly #result: CheckResult
 
@@ -90,7 +91,10 @@ const rules = {
   service: text,
   faults: names,
   properties: names,
-  invariants: ['an object of functions', given => typeof given === 'object'],
+  invariants: [
+    'an object of functions',
+    given => typeof given === 'object' && !(given instanceof Map || given instanceof Set),
+  ],
   budget: counts(1, 'runs'),
   story: text,
   module: text,
@@ -118,6 +122,10 @@ export function checkProtocol<C, S, M>(
   const source = { file: options.module ?? `${exported.protocol?.name}.mjs`, url: '', digest: '' }
   const own = readOwnProtocol({ ...exported, invariants: { ...exported.invariants, ...options.invariants } }, source)
   if (typeof own === 'string') throw new TypeError(`the first argument is not a protocol: ${own}`)
+  const misspelt = misspeltExport(
+    'protocol' in protocol ? { ...exported } : { ...exported, invariants: options.invariants },
+  )
+  if (misspelt !== null) throw new TypeError(misspelt)
   adoptProtocol(own)
   try {
     const [file, of] = caseOf(own, options as CheckProtocolOptions<unknown, unknown>)

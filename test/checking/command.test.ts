@@ -39,11 +39,51 @@ describe('a story as a regression test', () => {
       out: '',
       err: expect.stringMatching(/S243.*lock.story.yaml:\d+:7.*--refit/s),
     })
-    expect((await check('lock.story.yaml --protocol right.mjs --refit')).code).toBe(0)
+    expect((await check('lock.story.yaml --protocol right.mjs --refit --runs 20')).code).toBe(0)
     expect(files['lock.story.yaml']).toMatch(/^# My comment.*optional: true/s)
-    expect((await check('lock.story.yaml --protocol right.mjs')).code).toBe(0)
+    expect((await check('lock.story.yaml --protocol right.mjs --runs 20')).code).toBe(0)
     expect((await check('lock.story.yaml --protocol wrong.mjs')).code).toBe(1)
     expect((await check('lock.yaml --protocol right.mjs --runs 100')).code).toBe(0)
+  })
+
+  describe('of a bug that is still there', async () => {
+    const wrong = example('lock-server.mjs')
+    const write = "if (input.kind === 'start') out.persist(state.token, [{ kind: 'put', key: 'up', value: true }])"
+    const changes = {
+      period: wrong.replace("default: '3s'", "default: '4s'"),
+      words: wrong.replace('`grant ${', '`lease number ${').replace(": 'acquire'),", ": 'ask'),"),
+      disk: wrong.replace(/^function serve\(.*$/m, `$&\n${write}`),
+    }
+    const found = project()
+    await found.check('lock.yaml --protocol wrong.mjs')
+    const story = found.files['lock.story.yaml']
+    const changed = async (source, text) => {
+      const { files, check } = project({ 'lock.story.yaml': text })
+      const options = { modules: { 'wrong.mjs': await moduleOf(source) } }
+      return { files, check: line => check(`${line} --protocol wrong.mjs`, options) }
+    }
+
+    // One run of the search does not find this bug, so a variation of the story must.
+    it.each(Object.keys(changes))('is not refitted after a change of the %s', async name => {
+      const { files, check } = await changed(changes[name], story)
+      expect(changes[name]).not.toBe(wrong)
+      expect(await check('lock.story.yaml --refit --runs 1')).toMatchObject({
+        code: 1,
+        out: expect.stringContaining('nines check lock-2.story.yaml'),
+      })
+      expect(files['lock.story.yaml']).toBe(story)
+      expect((await check('lock-2.story.yaml')).code).toBe(1)
+    })
+
+    it('fails although its steps are optional', async () => {
+      const { check } = await changed(changes.period, story.replace(/^( +- \{ at: .*) \}$/gm, '$1, optional: true }'))
+      expect((await check('lock.story.yaml --runs 1')).code).toBe(1)
+    })
+
+    it('fails if only a search shows the bug', async () => {
+      const { check } = await changed(wrong, story.replace(/^ +- .*receive.*\n|^ +- .*sync.*\n/gm, ''))
+      expect((await check('lock.story.yaml')).code).toBe(1)
+    })
   })
 
   it('does not replace another story', async () => {
@@ -130,7 +170,7 @@ describe('nines check', () => {
     ['raft.yaml --strategy exhaustive --scope width=3', 'The bounds are'],
     ['raft.yaml --refit', 'without a schedule'],
     ['lock.yaml --protocol right.mjs --strategy exhaustive', 'depends on clocks'],
-    ['lock.yaml --protocol right.mjs --properties durability', 'applies no commands'],
+    ['lock.yaml --protocol right.mjs --properties durability --runs 5', 'applies no commands'],
     ['plain.yaml', 'has a protocol to check'],
   ])('refuses %s', async (line, message) => {
     const { check } = project({ 'plain.yaml': group('raft').replace(', protocol: raft', '') })

@@ -46,7 +46,8 @@ describe.each(services)('the correct protocol of $id', ({ service }) => {
 describe('Raft with the ways of etcd', () => {
   it('elects no member that is two changes behind', () => {
     expect(
-      checked(caseOf(readFileSync(new URL('two-changes-behind.story.yaml', import.meta.url), 'utf8'))).verdict,
+      checked(caseOf(readFileSync(new URL('two-changes-behind.story.yaml', import.meta.url), 'utf8')), { runs: 1 })
+        .verdict,
     ).toBe('pass')
   })
 

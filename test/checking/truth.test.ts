@@ -38,7 +38,8 @@ describe('exhaustive search', () => {
 
   it('saves almost 3! by the symmetry of Raft', () => {
     const [all, few] = [false, true].map(symmetry => raft({ scope: { depth: 7 }, symmetry }))
-    expect([all.verdict, few.verdict, few.explored.depth]).toEqual(['pass', 'pass', 7])
+    // No member serves after seven steps, so no property is exercised.
+    expect([all.verdict, few.verdict, few.explored.depth]).toEqual(['unknown', 'unknown', 7])
     expect(all.explored.states / few.explored.states).toBeGreaterThan(5.5)
     expect(all.explored.states / few.explored.states).toBeLessThanOrEqual(6)
   })

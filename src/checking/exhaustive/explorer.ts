@@ -7,7 +7,8 @@ import { mayCrash, obstacle } from '../host/obstacle.js'
 import { type Step, stepOf, type Violation } from '../host/step.js'
 import type { Ledger } from '../properties/ledger.js'
 import { Monitor } from '../properties/monitor.js'
-import { Player, type Story } from '../story/player.js'
+import { settle } from '../search/settle.js'
+import { Player, type Setting, type Story } from '../story/player.js'
 import type { Subject } from '../subject.js'
 import { Catalogue } from './catalogue.js'
 import { type Move, Moves } from './moves.js'
@@ -27,6 +28,8 @@ export class Explorer {
   /** All runs of up to so many steps are checked. */
   depth = 0
   steps = 0
+  /** The events that exercise properties. */
+  events = 0
   /** The bounds of the scope that left out a state. */
   readonly cuts = new Set<'terms' | 'depth'>()
   failure: { readonly violation: Violation; readonly path: readonly Step[] } | null = null
@@ -42,6 +45,10 @@ export class Explorer {
   /** By ledger and move: the next ledger, or the property that the move breaks. */
   readonly #entries: Map<number, number | Violation>[] = []
   readonly #plainMoves: (readonly Move[])[] = []
+  /** States that follow an acknowledgement or a later crash, and wait for `recover`. */
+  readonly atRisk: number[] = []
+  /** The same without their messages, which a recovery does not get. */
+  readonly #risks = new ListSet()
   #next = 0
   #levelEnd = 1
 
@@ -58,6 +65,7 @@ export class Explorer {
     const monitor = new Monitor(subject)
     const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
     host.start()
+    this.events = monitor.events
     if (monitor.violation !== null) this.failure = { violation: monitor.violation, path: [] }
     else
       this.#add(
@@ -103,11 +111,34 @@ export class Explorer {
 
   /** The failing run with times. */
   story(): Story {
-    const subject = this.#subject
-    const setting = { drift: subject.names.map(() => 0), draws: [], lateTimers: true, loses: true }
-    const player = new Player(subject, setting)
+    const { path, violation } = this.failure!
+    const host = this.#play(path)?.host
+    if (host !== undefined) return { ...this.#setting, draws: host.draws, steps: host.steps }
+    throw new CheckError(
+      `exhaustive search broke \`${violation.property}\` by steps that cannot happen once time passes`,
+      'use another --strategy',
+    )
+  }
+
+  /** Lets time pass without faults from one state. A lost write is one that never returns, which no single state shows. */
+  recover(state: number): void {
+    const path = this.#pathTo(state)
+    const player = this.#play(path)
+    if (player === null) return
+    settle(player.host, player.monitor, true)
+    const { violation } = player.monitor
+    if (violation !== null) this.failure ??= { violation, path }
+  }
+
+  get #setting(): Setting {
+    return { drift: this.#subject.names.map(() => 0), draws: [], lateTimers: true, loses: true }
+  }
+
+  /** Null if the steps cannot happen once time passes. */
+  #play(path: readonly Step[]): Player | null {
+    const player = new Player(this.#subject, this.#setting)
     const { host } = player
-    for (const given of this.failure!.path) {
+    for (const given of path) {
       const step = stepOf(given.kind, given.member, given)
       const member = host.members[step.member]
       const timer = step.kind === 'timer' ? timerOf(member, step.text) : undefined
@@ -118,15 +149,10 @@ export class Explorer {
           ? []
           : player.sentOn(step.peer, step.member).filter(({ message }) => JSON.stringify(message) === text)
       step.envelope = like.find(({ deliveries }) => deliveries === 0) ?? like[0] ?? null
-      if ((step.kind === 'receive' && step.envelope === null) || obstacle(host, step, at) !== null) {
-        throw new CheckError(
-          `exhaustive search broke \`${this.failure!.violation.property}\` by steps that cannot happen once time passes`,
-          'use another --strategy',
-        )
-      }
+      if ((step.kind === 'receive' && step.envelope === null) || obstacle(host, step, at) !== null) return null
       player.perform(step, at, given.draws)
     }
-    return { ...setting, draws: host.draws, steps: host.steps }
+    return player
   }
 
   #expand(state: readonly number[]): void {
@@ -195,10 +221,22 @@ export class Explorer {
     next[MEMBERS + m] = move.local
     if (counter >= 0) next[counter] += 1
     for (const letter of move.sent) insert(next, MEMBERS + members.length, letter)
-    if (!this.#add(next, move.id) || (!serves && this.#subject.invariants.length === 0)) return
+    if (!this.#add(next, move.id)) return
+    if (this.#risksWrite(move, ledger) && this.#risks.add(next.slice(0, MEMBERS + members.length)))
+      this.atRisk.push(this.states - 1)
+    if (!serves && this.#subject.invariants.length === 0) return
     const monitor = new Monitor(this.#subject)
     monitor.look(members.with(m, moved), m, 0)
     if (monitor.violation !== null) this.#fail(monitor.violation, move)
+  }
+
+  #risksWrite({ step, observations }: Move, ledger: number): boolean {
+    const { properties, habits } = this.#subject
+    if (!habits.isStore || !properties.has('durability')) return false
+    if (step.kind !== 'crash' && !observations.some(({ kind }) => kind === 'replied')) return false
+    return this.#ledgers.values[ledger].values.some(
+      written => written?.acknowledged && (step.kind === 'crash' || !written.applied),
+    )
   }
 
   #enter(ledger: number, move: Move, { status }: Member): number | Violation {
@@ -207,6 +245,7 @@ export class Explorer {
       const monitor = new Monitor(this.#subject, this.#ledgers.copyOf(ledger))
       for (const observation of move.observations) monitor.observe(observation)
       if (status?.serving) monitor.servesIn(status.term, move.step.member)
+      this.events |= monitor.events
       known.set(move.id, monitor.violation ?? this.#ledgers.idOf(monitor.ledger))
     }
     return known.get(move.id)!
@@ -220,9 +259,13 @@ export class Explorer {
   }
 
   #fail(violation: Violation, last: Move): void {
-    const path = [last.step]
-    for (let index = this.#next; index > 0; index = this.#origins.at(index)[0])
+    this.failure = { violation, path: [...this.#pathTo(this.#next), last.step] }
+  }
+
+  #pathTo(state: number): Step[] {
+    const path: Step[] = []
+    for (let index = state; index > 0; index = this.#origins.at(index)[0])
       path.push(this.moves.all[this.#origins.at(index)[1]].step)
-    this.failure = { violation, path: path.reverse() }
+    return path.reverse()
   }
 }

@@ -1,6 +1,7 @@
 import type { AnyProtocol, Effects } from '../../protocols/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
+import { activity } from './guard.js'
 
 const COPY = 'copy it first, for example with structuredClone'
 const MOST_DEPTH = 200
@@ -66,6 +67,7 @@ function audited(protocol: AnyProtocol, digests: number[]): AnyProtocol {
         '`step` returned a new state, which the host ignores',
         'change the state that `step` is given',
       )
+    activity.calls(': `status`')
     const digest = digestOf(JSON.stringify([calls, protocol.status(config, state), protocol.opaque === true || state]))
     if ((digests[steps++] ??= digest) !== digest) {
       throw new CheckError('the protocol is not deterministic: the same inputs had another result before', DETERMINISM)

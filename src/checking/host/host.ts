@@ -202,11 +202,16 @@ export class Host implements Surroundings {
     try {
       for (;;) {
         activity.begin(subject.names, m, input)
-        if (input.kind === 'start') member.state = protocol.init(config, m, storedOf(subject, member))
+        if (input.kind === 'start') {
+          activity.calls(': `init`')
+          member.state = protocol.init(config, m, storedOf(subject, member))
+          activity.calls()
+        }
         protocol.step(config, member.state, input, this.#effects[m])
         if (this.#clockReads-- === 0) break
         input = { kind: 'clock', reading: Math.round(this.now * member.rate) + member.offset }
       }
+      activity.calls(': `status`')
       member.status = requireStatus(protocol.status(config, member.state), this.members.length)
     } catch (error) {
       if (isTooSlow(error)) throw error
@@ -303,6 +308,7 @@ function describe({ protocol, module }: Subject, message: unknown): string {
   const help = 'return one short line for every message'
   let text: unknown
   try {
+    activity.calls(': `describe`')
     text = protocol.describe(message)
   } catch (error) {
     throw new CheckError(`\`describe\` threw ${thrown(error, module)} for the message ${shown(message)}`, help)

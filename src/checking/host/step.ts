@@ -1,4 +1,4 @@
-import type { Plain } from '../../protocols/index.js'
+import type { Plain, Reply } from '../../protocols/index.js'
 import type { ScheduleStep, StepKind } from '../../scenario/index.js'
 
 /** A message that was sent. */
@@ -82,6 +82,14 @@ export interface Violation {
 
 /** The property that a protocol breaks when it throws or misuses its host. It is always checked. */
 export const CONTRACT = 'contract'
+
+const NO_FUNCTION = 'the binding has no function'
+
+/** The answer of an adapter to a kind of request that its binding does not take. */
+export const unsupported = (name: string): Reply => ({ kind: 'refused', why: `${NO_FUNCTION} \`${name}\`` })
+
+export const isUnsupported = (reply: Reply | null): boolean =>
+  reply?.kind === 'refused' && String(reply.why).startsWith(NO_FUNCTION)
 
 /** The key that clients write and read. */
 export const KEY = 'x'

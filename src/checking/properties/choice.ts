@@ -19,14 +19,14 @@ interface Choice extends Pick<Subject, 'properties' | 'invariants'> {
 
 /**
  * The properties that were asked for, or else all that the protocol claims. `exclusive`: the scenario expects that two
- * members never serve at once.
+ * members never serve at once. What a protocol does in a run has no part in this choice.
  */
 export function chooseProperties(
   subject: Subject,
   { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
   exclusive: boolean,
 ): Choice {
-  const { protocol, traits, habits, budget, invariants } = subject
+  const { protocol, traits, budget, invariants } = subject
   const own = invariants.map(([name]) => name)
   const taken = own.find(name => builtInProperties.has(name) || name === CONTRACT || name === '')
   if (taken !== undefined)
@@ -36,18 +36,22 @@ export function chooseProperties(
   const unknown = named.find(name => !all.includes(name))
   if (unknown !== undefined)
     throw new CheckError(`there is no property \`${unknown}\``, `use some of ${all.join(', ')}`)
+  const stray = Object.entries(traits.unclaimed ?? {}).find(
+    ([name, reason]) => !builtInProperties.has(name) || typeof reason !== 'string' || reason === '',
+  )
+  if (stray !== undefined)
+    throw new CheckError(
+      `the trait \`unclaimed\` has a wrong entry \`${stray[0]}\``,
+      "give built-in properties with reasons, such as { linearizable: 'it has no reads' }",
+    )
 
   const leaderless = (protocol.leaders === 'several' || !traits.hasLeader) && 'the protocol has no single leader'
-  const logless = !habits.applies.includes(true) && 'the protocol applies no commands'
   const once = decidesOnce(subject) && 'the protocol decides only one value'
   const impossible = new Map<string, string | false>([
     ['one-leader', leaderless],
     ['one-at-a-time', leaderless],
-    ['agreement', logless],
-    ['validity', logless],
-    ['durability', logless || once || (!habits.answersWrites && 'the protocol acknowledges no writes')],
-    ['linearizable', once || (!habits.answersReads && 'reads do not return written values')],
-    ['progress', !traits.hasLeader && !habits.answersWrites && 'the protocol has no leader and answers no writes'],
+    ['durability', once],
+    ['linearizable', once],
   ])
   const leases =
     protocol.aloneUntil !== undefined || traits.servesAlone || (subject.module !== null && budget.drift !== null)

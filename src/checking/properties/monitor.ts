@@ -1,9 +1,11 @@
 import type { MemberView, Reply, Stored } from '../../protocols/index.js'
 import { shown, thrown } from '../host/contract.js'
+import { activity } from '../host/guard.js'
 import type { Judge } from '../host/host.js'
 import { latest, type Member } from '../host/member.js'
 import { CONTRACT, KEY, type Observation, type Violation } from '../host/step.js'
 import { decidesOnce, type Subject } from '../subject.js'
+import { ACKNOWLEDGED, APPLIED, READ_BACK, SERVED } from './exercise.js'
 import { conflictOf, type Ledger, newLedger } from './ledger.js'
 
 type Of<K> = Extract<Observation, { kind: K }>
@@ -20,6 +22,8 @@ export class Monitor implements Judge {
   violation: Violation | null = null
   /** Whether two members served at once, even if that is allowed. */
   overlapped = false
+  /** The events of `exercise.ts` that have happened. */
+  events = 0
   /** One step can break several properties. `violation` is the first. */
   readonly broken: string[] = []
   readonly ledger: Ledger
@@ -30,6 +34,11 @@ export class Monitor implements Judge {
   constructor(subject: Subject, ledger = newLedger()) {
     this.#subject = subject
     this.ledger = ledger
+  }
+
+  /** Whether a value of a client was applied. That makes the protocol a store, whatever its other runs show. */
+  get appliesWrites(): boolean {
+    return this.ledger.commands.some(command => typeof command === 'number')
   }
 
   fail(property: string, message: string, help?: string): void {
@@ -49,14 +58,6 @@ export class Monitor implements Judge {
     if (members[moved].status?.serving && protocol.leaders !== 'several') this.#serves(members, moved, now)
     this.#answered = -1
     if (invariants.length > 0) this.#invariants(members, now)
-  }
-
-  /** Called when the group works again. Every value below `fresh` that was acknowledged must be in the log by then. */
-  settled(fresh: number): void {
-    const lost = this.ledger.values.findIndex(
-      (written, value) => value < fresh && written?.acknowledged && !written.applied,
-    )
-    if (lost >= 0) this.fail('durability', `${commandText(lost)} was acknowledged, but is never applied`)
   }
 
   #asked({ id, what, value }: Of<'asked'>): void {
@@ -82,6 +83,7 @@ export class Monitor implements Judge {
       this.#answered = member
       if (request.what === 'read') return this.#read(name, reply.result ?? 0, request.call)
       written.acknowledged = true
+      this.events |= ACKNOWLEDGED
       // A write that is repeated in a session is one operation, which began with its first request.
       conflictOf(ledger, request.value, 0)
     } else if (request.what === 'write' && ['redirect', 'busy', 'refused'].includes(reply?.kind ?? '')) {
@@ -92,9 +94,16 @@ export class Monitor implements Judge {
   }
 
   #read(name: string, value: unknown, call: number): void {
-    if (!this.#subject.properties.has('linearizable')) return
+    const { properties, habits } = this.#subject
+    if (!properties.has('linearizable') || !(habits.isStore || this.appliesWrites)) return
+    if ((this.events & READ_BACK) === 0 && this.ledger.values.some(written => written?.acknowledged))
+      this.events |= READ_BACK
     if (typeof value !== 'number' || !this.ledger.values[value]?.open) {
-      return this.fail('linearizable', `${name} answers a read with ${shown(value)}, which was never written`)
+      return this.fail(
+        'linearizable',
+        `${name} answers a read with ${shown(value)}, which was never written`,
+        habits.help,
+      )
     }
     const newer = conflictOf(this.ledger, value, call)
     if (newer < 0) return
@@ -102,6 +111,7 @@ export class Monitor implements Judge {
     this.fail(
       'linearizable',
       `${name} answers a read with ${stale}, which ${commandText(newer)} had replaced before the read began`,
+      habits.help,
     )
   }
 
@@ -110,23 +120,24 @@ export class Monitor implements Judge {
     const { commands, indices, reached } = ledger
     const does = (): string => `${this.#subject.names[member]} applies ${commandText(command)} at index ${index}`
     ledger.reached = Math.max(reached, index)
-    if (index <= after) return this.fail('agreement', `${does()}, after it applied index ${after}`)
+    if (command !== 0) this.events |= APPLIED
+    // The run goes on after a failure of a property that is not selected. So each test must stand by itself.
+    if (index <= after) this.fail('agreement', `${does()}, after it applied index ${after}`)
     if (count < commands.length) {
       const known = commands[count]
       if (command === 0 ? index < indices[count] : command === known && index === indices[count]) return
       const where = indices[count] === index ? 'there' : `at index ${indices[count]}`
-      if (
-        typeof known === 'number' &&
-        command !== known &&
-        index >= indices[count] &&
-        ledger.values[known]?.acknowledged
-      ) {
+      // At a lower index the lost command could still follow, so `agreement` describes that case better.
+      const replaces = index >= indices[count] || !this.#subject.properties.has('agreement')
+      if (typeof known === 'number' && command !== known && replaces && ledger.values[known]?.acknowledged) {
         this.fail(
           'durability',
           `${does()}, and so loses ${commandText(known)}, which was applied ${where} and acknowledged`,
         )
       }
       this.fail('agreement', `${does()}, but the next command was ${commandText(known)} ${where}`)
+      if (count > 0 && commands.lastIndexOf(command, count - 1) >= 0)
+        this.fail('validity', `${does()}, for the second time`)
     } else if (command !== 0) {
       if (index <= reached) this.fail('agreement', `${does()}, where no command was applied before`)
       if (typeof command === 'number' && ledger.values[command]?.applied)
@@ -149,6 +160,7 @@ export class Monitor implements Judge {
   /** A protocol without terms always says 0. Its members may serve one after another. */
   servesIn(term: number, m: number): void {
     const { names, traits, properties } = this.#subject
+    this.events |= SERVED
     const first = term === 0 || !properties.has('one-leader') ? m : (this.ledger.served[term] ??= m)
     if (first !== m) this.fail('one-leader', `${names[first]} and ${names[m]} both serve in ${traits.round} ${term}`)
   }
@@ -186,6 +198,7 @@ export class Monitor implements Judge {
     if (protocol.aloneUntil === undefined) return true
     let problem: string
     try {
+      activity.calls(': `aloneUntil`')
       const until = protocol.aloneUntil(config, state)
       if (typeof until === 'number' && !Number.isNaN(until)) return now * rate < until
       problem = `returned ${shown(until)}`
@@ -201,6 +214,7 @@ export class Monitor implements Judge {
     const views = members.map((member, m) => new View(names[m], member, now))
     for (const [name, holds] of invariants) {
       try {
+        activity.callsInvariant(name)
         const answer = holds(views, config)
         if (answer === true) continue
         if (answer === false || typeof answer === 'string') this.fail(name, answer || 'the invariant is false')

@@ -1,9 +1,7 @@
 import type { Reply } from '../../protocols/index.js'
 import { SeedTree } from '../../random/index.js'
-import { formatDuration } from '../../units/index.js'
 import type { Host } from '../host/host.js'
-import { type Observation, stepOf } from '../host/step.js'
-import type { Monitor } from '../properties/monitor.js'
+import { isUnsupported, type Observation, stepOf } from '../host/step.js'
 import { decidesOnce } from '../subject.js'
 import { Dice } from './dice.js'
 import { Timeline } from './timeline.js'
@@ -11,14 +9,8 @@ import { Timeline } from './timeline.js'
 /** Steps for each member after which a group that still does not work counts as stuck. */
 const MOST_STEPS = 20_000
 
-/**
- * Parts per million. Drift does not end with the other faults, and progress depends on timing. In Raft, a fast member
- * with an old log can forestall a slow one in every election.
- */
-const MOST_DRIFT = 10_000
-
 /** The group must work again within so many of its longest waits. Random time-outs can need several attempts. */
-const RECOVERY = 200
+export const RECOVERY = 200
 
 const seeds = new SeedTree('calm')
 
@@ -33,6 +25,14 @@ export class Calm {
   read = false
   /** Whether a read returned a value that was written in this time. */
   readFresh = false
+  /** Whether a read returned nothing, and whether two reads had different results. */
+  readNothing = false
+  readChanged = false
+  /** Whether a write was answered with a rejection. */
+  rejected = false
+  /** The requests for which the binding of an adapter has no function. */
+  readonly unsupported = new Set<string>()
+  #firstResult: string | undefined
   readonly #host: Host
   readonly #line: Timeline
   readonly #asked = new Map<number, string>()
@@ -99,67 +99,17 @@ export class Calm {
     if (observation.kind !== 'replied') return
     const reply = observation.reply as Reply | null
     const what = this.#asked.get(observation.id)
-    if (what === 'write')
+    if (what !== undefined && isUnsupported(reply)) this.unsupported.add(what)
+    if (what === 'write') {
       this.wrote ||= reply?.kind === 'done' || (reply?.kind === 'refused' && decidesOnce(this.#host.subject))
+      this.rejected ||= ['redirect', 'unknown', 'busy', 'refused'].includes(reply?.kind ?? '')
+    }
     if (what !== 'read' || reply?.kind !== 'done') return
+    const result = JSON.stringify(reply.result ?? null)
     this.read = true
+    this.readNothing ||= result === 'null'
+    this.readChanged ||= result !== (this.#firstResult ??= result)
     this.readFresh ||=
       typeof reply.result === 'number' && reply.result >= this.fresh && reply.result <= this.#host.written
   }
 }
-
-/**
- * Ends all faults, and requires that the group does again what it did without any. Returns the number of steps that
- * belong to the story: those of the calm time do only if one of them breaks a property.
- */
-export function settle(host: Host, monitor: Monitor, loses: boolean): number {
-  const before = host.steps.length
-  if (monitor.violation !== null) return before
-  const { habits, properties } = host.subject
-  const mustWork = properties.has('progress') && host.drift.every(ppm => Math.abs(ppm) <= MOST_DRIFT)
-  const recovery = (RECOVERY * host.subject.longestWait) / (mustWork ? 1 : 10)
-  const calm = new Calm(host, loses)
-  const began = host.now
-  const missing = (): string | null => {
-    const terms = host.members.map(({ status }) => (status?.serving ? status.term : -Infinity))
-    const highest = Math.max(...terms)
-    if (highest === -Infinity && host.subject.traits.hasLeader) return 'no member serves'
-    if (habits.answersReads && !calm.read) return 'reads get no answer'
-    if (habits.answersWrites && !calm.wrote) return 'writes get no answer'
-    const { commands } = monitor.ledger
-    if (
-      calm.wrote &&
-      habits.applies.includes(true) &&
-      !decidesOnce(host.subject) &&
-      !commands.some(value => Number(value) >= calm.fresh)
-    ) {
-      return 'new writes are not applied'
-    }
-    const behind = host.votersAt(terms.indexOf(highest)).find(m => {
-      const { status, machine } = host.members[m]
-      return habits.applies[m] && status !== null && machine.count < needed(commands, calm.fresh)
-    })
-    return behind === undefined ? null : `${host.subject.names[behind]} has not caught up`
-  }
-  // The read comes first, because a new write would hide the loss of an old one.
-  calm.run(
-    recovery,
-    () => missing() === null,
-    () => {
-      if (habits.answersReads && !calm.read && (calm.wrote || !decidesOnce(host.subject))) calm.ask('read')
-      else if (habits.answersWrites) calm.ask('write')
-    },
-  )
-  if (monitor.violation !== null) return host.steps.length
-  const lack = missing()
-  if (lack === null) monitor.settled(calm.fresh)
-  else if (mustWork) {
-    const waited = host.now - began < recovery ? `${host.steps.length - before} steps` : formatDuration(recovery)
-    monitor.fail('progress', `${lack} after ${waited} without faults`)
-  }
-  return before
-}
-
-/** The number of commands up to the first fresh one. */
-const needed = (commands: readonly (number | string)[], fresh: number): number =>
-  commands.findIndex(value => Number(value) >= fresh) + 1 || commands.length

@@ -24,7 +24,7 @@ export class Clients {
     this.#line = line
     this.#swarm = swarm
     this.#gap = (patience * dice.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
-    this.#reads = (habits.answersReads || properties.has('linearizable')) && dice.chance(0.6)
+    this.#reads = (habits.answersReads || (habits.isStore && properties.has('linearizable'))) && dice.chance(0.6)
     this.#eager = dice.pick([0, 0.5, 1])
     this.#mostChanged = dice.pick([1, 4])
     const deeds = this.#deeds

@@ -6,13 +6,13 @@ import { Host } from '../host/host.js'
 import { receiving, type Violation } from '../host/step.js'
 import { Monitor } from '../properties/monitor.js'
 import { decidesOnce, losesMessages, type Subject } from '../subject.js'
-import { settle } from './calm.js'
 import { Clients } from './clients.js'
 import { Coverage } from './coverage.js'
 import { Dice } from './dice.js'
 import { Nemesis } from './nemesis.js'
 import { Network } from './network.js'
 import { Priorities } from './priorities.js'
+import { settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { Timeline } from './timeline.js'
 
@@ -34,6 +34,8 @@ export interface Outcome {
   readonly states: readonly number[]
   readonly faults: readonly number[]
   readonly overlapped: boolean
+  /** The events that exercise properties. */
+  readonly events: number
   readonly violation: Violation | null
 }
 
@@ -101,8 +103,8 @@ export function execute(given: Subject, recipe: Recipe): Run {
   // A replay does not know the scale of this run.
   host.subject = given
   const told = settle(host, monitor, losesMessages(subject))
-  const { violation, overlapped } = monitor
-  return { host, told, steps: host.steps.length, states, faults: swarm.counts, overlapped, violation }
+  const { violation, overlapped, events } = monitor
+  return { host, told, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
 }
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */

@@ -34,6 +34,7 @@ export class Search {
   runs = 0
   steps = 0
   overlaps = 0
+  events = 0
   readonly faults: number[] = faultKinds.map(() => 0)
   /** The number of runs that reached each abstract state. */
   readonly visits = new Map<number, number>()
@@ -70,10 +71,11 @@ export class Search {
   add(chunks: readonly (readonly Recipe[])[], outcomes: readonly (readonly Outcome[])[]): void {
     const recipes = chunks.flat()
     this.newStates = 0
-    for (const [i, { steps, faults, states, overlapped, violation }] of outcomes.flat().entries()) {
+    for (const [i, { steps, faults, states, overlapped, events, violation }] of outcomes.flat().entries()) {
       if (this.failure !== null) return
       this.runs += 1
       this.steps += steps
+      this.events |= events
       if (overlapped) this.overlaps += 1
       for (const [kind, count] of faults.entries()) this.faults[kind] += count
       for (let s = 0; s < states.length; s += 2) this.#visit(recipes[i], states[s], states[s + 1])

@@ -95,13 +95,14 @@ export function counterexampleOf({ of, subject, played, foundSteps }: Finding): 
   const { property, message, help = '' } = played.violation!
   const story = guarded(() => tell(subject, played))
   const nearest = nearestSibling(subject, played)
+  // A run that passes names no broken property, or its file would search for the bug.
   const fileOf = (run: Played): string =>
     storyFile(of, {
       ...run.story,
       service: of.service,
-      breaks: property,
+      breaks: run === played ? property : '',
       properties: of.properties ?? [],
-      steps: recorded(run),
+      steps: guarded(() => recorded(run)),
     })
   const breaksLater = story.at(-1)?.broken.includes(property) !== true
   return {

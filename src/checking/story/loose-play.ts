@@ -2,7 +2,7 @@ import type { Host } from '../host/host.js'
 import { earliest, timerOf } from '../host/member.js'
 import { obstacle } from '../host/obstacle.js'
 import { type Envelope, type Step, stepOf, type Violation } from '../host/step.js'
-import { settle } from '../search/calm.js'
+import { settle } from '../search/settle.js'
 import { losesMessages, type Subject } from '../subject.js'
 import { Player, PROMPT, type Story } from './player.js'
 

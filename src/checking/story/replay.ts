@@ -2,7 +2,7 @@ import type { Schedule, ScheduleStep } from '../../scenario/index.js'
 import { CheckError } from '../check-error.js'
 import { obstacle } from '../host/obstacle.js'
 import { type Envelope, stepOf } from '../host/step.js'
-import { settle } from '../search/calm.js'
+import { settle } from '../search/settle.js'
 import { faultKinds, type Subject } from '../subject.js'
 import type { Played } from './loose-play.js'
 import { Player } from './player.js'
@@ -10,12 +10,14 @@ import { Player } from './player.js'
 export interface Replayed extends Played {
   /** Indices of the steps that could not happen. */
   readonly missed: readonly number[]
+  /** The events that exercise properties. */
+  readonly events: number
 }
 
 /** Timers may add so many steps to those of a schedule. */
 const MOST_ADDED = 100_000
 
-const REFIT = 'if you have repaired the protocol, --refit marks the steps that no longer happen as optional'
+const REFIT = '--refit searches for the bug again; if it finds none, the steps that no longer happen become optional'
 
 /**
  * Plays the steps of a file exactly, and then the calm time. With `refits`, every step is optional.
@@ -75,6 +77,7 @@ export function replay(subject: Subject, schedule: Schedule, refits: boolean): R
     violation: monitor.violation,
     skipped: [],
     missed,
+    events: monitor.events,
     host,
   }
 }

@@ -140,7 +140,7 @@ export class Shrinker {
       step => `${step.member} ${type(step)}`,
     ]
     for (const classOf of classes) {
-      for (const name of new Set(this.#steps.map(classOf)))
+      for (const name of new Set(guarded(() => this.#steps.map(classOf))))
         if (this.#effort > 0) yield () => this.#without(step => classOf(step) === name)
     }
   }

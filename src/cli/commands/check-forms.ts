@@ -72,7 +72,10 @@ export function addCheck(program: Command, world: World, report: (code: number) 
     .option('--no-symmetry', 'exhaustive: tell apart states that differ only by the numbers of members')
     .option('--story <file>', 'where to write the failing run (default: NAME.story.yaml in this folder)')
     .option('--no-cost', 'do not simulate what a bug costs in a year')
-    .option('--refit', 'after a repair: mark the steps of the schedule that no longer happen as optional, in its file')
+    .option(
+      '--refit',
+      'after a repair: mark the steps of the schedule that no longer happen as optional, unless the bug is still found',
+    )
     .option('--mutants', 'plant known bugs in the protocol, and list which are found')
     .option('--mutant <name>', 'plant one bug, and print its story')
     .option('--model <name>', 'histories: register, cas-register, multi-register, append, queue, set, counter or lock')

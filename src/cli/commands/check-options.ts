@@ -29,7 +29,8 @@ const ofSearch = ['service', 'strategy', 'runs', 'seed', 'faults', 'depth', 'sco
 
 const unused = {
   histories: [...ofSearch, 'properties', 'refit', 'mutant'],
-  'a file with a schedule': [...ofSearch, 'initial'],
+  'a file with a schedule': ['service', 'strategy', 'depth', 'scope', 'mutants', 'initial'],
+  'a schedule without `breaks`': ['runs', 'seed', 'faults', 'story'],
   'a file without a schedule': ['refit', 'initial'],
   '--mutants': ['mutant', 'story'],
   'exhaustive search': ['runs', 'depth', 'faults', 'mutants'],

@@ -11,6 +11,7 @@ import {
   score,
   searchCommand,
   Team,
+  watched,
   within,
 } from '../../checking/index.js'
 import { problem, words } from '../../diagnostics/index.js'
@@ -35,12 +36,20 @@ const COST_LIMIT = 60_000
 /** Searches or replays scenarios. A file or service that cannot be checked does not stop the others. */
 export async function checkScenarios(inputs: readonly Input[], given: Options, world: World): Promise<number> {
   const { output = null, format, color, time, quiet = false } = given
-  const files = withoutRefused(inputs.map(input => shown(world, scenarioFrom(world, input), color)))
+  // Reading a scenario calls `budget` and the traits of a module.
+  const read: ReturnType<typeof shown>[] = []
+  for (const input of inputs)
+    read.push(
+      shown(world, await watched(`${input.file}: a function of the module`, () => scenarioFrom(world, input)), color),
+    )
+  const files = withoutRefused(read)
   refuseUnused(world, given, `${given.strategy ?? 'guided'} search`)
   if (given.mutants) refuseUnused(world, given, '--mutants')
   const schedules = files.scenarios.filter(({ scenario }) => scenario.schedule !== undefined).length
   if (schedules === files.scenarios.length) refuseUnused(world, given, 'a file with a schedule')
   else refuseUnused(world, given, 'a file without a schedule')
+  if (files.scenarios.every(({ scenario }) => scenario.schedule?.breaks === ''))
+    refuseUnused(world, given, 'a schedule without `breaks`')
   for (const file of [output, given.story ?? null]) await checkOutput(world, file)
 
   const options = { ...given, runs: given.runs ?? (time === undefined ? DEFAULT_RUNS : UNLIMITED) }
@@ -96,7 +105,10 @@ async function checkFile(loaded: Loaded, session: Session): Promise<void> {
   for (const of of cases) {
     if (stop.requested) return
     try {
-      const result = await checkCase(options.refit ? await refitted(world, file, of) : of, file, session)
+      const refit = options.refit ? await refitted(world, file, of) : null
+      const result = await checkCase(refit?.of ?? of, file, session)
+      // If only other runs show the bug, the marks would leave a story that no longer shows it.
+      if (result.verdict === 'pass' || (result.verdict === 'fail' && result.explored.runs === 1)) await refit?.save()
       // Every mutant of a broken protocol would count as found, so the protocol itself is checked first.
       if (scores && result.verdict === 'pass') passed += 1
       else results.push(result)
@@ -124,7 +136,12 @@ async function checkCase(
   { world, team, options, results, stop }: Session,
 ): Promise<CheckResult> {
   const result = await team.finish(check(of, { ...options, file }))
-  if (result.strategy === 'replay') return result
+  const isFirst = results.every(one => !('replay' in one))
+  if (result.strategy === 'replay') {
+    const isNew = result.counterexample !== null && result.explored.runs > 1
+    const story = isNew ? await saveStory(world, result, options.story, isFirst) : null
+    return story === null ? result : { ...result, replay: replayCommand(story, of, options.modules) }
+  }
   const reproduce = searchCommand(
     of,
     { ...options, file },
@@ -133,7 +150,6 @@ async function checkCase(
     result.verdict === 'unknown',
   )
   if (result.counterexample === null) return { ...result, reproduce }
-  const isFirst = results.every(one => !('replay' in one))
   const story = await saveStory(world, result, options.story, isFirst)
   const isPriced = options.cost && !options.quiet && !stop.requested && result.counterexample.property !== CONTRACT
   return {

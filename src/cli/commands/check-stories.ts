@@ -34,11 +34,20 @@ export async function saveStory(
   }
 }
 
-/** Marks the steps that no longer happen as optional. The rest of the file keeps its text, with all comments. */
-export async function refitted(world: World, file: string, of: Case): Promise<Case> {
+/** A story whose steps fit, and the way to write it to its file. */
+export interface Refit {
+  readonly of: Case
+  save(): Promise<void>
+}
+
+/**
+ * Marks the steps that no longer happen as optional; null if there are none. The rest of the file keeps its text, with
+ * all comments.
+ */
+export async function refitted(world: World, file: string, of: Case): Promise<Refit | null> {
   const schedule = of.scenario.schedule!
   const missed = misfits(of, schedule).filter(i => !schedule.steps[i].optional)
-  if (missed.length === 0) return of
+  if (missed.length === 0) return null
   let { text } = of.original
   // The places must be those of this text, whose line breaks are uniform.
   const steps = loadScenario(text, file).scenario?.schedule?.steps ?? []
@@ -56,10 +65,12 @@ export async function refitted(world: World, file: string, of: Case): Promise<Ca
     .join(', ')
   if (scenario === null || !(await world.files.exists(file)))
     throw new CheckError(`--refit cannot change ${file}`, `add \`optional: true\` to the steps ${numbers}`)
-  try {
-    await world.files.rewrite(file, text)
-  } catch (error) {
-    throw fileError(world, 'write', file, error)
+  const save = async (): Promise<void> => {
+    try {
+      await world.files.rewrite(file, text)
+    } catch (error) {
+      throw fileError(world, 'write', file, error)
+    }
   }
-  return { ...of, scenario, original: original! }
+  return { of: { ...of, scenario, original: original! }, save }
 }

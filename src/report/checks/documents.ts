@@ -4,7 +4,7 @@ import { verdictLine } from '../headline.js'
 import { type RefusedFile, refusal } from '../junit.js'
 import { SIGN } from '../markdown-blocks.js'
 import { Page, type TextOptions } from '../page.js'
-import { renderCheckText, renderMutantsText, summaryOf } from './text.js'
+import { renderCheckText, renderMutantsText, summaryOf, unexercised } from './text.js'
 
 export type Checked = CheckResult | MutantsResult
 
@@ -44,15 +44,23 @@ function markdown(result: Checked, quiet: boolean): string {
   return quiet ? head : `${head}\n${fenced(textOf(result).trimEnd(), 'text').trimEnd()}\n`
 }
 
-/** One test case for each service, because a search ends at the first property that breaks. */
+/** One test case for each service, because a search ends at the first property that breaks. A property that was not exercised is a skipped one. */
 function suite(result: Checked): string {
   const { verdict, file, name } = result
   const body = textOf(result).split('\n').map(forXml).join('\n')
   const tag = { pass: 'system-out', fail: 'failure', unknown: 'error' }[verdict]
   const message = verdict === 'pass' ? '' : ` message="${forXml(summaryOf(result))}"`
+  const skipped =
+    result.format === 'nines.check/1' && verdict !== 'fail'
+      ? unexercised(result).map(
+          ({ name, text }) =>
+            `    <testcase classname="${forXml(file)}" name="${forXml(`${result.service}: ${name}`)}" time="0">\n` +
+            `      <skipped message="not exercised: ${forXml(text)}"/>\n    </testcase>\n`,
+        )
+      : []
   return (
-    `  <testsuite name="${forXml(name)}" tests="1" failures="${Number(verdict === 'fail')}" errors="${Number(verdict === 'unknown')}" skipped="0" time="0">\n` +
+    `  <testsuite name="${forXml(name)}" tests="${1 + skipped.length}" failures="${Number(verdict === 'fail')}" errors="${Number(verdict === 'unknown')}" skipped="${skipped.length}" time="0">\n` +
     `    <testcase classname="${forXml(file)}" name="${forXml('service' in result ? result.service : 'mutants')}" time="0">\n` +
-    `      <${tag}${message}>${body}</${tag}>\n    </testcase>\n  </testsuite>\n`
+    `      <${tag}${message}>${body}</${tag}>\n    </testcase>\n${skipped.join('')}  </testsuite>\n`
   )
 }

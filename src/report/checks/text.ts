@@ -1,4 +1,4 @@
-import type { CheckResult, Counterexample, MutantsResult } from '../../results/index.js'
+import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../results/index.js'
 import { bugCostRows } from '../bug-cost.js'
 import type { Fact } from '../fact.js'
 import { headline } from '../headline.js'
@@ -15,13 +15,24 @@ export function summaryOf(result: CheckResult | MutantsResult): string {
     return `${found} of ${counted(result.mutants.length, 'mutant')} found`
   }
   const { counterexample: found, service } = result
-  return `${service}: ${found === null ? `no property broke in ${extentOf(result)}` : `${found.property}: ${found.message}`}`
+  if (found !== null) return `${service}: ${found.property}: ${found.message}`
+  const idle = unexercised(result).map(({ name }) => name)
+  const counts = Object.values(result.explored.faults)
+  return [
+    `${service}: no property broke in ${extentOf(result)}`,
+    ...(idle.length > 0 ? [`not exercised: ${idle.join(', ')}`] : []),
+    ...(counts.length > 0 && counts.every(count => count === 0) ? ['no fault occurred'] : []),
+  ].join('; ')
 }
 
+/** The properties that were selected, but that no run could have broken. */
+export const unexercised = ({ properties }: CheckResult): CheckedProperty[] =>
+  properties.filter(({ exercised }) => exercised === false)
+
 function extentOf({ strategy, explored: { runs, steps, states, depth } }: CheckResult): string {
-  if (strategy === 'replay') return counted(steps, 'step')
-  if (strategy === 'exhaustive')
-    return `${counted(states, 'distinct state')}, ${counted(steps, 'step')}, depth ${depth}`
+  if (strategy === 'replay')
+    return runs > 1 ? `the story and ${counted(runs - 1, 'further run')}` : counted(steps, 'step')
+  if (depth !== undefined) return `${counted(states, 'distinct state')}, ${counted(steps, 'step')}, depth ${depth}`
   return `${counted(runs, 'run')}, ${counted(steps, 'step')}, ${counted(states, 'distinct state')}`
 }
 
@@ -56,9 +67,14 @@ function propertyLines(page: Page, { properties, counterexample }: CheckResult):
     if (counterexample.help !== '') page.text(`help: ${counterexample.help}`, 4)
     return
   }
-  for (const { name, outcome, text } of properties) {
+  for (const { name, outcome, text, exercised } of properties) {
     if (outcome === 'holds') page.text(`${glyphs.verdict.pass} ${padEnd(name, LABEL - 1)} ${text}`)
-    else page.text(`- ${padEnd(name, LABEL - 1)} not checked: ${text}`, 2, paint.faint)
+    else
+      page.text(
+        `- ${padEnd(name, LABEL - 1)} not ${exercised === false ? 'exercised' : 'checked'}: ${text}`,
+        2,
+        paint.faint,
+      )
   }
 }
 
@@ -83,13 +99,18 @@ export function storyFacts(found: Counterexample): Fact[] {
 export function exploredFacts(result: CheckResult): Fact[] {
   const facts: Fact[] = []
   const { counterexample, strategy, properties } = result
-  const { faults, scope, symmetric = 0, lastNew } = result.explored
+  const { runs, faults, scope, symmetric = 0, lastNew } = result.explored
   const holding = properties
     .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress')
     .map(({ name }) => name)
   if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
   else if (counterexample === null) facts.push({ label: 'played', value: extentOf(result) })
+  else if (runs > 1)
+    facts.push({
+      label: 'found',
+      value: `in further run ${grouped(runs - 1)}; the steps of the file pass`,
+    })
   if (scope !== undefined)
     facts.push({
       label: 'scope',

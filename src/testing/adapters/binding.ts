@@ -1,4 +1,4 @@
-import type { Effects, FaultBudget, Input, Protocol, Reply, Status, Stored } from '../../protocols/index.js'
+import type { Effects, FaultBudget, Input, Protocol, Status, Stored } from '../../protocols/index.js'
 
 /** What both adapters need to know about foreign code. */
 export interface Binding<C, M> {
@@ -70,10 +70,6 @@ export function copyOf<T>(value: T): T {
 export function requireFunctions(object: unknown, what: string, names: readonly string[]): void {
   const missing = names.find(name => typeof (object as Record<string, unknown> | null)?.[name] !== 'function')
   if (missing !== undefined) throw new TypeError(`${what} must have a function \`${missing}\``)
-}
-
-export function unsupported(name: string): Reply {
-  return { kind: 'refused', why: `the binding has no function \`${name}\`` }
 }
 
 /** A whole number from 0 to `count` - 1. Hosts differ in whether they round a draw. */

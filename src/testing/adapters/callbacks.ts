@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url'
+import { unsupported } from '../../checking/index.js'
 import type { Effects, Input, Plain, Reply, Stored, Write } from '../../protocols/index.js'
 import { SeedTree, type Stream } from '../../random/index.js'
 import {
@@ -10,7 +11,6 @@ import {
   type MemberStatus,
   type Running,
   requireFunctions,
-  unsupported,
 } from './binding.js'
 import { EventLoop, type Owner } from './event-loop.js'
 import { type Evaluated, Modules } from './modules.js'

@@ -1,3 +1,4 @@
+import { unsupported } from '../../checking/index.js'
 import type { Effects, Input, Plain, Reply, Stored, Write } from '../../protocols/index.js'
 import {
   type AdaptedProtocol,
@@ -8,7 +9,6 @@ import {
   type MemberStatus,
   type Running,
   requireFunctions,
-  unsupported,
 } from './binding.js'
 
 /** Work that a core has ready. The adapter does it in the order of these fields. */
