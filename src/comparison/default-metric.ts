@@ -3,7 +3,7 @@ import type { Note } from '../results/index.js'
 import type { Measure, Scenario, Workload } from '../scenario/index.js'
 import { metricNamed, readAmount, readMeasure } from '../scenario/variants/index.js'
 import { balancerOf, differ, pathOf, reached, requestSettings, systemOf, used, uses } from './changes.js'
-import { availabilityOf, failuresOf, needsRequests, textOf } from './measures.js'
+import { availabilityOf, failuresOf, textOf } from './measures.js'
 import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
 
 /** The metric that decides. */
@@ -48,12 +48,14 @@ export function decidingMeasure(inquiry: Inquiry, scenarios: readonly Scenario[]
     promised === undefined && services.length > 1
       ? just(usual, `nothing depends on ${services.length} of the services`, '--service')
       : just(usual)
-  if (byRequests === 'never' || request.timeOnly || needsRequests(usual)) return plain
+  if (byRequests === 'never' || request.timeOnly || usual.metric === 'imbalance') return plain
   const system = (scenario: Scenario): string =>
     JSON.stringify(promised === undefined ? systemOf(scenario, usual.subject) : ids.map(id => systemOf(scenario, id)))
   const alike = groupsOf(scenarios, system)
   if (byRequests === 'nothing-else' && alike.length > 1) return plain
   const workloads = affectedWorkloads(scenarios, alike, service)
+  const isCall = first.workloads.some(({ id, caller }) => id === usual.subject && caller !== undefined)
+  if (ofWorkload(usual) && (isCall || workloads.includes(usual.subject))) return plain
   return (workloads.length > 0 && ofRequests(workloads, written, usual, request)) || plain
 }
 

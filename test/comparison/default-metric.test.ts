@@ -72,6 +72,11 @@ describe('without --by', () => {
 
   it.each([
     [`${POLICIES} ${promising('availability(shop) >= 99%', 'goodput(users) >= 1')}`, 'goodput(users)'],
+    [`${POLICIES} ${promising('latency(users, p50) <= 1s')} --target 1s`, 'latency(users, p50)'],
+    [
+      `${POLICIES} --vary 'services.blog={ on: web }' --vary 'workload.readers={ to: blog, arrivals: 1/s }' ${promising('goodput(readers) >= 1', 'goodput(users) >= 1')}`,
+      'goodput(users)',
+    ],
     [`${POLICIES} --target 99%`, 'request-availability(users)'],
     [`${POLICIES} --matters 1m/month`, 'availability(shop)'],
     [`${POLICIES} ${promising('downtime(shop) <= 1h')} --target 1h`, 'downtime(shop)'],

@@ -62,7 +62,7 @@ const SIDE_DOORS: Readonly<Record<string, readonly string[]>> = {
   library: ['files', 'options'],
   protocols: ['mutants'],
   report: ['checks', 'histories', 'html', 'timeline'],
-  scenario: ['variants'],
+  scenario: ['placement', 'variants'],
   statistics: ['decisions'],
 }
 

@@ -1,5 +1,5 @@
 /** Creates, places, deletes and removes pods, and passes the faults of nodes on to them. */
-import { type PodCounts, spreadPod } from '../../scenario/index.js'
+import { type PodCounts, spreadPod } from '../../scenario/placement/index.js'
 import { hangsOf, remove } from '../faults/effects.js'
 import { releaseDeferred, releaseStalled, stopNode } from '../fleet/nodes.js'
 import { disturb, tell } from '../supervisors/life.js'
