@@ -112,6 +112,6 @@ export const runningPages: readonly Page[] = [
   warningPage(
     'R419',
     'trials of another version',
-    'Parts or a file of `--resume` contained trials that another version of nines simulated. They are used as they are, so corrections of the simulator since that version are not in them. Intervals and verdicts are computed by this version. The command of the result, and `nines trace`, simulate with this version, and may show other outages. To use only this version, run the study without these files.',
+    'Parts or a file of `--resume` contained trials that another version of nines simulated. They are used as they are, so corrections of the simulator since that version are not in them. If the variants of a comparison have trials of different versions, a correction may look like a difference between them. Intervals and verdicts are computed by this version. The command of the result, and `nines trace`, simulate with this version, and may show other outages. To use only this version, run the study without these files.',
   ),
 ]
