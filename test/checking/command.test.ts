@@ -86,6 +86,17 @@ describe('a story as a regression test', () => {
     })
   })
 
+  it('is not refitted where a merge key would make another step optional too', async () => {
+    const steps = '[&late { at: 1ms, on: db-1, do: restart }, { <<: *late, at: 2ms, do: crash }]'
+    const text = `${group('raft')}\nschedule: { version: 1, service: db, steps: ${steps} }`
+    const { files, check } = project({ 'a.yaml': text })
+    expect(await check('a.yaml --refit --runs 1')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('add `optional: true` to the steps 1'),
+    })
+    expect(files['a.yaml']).toBe(text)
+  })
+
   it('does not replace another story', async () => {
     const { files, check } = project({ 'lock.story.yaml': 'mine' })
     for (const _ of [1, 2]) expect((await check('lock.yaml --protocol wrong.mjs')).out).toContain('lock-2.story.yaml')

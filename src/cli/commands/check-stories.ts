@@ -63,7 +63,11 @@ export async function refitted(world: World, file: string, of: Case): Promise<Re
     .reverse()
     .map(i => i + 1)
     .join(', ')
-  if (scenario === null || !(await world.files.exists(file)))
+  // An alias or a merge key passes the mark of a step on to others, which still happen.
+  const isExact = scenario?.schedule?.steps.every(
+    ({ optional = false }, i) => optional === (schedule.steps[i].optional || missed.includes(i)),
+  )
+  if (scenario === null || !isExact || !(await world.files.exists(file)))
     throw new CheckError(`--refit cannot change ${file}`, `add \`optional: true\` to the steps ${numbers}`)
   const save = async (): Promise<void> => {
     try {
