@@ -4,7 +4,7 @@ import type { Estimate } from '../results/index.js'
 import { halfWidth, type Linearised, type Observation } from '../statistics/decisions/index.js'
 import { type Spread, spreadOf } from '../statistics/index.js'
 import type { Estimator } from './observing.js'
-import type { OutageEffect } from './outage-effects.js'
+import type { OutageEffect, Shown } from './outage-effects.js'
 
 /** What is known about one metric of one variant. */
 export class Evidence {
@@ -14,11 +14,13 @@ export class Evidence {
   readonly digest: string
   /** In order of trials. */
   observations: Observation[] = []
-  kinds: readonly OutageEffect[] = []
+  /** Finds the faults behind the metric, whose effects may depend on what was seen. */
+  effects: (shown?: Shown) => readonly OutageEffect[] = () => []
   /** Half-width for the error of sampled traffic, which all trials share. */
   error = 0
   readonly #estimator: Estimator
   readonly #known = new Map<number, Linearised | null>()
+  #kinds: { readonly trials: number; readonly found: readonly OutageEffect[] } | null = null
 
   constructor(estimator: Estimator, exact: number | null, digest: string) {
     this.#estimator = estimator
@@ -28,6 +30,20 @@ export class Evidence {
 
   get trials(): number {
     return this.observations.length
+  }
+
+  get kinds(): readonly OutageEffect[] {
+    const { trials, observations } = this
+    if (this.#kinds?.trials !== trials) {
+      const value = this.after(trials)?.value
+      this.#kinds = { trials, found: this.effects(value === undefined ? undefined : { value, observations }) }
+    }
+    return this.#kinds.found
+  }
+
+  set kinds(found: readonly OutageEffect[]) {
+    this.effects = () => found
+    this.#kinds = null
   }
 
   /** The estimate from the first trials; null if they show too little. */
@@ -109,17 +125,36 @@ export function gapAfter(a: Evidence, b: Evidence, trials: number, paired: boole
 /** Outages of a kind with rates this close occur in both variants, or in neither. */
 const SAME_RATE = 0.1
 
+/** A fault without a formula may harm one variant and spare the other, so its effects do not cancel. */
+const areTwins = (a: OutageEffect, b: OutageEffect): boolean =>
+  a.label === b.label &&
+  a.atMost !== true &&
+  b.atMost !== true &&
+  a.cutOff === b.cutOff &&
+  Math.abs(a.perTrial - b.perTrial) <= SAME_RATE * a.perTrial
+
 function netEffects(a: readonly OutageEffect[], b: readonly OutageEffect[]): OutageEffect[] {
   const rest = b.map(kind => ({ ...kind, effect: -kind.effect }))
   const own = a.map(kind => {
-    const twin = rest.findIndex(o => o.label === kind.label && Math.abs(o.perTrial / kind.perTrial - 1) <= SAME_RATE)
+    const twin = rest.findIndex(other => areTwins(kind, other))
     return twin < 0 ? kind : { ...kind, effect: kind.effect + rest.splice(twin, 1)[0].effect }
   })
   return [...own, ...rest]
 }
 
 /** The number of trials in which a kind of outage is not rare. */
-export const trialsToSee = ({ perTrial }: OutageEffect): number => Math.ceil(enoughOutages / perTrial)
+export const trialsToSee = ({ perTrial, cutOff }: OutageEffect): number =>
+  cutOff === true ? Number.MAX_SAFE_INTEGER : Math.ceil(enoughOutages / perTrial)
+
+/** The fault that these trials lack and that widens an interval most, if it does so more than chance does. */
+export function largestLacking(all: readonly Evidence[]): OutageEffect | null {
+  const lacking = all.flatMap(evidence => {
+    const gap = evidence.exact === null ? gapBetween(evidence, ZERO) : null
+    if (gap === null) return []
+    return gap.kinds.filter(kind => trialsToSee(kind) > gap.trials && Math.abs(kind.effect) > halfWidth(gap, 0.95))
+  })
+  return lacking.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
+}
 
 /** The interval of a difference. Outages that are too rare for the trials widen it by their effect. */
 export function intervalOf(gap: Gap, level: number): Estimate {

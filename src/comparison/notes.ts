@@ -1,8 +1,9 @@
 import { outagePrices } from '../models/index.js'
 import { INFINITE_LATENCY, type Note, notesOnComparing, version } from '../results/index.js'
+import type { Measure } from '../scenario/index.js'
 import type { Side } from './contender.js'
 import type { Design } from './design.js'
-import { trialsToSee } from './evidence.js'
+import { largestLacking, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
 import { duel, LEVEL } from './ranking.js'
@@ -40,16 +41,30 @@ export function notesOf(
 }
 
 function* onTrials(
-  { contenders, by, rules }: Design,
-  { unseen, open }: Standing,
+  { contenders, by, rules, question, checks }: Design,
+  standing: Standing,
   blind: readonly string[],
 ): Generator<Note> {
   const more = rules.sequential ? '--max-trials' : '--trials'
-  if (unseen !== null) {
+  const { open, unjudged } = standing
+  const behind = (variants: readonly number[], measure: Measure) =>
+    variants.map(v => contenders[v].evidence(measure.metric === 'latency' ? failuresOf(measure.subject) : measure))
+  const unseen =
+    standing.unseen ??
+    largestLacking([
+      ...(question === 'target' ? behind(open, by) : []),
+      ...checks.flatMap(({ expectation }) => behind(unjudged, expectation)),
+    ])
+  if (unseen?.cutOff === true) {
+    yield warning(
+      'R415',
+      `"${unseen.label}" could decide, and the horizon cuts it off; use a longer horizon, or \`start: steady\` if it repeats`,
+    )
+  } else if (unseen !== null) {
     const need = `ten of them need ${trialsToSee(unseen)} trials`
     yield warning(
       'R432',
-      `outages by "${unseen.label}" could decide, and ${need}; raise ${more}, the horizon or --matters`,
+      `${unseen.atMost === true ? 'the fault' : 'outages by'} "${unseen.label}" could decide, and ${need}; raise ${more}, the horizon or --matters`,
     )
   } else if (blind.length > 0) {
     yield warning(

@@ -1,74 +1,31 @@
 import type { Plan } from '../cluster/index.js'
-import { objectiveOf, outageKindsOf, subjectOf } from '../experiments/index.js'
+import { type Exposure, exposureOf, isRare, type Missed, reachOf, weightOf } from '../experiments/index.js'
 import { outagePrices } from '../models/index.js'
-import type { OutageKind } from '../models/outage-kinds/index.js'
 import { log10, sum } from '../numerics/index.js'
-import type { Measure, MetricName, Scenario } from '../scenario/index.js'
-import { monthLength, yearLength } from '../units/index.js'
+import type { Measure } from '../scenario/index.js'
+import type { Observation } from '../statistics/decisions/index.js'
 
-/** A kind of outage, by the rates in the scenario. */
+/** A kind of outage or another fault, by the rates in the scenario. */
 export interface OutageEffect {
   readonly label: string
   /** Expected number in a trial. */
   readonly perTrial: number
   /** About what it adds to the metric. Trials without such an outage are wrong by this much. */
   readonly effect: number
+  /** True if no formula knows the effect, so that it is anywhere from nothing to this. */
+  readonly atMost?: boolean | undefined
+  /** True for the part of a fault that the horizon cuts off. No number of trials shows it. */
+  readonly cutOff?: boolean | undefined
 }
 
-/** Rate of outages per microsecond, and their share of time. */
-interface Outages {
-  readonly rate: number
-  readonly u: number
+/** The trials of a variant so far, and the metric by them. */
+export interface Shown {
+  readonly value: number
+  readonly observations: readonly Observation[]
 }
 
-interface Context {
-  readonly scenario: Scenario
-  readonly place: number
-  readonly quantile: number
-  /** All kinds together. */
-  readonly all: Outages
-}
-
-type Effect = (kind: Outages, context: Context) => number
-
-const share: Effect = ({ u }) => u
-const longest: Effect = ({ u }, { scenario }) => u * scenario.horizon
-/** Without the only kind a logarithm or a mean would be infinite. */
-const rest = (part: number, all: number): number => Math.max(0.01, 1 - part / all)
-
-/** An outage breaks a period with a probability of at most its mean length divided by the allowance. */
-const broken =
-  (lengthOf: typeof monthLength): Effect =>
-  ({ u, rate }, { scenario, place }) =>
-    Math.min(1, u + rate * lengthOf(scenario.calendar), u / (objectiveOf(scenario, place) ?? 1))
-
-/** Null for metrics whose rare causes the formulas do not know. */
-const effects: { readonly [M in MetricName]: Effect | null } = {
-  availability: share,
-  'request-availability': share,
-  degraded: share,
-  nines: ({ u }, { all }) => log10(rest(u, all.u)),
-  downtime: ({ u }, { scenario }) => u * yearLength(scenario.calendar),
-  outages: ({ rate }, { scenario }) => rate * yearLength(scenario.calendar),
-  goodput: ({ u }, { scenario, place }) => -u * scenario.workloads[place].rate,
-  'longest-outage': longest,
-  'mean-outage': ({ u, rate }, { all }) => (all.u - (all.u - u) / rest(rate, all.rate)) / all.rate,
-  'mean-up': ({ rate }, { all }) => (1 - 1 / rest(rate, all.rate)) / all.rate,
-  // Other quantiles need ten outages beyond them, so a kind that could move them is not rare.
-  'outage-length': (kind, context) => (context.quantile === 1 ? longest(kind, context) : 0),
-  'months-broken': broken(monthLength),
-  'years-broken': broken(yearLength),
-  failover: null,
-  'two-at-once': null,
-  'time-to-decide': null,
-  imbalance: null,
-  latency: null,
-  detection: null,
-  'false-suspicions': null,
-}
-
-/** The kinds of outages that affect a metric. */
-export function outageEffects(plan: Plan, measure: Measure): OutageEffect[] {
+/** The faults that affect a metric. Their effect on a quantile follows from the values seen, and is absent without. */
+export function outageEffects(plan: Plan, measure: Measure, shown?: Shown): OutageEffect[] {
   const { scenario } = plan
   if (measure.metric === 'cost') {
     return outagePrices(scenario).flatMap(({ s, price }) => {
@@ -76,32 +33,74 @@ export function outageEffects(plan: Plan, measure: Measure): OutageEffect[] {
       return kinds.map(kind => ({ ...kind, effect: kind.effect * price }))
     })
   }
-  const effect = effects[measure.metric as MetricName]
-  if (effect === null) return []
-  // A failover without a formula is assumed to last as long as a protocol may take to settle.
-  const settling = plan.settle.reduce((a, b) => Math.max(a, b), 0)
-  const kinds = kindsBehind(plan, measure)
-    .map(({ label, rate, unavailability, failover }) => ({
-      label,
-      rate,
-      u: unavailability + (failover ? rate * settling : 0),
-    }))
-    .filter(({ rate, u }) => rate > 0 && u > 0)
-  const all = { rate: sum(kinds.map(({ rate }) => rate)), u: sum(kinds.map(({ u }) => u)) }
-  const context = { scenario, place: subjectOf(scenario, measure).place, quantile: measure.quantile, all }
-  return kinds.map(kind => ({
-    label: kind.label,
-    perTrial: kind.rate * scenario.horizon,
-    effect: effect(kind, context),
-  }))
+  const exposure = exposureOf(plan, measure)
+  const { form, quantile, missed } = exposure
+  // A latency counts failed requests, and so follows the faults behind their share.
+  if (measure.metric === 'latency' && quantile < 1) return []
+  if (form.kind === 'values' && quantile < 1) return shown === undefined ? [] : onQuantile(exposure, shown)
+  return missed.flatMap(cause => {
+    const amount = amountOf(exposure, cause, measure.metric === 'nines')
+    const effect = shown === undefined ? amount : Math.sign(amount) * Math.min(Math.abs(amount), limitOf(cause, shown))
+    // A mean may move either way, because a fault without a formula may give one long outage or many short ones.
+    const isTwoSided =
+      form.kind === 'sum' ? form.eitherWay === true : form.kind === 'mean' && form.of === 'outage' && !cause.exact
+    return (isTwoSided ? [effect, -effect] : [effect]).flatMap(one => entryOf(cause, one))
+  })
+
+  /** A cause that trials show often enough in part can at most have caused all that they measured. */
+  function limitOf(cause: Missed, { value, observations }: Shown): number {
+    if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
+    if (measure.metric === 'nines') return log10(1 + cause.growth)
+    return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
+  }
 }
 
-function kindsBehind(plan: Plan, measure: Measure): readonly OutageKind[] {
-  const { kind, place } = subjectOf(plan.scenario, measure)
-  const kinds = outageKindsOf(plan)
-  if (kind === 'node') return kinds.ofNode(place)
-  if (kind === 'domain') return kinds.ofDomain(place)
-  if (kind === 'workload') return kinds.ofRequests(plan.scenario.workloads[place].service)
-  if (measure.metric !== 'degraded') return kinds.of(place)
-  return plan.scenario.services[place].dependsOn.flatMap(one => (one.kind === 'soft' ? kinds.of(one.service) : []))
+function entryOf({ label, perTrial, exact, cutOff }: Missed, effect: number): OutageEffect[] {
+  if (!Number.isFinite(effect) || effect === 0 || !(cutOff || perTrial > 0)) return []
+  return [{ label, perTrial, effect, ...(!exact && { atMost: true }), ...(cutOff && { cutOff }) }]
+}
+
+/** Without the only kind a logarithm or a mean would be infinite. */
+const rest = (part: number, all: number): number => Math.max(0.01, 1 - part / all)
+
+function amountOf({ form, target, missed }: Exposure, cause: Missed, inNines: boolean): number {
+  const { share, rate, events, exact } = cause
+  const all = { share: sum(missed.map(one => one.share)), rate: sum(missed.map(one => one.rate * one.events)) }
+  if (inNines) return log10(rest(share, all.share))
+  switch (form.kind) {
+    case 'sum':
+      return form.adds(cause, target)
+    case 'mean':
+      if (form.of === 'up') return (1 - 1 / rest(rate * events, all.rate)) / all.rate
+      return (all.share - (all.share - share) / rest(rate * events, all.rate)) / all.rate
+    case 'values': {
+      // The maximum is taken in each trial.
+      const { horizon } = target.scenario
+      return exact && form.share === undefined
+        ? share * horizon
+        : Math.min(1, rate * horizon + share) * form.largest(cause, target)
+    }
+  }
+}
+
+/** The faults that trials lack move a quantile together. Each gets its share of that. */
+function onQuantile(exposure: Exposure, { value, observations }: Shown): OutageEffect[] {
+  const trials = observations.length
+  const lacking = exposure.missed.filter(cause => cause.cutOff || isRare(cause, trials))
+  if (lacking.length === 0) return []
+  const sorted = observations
+    .flatMap(trial => trial.flatMap((length, i) => (i % 2 === 0 ? [[length, trial[i + 1]]] : [])))
+    .sort(([a], [b]) => a - b)
+  const count = sum(sorted.map(([, times]) => times))
+  const at = (p: number) => {
+    let left = p * count
+    const [found] = sorted.find(([, times]) => (left -= times) <= 0) ?? sorted[sorted.length - 1]
+    return { low: found, high: found }
+  }
+  const seen = { value, low: value, high: value, trials, counted: true, events: () => count / trials, at }
+  const { low, high } = reachOf(exposure, lacking, seen)
+  const weights = lacking.map(cause => weightOf(exposure, cause))
+  return lacking.flatMap((cause, i) =>
+    [low, high].flatMap(end => entryOf({ ...cause, exact: false }, ((end - value) * weights[i]) / sum(weights))),
+  )
 }

@@ -67,9 +67,15 @@ export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, 
   }
   const estimate = { ...intervalOf(gap, own), level }
   const noise = halfWidth(gap, own)
-  const rarest = rarestAbove(gap, rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size))
-  const unseen = rarest !== null && trialsToSee(rarest) > gap.trials ? rarest : null
   const found = estimate.low > 0 || estimate.high < 0
+  // The interval has the most that these can do. They cannot undo a finding, and below the noise they hide none.
+  const isCovered = ({ atMost, cutOff, effect }: OutageEffect): boolean =>
+    (atMost === true || cutOff === true) && (found || (rules.matters === null && Math.abs(effect) < noise))
+  const rarest = rarestAbove(
+    { ...gap, kinds: gap.kinds.filter(kind => !isCovered(kind)) },
+    rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size),
+  )
+  const unseen = rarest !== null && trialsToSee(rarest) > gap.trials ? rarest : null
   const small = Math.max(-estimate.low, estimate.high) <= (rules.matters ?? NEGLIGIBLE * gap.size)
   const tied = gap.equal && gap.trials > 0 ? gap.trials >= rules.enough : small || noise < gap.resolution
   const finding = !found ? 'none' : rules.sign * gap.value > 0 ? 'worse' : 'better'
@@ -78,7 +84,10 @@ export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, 
 
 /** The rarest kind of outage that could move the difference by more than half of the one that matters. */
 function rarestAbove({ kinds }: Gap, matters: number): OutageEffect | null {
-  return kinds.filter(({ effect }) => Math.abs(effect) > matters / 2).sort((a, b) => a.perTrial - b.perTrial)[0] ?? null
+  return (
+    kinds.filter(({ effect }) => Math.abs(effect) > matters / 2).sort((a, b) => trialsToSee(b) - trialsToSee(a))[0] ??
+    null
+  )
 }
 
 /** All pairs count, because the trials decide which variant is the best. */

@@ -23,7 +23,7 @@ export class Tally {
     this.#plan = plan
     this.#main = plan.scenario.services.findIndex(({ id }) => id === service)
     this.#observers = measures.map(measure => [evidence(measure), observerOf(plan, measure)])
-    for (const measure of measures) evidence(measure).kinds = outageEffects(plan, measure)
+    for (const measure of measures) evidence(measure).effects = shown => outageEffects(plan, measure, shown)
   }
 
   /** Trials may arrive in any order. They are counted by number, so that no sum depends on the threads. */

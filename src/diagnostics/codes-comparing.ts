@@ -14,8 +14,8 @@ export const comparingPages: readonly Page[] = [
   ),
   warningPage(
     'R432',
-    'outages that could decide are too rare',
-    'By the rates in the scenario, one kind of outage could move a difference by more than half of the smallest one that matters. Fewer than ten such outages are expected in the trials, so a ranking would be a matter of luck. Allow the trials that the message names, use a longer horizon, or state a larger `--matters`. Without `--simulate` and `--trials`, formulas answer where they can.',
+    'faults that could decide are too rare',
+    'By the rates in the scenario, one kind of outage or fault could move a difference by more than half of the smallest one that matters, or keeps a target or an expectation open. Fewer than ten of them are expected in the trials, so an answer would be a matter of luck. Allow the trials that the message names, use a longer horizon, or state a larger `--matters`. Without `--simulate` and `--trials`, formulas answer where they can.',
   ),
   warningPage(
     'R433',

@@ -1,8 +1,9 @@
 import { errorPage, notePage, type Page, warningPage } from './page.js'
 
 const shop = 'services: { shop: { on: web } }'
-const repairedWithin = (p99: string) =>
-  `horizon: 1y\nnodes: { web: { mtbf: 60d, mttr: { lognormal: { median: 5m, p99: ${p99} } } } }\n${shop}`
+const longRepairs = '{ lognormal: { median: 5m, p99: 1d } }'
+const repairedIn = (law: string) => `horizon: 1y\nnodes: { web: { mtbf: 60d, mttr: ${law} } }\n${shop}`
+const patched = `horizon: 30d\ntrials: 400\n${shop}\nfaults: { patching: { every: 30d, for: 1h, crash: web } }\nexpect: [availability(shop) >= 99.9%]`
 const pair = 'nodes: { db: { count: 2, mtbf: 90d, mttr: 20m } }'
 const three = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
 const raft = 'services: { store: { on: db, protocol: { raft: { election-timeout: 1s..2s } } } }'
@@ -18,9 +19,9 @@ export const runningPages: readonly Page[] = [
   warningPage(
     'R401',
     'outage lengths have a heavy tail',
-    'A few long outages make up much of the downtime. The next long one may move the estimate by more than its interval says. Or the law of the repairs has so long a tail that the outages seen may not have shown it. More trials help slowly. Look at the longest outage with `nines trace`, and at the law of the repair times: was its tail measured, or is a long repair cut short in practice? `truncated` gives a law an upper end.',
-    repairedWithin('1d'),
-    repairedWithin('20m'),
+    'The law of a repair has a squared coefficient of variation above 3, or the failovers that were seen vary as much. A few long outages then make up much of the downtime, and the next one may move the estimate by more than its interval says. More trials help slowly. Look at the longest outage with `nines trace`. If a long repair is cut short in practice, for example by a replacement after two hours, `truncated` gives the law that upper end.',
+    repairedIn(longRepairs),
+    repairedIn(`{ truncated: { law: ${longRepairs}, high: 2h } }`),
   ),
   notePage(
     'R402',
@@ -97,8 +98,8 @@ export const runningPages: readonly Page[] = [
   ),
   warningPage(
     'R413',
-    'an outage too rare for this study matters',
-    'By the failure rates in the scenario, fewer than ten outages of this kind are expected in all trials together. So it is a matter of luck whether the study contains one. The upper end of an interval for unavailability therefore includes the unavailability of such outages by formula, and a promise does not pass only because none occurred. Run as many further trials as the message says, or lower the promise. Quantiles of outage lengths and the longest outage are based only on the outages that occurred. For them the message says that a longer outage must be expected. `nines solve` shows the contribution of each component.',
+    'a fault too rare for this study matters',
+    'By the rates in the scenario, fewer than ten of these faults or outages are expected in all trials together. So it is a matter of luck whether the study contains one. The interval therefore includes what they could do, and a promise does not pass only because none occurred. Outages count by formula. A slowdown, loss or other fault without a formula counts with the most that it can do. Run as many further trials as the message says, use the longer horizon, or lower the promise. With `traffic: sampled` a long horizon is cheap for requests. `nines solve` shows the contribution of each component to outages.',
     rare('99.99%'),
     rare('99.9%'),
   ),
@@ -108,6 +109,13 @@ export const runningPages: readonly Page[] = [
     'With `--precision` a study ends when the unavailability of every service in an expectation is known to that relative half-width. This study completed all its trials before that. The warning lists the services that miss the precision, with the one they reached. Raise `--trials`, or lower the precision.',
     `horizon: 60d\ntrials: 1\nprecision: 5%\n${shop}`,
     `horizon: 10y\ntrials: 100\nprecision: 5%\n${shop}`,
+  ),
+  warningPage(
+    'R415',
+    'the horizon cuts off a fault',
+    'Trials that start new begin with a whole period of `every`, or a whole life of a part. So a fault `every: 30d` first strikes after 30 days: never in a horizon of 30 days, and once in one of 59 days. Parts that wear out fail less in their first years, and the end of a trial cuts long repairs short. More trials do not change that. A promise passes only if it also holds with what the long run adds. `start: steady` begins each trial at a random point of every period. A fault with `at` needs a horizon beyond its end.',
+    patched,
+    `start: steady\n${patched}`,
   ),
   warningPage(
     'R419',

@@ -6,27 +6,25 @@ import {
   type DetectionResult,
   type Estimate,
   type ExpectationResult,
-  judge,
   operand,
   type RunResult,
   shellCommand,
   version,
   worst,
 } from '../results/index.js'
-import { machinesOf, metrics, missingPeriod, type Scenario, type Workload } from '../scenario/index.js'
+import { machinesOf, type Scenario, type Workload } from '../scenario/index.js'
 import { histogramTable } from '../statistics/index.js'
 import * as estimates from './estimates/index.js'
 import { fidelityOf } from './fidelity.js'
-import { measured } from './metric-values.js'
 import { notesOf } from './notes.js'
 import { sampledResult, type TrafficSample } from './sampled/index.js'
 import { summaryOf } from './scenario-summary.js'
 import { serviceResult } from './service-result.js'
 import type { Study } from './study-trials.js'
 import { callResult, workloadResult } from './traffic-result.js'
-import { trialsToSettle } from './trials-to-settle.js'
 import { domainUnavailabilities, nodeUnavailabilities } from './unavailability.js'
 import type { Varied } from './variation.js'
+import { verdictOn } from './verdicts.js'
 
 /** The options of a study, and how it ended. */
 export interface Circumstances extends Omit<Varied, 'scenario'> {
@@ -50,17 +48,8 @@ export function collect(
   const study: Study = { plan, trials, ...(sampled !== undefined && { sample: sampled.sample }) }
   const { scenario } = plan
   const seen = trials.length > 0
-  const expectations = scenario.expectations.map(expectation => {
-    const unit = metrics.find(m => m.name === expectation.metric)!.unit
-    const estimate = seen ? measured(study, expectation) : null
-    const period = missingPeriod(scenario, expectation.metric)
-    const tooLittle = period === null ? 'too little was seen to bound it' : `a trial has no whole ${period}`
-    const why = seen ? tooLittle : 'no trial was finished'
-    const context = { unit, trials: trials.length, why }
-    const judged = judge(expectation, estimate, context)
-    if (judged.verdict !== 'unknown' || estimate === null) return judged
-    return judge(expectation, estimate, { ...context, moreTrials: trialsToSettle(study, expectation) })
-  })
+  const judged = scenario.expectations.map(expectation => verdictOn(study, expectation))
+  const expectations = judged.map(({ result }) => result)
   const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
   const missed = how.stopped === 'precision' ? 0 : how.precision
@@ -100,7 +89,7 @@ export function collect(
     workloads,
     ...(sampled !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
     ...(calls.length > 0 && { calls }),
-    notes: seen ? notesOf(study, level, { leftOut: how.leftOut, precision: missed, judged: expectations }) : [],
+    notes: seen ? notesOf(study, level, { leftOut: how.leftOut, precision: missed, judged }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),
     reproduce: reproduce(how, trials.length),

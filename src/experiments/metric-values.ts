@@ -1,5 +1,5 @@
 import type { Estimate } from '../results/index.js'
-import type { Measure, MetricName } from '../scenario/index.js'
+import { type Measure, type MetricName, metrics } from '../scenario/index.js'
 import { nines, yearLength } from '../units/index.js'
 import * as estimates from './estimates/index.js'
 import { falseSuspicions } from './false-suspicions.js'
@@ -9,6 +9,7 @@ import type { Study } from './study-trials.js'
 import { subjectOf } from './subject.js'
 import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic-result.js'
 import { degradedShare, domainUnavailability, nodeUnavailability, unavailability } from './unavailability.js'
+import { exposureOf, isLacking, reachOf } from './unseen/index.js'
 import { youthOf } from './youth.js'
 
 type Asked = Measure & { readonly level: number }
@@ -16,9 +17,8 @@ type Asked = Measure & { readonly level: number }
 type Evaluate = (study: Study, expectation: Asked, at: number) => Estimate | null
 
 /** One estimate for each metric. A metric without an entry does not compile. */
-const values: { readonly [M in MetricName]: Evaluate } = {
+const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   availability: unavailabilityOfAny,
-  nines: (study, e) => inNines(unavailabilityOfAny(study, e)),
   downtime: (study, e, s) => scaled(unavailability(study, s, e.level), year(study)),
   outages: (study, { level }, s) =>
     estimates.perYear(
@@ -67,10 +67,49 @@ const values: { readonly [M in MetricName]: Evaluate } = {
   'false-suspicions': (study, { level }, d) => falseSuspicions(study, d, level),
 }
 
-/** The estimate for the metric of an expectation; null if there is too little data. */
+/** These estimates allow for rare faults themselves, because reports show them also without an expectation. */
+const knowsRare: ReadonlySet<string> = new Set<MetricName>([
+  'availability',
+  'downtime',
+  'degraded',
+  'request-availability',
+  'goodput',
+])
+
+/**
+ * The estimate for the metric of an expectation; null if there is too little data. Its interval allows for the faults
+ * that the trials cannot have seen often enough.
+ */
 export function measured(study: Study, expectation: Asked): Estimate | null {
-  const { place } = subjectOf(study.plan.scenario, expectation)
-  return values[expectation.metric as MetricName](study, expectation, place)
+  const { plan, trials } = study
+  const metric = expectation.metric as MetricName
+  if (metric === 'nines') return inNines(measured(study, { ...expectation, metric: 'availability' })!)
+  const { place } = subjectOf(plan.scenario, expectation)
+  const seen = values[metric](study, expectation, place)
+  if (seen === null || study.seenOnly === true) return seen
+  const exposure = exposureOf(plan, expectation)
+  const count = study.asIf ?? trials.length
+  const missed = exposure.missed.filter(
+    cause => isLacking(cause, count) && (cause.cutOff ? study.longRun === true : !knowsRare.has(metric)),
+  )
+  if (missed.length === 0) return seen
+  const { low, high } = reachOf(exposure, missed, {
+    ...seen,
+    trials: count,
+    counted: true,
+    events: () => eventsOf(study, metric, place) / trials.length,
+    at: quantile => values[metric](study, { ...expectation, quantile }, place),
+  })
+  if (low === seen.low && high === seen.high) return seen
+  const { unit } = metrics.find(({ name }) => name === metric)!
+  const lacking = missed.some(({ cutOff }) => cutOff) ? 'that the horizon cuts off' : 'too rare to be seen'
+  const most = unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
+  return { ...seen, low, high: Math.min(most, high), method: `${seen.method}; with faults ${lacking}` }
+}
+
+/** The number of lengths behind a mean or a quantile of a service. */
+function eventsOf(study: Study, metric: MetricName, s: number): number {
+  return service(study, s).reduce((sum, t) => sum + (metric === 'failover' ? t.failovers.length : t.outages), 0)
 }
 
 function unavailabilityOfAny(study: Study, expectation: Asked): Estimate {

@@ -1,17 +1,17 @@
-import { mean, variance } from '../laws/index.js'
 import type { ServiceSummary } from '../measures/index.js'
-import { type ExpectationResult, type Note, notesOnComparing } from '../results/index.js'
+import { type Note, notesOnComparing } from '../results/index.js'
 import { controllersOf, type Scenario, type Service } from '../scenario/index.js'
-import { diagnoseTail } from '../statistics/index.js'
 import { formatDuration } from '../units/index.js'
 import * as estimates from './estimates/index.js'
 import { fidelityNotes } from './fidelity.js'
+import { heavyTails } from './heavy-tails.js'
 import { summariesOf } from './packed-trials.js'
 import { precisionNotes } from './precision.js'
-import { rareNotes } from './rare-notes.js'
 import { sampleNotes } from './sampled/index.js'
 import type { Study } from './study-trials.js'
+import { unseenNotes } from './unseen-notes.js'
 import type { Varied } from './variation.js'
+import type { Judged } from './verdicts.js'
 import { youthOf } from './youth.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
@@ -20,16 +20,17 @@ const fewOutages = 30
 export interface NotesContext extends Pick<Varied, 'leftOut'> {
   /** The requested precision if it was not reached, otherwise 0. */
   readonly precision: number
-  readonly judged: readonly ExpectationResult[]
+  readonly judged: readonly Judged[]
 }
 
 /** Notes that concern the reliability of the figures, in the order of the services. */
 export function notesOf(study: Study, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
   const { scenario } = study.plan
   return [
+    ...heavyTails(study),
     ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),
     ...withoutOutage(study),
-    ...rareNotes(study, judged),
+    ...unseenNotes(study, judged, level),
     ...roughBounds(study),
     ...precisionNotes(study, precision),
     ...freshStart(study, level),
@@ -51,16 +52,8 @@ function serviceNotes(study: Study, service: Service, s: number): Note[] {
   const summaries = summariesOf(study.trials, s)
   const outages = summaries.reduce((sum, t) => sum + t.outages, 0)
   const dual = summaries.reduce((sum, t) => sum + t.dual, 0)
-  const tail = diagnoseTail(estimates.endedLengths(summaries))
   const notes: Note[] = []
-  if (tail !== null && (tail.heavy || repairsAreHeavy(study, summaries))) {
-    const share = `the longest of ${tail.count} makes up ${(100 * tail.largestShare).toFixed(1)} % of the downtime`
-    const what = tail.heavy
-      ? `outage lengths have a heavy tail (${share})`
-      : `repairs have a heavy tail, and ${tail.count} outages may not have shown the longest`
-    notes.push(warning('R401', `${service.id}: ${what}; intervals are too narrow`))
-  }
-  if (outages > 0 && outages < fewOutages) {
+  if (outages > 0 && outages < fewOutages && !isRepeatable(summaries)) {
     const seen = outages === 1 ? '1 outage was' : `${outages} outages were`
     notes.push(warning('R403', `${service.id}: only ${seen} seen; the interval is wide and imprecise`))
   }
@@ -72,17 +65,15 @@ function serviceNotes(study: Study, service: Service, s: number): Note[] {
   return notes
 }
 
-/** Squared coefficient of variation above which intervals covered less than their level in measurements. */
-const heavySpread = 3
+/** Trials whose downtimes differ by less than this share repeat a schedule. */
+const sameDowntime = 0.1
 
-/** Whether repairs have a heavy tail by the laws in the scenario. A sample may miss such a tail. */
-function repairsAreHeavy({ plan }: Study, summaries: readonly ServiceSummary[]): boolean {
-  return plan.sources.some((source, cause) => {
-    const length = source.repair.reduce((sum, step) => sum + mean(step.law), 0)
-    const spread = source.repair.reduce((sum, step) => sum + variance(step.law), 0)
-    if (spread <= heavySpread * length * length) return false
-    return summaries.some(t => t.causes.some(c => c.cause === cause && c.downtime > 0))
-  })
+/** Scheduled outages are the same in every trial, so a few of them are enough. */
+function isRepeatable(summaries: readonly ServiceSummary[]): boolean {
+  const [first] = summaries
+  const isSame = ({ outages, downtime }: ServiceSummary): boolean =>
+    outages === first.outages && Math.abs(downtime - first.downtime) <= sameDowntime * first.downtime
+  return summaries.length > 2 && summaries.every(isSame)
 }
 
 /** One note for all services whose unavailability has only a bound. */
@@ -109,7 +100,7 @@ function freshStart({ plan, trials }: Study, level: number): Note[] {
   return [
     note(
       'R405',
-      `all parts start new and do not fail exponentially, so the first years differ from the long run (see start: steady)${untold.length === 0 ? '' : short}`,
+      `all parts start new and some do not fail exponentially, so the first years differ from the long run (see start: steady)${untold.length === 0 ? '' : short}`,
     ),
   ]
 }

@@ -3,15 +3,32 @@ import type { Note } from '../results/index.js'
 import { relativeHalfWidth } from '../statistics/index.js'
 import { watchedServices } from './objectives.js'
 import { summariesOf } from './packed-trials.js'
-import { outageKindsOf } from './rare.js'
 import type { Study } from './study-trials.js'
 import { unavailability } from './unavailability.js'
+import { exposureOf, isRare, outageKindsOf } from './unseen/index.js'
+import { verdictOn } from './verdicts.js'
 
 /** With fewer outages the width of an interval is too uncertain for a decision to stop. */
 const enoughOutages = 100
 
-/** Whether every service in an expectation has the requested precision. */
-export const isPrecise = (study: Study, precision: number): boolean => imprecise(study, precision).length === 0
+/**
+ * Whether every service in an expectation has the requested precision, and no verdict waits for a fault that the
+ * allowed number of trials would show.
+ */
+export const isPrecise = (study: Study, precision: number, maxTrials: number): boolean =>
+  imprecise(study, precision).length === 0 && !awaitsFault(study, maxTrials)
+
+function awaitsFault(study: Study, maxTrials: number): boolean {
+  const { plan, trials } = study
+  return plan.scenario.expectations.some(expectation => {
+    const { missed, target } = exposureOf(plan, expectation)
+    if (!missed.some(cause => !cause.cutOff && isRare(cause, trials.length) && !isRare(cause, maxTrials))) return false
+    // Sampled requests are known only after the last trial.
+    if (plan.exposed.length > 0 && (target.kind === 'workload' || expectation.metric === 'imbalance')) return true
+    const { result, open } = verdictOn(study, expectation)
+    return open?.cutOff === false && trials.length + (result.moreTrials ?? Infinity) <= maxTrials
+  })
+}
 
 /** The services without the requested precision, and their relative half-widths. */
 function imprecise(study: Study, precision: number): { readonly s: number; readonly width: number }[] {

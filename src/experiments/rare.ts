@@ -1,112 +1,40 @@
 import type { Plan } from '../cluster/index.js'
 import type { OutageRecord, ServiceSummary } from '../measures/index.js'
-import { type OutageKind, OutageKinds } from '../models/outage-kinds/index.js'
+import { sum } from '../numerics/index.js'
 import type { Estimate } from '../results/index.js'
-import type { Expectation } from '../scenario/index.js'
 import { type Downtimes, manyTrials } from './estimates/index.js'
 import { summariesOf } from './packed-trials.js'
 import { joined, type Study } from './study-trials.js'
-import { subjectOf } from './subject.js'
+import { isRare, type Missed, outageKindsOf } from './unseen/index.js'
 
-/** Outages that are too rare to occur in this number of trials, by the rates in the scenario. */
+/** The causes of a share of time or of requests that are too rare for this number of trials. */
 export interface Rare {
-  /** The kinds, in order of unavailability, largest first. */
-  readonly kinds: readonly RareKind[]
-  /** Unavailability of all of them together. */
+  /** In order of their shares, largest first. */
+  readonly kinds: readonly Missed[]
+  /** Share of all of them together. */
   readonly unavailability: number
-  /** Kinds that occur often enough in the study. */
-  readonly common: readonly OutageKind[]
+  /** Causes that occur often enough in the study. */
+  readonly common: readonly Missed[]
 }
 
-export interface RareKind {
-  readonly label: string
-  /** Outages per microsecond. */
-  readonly rate: number
-  /** Expected number of outages in the whole study. */
-  readonly expected: number
-  readonly unavailability: number
-}
+type Parts = Pick<Missed, 'parts'>
 
-/** A kind is rare if fewer outages of it are expected in the study. The observed number is then mostly luck. */
-export const enoughOutages = 10
-
-const known = new WeakMap<Plan, OutageKinds>()
-
-/** The kinds of outages of a scenario. They are computed once, and only for requested services. */
-export function outageKindsOf(plan: Plan): OutageKinds {
-  const found = known.get(plan) ?? new OutageKinds(plan.scenario)
-  known.set(plan, found)
-  return found
-}
-
-const none: Rare = { kinds: [], unavailability: 0, common: [] }
-
-/** Rare outages of a service and its hard dependencies. */
-export const rareOutages = (study: Study, s: number): Rare => rareOf(study, s, outageKindsOf(study.plan).of(s))
-
-/** Rare outages of a service and all services that its requests need. */
-export const rareForRequests = (study: Study, s: number): Rare =>
-  rareOf(study, s, outageKindsOf(study.plan).ofRequests(s))
-
-/** Rare outages of a node alone. */
-export const rareOfNode = (study: Study, n: number): Rare => rareOf(study, -1, outageKindsOf(study.plan).ofNode(n))
-
-/** Rare outages of a domain alone. */
-export const rareOfDomain = (study: Study, d: number): Rare => rareOf(study, -1, outageKindsOf(study.plan).ofDomain(d))
-
-/** Rare outages of the soft dependencies of a service. */
-export function rareDegrading(study: Study, s: number): Rare {
-  const soft = study.plan.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'soft')
-  const each = soft.map(({ service }) => rareOutages(study, service))
-  return {
-    kinds: each.flatMap(({ kinds }) => kinds).sort((a, b) => b.unavailability - a.unavailability),
-    unavailability: Math.min(
-      1,
-      each.reduce((sum, rare) => sum + rare.unavailability, 0),
-    ),
-    common: each.flatMap(({ common }) => common),
-  }
-}
-
-/** Rare outages that affect the subject of an expectation. */
-export function rareBehind(study: Study, expectation: Expectation): Rare {
-  const { kind, place } = subjectOf(study.plan.scenario, expectation)
-  switch (kind) {
-    case 'service':
-      return expectation.metric === 'degraded' ? rareDegrading(study, place) : rareOutages(study, place)
-    case 'workload':
-      return rareForRequests(study, study.plan.scenario.workloads[place].service)
-    case 'node':
-      return rareOfNode(study, place)
-    case 'domain':
-      return rareOfDomain(study, place)
-    case 'detector':
-      return none
-  }
-}
-
-function rareOf({ plan, trials, seenOnly }: Study, s: number, kinds: readonly OutageKind[]): Rare {
-  if (seenOnly === true) return none
-  const failovers = s < 0 || !kinds.some(kind => kind.failover) ? [] : joined(summariesOf(trials, s), t => t.failovers)
-  const mean = failovers.reduce((sum, length) => sum + length, 0) / Math.max(1, failovers.length)
-  return rareAmong(kinds, trials.length * plan.scenario.horizon, mean)
-}
-
-/** @param failover simulated mean time to a new leader, for protocols without a formula */
-function rareAmong(kinds: readonly OutageKind[], time: number, failover: number): Rare {
-  const isRare = ({ rate }: OutageKind): boolean => rate * time < enoughOutages
-  const rare = kinds.filter(isRare).map(({ label, rate, unavailability, failover: unknown }): RareKind => {
-    const share = unavailability + (unknown ? rate * failover : 0)
-    return { label, rate, expected: rate * time, unavailability: share }
+/** @param s the service whose simulated failovers stand for those without a formula, if there is one */
+export function rareAmong(study: Study, missed: readonly Missed[], s = -1): Rare {
+  if (study.seenOnly === true) return { kinds: [], unavailability: 0, common: [] }
+  const all = missed.filter(({ cutOff }) => !cutOff)
+  const trials = study.asIf ?? study.trials.length
+  const rare = all.filter(cause => isRare(cause, trials))
+  const failovers =
+    s < 0 || rare.every(({ assumed }) => assumed === 0) ? [] : joined(summariesOf(study.trials, s), t => t.failovers)
+  const kinds = rare.map(cause => {
+    if (cause.assumed === 0 || failovers.length === 0) return cause
+    return { ...cause, share: cause.share + cause.rate * (sum(failovers) / failovers.length - cause.assumed) }
   })
-  rare.sort((a, b) => b.unavailability - a.unavailability)
   return {
-    kinds: rare,
-    unavailability: Math.min(
-      1,
-      rare.reduce((sum, kind) => sum + kind.unavailability, 0),
-    ),
-    common: kinds.filter(kind => !isRare(kind)),
+    kinds: kinds.sort((a, b) => b.share - a.share),
+    unavailability: Math.min(1, sum(kinds.map(({ share }) => share))),
+    common: all.filter(cause => !isRare(cause, trials)),
   }
 }
 
@@ -131,7 +59,7 @@ export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { 
 }
 
 /** Returns the part of an outage's length that is due to common kinds. */
-export function commonLengths(plan: Plan, common: readonly OutageKind[]): (record: OutageRecord) => number {
+export function commonLengths(plan: Plan, common: readonly Parts[]): (record: OutageRecord) => number {
   const kinds = outageKindsOf(plan)
   const partOf = plan.causes.map(({ id }) => kinds.partKind(id))
   const alone = new Set(common.flatMap(({ parts }) => (parts.length === 1 ? parts : [])))
@@ -143,7 +71,7 @@ export function commonLengths(plan: Plan, common: readonly OutageKind[]): (recor
 
 function commonTime(
   { charges, length }: OutageRecord,
-  common: readonly OutageKind[],
+  common: readonly Parts[],
   partOf: readonly (number | undefined)[],
 ): number {
   // No repair was under way, so it was a failover or another outage without a formula.
@@ -164,5 +92,5 @@ function commonTime(
 export function withRare(estimate: Estimate, rest: number, { unavailability }: Rare): Estimate {
   const high = Math.min(1, rest + unavailability)
   if (unavailability === 0 || high <= estimate.high) return estimate
-  return { ...estimate, high, method: `${estimate.method}; the upper end with outages too rare to be seen` }
+  return { ...estimate, high, method: `${estimate.method}; the upper end with faults too rare to be seen` }
 }

@@ -10,6 +10,10 @@ export interface Study {
   readonly sample?: TrafficSample
   /** True to use only what was observed, without the failure rates in the scenario. */
   readonly seenOnly?: boolean
+  /** Faults count as rare as if there were this many trials. */
+  readonly asIf?: number
+  /** True to allow also for what the horizon cuts off. */
+  readonly longRun?: boolean
 }
 
 /** The numbers of all trials in one list. V8's `flatMap` takes several times as long. */

@@ -208,7 +208,7 @@ async function extend(
 function ruleFor(plan: Plan, precision: number, maxTrials: number): StoppingRule<TrialSummary> {
   const looks = new Map<number, boolean>()
   return stoppingAt({ batch, maxTrials }, trials => {
-    const found = looks.get(trials.length) ?? isPrecise({ plan, trials }, precision)
+    const found = looks.get(trials.length) ?? isPrecise({ plan, trials }, precision, maxTrials)
     looks.set(trials.length, found)
     return found
   })

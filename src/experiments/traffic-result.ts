@@ -17,10 +17,11 @@ import {
 } from '../statistics/index.js'
 import * as estimates from './estimates/index.js'
 import { summariesOf } from './packed-trials.js'
-import { rareForRequests, withRare } from './rare.js'
+import { rareAmong, withRare } from './rare.js'
 import { sampledLatency, sampledUnavailability } from './sampled/index.js'
 import type { Study } from './study-trials.js'
 import { unavailability } from './unavailability.js'
+import { causes } from './unseen/index.js'
 
 const SECOND = 1_000_000
 
@@ -84,7 +85,7 @@ function failedShare(
 
 /**
  * Requests fail together, in outages. If none failed, a further outage might still fail some. The bound follows from
- * the number of outages without failures, and from outages that are too rare for the study.
+ * the number of outages without failures, and from faults that are too rare for the study.
  */
 function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
   const { level } = seen
@@ -93,7 +94,7 @@ function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
   const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
   const bounded =
     inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
-  return withRare(bounded, bounded.high, rareForRequests(study, s))
+  return withRare(bounded, bounded.high, rareAmong(study, causes.requests(study.plan, s), s))
 }
 
 /** A quantile of the time from request to answer. */

@@ -5,10 +5,11 @@ import { moreTrialsNeeded } from '../statistics/index.js'
 import { yearLength } from '../units/index.js'
 import { exactly } from './estimates/index.js'
 import { measured } from './metric-values.js'
-import { enoughOutages, type Rare, rareBehind } from './rare.js'
+import { type Rare, rareAmong } from './rare.js'
 import type { Study } from './study-trials.js'
 import { subjectOf } from './subject.js'
 import { commonUnavailability } from './unavailability.js'
+import { exposureOf, isRare } from './unseen/index.js'
 
 /** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
 const power = 0.8
@@ -23,7 +24,8 @@ const mostTrials = 1e9
 export function trialsToSettle(study: Study, expectation: Expectation): number | null | undefined {
   const { metric, threshold } = expectation
   if (!Object.hasOwn(asShare, metric)) return undefined
-  const rare = rareBehind(study, expectation)
+  const { missed, target } = exposureOf(study.plan, expectation)
+  const rare = rareAmong(study, missed, target.kind === 'service' && metric !== 'degraded' ? target.place : -1)
   const ofTime = metric === 'nines' || metric === 'downtime'
   const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
   if (rare.unavailability === 0 || seen === null) return undefined
@@ -56,7 +58,7 @@ const asShare: { readonly [metric: string]: (threshold: number, year: number) =>
   downtime: (threshold, year) => threshold / year,
 }
 
-function furtherTrials({ trials, plan }: Study, { seen, common, rare }: Known, allowed: number): number | null {
+function furtherTrials({ trials }: Study, { seen, common, rare }: Known, allowed: number): number | null {
   const done = trials.length
   const reach = normalQuantile((1 + common.level) / 2)
   const deviation = common.value > 0 ? (common.value * log(common.high / common.value)) / reach : 0
@@ -66,19 +68,19 @@ function furtherTrials({ trials, plan }: Study, { seen, common, rare }: Known, a
   /** Whether the expected interval after this many trials is on one side of the threshold. */
   function settled(count: number): boolean {
     // While a kind is rare, the observed unavailability depends on whether a single outage of it occurred.
-    const isRare = rare.kinds.some(({ rate }) => rate * plan.scenario.horizon * count < enoughOutages)
-    if (isRare && count < untilSeen) return false
+    if (rare.kinds.some(kind => isRare(kind, count)) && count < untilSeen) return false
     let value = common.value
     let variance = (deviation * deviation * done) / count
     let above = common.value > 0 ? 0 : (common.high * done) / count
-    for (const { rate, unavailability } of rare.kinds) {
-      const outages = rate * plan.scenario.horizon * count
-      if (outages < enoughOutages) {
-        above += unavailability
-      } else {
-        value += unavailability
+    for (const kind of rare.kinds) {
+      const { share, perTrial, exact } = kind
+      // What a fault without a formula does is unknown until it is seen.
+      if (isRare(kind, count)) {
+        above += share
+      } else if (exact) {
+        value += share
         // For Poisson arrivals and exponential lengths.
-        variance += (2 * unavailability * unavailability) / outages
+        variance += (2 * share * share) / (perTrial * count)
       }
     }
     if (value === 0) return above < allowed

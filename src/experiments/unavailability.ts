@@ -3,8 +3,13 @@ import { kindsOfDomains, kindsOfNodes } from './alike.js'
 import * as estimates from './estimates/index.js'
 import { meanOutageOf } from './objectives.js'
 import { summariesOf } from './packed-trials.js'
-import { type Rare, rareDegrading, rareOfDomain, rareOfNode, rareOutages, withoutRare, withRare } from './rare.js'
+import { type Rare, rareAmong, withoutRare, withRare } from './rare.js'
 import type { Study } from './study-trials.js'
+import { causes } from './unseen/index.js'
+
+const rareOutages = (study: Study, s: number): Rare => rareAmong(study, causes.outages(study.plan, s), s)
+const rareOfNode = (study: Study, n: number): Rare => rareAmong(study, causes.node(study.plan, n))
+const rareOfDomain = (study: Study, d: number): Rare => rareAmong(study, causes.domain(study.plan, d))
 
 /** Time unavailability of a service, with the contribution of outages that are too rare for this number of trials. */
 export function unavailability(study: Study, s: number, level: number): Estimate {
@@ -17,7 +22,7 @@ export function unavailability(study: Study, s: number, level: number): Estimate
 /** The same without rare outages. */
 export function commonUnavailability(study: Study, s: number, rare: Rare, level: number): Estimate {
   const summaries = withoutRare(study.plan, summariesOf(study.trials, s), rare)
-  const longest = rare.common.reduce((most, kind) => Math.max(most, kind.unavailability / kind.rate), 0)
+  const longest = rare.common.reduce((most, kind) => Math.max(most, kind.share / kind.rate), 0)
   const never = longest === 0 && summaries.every(({ downtime }) => downtime === 0)
   return never
     ? estimates.exactly(0, level, 'nothing else takes it down')
@@ -54,7 +59,7 @@ export function domainUnavailabilities(study: Study, level: number): Estimate[] 
 /** Share of time in which the service is up but lacks a soft dependency. */
 export function degradedShare(study: Study, s: number, level: number): Estimate {
   const summaries = summariesOf(study.trials, s)
-  return ofPart(estimates.degradedShare(summaries, level), rareDegrading(study, s))
+  return ofPart(estimates.degradedShare(summaries, level), rareAmong(study, causes.degrading(study.plan, s)))
 }
 
 /** Such time is not recorded by cause. If there are common failures, rare ones are added to the whole observed time. */

@@ -9,7 +9,15 @@ const evidence = z.object({
   digest: z.string(),
   exact: z.number().nullable(),
   error: z.number().nonnegative(),
-  kinds: z.array(z.object({ label: z.string(), perTrial: z.number().positive(), effect: z.number() })),
+  kinds: z.array(
+    z.object({
+      label: z.string(),
+      perTrial: z.number().nonnegative(),
+      effect: z.number(),
+      atMost: z.boolean().optional(),
+      cutOff: z.boolean().optional(),
+    }),
+  ),
   observations: z.array(z.array(z.number())),
 })
 

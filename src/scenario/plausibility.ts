@@ -1,6 +1,7 @@
 import { detectorFor } from '../detectors/index.js'
 import { type Phrase, say, suggest, words } from '../diagnostics/index.js'
 import { type Law, mean, quantile } from '../laws/index.js'
+import { type Cycle, failuresBy, meanRepair } from '../laws/renewal/index.js'
 import { traitsFor } from '../protocols/index.js'
 import { formatDuration, MINUTE, SECOND } from '../units/index.js'
 import { beyondBudget } from './beyond-budget.js'
@@ -16,7 +17,7 @@ import { shortTrials } from './periods.js'
 import { protocolDoubts } from './protocol-doubts.js'
 import type { Failing } from './resolve/domains.js'
 import { horizonOf } from './resolve/warmup.js'
-import type { Fault, Scenario, Service } from './scenario.js'
+import type { FailureMode, Scenario, Service } from './scenario.js'
 import { firstQuorums } from './service-quorums.js'
 import type { Named } from './shape/collection.js'
 import { type Reading, report } from './shape/reading.js'
@@ -196,8 +197,10 @@ function fewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   if (expectations.length > 0 && expectations.length === requestExpectations(scenario).length) return
   // Scheduled faults happen in every trial, so more trials would add no information.
   if (!failsByChance(scenario)) return
+  // With a precision the study adds trials until it has seen enough.
+  if (scenario.precision > 0) return
   const expected = scenario.trials * failuresPerTrial(scenario)
-  if (expected >= enoughFailures) return
+  if (Math.round(expected) >= enoughFailures) return
   const message = say`only ${Number(expected.toPrecision(2))} failures are expected in all trials together`
   warn('S305', root.horizon.place, message, [
     say`a useful interval needs ${enoughFailures} or more: use a longer ${words('`horizon`')} or more ${words('`trials`')}`,
@@ -208,20 +211,23 @@ function failsByChance({ nodes, domains, faults }: Scenario): boolean {
   return [...domains, ...nodes].some(part => part.failures.length > 0) || faults.some(({ when }) => when.kind !== 'at')
 }
 
-function failuresPerTrial({ nodes, domains, faults, horizon }: Scenario): number {
+function failuresPerTrial({ nodes, domains, faults, horizon, start }: Scenario): number {
+  const within = (cycle: Cycle): number =>
+    start === 'new' ? failuresBy(cycle, horizon) : horizon / (mean(cycle.life) + meanRepair(cycle))
+  // Equal nodes share their failure modes.
+  const known = new Map<FailureMode, number>()
   let expected = 0
   for (const part of [...domains, ...nodes.filter(({ pod }) => !pod?.vacant)]) {
-    for (const { lifetime, repair } of part.failures) {
-      const cycle =
-        mean(lifetime) + mean(repair.detect) + mean(repair.diagnose) + mean(repair.repair) + mean(repair.restore)
-      expected += horizon / cycle
+    for (const mode of part.failures) {
+      if (!known.has(mode)) known.set(mode, within({ life: mode.lifetime, repair: Object.values(mode.repair) }))
+      expected += known.get(mode)!
     }
   }
-  for (const fault of faults) expected += timesWithin(fault, horizon)
+  for (const { when, duration } of faults) {
+    expected +=
+      when.kind === 'at'
+        ? when.times.filter(time => time < horizon).length
+        : within({ life: when.law, repair: [duration] })
+  }
   return expected
-}
-
-function timesWithin({ when, duration }: Fault, horizon: number): number {
-  if (when.kind === 'at') return when.times.filter(time => time < horizon).length
-  return horizon / (mean(when.law) + mean(duration))
 }

@@ -45,11 +45,13 @@ describe('an outage too rare to be seen', () => {
     expect(noteOf(result, 'R413')).toBe('')
   })
 
-  it('is named where lengths of outages are judged by what was seen', async () => {
-    const result = await study(`${site}expect: [longest-outage(web) <= 1d]`, 4, 'quiet')
-    expect(result.verdict).toBe('pass')
+  it('keeps promises on lengths open that it could break', async () => {
+    // The mean outage is (3 d / 25 y + 10 min / 30 d) / (1 / 25 y + 1 / 30 d) = 24 min.
+    const promises = 'longest-outage(web) <= 1d, mean-outage(web) <= 20m, longest-outage(web) <= 30d'
+    const result = await study(`${site}expect: [${promises}]`, 4, 'quiet')
+    expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown', 'pass'])
     expect(noteOf(result, 'R413')).toContain(
-      'judged without zone a: power (0.16 outages expected in these trials); one of them lasts 3d',
+      'zone a: power (0.16 outages expected in these trials); about 250 more trials would decide it, or a horizon of 63y',
     )
   })
 

@@ -106,6 +106,7 @@ faults: [ { mtbf: 1y, for: { constant: 10s }, loss: { from: a, to: b, probabilit
 expect: [ 'false-suspicions(d) <= 1' ]`)
     return expectations[0].observed!.high
   }
-  // Once a year ten heartbeats are at risk, and two in a row must be lost: 10 × (0.2² − 0.1²).
-  expect((await bound('20%')) - (await bound('10%'))).toBeCloseTo(0.3)
+  // Once a year ten heartbeats are at risk, and two in a row must be lost. Such a run begins with the fault, or after a
+  // heartbeat that arrived: p² (1 + 10 (1 − p)).
+  expect((await bound('20%')) - (await bound('10%'))).toBeCloseTo(0.04 * 9 - 0.01 * 10)
 })

@@ -58,6 +58,7 @@ const ROOMS: Readonly<Record<string, Room>> = {
 const SIDE_DOORS: Readonly<Record<string, readonly string[]>> = {
   analysis: ['budgets', 'expression', 'queueing'],
   balancers: ['config-files'],
+  laws: ['renewal'],
   models: ['outage-kinds'],
   library: ['files', 'options'],
   protocols: ['mutants'],

@@ -16,7 +16,7 @@ afterAll(() => page.write('rare-outages'))
 
 interface Case {
   readonly name: string
-  /** A scenario without `version`, `name` and `expect`. */
+  /** A scenario without `version` and `name`. */
   readonly text: string
   readonly truth: number
   readonly trials: number
@@ -50,6 +50,22 @@ services: { web: { on: web } }
 workload: { u: { to: web, arrivals: { poisson: 1/s } } }
 `
 
+const brownOut = `horizon: 10m
+start: steady
+nodes: { web: { count: 2 } }
+services: { web: { on: web } }
+workload: { u: { to: web, arrivals: { poisson: 1/s }, service: { constant: 50ms }, timeout: 1s } }
+faults: { brown-out: { mtbf: 30d, for: 6h, slow: web, factor: 100 } }
+`
+const patched = (horizon: string): string => `horizon: ${horizon}
+nodes: { db: { mtbf: 60d, mttr: 10m } }
+services: { db: { on: db } }
+faults: { patching: { every: 30d, for: 1h, crash: db } }
+expect: [availability(db) >= 99.865%]
+`
+const patchedDown = either(down(30, HOUR), down(60, HOUR / 6))
+
+const ofPromise = ({ expectations }: RunResult): Estimate => expectations[0].observed!
 const ofService = ({ services }: RunResult): Estimate => services[0].unavailability
 const ofRequests = ({ workloads }: RunResult): Estimate => workloads[0].unavailability
 
@@ -72,6 +88,11 @@ const cases: readonly Case[] = [
     trials: 20,
     pick: ofRequests,
   },
+  { name: 'requests in a brown-out', text: brownOut, truth: down(30, 6 * HOUR), trials: 20, pick: ofRequests },
+  ...['30d', '59d'].map(horizon => {
+    const name = `monthly patching, new start, horizon ${horizon}`
+    return { name, text: patched(horizon), truth: patchedDown, trials: 100, pick: ofPromise }
+  }),
 ]
 
 describe('rare outages', () => {
@@ -94,7 +115,7 @@ describe('rare outages', () => {
   afterAll(() =>
     page.table(
       'Rare outages',
-      'All systems start in the steady state.',
+      'Systems start in the steady state, unless they say otherwise. The true value is that of the long run.',
       ['system', 'studies', 'covered', 'too low', 'wrong passes'],
       rows,
     ),

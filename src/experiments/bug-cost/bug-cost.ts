@@ -4,7 +4,7 @@ import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '.
 import { controllersOf, hasLeader, keepsLog, type Scenario } from '../../scenario/index.js'
 import { comparePaired, poissonRateBound, ratioInterval } from '../../statistics/index.js'
 import { yearLength } from '../../units/index.js'
-import { enoughOutages, outageKindsOf } from '../rare.js'
+import { causes, enoughOutages } from '../unseen/index.js'
 import type { CostTrial } from './cost-trials.js'
 import type { Hosted } from './observed.js'
 import { pairedSample, type Sample } from './paired-sample.js'
@@ -112,8 +112,8 @@ function yearly(trials: readonly CostTrial[], what: 'downtime' | 'dual' | 'lost'
 function withRareOutages(cost: YearlyCost, { runner, design, trials: [trials] }: Sample, year: number): YearlyCost {
   if (!cost.seen) return cost
   const simulated = trials.length * design.scenario.horizon
-  const kinds = outageKindsOf(runner.plan).of(design.service)
-  const rare = sum(kinds.filter(({ rate }) => rate * simulated < enoughOutages).map(kind => kind.unavailability))
+  const kinds = causes.outages(runner.plan, design.service).filter(({ cutOff }) => !cutOff)
+  const rare = sum(kinds.filter(({ rate }) => rate * simulated < enoughOutages).map(kind => kind.share))
   const { high } = cost.perYear
   return { seen: true, perYear: { ...cost.perYear, high: Math.max(high, Math.min(year, high + rare * year)) } }
 }

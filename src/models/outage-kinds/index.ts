@@ -1,3 +1,5 @@
 /** Kinds of outages of a scenario, computed from the sizes of groups. This is fast enough for every study. */
-export { neededBy } from '../needed.js'
+export { askedBy, neededBy } from '../needed.js'
+export { atLeast, type Chance } from './chance.js'
+export { chanceOf, lateLife } from './first-years.js'
 export { type OutageKind, OutageKinds } from './outage-kinds.js'

@@ -1,22 +1,14 @@
 import { mean } from '../../laws/index.js'
-import {
-  type FaultNature,
-  hasLeader,
-  leaderStruck,
-  natureOf,
-  nodesStruck,
-  type Scenario,
-  type Service,
-} from '../../scenario/index.js'
-import type { Component } from '../component.js'
-import { leadingNodes, rateOfStops, rateOnLeader, termsOf } from '../failover.js'
+import { leaderStruck, natureOf, type Scenario } from '../../scenario/index.js'
+import type { Component, Effect } from '../component.js'
+import { leadingNodes, rateOfStops, termsOf } from '../failover.js'
 import type { Layout } from '../layout.js'
 
 /** Time without a leader, which structure functions do not contain. */
 export interface Leaderless {
   readonly label: string
   readonly rate: number
-  /** Mean length of one, without failovers of unknown length. */
+  /** Mean length of one; 0 if it is unknown. */
   readonly length: number
   /** True if only simulation shows how long the next leader takes. */
   readonly unknown: boolean
@@ -57,7 +49,11 @@ export function strikesOnLeaders({ faults, services }: Scenario): Component[] {
   })
 }
 
-/** Failovers of a service, and faults that disturb its leader without stopping it. */
+/**
+ * Failovers of a service with a leader: after stops of its leader, and after each kind of pause or cut that can depose it.
+ *
+ * @param components with the rates at which they fail in the time in question, and with `strikesOnLeaders`
+ */
 export function leaderlessOf(
   scenario: Scenario,
   layout: Layout,
@@ -65,78 +61,29 @@ export function leaderlessOf(
   s: number,
 ): Leaderless[] {
   const service = scenario.services[s]
-  if (!hasLeader(service) || service.members.length < 2) return []
+  if (service.members.length < 2) return []
   const terms = termsOf(scenario, layout, service)
   const unknown = typeof terms === 'string'
-  const failover = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
-  const own = { label: `failover of ${service.id}`, length: failover, unknown }
-  const stops = rateOfStops(components, service) + rateOnLeader(scenario, s)
-  const disturbed = disturbances(scenario, layout, service).map(({ label, rate, lasts }) => {
-    return { label, rate, length: lasts + failover, unknown }
-  })
-  return [{ ...own, rate: stops }, ...disturbed].filter(({ rate }) => rate > 0)
-}
-
-interface Disturbance {
-  readonly label: string
-  /** Rate on the leader, per microsecond. */
-  readonly rate: number
-  /** Mean time for which it may keep the service down; 0 if the structure covers it. */
-  readonly lasts: number
-}
-
-/** Pauses, slow periods and lossy links can depose a running leader. */
-function disturbances({ nodes, faults, services }: Scenario, layout: Layout, service: Service): Disturbance[] {
-  const { members } = service
-  const each = 1 / leadingNodes(service).length
-  const ofNodes = members.flatMap(n => {
-    const { failures, disk, group } = nodes[n]
-    const modes = failures.flatMap(({ name, effect, lifetime, repair }): Disturbance[] => {
-      const how = deposing[natureOf(effect)]
-      if (how === null) return []
-      const lasts = mean(repair.detect) + mean(repair.diagnose) + mean(repair.repair) + mean(repair.restore)
-      const rate = each / (mean(lifetime) + lasts)
-      return [{ label: `${group}: ${name}`, rate, lasts: how.inStructure ? 0 : lasts }]
-    })
-    if (disk.stallEvery === null) return modes
-    const lasts = mean(disk.stall)
-    return [...modes, { label: `${group}: disk stall`, rate: each / (mean(disk.stallEvery) + lasts), lasts }]
-  })
-  const ofFaults = faults.flatMap(({ id, when, duration, effect }): Disturbance[] => {
-    const how = deposing[natureOf(effect.kind)]
-    if (when.kind !== 'law' || how === null) return []
-    const struck = new Set(nodesStruck({ services }, effect, layout.nodesOfDomain))
-    const hit = members.filter(n => struck.has(n)).length
-    if (hit === 0) return []
-    const lasts = mean(duration)
-    const onLeader = how.strikes === 'nodes' ? hit * each : 1
-    return [{ label: id, rate: onLeader / (mean(when.law) + lasts), lasts: how.inStructure ? 0 : lasts }]
-  })
-  return merged([...ofNodes, ...ofFaults])
-}
-
-/**
- * How a fault can depose a leader that runs: by striking its node, or links of the service. `inStructure`: the structure
- * function knows who can serve meanwhile, and only the time to find a leader is missing.
- */
-const deposing: Readonly<
-  Record<FaultNature, { readonly strikes: 'nodes' | 'links'; readonly inStructure: boolean } | null>
-> = {
-  stop: null,
-  pause: { strikes: 'nodes', inStructure: true },
-  slow: { strikes: 'nodes', inStructure: false },
-  stall: { strikes: 'nodes', inStructure: false },
-  cut: { strikes: 'links', inStructure: true },
-  disturb: { strikes: 'links', inStructure: false },
-  step: null,
-}
-
-/** Joins disturbances with equal names. */
-function merged(all: readonly Disturbance[]): Disturbance[] {
-  const byLabel = new Map<string, Disturbance>()
-  for (const { label, rate, lasts } of all) {
-    const known = byLabel.get(label)
-    byLabel.set(label, { label, rate: rate + (known?.rate ?? 0), lasts: Math.max(lasts, known?.lasts ?? 0) })
+  const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
+  const onNodes = components.filter(({ set }) => set >= 0)
+  const rates = new Map([[`failover of ${service.id}`, rateOfStops(onNodes, service)]])
+  const leading = leadingNodes(service)
+  for (const { family, effect, part, rate, set } of components) {
+    if (set < 0) {
+      if (leaderStruck(scenario.faults[part.index].effect) !== s) continue
+      const label = effect.kind === 'stop' && effect.pause === true ? family : `failover of ${service.id}`
+      rates.set(label, (rates.get(label) ?? 0) + rate)
+    } else if (deposes(effect, leading, service.members)) {
+      // Any member of a family may be the one that usually leads, but only one leads at a time.
+      rates.set(family, Math.max(rates.get(family) ?? 0, rate))
+    }
   }
-  return [...byLabel.values()]
+  return [...rates].flatMap(([label, rate]) => (rate > 0 ? [{ label, rate, length, unknown }] : []))
+}
+
+/** Whether a pause or a cut can depose a leader, and `rateOfStops` does not count it. */
+function deposes(effect: Effect, leading: readonly number[], members: readonly number[]): boolean {
+  if (effect.kind === 'stop')
+    return effect.pause === true && effect.ends !== true && leading.some(n => effect.nodes.includes(n))
+  return leading.some(n => !effect.separates(-1, n) && members.some(other => other !== n && effect.separates(n, other)))
 }

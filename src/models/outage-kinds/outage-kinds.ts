@@ -1,4 +1,5 @@
-import type { Scenario } from '../../scenario/index.js'
+import { longRepair } from '../../laws/renewal/index.js'
+import { hasLeader, type Scenario } from '../../scenario/index.js'
 import { type Component, untouched } from '../component.js'
 import { componentsOf } from '../components.js'
 import { type Layout, layoutOf } from '../layout.js'
@@ -6,9 +7,19 @@ import { askedBy, neededBy } from '../needed.js'
 import type { Chance } from './chance.js'
 import { type CutKind, cutKinds } from './cut-kinds.js'
 import { failuresOf } from './failures.js'
-import { chancesWithin, type Stretch, stretchesOf } from './first-years.js'
+import {
+  type Ageing,
+  chancesWithin,
+  cyclesOf,
+  type Stretch,
+  stretchesOf,
+  type View,
+  withLateFaults,
+} from './first-years.js'
+import { inStep, type Joined } from './in-step.js'
 import { leaderlessOf, strikesOnLeaders } from './leaders.js'
 import { type PartKinds, partKindsOf } from './part-kinds.js'
+import { scheduledOf } from './scheduled.js'
 import { Situations } from './situation.js'
 import { uncontrolled } from './uncontrolled.js'
 
@@ -16,11 +27,13 @@ import { uncontrolled } from './uncontrolled.js'
 export interface OutageKind {
   /** Readable name: `zone a: power`, `2 of db: crash`. */
   readonly label: string
-  /** Kinds of the parts that must be down, ascending. */
+  /** Kinds of the parts that must be down, ascending, without scheduled faults. */
   readonly parts: readonly number[]
   /** Outages per microsecond. */
   readonly rate: number
   readonly unavailability: number
+  /** A length that few of them exceed. */
+  readonly longest: number
   /** True if each lasts until there is another leader, which takes a time that only simulation shows. */
   readonly failover: boolean
 }
@@ -29,30 +42,48 @@ export interface OutageKind {
 export class OutageKinds {
   readonly #scenario: Scenario
   readonly #layout: Layout
-  readonly #components: readonly Component[]
   /** With faults that strike the current leader. */
   readonly #failing: readonly Component[]
   readonly #chances: readonly Chance[]
+  readonly #joined: Joined
   readonly #stretches: readonly Stretch[]
+  /** Of the joined components. */
   readonly #partKinds: PartKinds
+  /** The kinds of parts that are scheduled faults. */
+  readonly #scheduled: ReadonlySet<number>
+  /** A long repair of each failing component, and of each kind of part. */
+  readonly #longOfFailing: readonly number[]
+  readonly #longOfKind: number[] = []
   readonly #ofTime: OutageKind[][] = []
   readonly #ofRequests: OutageKind[][] = []
   #ofNodes: OutageKind[][] | null = null
 
-  constructor(written: Scenario) {
-    const scenario = uncontrolled(written)
+  constructor(written: Scenario, view: View = 'trials') {
+    const scenario = uncontrolled(view === 'trials' ? written : withLateFaults(written))
     this.#scenario = scenario
     this.#layout = layoutOf(scenario)
-    this.#components = componentsOf(scenario, this.#layout, untouched)
-    this.#failing = [...this.#components, ...strikesOnLeaders(scenario)]
-    this.#chances = chancesWithin(scenario, this.#failing)
-    this.#stretches = stretchesOf(scenario, this.#failing)
-    this.#partKinds = partKindsOf(this.#failing)
+    this.#failing = [...componentsOf(scenario, this.#layout, untouched), ...strikesOnLeaders(scenario)]
+    const ageing = { components: this.#failing, cycles: cyclesOf(scenario, this.#failing) }
+    this.#chances = chancesWithin(scenario, ageing, view)
+    const joined = scenario.start === 'new' ? inStep(ageing) : { ...ageing, joint: new Map() }
+    // They matter only beside faults that strike by chance.
+    const scheduled = this.#failing.length === 0 ? [] : scheduledOf(scenario, this.#layout)
+    const cycles = [...joined.cycles, ...scheduled.map(() => null)]
+    this.#joined = { ...joined, components: [...joined.components, ...scheduled], cycles }
+    this.#stretches = stretchesOf(scenario, this.#joined, view)
+    this.#partKinds = partKindsOf(this.#joined.components)
+    this.#scheduled = new Set(this.#partKinds.ofComponent.slice(joined.components.length))
+    this.#longOfFailing = longRepairs(ageing)
+    for (const [c, length] of longRepairs(this.#joined).entries()) {
+      const kind = this.#partKinds.ofComponent[c]
+      this.#longOfKind[kind] = Math.max(this.#longOfKind[kind] ?? 0, length)
+    }
   }
 
   /** The kind of a part, by the id of its failure in the simulator's causes. */
   partKind(cause: string): number | undefined {
-    return this.#partKinds.ofCause.get(cause)
+    const kind = this.#partKinds.ofCause.get(this.#joined.joint.get(cause) ?? cause)
+    return kind === undefined || this.#scheduled.has(kind) ? undefined : kind
   }
 
   /** Outages of a service and its hard dependencies, the largest unavailability first. */
@@ -86,7 +117,7 @@ export class OutageKinds {
   /** Outages of a domain alone, with the enclosing ones. */
   ofDomain(d: number): readonly OutageKind[] {
     const domains = [d, ...this.#layout.domainsAround[d]]
-    return this.#components.flatMap(({ part }, c) => {
+    return this.#failing.flatMap(({ part }, c) => {
       const { effect } = part.kind === 'fault' ? this.#scenario.faults[part.index] : { effect: null }
       const struck = effect !== null && 'domain' in effect ? effect.domain : -1
       return domains.includes(part.kind === 'domain' ? part.index : struck) ? [this.#alone(c)] : []
@@ -94,25 +125,34 @@ export class OutageKinds {
   }
 
   #alone(c: number): OutageKind {
-    const { label } = this.#failing[c]
+    const { id, label } = this.#failing[c]
     const { share, rate } = this.#chances[c]
-    return { label, parts: [this.#partKinds.ofComponent[c]], rate, unavailability: share, failover: false }
+    const longest = this.#longOfFailing[c]
+    return { label, parts: [this.partKind(id)!], rate, unavailability: share, longest, failover: false }
+  }
+
+  /** The changes of leader of a service alone. */
+  failoversOf(s: number): OutageKind[] {
+    if (!hasLeader(this.#scenario.services[s])) return []
+    const components = this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
+    return leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
+      return { label, parts: [], rate, unavailability: rate * length, longest: length, failover: unknown }
+    })
   }
 
   #kindsAmong(services: readonly number[]): OutageKind[] {
-    const leaderless = services.flatMap(s => leaderlessOf(this.#scenario, this.#layout, this.#components, s))
-    const failovers = leaderless.map(({ label, rate, length, unknown }): OutageKind => {
-      return { label, parts: [], rate, unavailability: rate * length, failover: unknown }
-    })
+    const failovers = services.flatMap(s => this.failoversOf(s))
     return [...this.#cuts(services), ...failovers].sort((a, b) => b.unavailability - a.unavailability)
   }
 
   #cuts(services: readonly number[]): OutageKind[] {
     const merged = new Map<string, OutageKind>()
     for (const { weight, chances } of this.#stretches) {
-      const failures = failuresOf(this.#scenario, this.#failing, chances, this.#partKinds, services)
+      const failures = failuresOf(this.#scenario, this.#joined.components, chances, this.#partKinds, services)
       for (const cut of cutKinds(new Situations(this.#scenario, failures), failures.shared)) {
-        const parts = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
+        const all = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
+        const parts = all.filter(kind => !this.#scheduled.has(kind))
+        if (parts.length === 0) continue
         const label = this.#label(cut)
         const key = `${parts.join()} ${label}`
         const { rate, unavailability } = merged.get(key) ?? { rate: 0, unavailability: 0 }
@@ -121,6 +161,8 @@ export class OutageKinds {
           parts,
           rate: rate + weight * cut.rate,
           unavailability: unavailability + weight * cut.share,
+          // An outage ends with the first repair.
+          longest: all.reduce((least, kind) => Math.min(least, this.#longOfKind[kind]), Number.POSITIVE_INFINITY),
           failover: false,
         })
       }
@@ -136,4 +178,9 @@ export class OutageKinds {
       .map(([kind, n]) => (n > 1 ? `${n} of ${this.#partKinds.labels[kind]}` : this.#partKinds.labels[kind]))
       .join(' with ')
   }
+}
+
+function longRepairs({ components, cycles }: Ageing): number[] {
+  const known = new Map([...new Set(cycles)].map(cycle => [cycle, cycle === null ? 0 : longRepair(cycle)]))
+  return components.map(({ meanDown }, c) => Math.max(meanDown, known.get(cycles[c])!))
 }

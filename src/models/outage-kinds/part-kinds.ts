@@ -19,7 +19,13 @@ export function partKindsOf(components: readonly Component[]): PartKinds {
     const failing = component.rate > 0 ? component : (origin(components, component) ?? component)
     const { part, family, meanUp, meanDown, id, label } = failing
     const [owner, failure] = [family.slice(0, family.lastIndexOf(': ')), family.slice(family.lastIndexOf(': ') + 2)]
-    const key = [part.kind, part.kind === 'node' ? '' : owner, failure, meanUp, meanDown].join('\n')
+    const key = [
+      part.kind,
+      part.kind === 'node' ? '' : part.kind === 'fault' ? family : owner,
+      failure,
+      meanUp,
+      meanDown,
+    ].join('\n')
     const kind = places.get(key) ?? labels.length
     if (kind === labels.length) {
       places.set(key, kind)

@@ -65,7 +65,9 @@ const effects = {
 
 const timing = {
   at: maybe(oneOrMany(located(duration)), 'when it begins, counted from the start of measuring'),
-  every: maybe(time, 'time from its end to the next occurrence', { slips: ['period', 'interval'] }),
+  every: maybe(time, 'time from its end to the next occurrence; with `start: new` also the time to the first', {
+    slips: ['period', 'interval'],
+  }),
   mtbf: maybe(lifetime, 'like `every`, but a bare duration is the mean of an exponential law'),
   for: maybe(time, 'how long it lasts', { slips: ['duration', 'mttr', 'lasts'] }),
   factor: maybe(positiveNumber(), 'for `slow`: the slowdown factor'),

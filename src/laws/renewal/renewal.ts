@@ -1,0 +1,80 @@
+import { gammaP, normalCdf, sum } from '../../numerics/index.js'
+import { cdf, mean, quantile, variance } from '../distribution.js'
+import { equilibriumCdf, equilibriumQuantile } from '../equilibrium.js'
+import type { Law } from '../law.js'
+
+/** Lives and repairs that follow each other, beginning with a life: an alternating renewal process. */
+export interface Cycle {
+  readonly life: Law
+  /** The successive steps of a repair. */
+  readonly repair: readonly Law[]
+}
+
+export const meanRepair = ({ repair }: Cycle): number => repair.reduce((total, step) => total + mean(step), 0)
+
+/** A length that about one repair in twenty exceeds. */
+export const longRepair = ({ repair }: Cycle): number => sum(repair.map(step => quantile(step, 0.95)))
+
+/** After this many cycles the start changes their number by a thousandth or less. */
+const MANY = 1000
+/** Laws with a larger squared coefficient of variation, or an infinite one, are taken to have this one. */
+const MOST_SPREAD = 10
+const NEGLIGIBLE = 1e-9
+
+/**
+ * Expected number of failures before `t`. The first has the law of the life. The time of each later one is taken to
+ * have the gamma law of its mean and variance, which is exact for constant cycles and for exponential lives alone.
+ */
+export function failuresBy(cycle: Cycle, t: number): number {
+  if (t <= 0) return 0
+  const [up, down] = [mean(cycle.life), meanRepair(cycle)]
+  const length = up + down
+  // Times are whole microseconds, and a failure at `t` itself is too late.
+  const first = cdf(cycle.life, t - 0.5)
+  if (!Number.isFinite(length)) return first
+  const [ofUp, ofDown] = [spreadOf(cycle.life), sum(cycle.repair.map(spreadOf))]
+  const [cycles, spread] = [t / length, (ofUp + ofDown) / (length * length)]
+  if (cycles > MANY) return cycles
+  // The asymptote holds once the times of failures vary by more than a cycle, and many cycles have passed.
+  if (cycles * spread > 1 && cycles > 4 * MOST_SPREAD * spread) return cycles + (1 + spread) / 2 - up / length
+  let [total, reached] = [first, first]
+  for (let n = 2; reached > NEGLIGIBLE; n++) {
+    reached = Math.min(reached * first, below(t - 0.5, n * length - down, n * ofUp + (n - 1) * ofDown))
+    total += reached
+  }
+  return total
+}
+
+const spreadOf = (law: Law): number => Math.min(variance(law), MOST_SPREAD * mean(law) * mean(law))
+
+/** Gamma laws of a larger shape are nearly normal. */
+const NORMAL = 400
+
+/** P(X <= t) for the gamma law of this mean and variance. */
+function below(t: number, average: number, spread: number): number {
+  if (!(spread > 0)) return average <= t ? 1 : 0
+  const shape = (average * average) / spread
+  return shape > NORMAL ? normalCdf((t - average) / Math.sqrt(spread)) : gammaP(shape, (t * average) / spread)
+}
+
+const POINTS = 32
+
+/**
+ * Expected time in repair before `t`: the integral over u of P(repair > u) times the failures before t − u. Only the
+ * longest step of a repair varies here; the others take their mean time.
+ */
+export function downtimeBy(cycle: Cycle, t: number): number {
+  const down = meanRepair(cycle)
+  if (t <= 0 || down === 0) return 0
+  if ([cycle.life, ...cycle.repair].every(({ kind }) => kind === 'constant')) {
+    const period = mean(cycle.life) + down
+    return Math.floor(t / period) * down + Math.max(0, (t % period) - mean(cycle.life))
+  }
+  const middles = Array.from({ length: POINTS }, (_, i) => (i + 0.5) / POINTS)
+  const failuresBefore = (ages: readonly number[]): number => sum(ages.map(u => failuresBy(cycle, t - u))) / POINTS
+  if (!Number.isFinite(down)) return t * failuresBefore(middles.map(p => p * t))
+  const longest = cycle.repair.reduce((a, b) => (mean(b) > mean(a) ? b : a))
+  const whole: Law = down > mean(longest) ? { kind: 'shifted', law: longest, by: down - mean(longest) } : longest
+  const within = equilibriumCdf(whole, t)
+  return Math.min(t, down * within * failuresBefore(middles.map(p => equilibriumQuantile(whole, p * within))))
+}
