@@ -32,7 +32,7 @@ export function reached(scenario: Scenario, id: string, edges: Edges): Service[]
 export const uses = (scenario: Scenario, user: string, id: string): boolean =>
   user !== id && reached(scenario, user, used).some(service => service.id === id)
 
-/** What the availability of a service follows from. Balancers, requests and calls are no part of it. */
+/** What the availability of a service follows from. Balancers, requests and calls do not affect it. */
 export function systemOf(scenario: Scenario, id: string, edges = needed): unknown {
   const { nodes, domains, kubernetes, restarts = [], network } = scenario
   const around = (d: number): unknown[] =>
@@ -70,7 +70,8 @@ function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChose
 }
 
 /** A list with an entry for each member must not make variants differ that only have more members. */
-const distinct = (values: readonly unknown[]): string[] => [...new Set(values.map(one => JSON.stringify(one)))].sort()
+const distinct = (values: readonly unknown[]): string[] =>
+  [...new Set(values.map(one => JSON.stringify(one)))].sort((a, b) => (a < b ? -1 : 1))
 
 /** The services that the requests of a workload pass. */
 export const pathOf = (scenario: Scenario, { service }: Workload): Service[] =>

@@ -9,7 +9,7 @@ import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
 /** The metric that decides. */
 export interface Choice {
   readonly by: Measure
-  /** Where `by` is a latency that nobody asked for: the failed requests, which may decide instead. */
+  /** Where `by` is a latency by default: the failed requests, which may decide instead. */
   readonly otherwise: Measure | null
   readonly notes: readonly Note[]
 }

@@ -9,7 +9,7 @@ import { type Observation, sobolIndices } from '../statistics/decisions/index.js
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
 import { trialsToSee } from './evidence.js'
-import { capped } from './failed-requests.js'
+import { capped } from './latencies.js'
 import { described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
 import { estimatorOf, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'

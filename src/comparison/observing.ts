@@ -7,7 +7,7 @@ import type { Measure, MetricName } from '../scenario/index.js'
 import { type Linearised, type Observation, pooledQuantile, pooledRatio } from '../statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../statistics/index.js'
 import { nines, SECOND, yearLength } from '../units/index.js'
-import { countingFailed, HALF_BUCKET, withFailed } from './failed-requests.js'
+import { countingFailed, HALF_BUCKET, withFailed } from './latencies.js'
 
 /** Reduces a trial to what it says about one metric. */
 export type Observer = (trial: TrialSummary) => Observation

@@ -28,7 +28,7 @@ export interface Standing {
 }
 
 /**
- * The design with the metric that decides by the trials so far. A latency that nobody asked for gives way to the failed
+ * The design with the metric that decides by the trials so far. A latency that was chosen by default gives way to the failed
  * requests if it is infinite in the fastest variants, or if one of the fastest is found to fail more of them than another.
  */
 export function deciding(design: Design): Design {

@@ -25,7 +25,7 @@ const namesHost =
 const hasHostWord = /(^|_)(host|hostname|addr|address|server|endpoint|broker|url|uri|upstream|backend|service)s?(_|$)/
 /** Names whose value may be secret. It is searched for hosts like any other, but no part of it is printed. */
 const maybeSecret = /pass|pwd|secret|token|key|credential|salt|auth|webhook|dsn|connection/
-/** Names whose value is no host, even if it equals the name of one. */
+/** Names whose value is not a host, even if it equals the name of one. */
 const namesOther =
   /(pass(word|wd|phrase)?|pwd|secret|token|credential|(^|_|api|access|secret)key|salt|auth|user(_?name)?)s?$/
 /** Names of a unit's own address, or of those that call it. */
@@ -52,7 +52,7 @@ const LONGEST_ADDRESS = 2000
 /** The hosts in the value of an environment variable or of an option. */
 export function callsIn({ key, text, place }: Written): Call[] {
   const name = wordsOf(key)
-  // In `IMAGE: postgres:16` the number is no port.
+  // In `IMAGE: postgres:16` the number is not a port.
   if (/(^|_)image$/.test(name) && /^[\w./-]+:\d\d$/.test(text)) return []
   const isShort = text.length <= LONGEST_ADDRESS
   const isNamed = namesHost.test(name) || /^[\w+:.-]+:\/\//.test(text)
@@ -116,7 +116,7 @@ export function callsInCommand(parts: readonly Written[]): Call[] {
     const setting = /^-{0,2}([\w.-]+)=(.*)$/.exec(word)
     if (setting !== null) return callsIn({ key: setting[1], text: setting[2], place })
     const option = /^--?([\w.-]+)$/.exec(all[i - 1]?.word ?? '')
-    // A bare word of a command is no host, even if a workload has that name.
+    // A bare word of a command is not a host, even if a workload has that name.
     return option === null && !word.includes(':') ? [] : callsIn({ key: option?.[1] ?? '', text: word, place })
   })
 }

@@ -39,7 +39,7 @@ export interface Call {
   readonly soft?: boolean
   /**
    * How sure an inferred call is. An `address` is a dependency, and is listed if its host is not in the files. `if-known`
-   * counts only if it is. A `mention` of such a host is listed, but is no dependency.
+   * counts only if it is. A `mention` of such a host is listed, but is not a dependency.
    */
   readonly strength?: 'address' | 'if-known' | 'mention'
   /** Where the address comes from, if it cannot be read. The host is then empty. */
