@@ -90,7 +90,7 @@ describe('a story as a regression test', () => {
     const steps = '[&late { at: 1ms, on: db-1, do: restart }, { <<: *late, at: 2ms, do: crash }]'
     const text = `${group('raft')}\nschedule: { version: 1, service: db, steps: ${steps} }`
     const { files, check } = project({ 'a.yaml': text })
-    expect(await check('a.yaml --refit --runs 1')).toMatchObject({
+    expect(await check('a.yaml --refit')).toMatchObject({
       code: 2,
       err: expect.stringContaining('add `optional: true` to the steps 1'),
     })
