@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { CheckFailure, checkProtocol, judgeHistory, tickProtocol } from '../../src/testing/index.js'
 import { example, group, idle, moduleOf, repairedLock, toy } from '../support/checking.js'
 import { folder } from '../support/comparing.js'
-import { FULL_SIZE } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { acknowledged, afterRestart, answering, register, store } from '../support/stores.js'
 
 const BOTH = ['request', 'read']
@@ -13,7 +13,7 @@ function outcome(protocol, options = {}) {
   const { name } = protocol.protocol ?? protocol
   const scenario = group(`{ own: { name: ${name} } }`, name === 'store' ? 1 : 3)
   try {
-    return checkProtocol(protocol, { scenario, budget: { runs: 24 }, ...options }).verdict
+    return checkProtocol(protocol, { scenario, budget: { runs: sized(6, 100) }, ...options }).verdict
   } catch (error) {
     if (!(error instanceof CheckFailure)) return error.message
     const { counterexample: found, verdict } = error.result
@@ -115,14 +115,13 @@ describe('a property that is selected alone', () => {
     expect(outcome(protocol, { properties: ['durability'] })).toBe('pass')
   })
 
-  it.each([
-    [store(), /^pass$/],
-    [drops, /^durability/],
-    [store({ forgets: true }), /^durability/],
-  ])('durability is decided by exhaustive search: %#', (protocol, expected) => {
-    const options = { strategy: 'exhaustive', scope: { crashes: 1 }, properties: ['durability'] }
-    expect(outcome(protocol, options)).toMatch(expected)
-  })
+  it.each([[drops, /^durability/], [store({ forgets: true }), /^durability/], ...sized([], [[store(), /^pass$/]])])(
+    'durability is decided by exhaustive search: %#',
+    (protocol, expected) => {
+      const options = { strategy: 'exhaustive', scope: { crashes: 1 }, properties: ['durability'] }
+      expect(outcome(protocol, options)).toMatch(expected)
+    },
+  )
 
   it.each([
     ['durability', store({ silent: true }), 'no write was acknowledged'],
@@ -130,7 +129,7 @@ describe('a property that is selected alone', () => {
     ['agreement', store({ before: answering(['request'], refused) }), 'the protocol applies no commands'],
     ['one-leader', store({ serves: () => false }), 'no member served'],
   ])('%s gets no verdict if no run exercises it', (property, protocol, reason) => {
-    for (const strategy of ['random', 'exhaustive'])
+    for (const strategy of sized(['random'], ['random', 'exhaustive']))
       expect(outcome(protocol, { properties: [property], strategy })).toContain(`was never exercised: ${reason}`)
   })
 })

@@ -154,13 +154,14 @@ export function guardedOnce(work: () => void): void {
   if (within(ONCE, work) === null) throw stuck()
 }
 
-/** The value of some work; null if it takes longer than `timeout` milliseconds. */
-export function within<T>(timeout: number, work: () => T): { readonly value: T } | null {
+/** The value of some work; null if it takes longer than `timeout` milliseconds. `place` names work that notes no calls. */
+export function within<T>(timeout: number, work: () => T, place?: string): { readonly value: T } | null {
   activity.begin([], 0, null)
   context ??= createContext({})
   context.work = work
   const { board } = activity
   const outer = board?.limit ?? 0
+  if (place !== undefined) board?.begin(place, '', '')
   if (board !== null) board.limit = timeout + BLOCKED
   try {
     return { value: call.runInContext(context, { timeout, displayErrors: false }) }

@@ -169,7 +169,7 @@ async function costOf({ scenario, service, mutant }: Case): Promise<CheckResult[
       ? { protocol }
       : { protocol: mutantNamed(scenario.services[service], mutant).protocol, reference: protocol }
   // The simulation may meet an endless loop that the search did not. The report then has no cost.
-  return within(COST_LIMIT, () => bugCost(scenario, service, sides))?.value
+  return within(COST_LIMIT, () => bugCost(scenario, service, sides), 'while the cost of the bug is simulated')?.value
 }
 
 function casesOf({ file, scenario, original }: Loaded, { service: id, faults, properties, mutant }: Options): Case[] {
