@@ -1,5 +1,6 @@
 import { scenarioDigest } from './digest.js'
 import type { PodSet } from './kubernetes.js'
+import { defaultWarmup, timeToSettle } from './resolve/warmup.js'
 import type { Scenario } from './scenario.js'
 
 /**
@@ -7,7 +8,7 @@ import type { Scenario } from './scenario.js'
  * resolves a file differently adds a function at the top of this list, which undoes its change. A new field that is
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
-const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [withPodsInTurn]
+const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [scenario => withPodsInTurn(withShortWarmup(scenario))]
 
 /** The digest of a scenario, and then those that earlier releases gave the same file, the latest first. */
 export function digestsOfReleases(scenario: Scenario): string[] {
@@ -15,6 +16,13 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Version 0.7.0 did not wait for the first promotion. */
+function withShortWarmup(scenario: Scenario): Scenario {
+  const { warmup, services, detectors } = scenario
+  const short = timeToSettle(services, detectors)
+  return warmup !== short && warmup === defaultWarmup(services, detectors) ? { ...scenario, warmup: short } : scenario
 }
 
 /** Version 0.7.0 put the first pods on the nodes in turn, whatever their zones. A pod has the settings of its node. */

@@ -63,7 +63,7 @@ export const fields = {
   horizon: required(located(positiveDuration), 'length of each trial', { slips: ['duration', 'time', 'length'] }),
   warmup: maybe(
     located(duration),
-    'time before measuring and faults begin, in which protocols settle; by default ten times the longest election time-out or detector silence, or 0s without any',
+    'time before measuring and faults begin, in which protocols settle; by default ten times the longest election time-out or detector silence (or promotion, if that would not end in time), or 0s without any',
   ),
   trials: preset(count(1, 100_000_000), 100, 'number of independent runs', {
     slips: ['runs', 'replications', 'iterations'],

@@ -2,13 +2,23 @@ import { healthCheckNamed } from '../../balancers/index.js'
 import { detectorFor } from '../../detectors/index.js'
 import { type Law, quantile } from '../../laws/index.js'
 import { traitsFor } from '../../protocols/index.js'
+import { ownersOf } from '../failover-owners.js'
 import type { BalancerUse, DetectorGroup, Monitor, Service } from '../scenario.js'
 
 /** Default length of the warm-up, as a multiple of the longest wait. */
 const waits = 10
 
-/** Time for protocols and detectors to settle: ten times the longest election timeout or detector horizon, or 0. */
+/** The time to settle, or ten promotions if the first primary would not serve by then. */
 export function defaultWarmup(services: readonly Service[], detectors: readonly DetectorGroup[]): number {
+  const settled = timeToSettle(services, detectors)
+  const promotions = services.map(service => ('monitor' in service.redundancy && ownersOf(service).promote?.value) || 0)
+  // Two of the waits may pass before a promotion begins.
+  const tooLong = promotions.filter(time => time > ((waits - 2) / waits) * settled && time < Infinity)
+  return Math.max(settled, ...tooLong.map(time => waits * Math.ceil(time)))
+}
+
+/** Time for protocols and detectors to settle: ten times the longest election timeout or detector horizon, or 0. */
+export function timeToSettle(services: readonly Service[], detectors: readonly DetectorGroup[]): number {
   const lengths = [...services.flatMap(waitsOf), ...detectors.map(group => horizonOf(group.monitor))]
   return waits * lengths.reduce((longest, length) => Math.max(longest, length), 0)
 }
