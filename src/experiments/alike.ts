@@ -1,18 +1,18 @@
 import type { Plan } from '../cluster/index.js'
+import { breaches } from '../scenario/assumptions/index.js'
 
 /**
  * A number for each node. Nodes with equal numbers have the same unavailability: they have the same boot law, and
- * equally many fault sources with the same laws and effects.
+ * equally many fault sources with the same laws and effects. A node for which that is not enough has a number of its own.
  */
 export function kindsOfNodes({ sources, scenario }: Plan): number[] {
   const marks = scenario.nodes.map(({ boot }) => [JSON.stringify(boot)])
   for (const source of sources) {
-    const { effect, nodes, link } = source
+    const { nodes, link } = source
     const law = lawsOf(source)
-    // Members of a service do not lead equally often.
-    const ofLeader = 'leaderOf' in effect && effect.leaderOf !== undefined
-    for (const n of nodes) marks[n].push(`${law} ${ofLeader ? n : ''} ${link?.sides[n + 1] ?? ''}`)
+    for (const n of nodes) marks[n].push(`${law} ${link?.sides[n + 1] ?? ''}`)
   }
+  for (const { nodes } of breaches(scenario, 'pooling')) for (const n of nodes) marks[n].push(`${n}`)
   return kindsOf(marks)
 }
 

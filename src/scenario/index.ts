@@ -1,5 +1,6 @@
+export { controllersOf, scalesWithLoad } from './assumptions/keys.js'
 export type { Call, Calls } from './calls.js'
-export { controllersOf, isAutoscaled, machinesOf, scalesWithLoad } from './controllers.js'
+export { isAutoscaled, machinesOf } from './controllers.js'
 export { type Agreement, type LoadedAgreement, loadAgreement } from './credits.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft } from './draft.js'

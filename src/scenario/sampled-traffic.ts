@@ -1,3 +1,4 @@
+import { breaches, touches } from './assumptions/index.js'
 import { processFaultsOn } from './fault-kinds.js'
 import { keepsLog } from './keeps-log.js'
 import type { SampledTraffic, Scenario } from './scenario.js'
@@ -24,6 +25,7 @@ export function sampledTraffic(
 export function unsampled(scenario: Scenario): { readonly of: string; readonly why: string }[] {
   const { workloads, services, operations = [], expectations } = scenario
   const refused: { of: string; why: string }[] = []
+  const broken = breaches(scenario, 'sampled-traffic')
   for (const { id, service: s, arrivals, keys } of workloads) {
     const service = services[s]
     if (service === undefined) continue
@@ -38,8 +40,10 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
     if (service.cache !== undefined)
       refused.push({ of: id, why: `members of ${service.id} have a cache, which depends on earlier requests` })
     if (service.calls !== undefined) refused.push({ of: id, why: `${service.id} calls other services` })
-    if (scenario.kubernetes !== undefined) refused.push({ of: id, why: 'the scenario has Kubernetes' })
-    if (scenario.restarts !== undefined) refused.push({ of: id, why: 'the scenario has rolling restarts' })
+    // Any restart would be repeated in each of the short simulations.
+    for (const breach of broken)
+      if (breach.assumption === 'no-restarts' || touches(breach, service.members))
+        refused.push({ of: id, why: breach.reason })
     if (processFaultsOn(scenario, service.members).length > 0)
       refused.push({ of: id, why: `processes of ${service.id} fail apart from their machines` })
     if (operations.some(operation => operation.service === s))

@@ -1,4 +1,4 @@
-import { scalesWithLoad } from './controllers.js'
+import { breaches } from './assumptions/index.js'
 import { metrics } from './metrics.js'
 import type { Expectation, Scenario } from './scenario.js'
 
@@ -20,7 +20,8 @@ export function requestExpectations({ expectations }: Scenario): readonly Expect
 export function timeOnly(scenario: Scenario): Scenario {
   const [judged] = requestExpectations(scenario)
   if (judged !== undefined) throw new RangeError(`without requests ${judged.text} cannot be checked`)
-  if (scalesWithLoad(scenario)) throw new RangeError('an autoscaler needs the requests')
+  const [breach] = breaches(scenario, 'time-only')
+  if (breach !== undefined) throw new RangeError(breach.reason)
   const services = scenario.services.map(({ calls: _, ...service }) => ({ ...service, balancer: null }))
   const { operations = [], ...rest } = scenario
   const left = operations.filter(({ order }) => !forBalancers.has(order.kind))

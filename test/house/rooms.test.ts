@@ -63,7 +63,7 @@ const SIDE_DOORS: Readonly<Record<string, readonly string[]>> = {
   library: ['files', 'options'],
   protocols: ['mutants'],
   report: ['checks', 'histories', 'html', 'timeline'],
-  scenario: ['placement', 'variants'],
+  scenario: ['assumptions', 'placement', 'variants'],
   statistics: ['decisions'],
 }
 

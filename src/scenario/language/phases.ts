@@ -1,4 +1,5 @@
 import { say, words } from '../../diagnostics/index.js'
+import { stationaryDistribution } from '../../numerics/index.js'
 import type { Arrivals } from '../scenario.js'
 import { listOf, refine } from '../shape/collection.js'
 import { maybe, object, required } from '../shape/object.js'
@@ -72,10 +73,7 @@ function reaches(all: readonly Phase[], from: number, to: number): boolean {
   return seen.has(to)
 }
 
-/**
- * The share of time in each phase in the long run, by eliminating one phase after the other without subtractions
- * (Grassmann, Taksar & Heyman, Operations Research 33, 1985).
- */
+/** The share of time in each phase in the long run. */
 function sharesOf(all: readonly Phase[]): number[] {
   const rates = all.map((phase, i) => {
     const weights = weightsOf(all, i)
@@ -83,17 +81,7 @@ function sharesOf(all: readonly Phase[]): number[] {
     return weights.map(weight => weight / (sum * phase.for))
   })
   if (all.every(({ next }) => next === null)) return normalised(all.map(phase => phase.for))
-  const n = all.length
-  for (let k = n - 1; k > 0; k--) {
-    const out = rates[k].slice(0, k).reduce((sum, rate) => sum + rate, 0)
-    for (let i = 0; i < k; i++) {
-      rates[i][k] /= out
-      for (let j = 0; j < k; j++) if (j !== i) rates[i][j] += rates[i][k] * rates[k][j]
-    }
-  }
-  const shares = [1]
-  for (let k = 1; k < n; k++) shares.push(shares.reduce((sum, share, i) => sum + share * rates[i][k], 0))
-  return normalised(shares)
+  return stationaryDistribution(rates)
 }
 
 function normalised(values: readonly number[]): number[] {

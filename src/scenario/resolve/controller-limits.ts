@@ -2,6 +2,7 @@
 import { type Phrase, say, words } from '../../diagnostics/index.js'
 import { traitsFor } from '../../protocols/index.js'
 import { membersOf } from '../../quorum/index.js'
+import { breaches } from '../assumptions/index.js'
 import type { Kubernetes } from '../kubernetes.js'
 import type { FaultEntry } from '../language/faults.js'
 import type { Root } from '../language/root.js'
@@ -20,16 +21,21 @@ export function checkControllers(root: Root, scenario: Scenario, reading: Readin
     (place, message, help) =>
       report(reading, code, place, message, { help: [words(help)] })
   for (const s of scenario.services.keys()) checkReplacement(root, scenario, s, refusing('S253'))
-  const moving = setEntries(root).at(0) ?? root.services.find(({ value }) => value.replacement !== null)
-  if (moving !== undefined && scenario.start === 'steady') {
-    const message = say`${'start: steady'} is not supported, because members of ${moving.name} move`
-    refusing('S254')(moving.namePlace, message, 'write `start: new`, with a horizon of many repairs')
-  }
+  checkSteadyStart(root, scenario, refusing('S254'))
   if (scenario.kubernetes === undefined) return
   checkSettings(root, scenario.kubernetes, refusing('S251'))
   checkServices(root, scenario, scenario.kubernetes, refusing('S252'))
   checkNames(root, scenario, refusing('S252'))
   checkAims(root, scenario, scenario.kubernetes, refusing('S252'))
+}
+
+function checkSteadyStart(root: Root, scenario: Scenario, refuse: Refuse): void {
+  const [breach] = scenario.start === 'steady' ? breaches(scenario, 'steady-start') : []
+  if (breach === undefined) return
+  const entries = [...setEntries(root), ...root.services]
+  const { namePlace } = entries.find(({ name }) => name === breach.of) ?? root.nodes[0]
+  const message = say`${'start: steady'} is not supported, because ${words(breach.reason)}`
+  refuse(namePlace, message, 'write `start: new`, with a horizon of many repairs')
 }
 
 function checkReplacement(root: Root, scenario: Scenario, s: number, refuse: Refuse): void {

@@ -1,0 +1,54 @@
+/** The ways to an answer that rest on assumptions. Simulating every event from a new start rests on none. */
+export type Method =
+  /** Fault trees. They refuse a scenario with a breach, because their figure would not even be a bound. */
+  | 'fault-tree'
+  /** The same, with all causes of downtime. With a breach, their figure is a bound. */
+  | 'complete-fault-tree'
+  /** The bound on outages that are too rare to be seen. With a breach it is rough. */
+  | 'rare-outages'
+  | 'steady-start'
+  /** One interval for all nodes with equal failures. */
+  | 'pooling'
+  | 'sampled-traffic'
+  | 'time-only'
+
+/** Each assumption with the methods that need it. */
+export const neededBy = {
+  /** Members stay on their nodes. */
+  'fixed-members': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
+  /** A member is down for the length of its own fault, whatever happens to others. */
+  'independent-repairs': ['fault-tree', 'rare-outages', 'pooling', 'sampled-traffic'],
+  /** The same members vote all the time. */
+  'fixed-quorums': ['fault-tree'],
+  /** The time of one fault says nothing about that of another. */
+  'independent-failures': ['complete-fault-tree'],
+  /** A fault strikes the same nodes each time. */
+  'fixed-targets': ['complete-fault-tree', 'pooling'],
+  /** A member stops when its fault begins. */
+  'immediate-stops': ['complete-fault-tree', 'pooling'],
+  /** Nothing disturbs members at given times. */
+  'no-calendar': ['complete-fault-tree'],
+  /** Only faults stop members. */
+  'no-restarts': ['complete-fault-tree', 'pooling', 'sampled-traffic'],
+  /** Requests change the state of no node. */
+  'passive-traffic': ['time-only'],
+} as const satisfies Record<string, readonly Method[]>
+
+export type Assumption = keyof typeof neededBy
+
+/** Something in a scenario that breaks an assumption. */
+export interface Breach {
+  readonly assumption: Assumption
+  readonly reason: string
+  /** The id of the service, set of pods, operation or fault in the file; of a failure mode, `db-1/crash`. */
+  readonly of: string
+  /** The nodes that it concerns. */
+  readonly nodes: readonly number[]
+  /** True if it stops no member and cuts no link, so that it concerns only requests and protocols. */
+  readonly onlyDisturbs?: boolean
+}
+
+export const touches = ({ nodes }: Breach, members: readonly number[]): boolean => {
+  const among = new Set(members)
+  return nodes.some(n => among.has(n))
+}

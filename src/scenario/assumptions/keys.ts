@@ -1,0 +1,155 @@
+/**
+ * Every key of a scenario with the assumptions that it can break; null for none. A new key does not compile without an
+ * entry.
+ */
+import type { ProcessSettings } from '../processes.js'
+import type { ClusterNode, Domain, FailureMode, Fault, Operation, Repair, Scenario, Service } from '../scenario.js'
+import { type Breach, type Method, neededBy } from './assumptions.js'
+import {
+  autoscalers,
+  changedVoters,
+  gracefulStops,
+  hangsEndedEarly,
+  movingPods,
+  periodicFailures,
+  periodicFaults,
+  type Rule,
+  replacements,
+  rollingRestarts,
+  scheduledFaults,
+  strikesOnLeaders,
+  supervisors,
+  transfers,
+} from './rules.js'
+
+type Rules<Key extends string> = { readonly [K in Key]: readonly Rule[] | null }
+
+const ofProcess: Rules<keyof ProcessSettings> = {
+  start: [supervisors],
+  supervisor: [supervisors],
+  shutdown: [gracefulStops],
+  grace: [gracefulStops],
+}
+
+const ofRepair: Rules<keyof Repair> = { detect: null, diagnose: null, repair: null, restore: null }
+
+const ofFailureMode: Rules<keyof FailureMode> = {
+  name: null,
+  lifetime: [periodicFailures],
+  repair: all(ofRepair),
+  effect: [hangsEndedEarly],
+  factor: null,
+  aging: null,
+}
+
+const ofDomain: Rules<keyof Domain> = {
+  id: null,
+  kind: null,
+  parent: null,
+  failures: all(ofFailureMode),
+  linkClass: null,
+}
+
+const ofNode: Rules<keyof ClusterNode> = {
+  id: null,
+  group: null,
+  domain: null,
+  process: all(ofProcess),
+  failures: all(ofFailureMode),
+  disk: null,
+  clock: null,
+  boot: null,
+  speed: null,
+  timerSlack: null,
+  pod: [movingPods],
+}
+
+/** The keys of each protocol have their table beside its formula, in `models/protocol-keys.ts`. */
+const ofService: Rules<keyof Service> = {
+  id: null,
+  members: null,
+  redundancy: null,
+  dependsOn: null,
+  balancer: null,
+  concurrency: null,
+  queue: null,
+  whenFull: null,
+  work: null,
+  cache: null,
+  warmUp: null,
+  calls: null,
+  pods: [movingPods],
+  replacement: [replacements],
+}
+
+const ofFault: Rules<keyof Fault> = {
+  id: null,
+  when: [scheduledFaults, periodicFaults],
+  duration: null,
+  effect: [strikesOnLeaders, hangsEndedEarly],
+}
+
+const ofOrder: Rules<Operation['order']['kind']> = {
+  transfer: [transfers],
+  members: [changedVoters],
+  snapshot: null,
+  propose: null,
+  drain: null,
+  maintenance: null,
+  ready: null,
+  weight: null,
+}
+
+const ofScenario: Rules<keyof Scenario> = {
+  kubernetes: [movingPods, autoscalers],
+  services: all(ofService),
+  nodes: all(ofNode),
+  domains: all(ofDomain),
+  faults: all(ofFault),
+  operations: all(ofOrder),
+  restarts: [rollingRestarts, hangsEndedEarly],
+  start: [periodicFaults, periodicFailures],
+  network: null,
+  detectors: null,
+  workloads: null,
+  traffic: null,
+  version: null,
+  name: null,
+  description: null,
+  seed: null,
+  horizon: null,
+  warmup: null,
+  trials: null,
+  precision: null,
+  fidelity: null,
+  calendar: null,
+  startDate: null,
+  expectations: null,
+  differences: null,
+  costs: null,
+  uncertain: null,
+  limits: null,
+  schedule: null,
+}
+
+function all(rules: Rules<string>): Rule[] {
+  return [...new Set(Object.values(rules).flatMap(some => some ?? []))]
+}
+
+const rules = all(ofScenario)
+
+/** Everything in a scenario that breaks an assumption of a method. */
+export function breaches(scenario: Scenario, method: Method): Breach[] {
+  return rules.flatMap(({ breaks, find }) => {
+    const methods: readonly Method[] = neededBy[breaks]
+    return methods.includes(method) ? find(scenario).map(found => ({ assumption: breaks, ...found })) : []
+  })
+}
+
+/** Whether requests change which pods run. */
+export const scalesWithLoad = (scenario: Scenario): boolean => breaches(scenario, 'time-only').length > 0
+
+/** Says what reacts to faults, so that a member is not down for just the length of its fault. Formulas assume that. */
+export function controllersOf(scenario: Scenario): string[] {
+  return [...new Set(breaches(scenario, 'rare-outages').map(({ reason }) => reason))]
+}

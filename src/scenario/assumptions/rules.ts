@@ -1,0 +1,175 @@
+import { type Law, mean, variance } from '../../laws/index.js'
+import { isAutoscaled, machinesOf } from '../controllers.js'
+import { leaderStruck, natureOf, nodesStruck, processFaultsOn } from '../fault-kinds.js'
+import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
+import type { Assumption, Breach } from './assumptions.js'
+
+type Found = Omit<Breach, 'assumption'>
+
+/** Finds the places at which a scenario breaks one assumption. */
+export interface Rule {
+  readonly breaks: Assumption
+  readonly find: (scenario: Scenario) => readonly Found[]
+}
+
+export const movingPods: Rule = {
+  breaks: 'fixed-members',
+  find: ({ kubernetes, nodes }) =>
+    kubernetes === undefined
+      ? []
+      : [{ reason: 'Kubernetes moves and restarts pods', of: kubernetes.sets[0]?.id ?? '', nodes: [...nodes.keys()] }],
+}
+
+export const autoscalers: Rule = {
+  breaks: 'passive-traffic',
+  find: scenario =>
+    (scenario.kubernetes?.sets ?? []).flatMap(({ id, slots }, set) =>
+      isAutoscaled(scenario, set) ? [{ reason: 'an autoscaler needs the requests', of: id, nodes: slots }] : [],
+    ),
+}
+
+export const replacements: Rule = {
+  breaks: 'fixed-members',
+  find: ({ services }) =>
+    services.flatMap(({ id, members, replacement }) =>
+      replacement === undefined ? [] : [{ reason: 'lost members are replaced', of: id, nodes: members }],
+    ),
+}
+
+/** The machines that fulfil a condition on the faults of their processes, as one breach. */
+function ofMachines(
+  scenario: Scenario,
+  reason: string,
+  breaks: (n: number, kinds: readonly FaultEffect['kind'][]) => boolean,
+): Found[] {
+  const machines = [...machinesOf(scenario).keys()]
+  if (processFaultsOn(scenario, machines).length === 0) return []
+  const nodes = machines.filter(n => breaks(n, processFaultsOn(scenario, [n])))
+  return nodes.length === 0 ? [] : [{ reason, of: scenario.nodes[nodes[0]].group, nodes }]
+}
+
+export const supervisors: Rule = {
+  breaks: 'independent-repairs',
+  find: scenario =>
+    ofMachines(scenario, 'processes have a supervisor or a start time', (n, kinds) => {
+      const own = scenario.nodes[n].process
+      return kinds.length > 0 && own !== undefined && (own.supervisor !== null || mean(own.start) > 0)
+    }),
+}
+
+export const hangsEndedEarly: Rule = {
+  breaks: 'independent-repairs',
+  find(scenario) {
+    const restarted = new Set(rollingRestarts.find(scenario).flatMap(({ nodes }) => nodes))
+    return ofMachines(
+      scenario,
+      'restarts end hangs early',
+      (n, kinds) => kinds.includes('hang-process') && (kinds.length > 1 || restarted.has(n)),
+    )
+  },
+}
+
+export const gracefulStops: Rule = {
+  breaks: 'immediate-stops',
+  find: scenario =>
+    ofMachines(scenario, 'shutdowns: they may outlast their faults', (_, kinds) => kinds.includes('stop-process')),
+}
+
+export const rollingRestarts: Rule = {
+  breaks: 'no-restarts',
+  find: ({ restarts = [], services }) =>
+    restarts.map(({ id, service, members }) => ({
+      reason: `${id}: it restarts members on schedule`,
+      of: id,
+      nodes: members.map(m => services[service].members[m]),
+    })),
+}
+
+function orders({ operations = [], services }: Scenario, kind: Operation['order']['kind']): Omit<Found, 'reason'>[] {
+  return operations.flatMap(({ id, service, order }) =>
+    order.kind === kind ? [{ of: id, nodes: services[service].members }] : [],
+  )
+}
+
+export const transfers: Rule = {
+  breaks: 'no-calendar',
+  find: scenario =>
+    orders(scenario, 'transfer').map(found => ({
+      ...found,
+      reason: `${found.of}: it moves the leader on schedule`,
+      onlyDisturbs: true,
+    })),
+}
+
+export const changedVoters: Rule = {
+  breaks: 'fixed-quorums',
+  find: scenario => orders(scenario, 'members').map(found => ({ ...found, reason: `${found.of} changes the voters` })),
+}
+
+function nodesOfDomains({ nodes, domains }: Scenario): number[][] {
+  const inside: number[][] = domains.map(() => [])
+  for (const [n, { domain }] of nodes.entries()) for (let d = domain; d >= 0; d = domains[d].parent) inside[d].push(n)
+  return inside
+}
+
+export const scheduledFaults: Rule = {
+  breaks: 'no-calendar',
+  find: scenario =>
+    scenario.faults.flatMap(({ id, when, effect }) => {
+      if (when.kind !== 'at' || leaderStruck(effect) >= 0) return []
+      const isTotal = effect.kind === 'loss' && effect.loss === 1
+      const onlyDisturbs = !isTotal && !['stop', 'pause', 'cut'].includes(natureOf(effect.kind))
+      const nodes = nodesStruck(scenario, effect, nodesOfDomains(scenario))
+      return [{ reason: `${id}: it strikes on schedule`, of: id, nodes, onlyDisturbs }]
+    }),
+}
+
+export const strikesOnLeaders: Rule = {
+  breaks: 'fixed-targets',
+  find: ({ faults, services }) =>
+    faults.flatMap(({ id, effect }) => {
+      const led = leaderStruck(effect)
+      return led < 0 ? [] : [{ reason: `${id}: it strikes the current leader`, of: id, nodes: services[led].members }]
+    }),
+}
+
+/** A cycle counts as periodic below this coefficient of variation, */
+const MOST_VARIATION = 0.05
+/** if the standard deviation of its phase at the horizon is below this share of the cycle. */
+const MOST_DRIFT = 0.25
+
+/** Sources that start new at the same time, and whose cycles hardly vary, keep their phases to each other. */
+function keepsPhase({ start, horizon }: Scenario, cycle: readonly Law[]): boolean {
+  if (start === 'steady' || cycle[0].kind === 'exponential') return false
+  const length = cycle.reduce((sum, law) => sum + mean(law), 0)
+  const variation = Math.sqrt(cycle.reduce((sum, law) => sum + variance(law), 0)) / length
+  return variation < MOST_VARIATION && variation * Math.sqrt(horizon / length) < MOST_DRIFT
+}
+
+const periodic = (of: string, nodes: readonly number[]): Found => ({ reason: `${of} is periodic`, of, nodes })
+
+export const periodicFaults: Rule = {
+  breaks: 'independent-failures',
+  find: scenario =>
+    scenario.faults.flatMap(({ id, when, duration, effect }) =>
+      when.kind === 'law' && keepsPhase(scenario, [when.law, duration])
+        ? [periodic(id, nodesStruck(scenario, effect, nodesOfDomains(scenario)))]
+        : [],
+    ),
+}
+
+export const periodicFailures: Rule = {
+  breaks: 'independent-failures',
+  find(scenario) {
+    const among = (failures: readonly FailureMode[]): FailureMode[] =>
+      failures.filter(({ lifetime, repair }) => keepsPhase(scenario, [lifetime, ...Object.values(repair)]))
+    return [
+      ...scenario.domains.flatMap(({ id, kind, failures }, d) =>
+        among(failures).map(({ name }) => periodic(`${kind} ${id}/${name}`, nodesOfDomains(scenario)[d])),
+      ),
+      ...scenario.nodes.flatMap(({ id, failures }, n) =>
+        among(failures).map(({ name }) => periodic(`${id}/${name}`, [n])),
+      ),
+    ]
+  },
+}
