@@ -71,15 +71,17 @@ async function influenceOn(
   inputs: readonly Input[],
   factor: number | undefined,
   execution: Execution,
+  simulate = inquiry.request.simulate,
 ): Promise<InfluenceResult | null> {
   const { request } = inquiry
   const [{ file, scenario, original }] = inquiry.files
   requireMeasure(file, scenario, by)
-  const solvable = !request.simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
+  const solvable = !simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
   const { seed = scenario.seed, points = solvable ? POINTS.solved : POINTS.simulated } = request
   if (points < FEWEST_POINTS) throw new CannotCompare(`--what-matters needs at least ${FEWEST_POINTS} --points`)
   const sample = sampleOf(inquiry, inputs, { by, seed }, points)
   const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, inquiry, execution))
+  if (found === 'no-formula') return influenceOn(by, inquiry, inputs, factor, execution, true)
   if (found === null) return null
   const rows = Array.from({ length: points }, (_, row) => {
     const [a, b, ...mixed] = found.values.slice(row * sample.width, (row + 1) * sample.width)
@@ -146,13 +148,17 @@ function sampleOf(
   return { ...study, count: rows * width, width, scenarioAt }
 }
 
-async function solveAll({ by, count, scenarioAt }: Sample, { stop, onProgress }: Execution): Promise<Evaluated | null> {
+/** Ends with `no-formula` at the first point that has none. */
+async function solveAll(
+  { by, count, scenarioAt }: Sample,
+  { stop, onProgress }: Execution,
+): Promise<Evaluated | 'no-formula' | null> {
   const values: [number, number][] = []
   let exact = true
   while (values.length < count) {
     if (stop?.requested) return null
     const found = formulaFor(new Model(scenarioAt(values.length)), by)
-    if (found === null) throw new CannotCompare('the formulas do not cover all of the ranges', 'add --simulate')
+    if (found === null) return 'no-formula'
     exact &&= found.exact
     values.push([found.value, found.value])
     onProgress?.(() => `${values.length} of ${count} scenarios solved`)

@@ -18,7 +18,7 @@ export const solvingPages: readonly Page[] = [
   notePage(
     'R421',
     'long-run averages',
-    'Formulas use only the means of lives and repairs. In the long run a part is down for mean down / (mean up + mean down) of the time, for any law. Parts are assumed to fail and to be repaired independently. A common cause (a zone, a rack, a fault in the file) is one component for all parts that it affects. `nines run` begins as `start` says. With laws that are not exponential, its first years differ from the long run.',
+    'Formulas use only the means of lives and repairs. In the long run a part is down for mean down / (mean up + mean down) of the time, for any law. Parts are assumed to fail and to be repaired independently. A common cause (a zone, a rack, a fault in the file) is one component for all parts that it affects. `nines run` begins as `start` says. With laws that are not exponential, its first years differ from the long run. A promise passes only if it also holds with the early failures within the horizon.',
   ),
   notePage(
     'R422',
@@ -44,7 +44,7 @@ export const solvingPages: readonly Page[] = [
   notePage(
     'R425',
     'failovers to first order',
-    'A structure function describes which members could serve, but not the time to elect a leader. When the leader or primary stops, the service is down until the others have detected this and elected another. The answer adds rate × mean length for these failovers. The rate is how often a member stops, and the length is the sum of the terms in the note. Split votes, simultaneous candidates, second failures during a failover, and disturbances by returning members are left out. Promises are checked for failovers between zero and twice the estimated length. If the verdict differs between these, the answer is `undecided`; use `nines run`.',
+    'A structure function describes which members could serve, but not the time to elect a leader. When the leader or primary stops, the service is down until the others have detected this and elected another. The answer adds rate × mean length for these failovers. The rate is how often the member that leads is lost. It follows the order of members, `failback` and preemption. The length is the sum of the terms in the note, or less for a leader that returns before it is suspected. Split votes, simultaneous candidates and second failures during a failover are left out. Promises are checked for failovers between half and twice the estimated length. If the verdict differs between these, the answer is `undecided`; use `nines run`.',
     store(3, 'protocol: { raft: {} }'),
     store(3, 'needs: 2 of 3'),
   ),
@@ -54,5 +54,12 @@ export const solvingPages: readonly Page[] = [
     'This group needs more members to elect a leader than to commit (Flexible Paxos). While enough members are up to commit but too few to elect, the group is up only if its leader is still alive. The structure function does not know which member led. The estimate assumes that members fail independently, equally often and with exponential lives. If quorums are not numbers of members, all of that time counts as down. Promises are checked for both extremes: none and all of that time down.',
     store(5, 'protocol: { multi-paxos: { quorums: { elect: 4, commit: 2 } } }'),
     store(5, 'protocol: { multi-paxos: {} }'),
+  ),
+  notePage(
+    'R427',
+    'a leader without clients',
+    'A fault separates the leader from the clients, while the other members still get its heartbeats. No member suspects it, so there is no failover, and the service is down until the fault ends. The answer includes this time for each member, weighted by the share of time in which that member leads. More members or a faster failover do not help.',
+    `${store(2, 'standby: {}')}\nfaults: { uplink: { mtbf: 30d, for: 10m, partition: [[clients], [db-1]] } }`,
+    `${store(2, 'standby: {}')}\nfaults: { uplink: { mtbf: 30d, for: 10m, partition: [[db-1]] } }`,
   ),
 ]

@@ -3,6 +3,9 @@ import { formatDuration } from '../units/index.js'
 import type { Model } from './model.js'
 import { unreplacedOf } from './unreplaced.js'
 
+/** A value counts as exact while each assumption in the notes changes it by at most this share. */
+export const TOLERANCE = 0.01
+
 /** Notes on the assumptions of the answer, and on what it leaves out. */
 export function assumptionsOf(model: Model): Note[] {
   return [
@@ -50,10 +53,12 @@ export const leastAwake = ({ components }: Model): number =>
 
 const percent = (share: number): string => `${Number((100 * share).toPrecision(2))} %`
 
-/** Nodes boot for different times after a common failure. This bounds the effect on the unavailability of a service. */
-export function bootError({ scenario, components }: Model): number {
+/** Nodes boot for different times after a common failure. This bounds the effect on the unavailability of service `s`, or of any. */
+export function bootError(model: Model, s?: number): number {
+  const { scenario, components } = model
+  const services = s === undefined ? scenario.services : model.needed(s).map(n => scenario.services[n])
   const random = new Set([...scenario.nodes.keys()].filter(n => scenario.nodes[n].boot.kind !== 'constant'))
-  const off = scenario.services.map(({ members }) => {
+  const off = services.map(({ members }) => {
     const booting = new Set(members.filter(n => random.has(n)))
     return components.reduce((sum, { effect, unavailability, repairing, awake }) => {
       if (effect.kind !== 'stop' || effect.nodes.length < 2) return sum
@@ -104,14 +109,18 @@ function failovers(model: Model): Note[] {
   return model.scenario.services.flatMap(({ id }, s) => {
     const failover = model.failover(s)
     if (failover === null || 'why' in failover) return []
-    const { length, terms, handBack } = failover.estimate
+    const { terms, handBack, cutOff } = failover.estimate
+    const length = terms.reduce((sum, term) => sum + term.mean, 0)
+    const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
+    const alone = `${id}: its leader is cut off from the clients alone for ${percent(cutOff)} of the time; the other members still hear it, and none takes over`
     const back = handBack === 0 ? '' : `, and ${formatDuration(Math.round(handBack))} when it hands back`
     const made = terms.map(term => `${term.what} ${formatDuration(Math.round(term.mean))}`).join(' + ')
     return [
       note(
         'R425',
-        `${id}: a failover of ${formatDuration(Math.round(length))} (${made}) whenever its leader stops${back}, to first order; verdicts allow for twice that duration`,
+        `${id}: a failover of ${formatDuration(Math.round(length))} (${made}) whenever its leader stops${sooner}${back}, to first order; verdicts allow for half and twice that duration`,
       ),
+      ...(cutOff > 0 ? [note('R427', alone)] : []),
     ]
   })
 }

@@ -1,3 +1,5 @@
+import type { Cycle } from './cycles.js'
+
 /**
  * A repairable part of a structure function: one failure mode of a node or domain, or a fault in the file. Times are in
  * microseconds, and rates are per microsecond.
@@ -13,6 +15,8 @@ export interface Component {
   readonly effect: Effect
   readonly meanUp: number
   readonly meanDown: number
+  /** The distributions of its lives and repairs; absent for a boot. */
+  readonly cycle?: Cycle
   /** Share of time in which it is down, relative to the time in which nothing else stops its ageing. */
   readonly unavailability: number
   /** The part of that in repair. The rest is the boots that follow. */
@@ -41,8 +45,8 @@ export type Part =
 export type Effect =
   /** These nodes do not serve. `pause`: the machine ages on and needs no boot. `ends`: but its processes end. */
   | { readonly kind: 'stop'; readonly nodes: readonly number[]; readonly pause?: boolean; readonly ends?: boolean }
-  /** The two sides cannot communicate. -1 represents the clients. */
-  | { readonly kind: 'cut'; readonly separates: (a: number, b: number) => boolean }
+  /** The two sides cannot communicate. -1 represents the clients. `oneWay`: one of them still hears the other. */
+  | { readonly kind: 'cut'; readonly separates: (a: number, b: number) => boolean; readonly oneWay?: boolean }
 
 /** Factors by which a change multiplies the times of a family; 1 for no change. */
 export interface Tuning {

@@ -1,10 +1,12 @@
-import { equilibriumCdf, type Law, mean, survival } from '../laws/index.js'
+import { equilibriumCdf, type Law, mean, survival, variance } from '../laws/index.js'
 
 /** The lives and repairs of one failure mode. */
 export interface Cycle {
   readonly meanUp: number
   /** Detection, diagnosis, repair and restoration, without the boot that follows. */
   readonly meanRepair: number
+  readonly lifeVariance: number
+  readonly repairVariance: number
   /** Share of lives longer than t. */
   readonly outlives: (t: number) => number
   /** E[min(life, t)] / E[life]: of the up time, the share within t of the last repair. */
@@ -27,6 +29,8 @@ export function cycleOf(
   return {
     meanUp,
     meanRepair: repair * down,
+    lifeVariance: variance(lifetime) * up * up,
+    repairVariance: steps.reduce((sum, step) => sum + variance(step), 0) * down * down,
     outlives: t => survival(lifetime, t / up),
     within: t => (t <= 0 || meanUp === Infinity ? 0 : equilibriumCdf(lifetime, t / up)),
     repairWithin: t => {

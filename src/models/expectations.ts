@@ -9,18 +9,8 @@ import {
 } from '../results/index.js'
 import { type Expectation, metrics } from '../scenario/index.js'
 import { nines, yearLength } from '../units/index.js'
-import { domainUnavailability } from './domains.js'
+import { exactly, type Known, partBounds, serviceBounds } from './bounds.js'
 import type { Model } from './model.js'
-
-/** The estimate of a metric, with bounds for its true value; null for no bound. */
-interface Known {
-  readonly observed: number
-  readonly low: number
-  readonly high: number | null
-}
-
-/** The maximum factor by which a first-order failover is assumed to be wrong. */
-const TRUST = 2
 
 /** Checks the promises of the file as far as formulas allow. */
 export function judged(model: Model, services: readonly SolvedService[]): SolvedExpectation[] {
@@ -41,8 +31,9 @@ export function judged(model: Model, services: readonly SolvedService[]): Solved
       }
     }
     const { verdict, why } = held(known, op, threshold, unit)
-    const found = { ...known, value: known.observed }
-    return { ...base, verdict, ...known, why, asWritten: asWritten(unit, op, threshold, found) }
+    const { observed, low, high } = known
+    const found = { value: observed, low, high }
+    return { ...base, verdict, observed, low, high, why, asWritten: asWritten(unit, op, threshold, found) }
   })
 }
 
@@ -55,18 +46,19 @@ export function overall(expectations: readonly SolvedExpectation[]): Verdict {
 function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known | string {
   const { metric, subject } = expectation
   if (!solvable.has(metric)) return NO_FORMULA
-  const service = services.find(({ id }) => id === subject)
-  const u = service === undefined ? partUnavailability(model, subject) : bounds(service)
+  const s = services.findIndex(({ id }) => id === subject)
+  const u = s < 0 ? partBounds(model, subject) : serviceBounds(model, s)
   const year = yearLength(model.scenario.calendar)
   switch (metric) {
     case 'availability':
       return u
     case 'nines':
-      return { observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
+      return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
     case 'downtime':
-      return { observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
+      return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
     default:
-      return service === undefined ? NO_FORMULA : ofService(service, metric, services.every(isComplete))
+      if (s < 0) return NO_FORMULA
+      return metric === 'degraded' ? ofDegraded(model, services, s) : ofOutages(services[s], metric, u)
   }
 }
 
@@ -81,53 +73,47 @@ const NO_FORMULA = 'there is no formula; use `nines run`'
 const isComplete = ({ leftOut, failover, total, unavailability }: SolvedService): boolean =>
   leftOut.length === 0 && failover === null && total === unavailability
 
-function ofService(service: SolvedService, metric: string, allComplete: boolean): Known | string {
-  const { degraded, outages } = service
-  if (metric === 'degraded' && degraded === null) return 'it has no soft dependency'
-  if (!(metric === 'degraded' ? allComplete : isComplete(service)))
-    return 'failovers and other omitted events cause outages too; use `nines run`'
-  if (degraded !== null && metric === 'degraded') return exactly(degraded)
-  if (metric === 'outages') return exactly(outages?.perYear ?? 0)
-  if (outages === null) return 'it never fails'
-  return exactly(metric === 'mean-up' ? outages.meanUp : outages.meanOutage)
+const INCOMPLETE = 'failovers and other omitted events cause outages too; use `nines run`'
+
+function ofDegraded(model: Model, services: readonly SolvedService[], s: number): Known | string {
+  const { degraded } = services[s]
+  if (degraded === null) return 'it has no soft dependency'
+  if (!services.every(isComplete)) return INCOMPLETE
+  const soft = model.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'soft')
+  const each = soft.map(({ service }) => serviceBounds(model, service))
+  const low = degraded - each.reduce((sum, u) => sum + (u.observed - u.low), 0)
+  const high = degraded + each.reduce((sum, u) => sum + ((u.high ?? 1) - u.observed), 0)
+  const because = each.find(u => u.because !== '')?.because ?? ''
+  return { observed: degraded, low: Math.max(0, low), high: Math.min(1, high), because }
 }
 
-const exactly = (value: number): Known => ({ observed: value, low: value, high: value })
-
-function bounds({ unavailability, total, leftOut, unreplaced }: SolvedService): Known {
-  const failovers = total - unavailability - (unreplaced?.unavailability ?? 0)
-  const high = Math.min(1, unavailability + TRUST * failovers + (unreplaced?.most ?? 0))
-  return { observed: total, low: unavailability, high: leftOut.length > 0 ? null : high }
-}
-
-export function partUnavailability(model: Model, subject: string): Known {
-  const { nodes, domains } = model.scenario
-  const n = nodes.findIndex(node => node.id === subject)
-  if (n >= 0) return exactly(model.ask(model.structure.nodeDown(n)).probability(model.probabilities))
-  return exactly(
-    domainUnavailability(
-      model,
-      domains.findIndex(domain => domain.id === subject),
-    ),
-  )
+/** The number and the length of outages are taken to be as uncertain as the unavailability `u`. */
+function ofOutages(service: SolvedService, metric: string, u: Known): Known | string {
+  const { outages } = service
+  if (!isComplete(service)) return INCOMPLETE
+  if (outages === null) return metric === 'outages' ? exactly(0) : 'it never fails'
+  const [less, more] = [u.low / u.observed, (u.high ?? 1) / u.observed]
+  const scaled = (observed: number, low: number, high: number): Known =>
+    u.because === ''
+      ? exactly(observed)
+      : { ...u, observed, low: observed * low, high: high < Infinity ? observed * high : null }
+  if (metric === 'outages') return scaled(outages.perYear, less, more)
+  return metric === 'mean-up' ? scaled(outages.meanUp, 1 / more, 1 / less) : scaled(outages.meanOutage, less, more)
 }
 
 /** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
 export const inNines = (u: number): number => Math.min(99, nines(u))
 
 function held(
-  { low, high }: Known,
+  { low, high, because }: Known,
   op: Expectation['op'],
   threshold: number,
   unit: Unit,
 ): { readonly verdict: Verdict; readonly why: string } {
   const holds = keeps(unit, op)
   const ends = [holds(low, threshold), holds(high ?? Infinity, threshold)]
-  if (ends[0] && ends[1])
-    return { verdict: 'pass', why: low === high ? 'exact' : 'also if failovers take twice as long' }
-  if (!ends[0] && !ends[1]) {
-    return { verdict: 'fail', why: low === high ? 'exact' : 'even without failovers and other omitted events' }
-  }
-  const why = high === null ? 'omitted events decide; use `nines run`' : 'failovers decide; use `nines run`'
-  return { verdict: 'unknown', why }
+  if (ends[0] !== ends[1]) return { verdict: 'unknown', why: `${because} decide; use \`nines run\`` }
+  const exact = low === high
+  if (ends[0]) return { verdict: 'pass', why: exact ? 'exact' : `also with ${because} at their worst` }
+  return { verdict: 'fail', why: exact ? 'exact' : `even with ${because} at their best` }
 }

@@ -1,10 +1,12 @@
-import { type Law, mean } from '../laws/index.js'
+import { type Law, mean, quantile, survival } from '../laws/index.js'
+import { mistakeRate, protocolFor, type Silence } from '../protocols/index.js'
 import {
   type FaultNature,
   hasLeader,
-  leaderStruck,
   mayLead,
   natureOf,
+  nodesStruck,
+  ownersOf,
   presetOf,
   processFaultsOn,
   type Scenario,
@@ -12,7 +14,11 @@ import {
 } from '../scenario/index.js'
 import type { Component, Tuning } from './component.js'
 import { protocolTerms } from './failover-terms.js'
+import { losesAll } from './fault-effect.js'
 import type { Layout } from './layout.js'
+import { downtimeOf, Leadership, type Losses } from './leadership.js'
+import { type Strike, strikesOn, strikesOnLeader } from './strikes.js'
+import { type Succession, successionOf } from './succession.js'
 
 /**
  * Downtime of a protocol's service that the structure function leaves out. After its leader or primary has stopped, no
@@ -20,19 +26,35 @@ import type { Layout } from './layout.js'
  * mean length.
  */
 export interface Failover {
-  /** Stops of the leader per microsecond. */
+  /** Losses of the leader per microsecond. */
   readonly rate: number
-  /** Mean time from the stop until the next leader serves. */
+  /** Mean time from the loss until a leader serves. It is below the sum of the terms if leaders return early. */
   readonly length: number
+  /** With the downtime when members return, and with `cutOff`. */
   readonly unavailability: number
-  /** The parts of the length. */
+  /** Share of time in which the leader has lost only its clients, so that no other member takes over. */
+  readonly cutOff: number
+  /** The parts of a whole failover. */
   readonly terms: readonly { readonly what: string; readonly mean: number }[]
   /** Mean time without a primary when it hands back to a preferred member; 0 if it does not. */
   readonly handBack: number
+  /** The lower of `unavailability` and its mean within the horizon. */
+  readonly least: number
+  readonly omissions: readonly Omission[]
+}
+
+/** A cause of downtime that no figure contains. */
+export interface Omission {
+  readonly reason: string
+  /** The share of time that it may add at most; infinite if that is not known. */
+  readonly most: number
 }
 
 /** The estimate, or the reason why there is none. */
 export type FailoverEstimate = { readonly estimate: Failover } | { readonly why: string }
+
+/** The maximum factor by which a first-order failover is assumed to be wrong. */
+export const TRUST = 2
 
 /**
  * First-order estimate: one stop at a time, all others healthy, no simultaneous candidates. Null for services without a
@@ -46,61 +68,102 @@ export function failoverOf(
   tuning: Tuning,
 ): FailoverEstimate | null {
   const service = scenario.services[s]
-  const { redundancy } = service
-  if (!hasLeader(service) || redundancy.kind === 'k-of-n') return null
+  if (!hasLeader(service)) return null
   const why = disturbing(scenario, layout, service)
   if (why !== '') return { why }
   if (presetOf(service) !== null && processFaultsOn(scenario, service.members).length > 0)
     return { why: 'a process that ends is replaced sooner than a lost machine' }
   const prompt = termsOf(scenario, layout, service)
   if (typeof prompt === 'string') return { why: prompt }
-  if (orderMatters(service, ratesOfLeaders(components, service)))
-    return { why: 'its members stop at different rates, and do not lead in turn' }
-  const terms = [...prompt, ...lateTimers(scenario, service)]
+  const terms = [...lateTimers(scenario, service), ...prompt]
   const factor = Object.hasOwn(tuning.failover, service.id) ? tuning.failover[service.id] : 1
-  const length = factor * terms.reduce((sum, term) => sum + term.mean, 0)
-  const rate = rateOfStops(components, service) + rateOnLeader(scenario, s)
-  const handBack = factor * handBackOf(scenario, layout, service)
-  return { estimate: { rate, length, unavailability: rate * (length + handBack), terms, handBack } }
-}
-
-/**
- * The rate at which the leader stops. A member leads until it stops, and any other may be the next. So the mean time as
- * leader is the mean over all members of their time to a stop. Where the order matters, this is an upper bound.
- */
-export function rateOfStops(components: readonly Component[], service: Service): number {
-  const rates = ratesOfLeaders(components, service)
-  if (orderMatters(service, rates)) return Math.max(...rates)
-  return rates.length / rates.reduce((sum, rate) => sum + 1 / rate, 0)
-}
-
-/** A preset has favourites, so a third member may never lead. Two members take turns. */
-function orderMatters(service: Service, rates: readonly number[]): boolean {
-  return presetOf(service) !== null && rates.length > 2 && Math.max(...rates) > ALIKE * Math.min(...rates)
-}
-
-/** Rates within this factor count as equal. */
-const ALIKE = 1.1
-
-function ratesOfLeaders(components: readonly Component[], service: Service): number[] {
-  return usualLeaders(service).map(n =>
-    components.reduce((sum, { effect, rate }) => {
-      const strikes =
-        effect.kind === 'stop'
-          ? (effect.pause !== true || effect.ends === true) && effect.nodes.includes(n)
-          : effect.separates(-1, n)
-      return strikes ? sum + rate : sum
-    }, 0),
+  const whole = factor * terms.reduce((sum, term) => sum + term.mean, 0)
+  const rest = factor * prompt.slice(1).reduce((sum, term) => sum + term.mean, 0)
+  const silence = silenceOf(service)
+  const succession = faster(withRequests(successionOf(service), scenario, s), factor)
+  const strikes = [...strikesOn(service, succession.candidates, components), ...strikesOnLeader(scenario, s)]
+  const leadership = new Leadership(
+    succession,
+    { notice: whole - rest, rest, period: factor * silence.period },
+    strikes,
   )
+  const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, strikes), scenario.horizon)
+  const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
+  const upset = TRUST * (whole + handBack)
+  const partial = strikes.flatMap(({ kind, label, share, rate }): Omission[] => {
+    // The leader may change when the cut begins, and again when it ends.
+    return kind === 'partial' ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * upset }] : []
+  })
+  const mistakes = falseSuspicions(scenario, layout, service, silence)
+  return {
+    estimate: {
+      rate: usual.rate,
+      length: usual.rate === 0 ? whole : usual.failovers / usual.rate,
+      unavailability: Math.min(1, downtimeOf(usual)),
+      cutOff: Math.min(1, usual.cutOff),
+      terms: [...prompt, ...lateTimers(scenario, service)],
+      handBack,
+      least,
+      omissions: [
+        ...partial,
+        ...omissions,
+        { reason: 'lost or late heartbeats look like crashes', most: mistakes * upset },
+      ],
+    },
+  }
 }
 
-/** With preemption the address returns to the highest priority after each repair. */
-function usualLeaders(service: Service): readonly number[] {
-  const { redundancy, members } = service
-  if (redundancy.kind !== 'keepalived' || !redundancy.config.preempt) return leadingNodes(service)
-  const { priorities } = redundancy.config
-  const highest = Math.max(...priorities)
-  return members.filter((_, m) => priorities[m] === highest)
+/** A member that has missed writes cannot win the election that it causes. */
+function withRequests(succession: Succession, { workloads }: Scenario, s: number): Succession {
+  const isBehind = succession.rejoin === 'quick-election' && workloads.some(({ service }) => service === s)
+  return isBehind ? { ...succession, rejoin: 'election' } : succession
+}
+
+function faster(succession: Succession, factor: number): Succession {
+  const { handBack, restart } = succession
+  return {
+    ...succession,
+    handBack: factor * handBack,
+    restart: restart && { ...restart, downtime: factor * restart.downtime },
+  }
+}
+
+/** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
+function unknownLeader({ next, rejoin, ranks }: Succession, strikes: readonly Strike[]): boolean {
+  if (next === 'unknown') return true
+  if (ranks.length > 1 && new Set(ranks).size === ranks.length) return false
+  return strikes.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
+}
+
+/** The losses in the long run, or those of the best leader if it is not known who leads. */
+function weighed(
+  leadership: Leadership,
+  isUnknown: boolean,
+  horizon: number,
+): { readonly usual: Losses; readonly least: number; readonly omissions: Omission[] } {
+  const sorted = [...leadership.each].sort((a, b) => downtimeOf(a) - downtimeOf(b))
+  const [usual, other] = isUnknown
+    ? [sorted[0], sorted[sorted.length - 1]]
+    : [leadership.over(Infinity), leadership.over(horizon)]
+  const reason = isUnknown
+    ? 'its members stop at different rates, and do not lead in turn'
+    : 'its first leader fails more often than later ones'
+  const more = downtimeOf(other) - downtimeOf(usual)
+  return {
+    usual,
+    least: Math.min(downtimeOf(usual), downtimeOf(other)),
+    omissions: more > 0 ? [{ reason, most: TRUST * more }] : [],
+  }
+}
+
+/** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
+export function rateOfStops(components: readonly Component[], service: Service, horizon = Infinity): number {
+  const succession = successionOf(service)
+  const strikes = strikesOn(service, succession.candidates, components)
+  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, strikes)
+  return unknownLeader(succession, strikes)
+    ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
+    : leadership.over(horizon).rate
 }
 
 /** The nodes of a service without the observers and stores that a preset adds. */
@@ -109,27 +172,43 @@ export function leadingNodes(service: Service): readonly number[] {
 }
 
 /** The rate at which faults in the file strike the current leader. */
-export function rateOnLeader({ faults }: Scenario, s: number): number {
-  return faults.reduce((sum, { when, effect, duration }) => {
-    const strikes = when.kind === 'law' && natureOf(effect.kind) === 'stop' && leaderStruck(effect) === s
-    return strikes ? sum + 1 / (mean(when.law) + mean(duration)) : sum
-  }, 0)
+export const rateOnLeader = (scenario: Scenario, s: number): number =>
+  strikesOnLeader(scenario, s).reduce((sum, { rate }) => sum + rate, 0)
+
+/** The silence that starts a failover. Of a time-out with an unusual distribution, the shortest value is taken. */
+function silenceOf(service: Service): Silence {
+  const { redundancy, members } = service
+  const known = ownersOf(service).detect?.silence?.(1) ?? null
+  if (known !== null || redundancy.kind === 'k-of-n') return known as Silence
+  const { least, period } = protocolFor(redundancy)!.listening!(redundancy.config)
+  return { timeout: { kind: 'constant', value: least }, period, watchers: members.length - 1 }
 }
 
-/** With `failback` each failover is followed by a second promotion, which begins with a message. */
-function handBackOf(scenario: Scenario, layout: Layout, { members, redundancy }: Service): number {
-  if (redundancy.kind !== 'standby' || redundancy.config.failback !== true) return 0
-  return meanLatency(scenario, layout, members) + mean(redundancy.config.promotion)
+/** How often a member suspects a healthy leader, per microsecond, on the worst link. */
+function falseSuspicions(scenario: Scenario, layout: Layout, { members }: Service, silence: Silence): number {
+  const { timeout, period, watchers } = silence
+  const links = [...new Set(linksBetween(scenario, layout, members))].map(c => scenario.network.classes[c])
+  // A late heartbeat holds up the following ones: on a link that keeps the order, and in a sender whose timer is late.
+  const delays = [
+    ...links.flatMap(({ latency, overtaking }) => (overtaking ? [] : [latency])),
+    ...members.flatMap(n => scenario.nodes[n].timerSlack ?? []),
+  ]
+  const margin = quantile(timeout, 0) - period
+  const late = Math.max(0, ...[...new Set(delays)].map(delay => survival(delay, margin + quantile(delay, 0))))
+  return Math.max(0, ...links.map(link => mistakeRate(silence, link))) + (watchers * late) / period
 }
 
 type Terms = Failover['terms']
 
-export function termsOf(scenario: Scenario, layout: Layout, { members, redundancy }: Service): Terms | string {
+/** The parts of a whole failover, with its detection first. */
+export function termsOf(scenario: Scenario, layout: Layout, service: Service): Terms | string {
+  const { members, redundancy } = service
+  const { length } = successionOf(service).candidates
   if (members.length < 2) return 'it has a single member'
   if (redundancy.kind === 'k-of-n') return 'it runs no protocol'
   const latency = meanLatency(scenario, layout, members)
   const sync = members.reduce((sum, n) => sum + mean(scenario.nodes[n].disk.sync), 0) / members.length
-  return protocolTerms(redundancy, { latency, sync, rivals: members.length - 1 })
+  return protocolTerms(redundancy, { latency, sync, rivals: Math.max(1, length - 1) })
 }
 
 /** A timer detects the stop. */
@@ -175,7 +254,8 @@ const disturbs: Readonly<Record<FaultNature, boolean>> = {
 }
 
 /** Other causes of false suspicions or failed votes. */
-function disturbing({ nodes, domains, faults, network }: Scenario, layout: Layout, { members }: Service): string {
+function disturbing(scenario: Scenario, layout: Layout, { members }: Service): string {
+  const { nodes, domains, faults, network } = scenario
   if (linksBetween({ network, domains }, layout, members).some(c => network.classes[c].loss > LOSSY))
     return 'lost heartbeats may look like crashes'
   for (const n of members) {
@@ -183,6 +263,12 @@ function disturbing({ nodes, domains, faults, network }: Scenario, layout: Layou
       return `pauses of ${nodes[n].group} may look like crashes`
     if (nodes[n].disk.stallEvery !== null) return `disks of ${nodes[n].group} stall`
   }
-  const disturbed = faults.some(({ when, effect }) => when.kind === 'law' && disturbs[natureOf(effect.kind)])
+  const disturbed = faults.some(
+    ({ when, effect }) =>
+      when.kind === 'law' &&
+      disturbs[natureOf(effect.kind)] &&
+      !losesAll(effect) &&
+      nodesStruck(scenario, effect, layout.nodesOfDomain).some(n => members.includes(n)),
+  )
   return disturbed ? 'some `faults` disturb members without stopping them' : ''
 }

@@ -21,8 +21,9 @@ export function faultEffect(scenario: Scenario, effect: FaultEffect, { nodesOfDo
     return stopOf(effect.kind, nodesStruck(scenario, effect, nodesOfDomain))
   }
   const hits = nature === 'cut' || losesAll(effect) ? messagesHit(effect, nodesOfDomain) : null
+  const oneWay = 'from' in effect && !('both' in effect && effect.both === true)
   // Two nodes can work together only if messages pass both ways.
-  return hits === null ? null : { kind: 'cut', separates: (a, b) => hits(a, b) || hits(b, a) }
+  return hits === null ? null : { kind: 'cut', separates: (a, b) => hits(a, b) || hits(b, a), oneWay }
 }
 
 /** Whether a kind of fault keeps a node from serving while its machine stays up. */
@@ -33,4 +34,4 @@ export function stopOf(kind: FaultEffect['kind'], nodes: readonly number[]): Eff
   return { kind: 'stop', nodes, pause, ...(pause && natureOf(kind) === 'stop' && { ends: true }) }
 }
 
-const losesAll = (effect: FaultEffect): boolean => effect.kind === 'loss' && effect.loss === 1
+export const losesAll = (effect: FaultEffect): boolean => effect.kind === 'loss' && effect.loss === 1

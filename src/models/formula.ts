@@ -1,9 +1,11 @@
 import { AnalysisLimitError } from '../analysis/index.js'
 import { type Law, mean } from '../laws/index.js'
-import { controllersOf, type Measure, type Scenario } from '../scenario/index.js'
+import { breaches } from '../scenario/assumptions/index.js'
+import type { Measure, Scenario } from '../scenario/index.js'
 import { yearLength } from '../units/index.js'
-import { bootError, leastAwake } from './assumptions.js'
-import { inNines, partUnavailability, solvable } from './expectations.js'
+import { bootError, leastAwake, TOLERANCE } from './assumptions.js'
+import { partBounds } from './bounds.js'
+import { inNines, solvable } from './expectations.js'
 import { componentWorths } from './importance.js'
 import { leftOutOf } from './left-out.js'
 import type { Model } from './model.js'
@@ -17,12 +19,9 @@ export interface Formula {
   readonly exact: boolean
 }
 
-/** A value counts as exact while each assumption in the notes of `nines solve` changes it by at most this share. */
-const TOLERANCE = 0.01
-
 /** One metric by formula, without the importances and advice of a whole solution. Null if there is no formula. */
 export function formulaFor(model: Model, measure: Measure): Formula | null {
-  if (controllersOf(model.scenario).length > 0 || outlastingService(model) !== undefined) return null
+  if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
   try {
     const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
     if (found === null || !Number.isFinite(found.value)) return null
@@ -75,7 +74,7 @@ function unavailabilityOf(model: Model, s: number): Formula | null {
 function ofPart(model: Model, subject: string): Formula | null {
   return model.scenario.faults.length > 0 || model.scenario.restarts !== undefined
     ? null
-    : { value: partUnavailability(model, subject).observed, exact: true }
+    : { value: partBounds(model, subject).observed, exact: true }
 }
 
 /** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */

@@ -1,53 +1,66 @@
-import { leaderStruck, nodesStruck, processFaultsOn, type Scenario } from '../scenario/index.js'
-import { faultEffect } from './fault-effect.js'
+import { type Breach, breaches, touches } from '../scenario/assumptions/index.js'
+import { hasLeader, type Service } from '../scenario/index.js'
+import { type Omission, TRUST } from './failover.js'
 import type { Model } from './model.js'
+import { NEAR } from './periodic.js'
+import { omittedBySettings } from './protocol-keys.js'
+import type { Question } from './question.js'
 
 /**
- * The causes of downtime that no figure contains; empty if the figures are complete. If there are any, the exact
- * unavailability is a lower bound.
+ * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are
+ * any, the unavailability is a lower bound.
  */
-export function leftOutOf(model: Model, s: number): string[] {
-  const reasons = model
-    .needed(s)
-    .flatMap(n => [...faultReasons(model, n), ...endlessReasons(model, n), ...restartReasons(model, n)])
-  const failovers = model.needed(s).flatMap(n => {
-    const failover = model.failover(n)
-    return failover !== null && 'why' in failover
-      ? [`failovers of ${model.scenario.services[n].id}: ${failover.why}`]
-      : []
-  })
-  return [...new Set([...reasons, ...failovers])]
+export function leftOutOf(model: Model, s: number, asked?: Question): string[] {
+  const all = omissionsOf(model, s)
+  if (model.periodic.size < 2 && all.every(({ most }) => most === Infinity)) return distinct(all)
+  const question = asked ?? model.ask(model.structure.serviceDown(s))
+  const { reason } = model.structural(question)
+  // Upper bounds of failovers are that much above their estimates.
+  const negligible = TRUST * NEAR * model.total(s, question)
+  const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
+  const listed = all.filter(({ most }) => matters && most > negligible / all.length)
+  return [...(reason === null ? [] : [reason]), ...distinct(listed)]
 }
 
-function faultReasons({ scenario, layout }: Model, s: number): string[] {
-  const { members } = scenario.services[s]
-  return scenario.faults.flatMap(fault => {
-    const { effect, when, id } = fault
-    const led = leaderStruck(effect)
-    if (led >= 0) {
-      const struck = led === s || shares(scenario, led, members)
-      return struck ? [`${id}: it strikes the current leader`] : []
-    }
-    if (faultEffect(scenario, effect, layout) === null || when.kind === 'law') return []
-    const struck = nodesStruck(scenario, effect, layout.nodesOfDomain)
-    return members.some(n => struck.includes(n)) ? [`${id}: it strikes on schedule`] : []
-  })
-}
+const distinct = (all: readonly Omission[]): string[] => [...new Set(all.map(({ reason }) => reason))]
 
-function restartReasons({ scenario }: Model, s: number): string[] {
-  const near = (scenario.restarts ?? []).filter(({ service }) =>
-    shares(scenario, service, scenario.services[s].members),
-  )
-  const { id, members } = scenario.services[s]
-  const stops = processFaultsOn(scenario, members).includes('stop-process')
+/** Less than a microsecond in thirty years. */
+const NOTHING = 1e-15
+
+/** All that the figures of a service and its hard dependencies leave out, however small. */
+export function omissionsOf(model: Model, s: number): Omission[] {
+  const { services } = model.scenario
+  const broken = unmodelled(model)
+  const needed = model.needed(s)
+  const unbounded = needed.flatMap(n => [
+    ...broken.filter(breach => concerns(breach, services[n])).map(({ reason }) => reason),
+    ...endlessReasons(model, n),
+  ])
   return [
-    ...near.map(restart => `${restart.id}: it restarts members on schedule`),
-    ...(stops ? [`shutdowns of ${id}: they may outlast their faults`] : []),
+    ...unbounded.map(reason => ({ reason, most: Infinity })),
+    ...needed.flatMap(n => ofFailovers(model, n)).filter(({ most }) => !(most < NOTHING)),
   ]
 }
 
-function shares({ services }: Scenario, other: number, members: readonly number[]): boolean {
-  return services[other].members.some(n => members.includes(n))
+/** Whether something that no figure contains can stop a node. */
+export const isLeftOut = (model: Model, n: number): boolean =>
+  unmodelled(model).some(breach => breach.onlyDisturbs !== true && touches(breach, [n]))
+
+/** Periodic components have a model, and every other breach is left out. */
+const unmodelled = ({ scenario }: Model): Breach[] =>
+  breaches(scenario, 'complete-fault-tree').filter(({ assumption }) => assumption !== 'independent-failures')
+
+const concerns = (breach: Breach, service: Service): boolean =>
+  touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service))
+
+function ofFailovers(model: Model, s: number): Omission[] {
+  const failover = model.failover(s)
+  if (failover === null) return []
+  const found =
+    'why' in failover
+      ? [{ reason: failover.why, most: Infinity }]
+      : [...failover.estimate.omissions, ...omittedBySettings(model, s)]
+  return found.map(({ reason, most }) => ({ reason: `failovers of ${model.scenario.services[s].id}: ${reason}`, most }))
 }
 
 /** Components whose lives and repairs both have an infinite mean, so that they have no share of time. */

@@ -4,6 +4,7 @@ import { componentsOf } from './components.js'
 import { type FailoverEstimate, failoverOf } from './failover.js'
 import { type Layout, layoutOf } from './layout.js'
 import { neededBy } from './needed.js'
+import { mergeSimultaneous, periodicCauses, type Range, withPeriodic } from './periodic.js'
 import { Question } from './question.js'
 import { Structure } from './structure.js'
 import { type Unreplaced, unreplacedOf } from './unreplaced.js'
@@ -13,14 +14,21 @@ export class Model {
   readonly scenario: Scenario
   readonly layout: Layout
   readonly components: readonly Component[]
+  /** The components before those that always strike together became one. */
+  readonly unmerged: readonly Component[]
+  /** The ids of the components that keep their phases to each other. */
+  readonly periodic: ReadonlySet<string>
   readonly structure: Structure
   readonly tuning: Tuning
+  readonly #failovers: (FailoverEstimate | null)[] = []
 
   constructor(scenario: Scenario, tuning: Tuning = untouched) {
     this.scenario = scenario
     this.tuning = tuning
     this.layout = layoutOf(scenario)
-    this.components = componentsOf(scenario, this.layout, tuning)
+    this.periodic = periodicCauses(scenario)
+    this.unmerged = componentsOf(scenario, this.layout, tuning)
+    this.components = mergeSimultaneous(this.unmerged, this.periodic)
     this.structure = new Structure(scenario, this.components)
   }
 
@@ -34,12 +42,18 @@ export class Model {
   }
 
   failover(s: number): FailoverEstimate | null {
-    return failoverOf(this.scenario, this.layout, this.components, s, this.tuning)
+    this.#failovers[s] ??= failoverOf(this.scenario, this.layout, this.components, s, this.tuning)
+    return this.#failovers[s]
+  }
+
+  /** The probability of a question. It has a range if periodic components meet more or less often than by chance. */
+  structural(question: Question): Range {
+    return withPeriodic(this, question)
   }
 
   /** Share of time in which a service is down, with the estimated failovers. */
   total(s: number, question: Question = this.ask(this.structure.serviceDown(s))): number {
-    return Math.min(1, question.probability(this.probabilities) + this.failoverShare(s))
+    return Math.min(1, this.structural(question).value + this.failoverShare(s))
   }
 
   /**

@@ -23,6 +23,8 @@ export function moreMembers(draft: Draft, { services }: Scenario, s: number): Re
     return found.filter(({ scenario }) => isPlain(scenario.services[s]))
   }
   const { needs } = redundancy
+  // Different parts that are all needed are in series, and a further one of one kind cannot replace another kind.
+  if (needs === n && draft.groupsOf(id).length > 1) return []
   const majority = n >= 3 && needs === moreThanHalf(n)
   const one = `one more, ${needs} of ${n + 1}${majority && odd ? ' (no majority)' : ''}`
   const two = `two more, ${needs + 1} of ${n + 2}`

@@ -62,15 +62,20 @@ interface Ranked extends Candidate {
 function ranked(design: Design, model: Model, s: number): Ranked[] {
   const question = model.ask(model.structure.serviceDown(s))
   const before = model.total(s, question)
-  const leftOut = leftOutOf(model, s)
+  const leftOut = leftOutOf(model, s, question)
   const all = candidatesFor(model, design, s, question.components).flatMap((candidate): Ranked[] => {
     const { scenario, tuning } = candidate.design
     const changed = new Model(scenario, tuning)
     try {
-      const unavailability = scenario === model.scenario ? changed.total(s, question) : changed.total(s)
+      // Other times may separate components that struck together.
+      const isSame = scenario === model.scenario && model.periodic.size < 2
+      const asked = isSame ? question : changed.ask(changed.structure.serviceDown(s))
+      const unavailability = changed.total(s, asked)
       if (before - unavailability <= LEAST_GAIN * before) return []
       // A change does not count as a gain if it only removes causes from the figures.
-      return leftOutOf(changed, s).every(reason => leftOut.includes(reason)) ? [{ ...candidate, unavailability }] : []
+      return leftOutOf(changed, s, asked).every(reason => leftOut.includes(reason))
+        ? [{ ...candidate, unavailability }]
+        : []
     } catch (error) {
       // One more replica may make a diagram too large.
       if (error instanceof AnalysisLimitError) return []

@@ -6,7 +6,8 @@ import {
   type SolveResult,
   version,
 } from '../results/index.js'
-import { controllersOf, type Draft, kindOf, type Scenario, scenarioDigest } from '../scenario/index.js'
+import { breaches } from '../scenario/assumptions/index.js'
+import { type Draft, kindOf, type Scenario, scenarioDigest } from '../scenario/index.js'
 import { yearLength } from '../units/index.js'
 import { assumptionsOf } from './assumptions.js'
 import { judged, overall } from './expectations.js'
@@ -44,8 +45,8 @@ export function solveScenario(
   { file, draft = null, cutSets, reproduce }: SolveOptions,
 ): SolveResult {
   const refusal = (why: string): Error => new NoFormulaError(`${file} has no formula, because ${why}`)
-  const [controller] = controllersOf(scenario)
-  if (controller !== undefined) throw refusal(controller)
+  const [breach] = breaches(scenario, 'fault-tree')
+  if (breach !== undefined) throw refusal(breach.reason)
   const model = new Model(scenario)
   const patient = outlastingService(model)
   if (patient !== undefined) throw refusal(`${patient.id} outlasts short outages of its store`)
@@ -68,7 +69,7 @@ function solvedService(model: Model, s: number, cutSets: CutSetsAsked | null, dr
   const { scenario, components, probabilities, structure } = model
   const year = yearLength(scenario.calendar)
   const question = model.ask(structure.serviceDown(s))
-  const unavailability = question.probability(probabilities)
+  const { value: unavailability, reason } = model.structural(question)
   const total = model.total(s, question)
   const unreplaced = model.unreplaced(s)
   const worths = componentWorths(question, components, probabilities)
@@ -79,12 +80,12 @@ function solvedService(model: Model, s: number, cutSets: CutSetsAsked | null, dr
     kind: kindOf(scenario.services[s]),
     unavailability,
     total,
-    leftOut: leftOutOf(model, s),
+    leftOut: leftOutOf(model, s, question),
     failover: failoverOf(model, s, year),
     ...(unreplaced !== null && { unreplaced: { unavailability: unreplaced.estimate, most: unreplaced.most } }),
     degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),
     outages:
-      rate === 0
+      rate === 0 || reason !== null
         ? null
         : { perYear: rate * year, meanUp: (1 - unavailability) / rate, meanOutage: unavailability / rate },
     components: worths.map(worth => componentOf(model, worth, year)).sort(byCriticality),

@@ -44,6 +44,7 @@ export function componentsOfGroup(
       id,
       label,
       effect,
+      cycle,
       meanDown: cycle.meanRepair + boot,
       unavailability: down,
       repairing: down,

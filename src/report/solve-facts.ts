@@ -108,7 +108,11 @@ export function groupName({ id, components }: GroupImportance): string {
 export function solvedText(e: SolvedExpectation): string {
   if (e.verdict === 'not-solved' || e.observed === null) return 'not solved'
   const nines = e.unit === 'nines'
-  if (nines ? e.low !== 0 : e.high !== null) return inUnit(e.observed, e)
+  if (nines ? e.low !== 0 : e.high !== null) {
+    if (e.verdict !== 'unknown' || e.low === null || e.high === null) return inUnit(e.observed, e)
+    const [from, to] = e.unit === 'unavailability' ? [e.high, e.low] : [e.low, e.high]
+    return `${inUnit(from, e)} to ${inUnit(to, e)}`
+  }
   const bound = e.unit === 'unavailability' || nines ? 'at most' : 'at least'
   return `${bound} ${e.observed === (nines ? e.high : e.low) ? '' : 'about '}${inUnit(e.observed, e)}`
 }

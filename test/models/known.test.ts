@@ -134,10 +134,12 @@ describe('k of n in shared zones, by hand', () => {
     const exact = 10 * u ** 3 * (1 - u) ** 2 + 5 * u ** 4 * (1 - u) + u ** 5
     const { unavailability, failover, total } = one(design)
     expect(unavailability / exact).toBeCloseTo(1, 12)
-    // Once a day, the mean of the least of four uniform timeouts, half a heartbeat off, four latencies and one.
-    expect(failover?.perYear).toBeCloseTo(365, 9)
+    // A member fails once a day, and a leader is never under repair.
+    const perDay = 1 / (1 - u)
+    // The mean of the least of four uniform timeouts, half a heartbeat off, four latencies and one.
+    expect(failover?.perYear).toBeCloseTo(365 * perDay, 9)
     expect(failover?.length).toBeCloseTo(1.2e6 - 5e4 + 5 * 500, -3)
-    expect(total - unavailability).toBeCloseTo((failover?.length ?? 0) / 86_400e6, 12)
+    expect(total - unavailability).toBeCloseTo((perDay * (failover?.length ?? 0)) / 86_400e6, 12)
   })
 
   it('a network that cuts off two of three members takes their majority with it, and that of one does not', () => {

@@ -19,7 +19,7 @@ describe('a failover in half the time', () => {
     const text = `version: 1
 name: x
 horizon: 1y
-nodes: { db: { count: 3, mtbf: 30d, mttr: 1s } }
+nodes: { db: { count: 5, mtbf: 30d, mttr: { constant: 2m } } }
 services: { db: { on: db, standby: { promotion: 10m, detector: { timeout: 1m } } } }
 `
     const [{ total, changes, nextNine }] = servicesOf(load(text))

@@ -36,7 +36,7 @@ describe('a preferred primary', () => {
       const text = `version: 1
 name: x
 horizon: 1y
-nodes: { m: { count: 2, mtbf: 365d, mttr: 1h } }
+nodes: { m: { count: 2, mtbf: 365d, mttr: { constant: 1h } } }
 network: { default: { latency: 0s } }
 services: { s: { on: m, standby: { failback: ${failback}, promotion: 10s, heartbeat: 2s, detector: { timeout: 6s } } } }
 `
@@ -45,9 +45,11 @@ services: { s: { on: m, standby: { failback: ${failback}, promotion: 10s, heartb
       return solveScenario(scenario, { file: '', cutSets: null, reproduce: '' }).services[0].failover!
     }
     const [once, twice] = [solved(false), solved(true)]
-    expect(once.length).toBe(15_000_000)
-    expect(twice.length).toBe(once.length)
-    expect(twice.unavailability / once.unavailability).toBeCloseTo(25 / 15, 9)
+    expect(once.length).toBeCloseTo(15_000_000, 3)
+    expect(twice.length).toBeCloseTo(once.length, 3)
+    // There is nothing to hand back after a failure of the second member, which leads for an hour in each cycle.
+    const first = 365 / (365 + 1 / 24)
+    expect(twice.unavailability / once.unavailability).toBeCloseTo((15 + 10 * first) / 15, 9)
   })
 })
 
