@@ -2,6 +2,8 @@ import { equilibriumCdf, type Law, mean, survival, variance } from '../laws/inde
 
 /** The lives and repairs of one failure mode. */
 export interface Cycle {
+  /** The distributions in the file, without the factors of a change. */
+  readonly laws: { readonly life: Law; readonly repair: readonly Law[] }
   readonly meanUp: number
   /** Detection, diagnosis, repair and restoration, without the boot that follows. */
   readonly meanRepair: number
@@ -27,6 +29,7 @@ export function cycleOf(
   const longest = Math.max(0, ...means.filter((_, i) => steps[i].kind !== 'constant'))
   const random = steps.find((step, i) => step.kind !== 'constant' && means[i] === longest)
   return {
+    laws: { life: lifetime, repair: steps },
     meanUp,
     meanRepair: repair * down,
     lifeVariance: variance(lifetime) * up * up,

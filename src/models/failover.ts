@@ -157,7 +157,7 @@ function weighed(
 }
 
 /** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
-export function rateOfStops(components: readonly Component[], service: Service, horizon = Infinity): number {
+export function rateOfStops(components: readonly Component[], service: Service, horizon: number): number {
   const succession = successionOf(service)
   const strikes = strikesOn(service, succession.candidates, components)
   const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, strikes)
@@ -170,10 +170,6 @@ export function rateOfStops(components: readonly Component[], service: Service, 
 export function leadingNodes(service: Service): readonly number[] {
   return presetOf(service) === null ? service.members : service.members.filter((_, m) => mayLead(service, m))
 }
-
-/** The rate at which faults in the file strike the current leader. */
-export const rateOnLeader = (scenario: Scenario, s: number): number =>
-  strikesOnLeader(scenario, s).reduce((sum, { rate }) => sum + rate, 0)
 
 /** The silence that starts a failover. Of a time-out with an unusual distribution, the shortest value is taken. */
 function silenceOf(service: Service): Silence {

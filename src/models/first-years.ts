@@ -1,4 +1,5 @@
 /** How much worse than in the long run parts can be that start new. */
+import { failuresBy } from '../laws/renewal/index.js'
 import type { Scenario } from '../scenario/index.js'
 import { TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
@@ -8,7 +9,7 @@ import type { Cycle } from './cycles.js'
 export function earlyFactors({ start, horizon }: Scenario, components: readonly Component[]): number[] {
   const known = new Map<Cycle | undefined, number>()
   const renewing = components.map(({ cycle }) => {
-    if (start === 'steady' || cycle === undefined) return 1
+    if (start === 'steady' || cycle === undefined || cycle.lifeVariance === 0) return 1
     if (!known.has(cycle)) known.set(cycle, infantMortality(cycle, horizon))
     return known.get(cycle) as number
   })
@@ -22,23 +23,10 @@ export function earlyFactors({ start, horizon }: Scenario, components: readonly 
   })
 }
 
-const STEPS = 128
-/** After this number of mean lives, failures are taken to come at the rate of the long run. */
-const LIVES = 8
-
-/** The failures within the horizon, divided by those of the long run. The renewal equation is solved step by step. */
-function infantMortality({ meanUp, lifeVariance, outlives }: Cycle, horizon: number): number {
-  if (!(meanUp > 0 && meanUp < Infinity) || lifeVariance === 0) return 1
-  const until = Math.min(horizon, LIVES * meanUp)
-  const failedBy = (steps: number): number => 1 - outlives((steps * until) / STEPS)
-  const halves = Array.from({ length: STEPS }, (_, k) => failedBy(k + 0.5))
-  const failures = [0]
-  for (let i = 1; i <= STEPS; i++) {
-    let sum = failedBy(i) - halves[0] * failures[i - 1]
-    for (let j = 1; j < i; j++) sum += halves[i - j] * (failures[j] - failures[j - 1])
-    failures.push(sum / (1 - halves[0]))
-  }
-  return 1 + (failures[STEPS] - until / meanUp) / (horizon / meanUp)
+/** The failures within the horizon, divided by those of the long run. */
+function infantMortality({ laws, meanUp, meanRepair }: Cycle, horizon: number): number {
+  const length = meanUp + meanRepair
+  return laws.life.kind === 'exponential' || length === Infinity ? 1 : (failuresBy(laws, horizon) * length) / horizon
 }
 
 /**

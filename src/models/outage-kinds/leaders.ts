@@ -66,7 +66,7 @@ export function leaderlessOf(
   const unknown = typeof terms === 'string'
   const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
   const onNodes = components.filter(({ set }) => set >= 0)
-  const rates = new Map([[`failover of ${service.id}`, rateOfStops(onNodes, service)]])
+  const rates = new Map([[`failover of ${service.id}`, rateOfStops(onNodes, service, scenario.horizon)]])
   const leading = leadingNodes(service)
   for (const { family, effect, part, rate, set } of components) {
     if (set < 0) {
