@@ -157,6 +157,18 @@ expect: [false-suspicions(d) <= 10000]`
   expect(result.verdict).toBe('unknown')
 })
 
+it('nodes that wake from a rare pause suspect each other', async () => {
+  const watched = (mtbf: string): string => `horizon: 1d
+nodes: { n: { count: 4 } }
+detectors: { d: { on: n, heartbeat: 5s, timeout: 15s } }
+faults: { migration: { mtbf: ${mtbf}, for: 10m, pause: n } }
+expect: [false-suspicions(d) <= 1000]`
+  const [often, seldom] = await Promise.all(['4h', '100d'].map(mtbf => study(watched(mtbf), { trials: 3 })))
+  expect(often.detectors[0].falseSuspicions % 12).toBe(0)
+  expect(often.verdict).toBe('fail')
+  expect(seldom.expectations[0].observed!.high).toBeCloseTo((-Math.log(0.05) * 365) / 3 + 12 * 3.65, 0)
+})
+
 describe('a fault that the horizon cuts off', () => {
   const patched = (
     horizon: string,

@@ -124,11 +124,13 @@ function harming(plan: Plan, harm: keyof Harms, places: readonly number[], skip?
     if (!pools.has(key)) pools.set(key, { timed, harm: done, sources: [] })
     return pools.get(key)!
   }
-  // Equal nodes of the same services do equal harm, so a fleet is evaluated once.
+  // Equal nodes of the same services and detectors do equal harm, so a fleet is evaluated once.
+  const groups = plan.scenario.detectors.map(({ members }) => new Set(members))
+  const watching = (node: number): string => groups.map(members => members.has(node)).join()
   const known = new Map<string, Pool | null>()
   for (const timed of timedOf(plan)) {
     const { node, services, id } = timed.source
-    const key = node >= 0 ? `${timed.kind} ${services.join()}` : id
+    const key = node >= 0 ? `${timed.kind} ${services.join()} ${watching(node)}` : id
     if (!known.has(key)) known.set(key, poolOf(timed))
     known.get(key)?.sources.push(timed.source)
   }

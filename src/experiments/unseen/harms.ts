@@ -1,6 +1,6 @@
-import { quantile } from '../../laws/index.js'
-import { type FaultEffect, horizonOf, messagesHit } from '../../scenario/index.js'
+import type { FaultEffect } from '../../scenario/index.js'
 import { type Rule, type Strike, throughout } from './harm.js'
+import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
   badLinks,
   ifUnfenced,
@@ -14,7 +14,6 @@ import {
   unwatchedProcess,
 } from './of-protocols.js'
 import { requestsHit } from './of-requests.js'
-import { patienceOf, silencesOf } from './silences.js'
 
 /** What a fault can do beyond the outages and failovers that formulas know. Null if it cannot. */
 export interface Harms {
@@ -40,29 +39,6 @@ const ifProtocol =
   strike =>
     strike.plan.scenario.services[strike.place].redundancy.kind === 'k-of-n' ? null : rule(strike)
 
-/** The ordered pairs of a group of detectors whose heartbeats a fault affects. */
-function pairsHit({ plan, effect, place }: Strike): number {
-  const { members } = plan.scenario.detectors[place]
-  const hits = messagesHit(effect, plan.nodesOfDomain)
-  return hits === null ? 0 : members.reduce((sum, a) => sum + members.filter(b => a !== b && hits(a, b)).length, 0)
-}
-
-const suspecting: Rule = strike => {
-  const pairs = pairsHit(strike)
-  const each = pairs === 0 ? 0 : silencesOf(strike, patienceOf(strike.plan.scenario.detectors[strike.place].monitor), 1)
-  if (each === 0) return null
-  // Heartbeats are lost one by one. A cut silences all pairs or none.
-  const isByChance = (strike.effect.kind === 'loss' && strike.effect.loss < 1) || strike.effect.kind === 'delay'
-  return { ...throughout, chance: Math.min(1, isByChance ? pairs * each : each), events: pairs * each }
-}
-
-const onHeartbeats: Rule = strike => {
-  if (pairsHit(strike) === 0) return null
-  const { effect, plan, place } = strike
-  const late = effect.kind === 'delay' ? quantile(effect.by, 0.99) : 0
-  return { ...throughout, after: horizonOf(plan.scenario.detectors[place].monitor) + late }
-}
-
 const nothing: Harms = {
   downtime: null,
   twoLeaders: null,
@@ -72,8 +48,8 @@ const nothing: Harms = {
   detection: null,
 }
 
-/** A node that is down or paused does not count as alive, so its suspicion is right. */
-const stop: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
+const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
+const stop: Harms = { ...onNodes, suspicions: returningNodes }
 const pause: Harms = { ...stop, twoLeaders: ifUnfenced(pausedLeader) }
 const endOfProcess: Harms = { ...stop, downtime: unwatchedProcess }
 
@@ -82,7 +58,7 @@ const ofLinks = (downtime: Rule): Harms => ({
   twoLeaders: ifUnfenced(badLinks),
   requests: requestsHit,
   decisions: ifOnMembers,
-  suspicions: suspecting,
+  suspicions: silentLinks,
   detection: onHeartbeats,
 })
 
@@ -100,10 +76,10 @@ export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
   'one-way': ofLinks(unevenCut),
   loss: ofLinks(lossy),
   delay: ofLinks(badLinks),
-  slow: { ...stop, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },
+  slow: { ...onNodes, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },
   // Only protocols write to disks.
   'disk-stall': {
-    ...stop,
+    ...onNodes,
     downtime: stalledDisks,
     twoLeaders: ifUnfenced(stalledDisks),
     requests: ifProtocol(requestsHit),

@@ -74,7 +74,9 @@ function ofMean({ target }: Exposure, { of }: Mean, missed: readonly Missed[], g
     const rate = Math.max(1 / seen.low, 1 / seen.value + single) + total(missed, events) - single
     return { low: (1 - total(missed, cause => cause.share)) / rate / (1 + growth), high: seen.high }
   }
-  const rate = seen.events() / target.scenario.horizon
+  // The fewer the other outages, the more these weigh. Their number is uncertain by two standard deviations.
+  const count = seen.events() * seen.trials
+  const rate = Math.max(count - 2 * Math.sqrt(count), count / 4) / seen.trials / target.scenario.horizon
   // A cause without a formula may give one long outage, or many of no length.
   const longer = missed.filter(cause => cause.share > cause.rate * seen.high)
   const shorter = missed.filter(cause => !cause.exact || cause.share < cause.rate * seen.low)

@@ -31,6 +31,7 @@ export const slackOf = ({ least, period }: Patience): number => Math.max(0, leas
 /** An upper bound for the probability that a fault lasts longer than this. */
 export function outlasts({ source }: Strike, time: number): number {
   const steps = source.repair.filter(({ law }) => mean(law) > 0)
+  if (time < 0) return 1
   // One of the steps must take its share of the time.
   return Math.min(
     1,
