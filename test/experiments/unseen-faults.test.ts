@@ -128,6 +128,18 @@ expect: [${promises}]`
   })
 })
 
+it('a crash of the primary while its standby copies is a rare outage', async () => {
+  const text = `horizon: 1y
+start: steady
+nodes: { db: { count: 2, mtbf: 100d, mttr: { constant: 1h } } }
+services: { db: { on: db, standby: { resync: 1d, stale: refuse } } }
+expect: [availability(db) >= 99.9997%]`
+  const { services, verdict } = await study(text, { trials: 5 })
+  // One crash in a hundred falls into the day of copying after the last one, and then lasts its hour.
+  expect(services[0].unavailability.high).toBeGreaterThan(0.01 / 2400)
+  expect(verdict).not.toBe('pass')
+})
+
 it('a failure while a scheduled fault has taken the spare is a rare outage', async () => {
   const text = `horizon: 10d
 start: steady

@@ -168,7 +168,7 @@ function causeOf({ scenario }: Plan, { timed, harm, sources }: Pool): Cause {
     begun: seen(trials.rate * scenario.horizon),
     ended: seen(count * timed.ended * harm.chance),
     events: Math.max(1, harm.events / harm.chance),
-    longest: longRepair(cycle) + harm.after / harm.chance,
+    longest: harm.longest ?? longRepair(cycle) + harm.after / harm.chance,
     exact: false,
     parts: [],
     assumed: 0,

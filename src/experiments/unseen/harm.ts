@@ -23,6 +23,8 @@ export interface Harm {
   readonly after: number
   /** Number of outages, failovers or false suspicions. */
   readonly events: number
+  /** The longest that the harm lasts, if that does not depend on the length of the fault. */
+  readonly longest?: number
   /** True if it does so only to a leader, so that equal members count once. */
   readonly ofLeader?: boolean
 }

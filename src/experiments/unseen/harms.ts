@@ -7,7 +7,9 @@ import {
   lossy,
   onMembers,
   pausedLeader,
+  preempting,
   slowMembers,
+  staleStandby,
   stalledDisks,
   steppedClock,
   unevenCut,
@@ -49,9 +51,9 @@ const nothing: Harms = {
 }
 
 const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
-const stop: Harms = { ...onNodes, suspicions: returningNodes }
+const stop: Harms = { ...onNodes, downtime: staleStandby, twoLeaders: preempting, suspicions: returningNodes }
 const pause: Harms = { ...stop, twoLeaders: ifUnfenced(pausedLeader) }
-const endOfProcess: Harms = { ...stop, downtime: unwatchedProcess }
+const endOfProcess: Harms = { ...stop, downtime: strike => unwatchedProcess(strike) ?? staleStandby(strike) }
 
 const ofLinks = (downtime: Rule): Harms => ({
   downtime,

@@ -1,4 +1,4 @@
-import { quantile } from '../../laws/index.js'
+import { mean, quantile } from '../../laws/index.js'
 import { protocolFor } from '../../protocols/index.js'
 import { hasLeader, leaderStruck, messagesHit, needsQuorum, presetOf, type Service } from '../../scenario/index.js'
 import { type Harm, type Rule, type Strike, throughout } from './harm.js'
@@ -106,6 +106,31 @@ export const unwatchedProcess: Rule = strike => {
   const service = serviceOf(strike)
   if (!onMembers(strike) || presetOf(service) === null || service.pods !== undefined) return null
   return { ...throughout, ofLeader: leaderStruck(strike.effect) < 0 }
+}
+
+/**
+ * A standby that refuses stale copies cannot take over while it is down or copies. The service then waits for the
+ * repair of the primary.
+ */
+export const staleStandby: Rule = strike => {
+  const { redundancy } = serviceOf(strike)
+  if (!onMembers(strike) || redundancy.kind !== 'standby' || redundancy.config.stale !== 'refuse') return null
+  const unready = strike.plan.sources.reduce((sum, { lifetime, repair, services, times }) => {
+    if (!services.includes(strike.place)) return sum
+    const down = repair.reduce((length, { law }) => length + mean(law), 0)
+    const rate = lifetime === null ? times.length / strike.plan.scenario.horizon : 1 / (mean(lifetime) + down)
+    return rate > 0 ? sum + rate * (down + mean(redundancy.config.resync)) : sum
+  }, 0)
+  const chance = Math.min(1, unready)
+  return chance > 0 ? { chance, part: chance, after: 0, events: chance, ofLeader: true } : null
+}
+
+/** A node that returns and preempts takes the address before the other has heard of it. */
+export const preempting: Rule = strike => {
+  const { redundancy } = serviceOf(strike)
+  if (!onMembers(strike) || redundancy.kind !== 'keepalived' || !redundancy.config.preempt) return null
+  const longest = Math.max(...strike.plan.scenario.network.classes.map(({ latency }) => quantile(latency, 0.99)))
+  return { ...throughout, longest, ofLeader: true }
 }
 
 /** Only protocols of users read the wall clock. A step is never taken back, so nothing bounds its effect. */

@@ -38,6 +38,9 @@ export interface OutageKind {
   readonly failover: boolean
 }
 
+/** Failovers vary with the phase of heartbeats and with split votes. Few take more than this many means. */
+const longFailover = 2
+
 /** The outages of a scenario by formula: every kind, its rate and its share of time. */
 export class OutageKinds {
   readonly #scenario: Scenario
@@ -136,7 +139,14 @@ export class OutageKinds {
     if (!hasLeader(this.#scenario.services[s])) return []
     const components = this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
     return leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
-      return { label, parts: [], rate, unavailability: rate * length, longest: length, failover: unknown }
+      return {
+        label,
+        parts: [],
+        rate,
+        unavailability: rate * length,
+        longest: longFailover * length,
+        failover: unknown,
+      }
     })
   }
 
