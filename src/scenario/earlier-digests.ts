@@ -1,6 +1,5 @@
 import { scenarioDigest } from './digest.js'
 import type { PodSet } from './kubernetes.js'
-import { defaultWarmup, timeToSettle } from './resolve/warmup.js'
 import type { Scenario } from './scenario.js'
 
 /**
@@ -18,11 +17,9 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   return forms.map(form => digests.get(form)!)
 }
 
-/** Version 0.7.0 did not wait for the first promotion. */
+/** Version 0.7.0 did not wait for the first promotion. Its default rests on health checks, which `timeOnly` removes. */
 function withShortWarmup(scenario: Scenario): Scenario {
-  const { warmup, services, detectors } = scenario
-  const short = timeToSettle(services, detectors)
-  return warmup !== short && warmup === defaultWarmup(services, detectors) ? { ...scenario, warmup: short } : scenario
+  return scenario.earlierWarmup === undefined ? scenario : { ...scenario, warmup: scenario.earlierWarmup }
 }
 
 /** Version 0.7.0 put the first pods on the nodes in turn, whatever their zones. A pod has the settings of its node. */

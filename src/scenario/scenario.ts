@@ -26,6 +26,8 @@ export interface Scenario {
   readonly horizon: number
   /** Time simulated before measuring and faults begin, so that protocols settle. */
   readonly warmup: number
+  /** The default of version 0.7.0, if that was shorter. It serves only to find the trials which that version stored. */
+  readonly earlierWarmup?: number
   readonly trials: number
   /**
    * Relative half-width at which the study stops, for the unavailability of every service named in an expectation; 0

@@ -79,6 +79,10 @@ describe('parts of version 0.7.0', () => {
     )
   })
 
+  it('merge for a comparison whose warm-up has become longer, and which leaves out health checks', async () => {
+    expect((await folder(all).json('merge stored/checked.json')).simulatedBy).toEqual([old(4)])
+  })
+
   it('get no timeline of an outage that this version simulates differently', async () => {
     const { json, files } = folder(all)
     files.moved = rewritten('stored/log.json', part => {

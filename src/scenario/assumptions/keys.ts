@@ -119,6 +119,7 @@ const ofScenario: Rules<keyof Scenario> = {
   seed: null,
   horizon: null,
   warmup: null,
+  earlierWarmup: null,
   trials: null,
   precision: null,
   fidelity: null,

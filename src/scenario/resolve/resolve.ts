@@ -25,7 +25,7 @@ import { refuseUnsampled } from './sampled-traffic.js'
 import { resolveSchedule } from './schedule.js'
 import { resolveServices } from './services.js'
 import { checkSupervision } from './supervision.js'
-import { defaultWarmup } from './warmup.js'
+import { defaultWarmup, timeToSettle } from './warmup.js'
 import { resolveWorkloads } from './workload.js'
 
 /** Maximum number of nodes that watch each other, all to all. They have a million pairs. */
@@ -87,6 +87,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     return found === null ? [] : [{ ...found, name: name || found.name }]
   })
   const warmup = root.warmup?.value ?? defaultWarmup(services, detectors)
+  const earlierWarmup = root.warmup?.value ?? timeToSettle(services, detectors)
   checkTimes(root, warmup, reading)
   const schedule = root.schedule && resolveSchedule(root.schedule, services, { names, nodeIds }, reading)
   const sampled = root.traffic?.value ?? null
@@ -97,6 +98,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     seed: root.seed,
     horizon: root.horizon.value,
     warmup,
+    ...(earlierWarmup !== warmup && { earlierWarmup }),
     trials: root.trials,
     precision: root.precision,
     fidelity: root.fidelity,
