@@ -1,8 +1,9 @@
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
 import { domainUnavailability } from './domains.js'
-import { TRUST } from './failover.js'
+import { type Failover, TRUST } from './failover.js'
 import { earlyFactors } from './first-years.js'
+import { componentWorths } from './importance.js'
 import { isLeftOut, leftOutOf, omissionsOf } from './left-out.js'
 import type { Model } from './model.js'
 import type { Question } from './question.js'
@@ -36,14 +37,31 @@ export function serviceBounds(model: Model, s: number): Known {
       ? 0
       : sumOf(failovers.map(({ least }) => least)) / TRUST
   const { estimate, most } = model.unreplaced(s) ?? { estimate: 0, most: 0 }
+  const recoveries = failovers.length === 0 ? 0 : recoveriesOf(model, question, failovers, periodic)
   const boots = bootError(model, s)
   const total = model.total(s, question)
   return widened(total, [
-    ['failovers', usual - sure + estimate, (TRUST - 1) * usual + most - estimate],
+    ['failovers', usual - sure + estimate, (TRUST - 1) * usual + most - estimate + recoveries],
     ['omitted events', 0, sumOf(omissionsOf(model, s).map(omission => omission.most))],
     ...ofComponents(model, question, TRUST * usual),
     ...(boots > TOLERANCE * total ? [['boots', boots, boots] as const] : []),
   ])
+}
+
+/**
+ * A leader that has lost its quorum may need an election when it returns. The margin of failovers covers as many such
+ * outages as there are failovers, and this covers the rest. Periodic components may meet every time.
+ */
+function recoveriesOf(
+  { components, probabilities }: Model,
+  question: Question,
+  failovers: readonly Failover[],
+  periodic: readonly number[],
+): number {
+  const byChance = sumOf(componentWorths(question, components, probabilities).map(({ rate }) => rate))
+  const inStep = periodic.length > 1 ? sumOf(periodic.map(c => components[c].rate)) : 0
+  const longest = Math.max(...failovers.map(({ terms }) => sumOf(terms.map(term => term.mean))))
+  return TRUST * longest * (inStep + Math.max(0, byChance - sumOf(failovers.map(({ rate }) => rate))))
 }
 
 /** The unavailability of a node or a domain. */

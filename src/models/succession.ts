@@ -39,7 +39,7 @@ const rules: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, c
   consul: () => ({ next: 'any' }),
   'multi-paxos': () => ({ next: 'any', rejoin: 'quick-election' }),
   paxos: () => ({ next: 'any', restart: resumes }),
-  vsr: () => ({ next: 'following', restart: resumes }),
+  vsr: () => ({ next: 'following', restart: resumes, rejoin: 'unknown' }),
   standby: ({ config: { failback, promotion, resync } }, candidates) => ({
     next: 'first',
     ...(failback === true && { ranks: candidates }),
