@@ -3,6 +3,7 @@ import { mistakeRate, protocolFor, type Silence } from '../protocols/index.js'
 import {
   type FaultNature,
   hasLeader,
+  keepsLog,
   mayLead,
   natureOf,
   nodesStruck,
@@ -114,8 +115,9 @@ export function failoverOf(
 }
 
 /** A member that has missed writes cannot win the election that it causes. */
-function withRequests(succession: Succession, { workloads }: Scenario, s: number): Succession {
-  const isBehind = succession.rejoin === 'quick-election' && workloads.some(({ service }) => service === s)
+function withRequests(succession: Succession, { workloads, services }: Scenario, s: number): Succession {
+  const hasWrites = keepsLog(services[s]) && workloads.some(({ service }) => service === s)
+  const isBehind = succession.rejoin === 'quick-election' && hasWrites
   return isBehind ? { ...succession, rejoin: 'election' } : succession
 }
 

@@ -73,15 +73,24 @@ export class Leadership {
   }
 
   #add(strike: Strike, i: number, sums: Sums): void {
-    const { kind, members, isFatal, rate, share } = strike
+    const { kind, members, isFatal, share } = strike
     const isLeader = members?.has(this.#succession.candidates[i]) ?? true
     if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
     else if (kind === 'partial') return
-    else if (isFatal) {
-      sums.rate += rate
-      sums.failovers += rate * (this.#succession.restart?.downtime ?? this.#timing.notice + this.#timing.rest)
-    } else if (isLeader) this.#addLoss(strike, i, sums)
+    else if (isFatal) this.#addOutage(strike, i, isLeader, sums)
+    else if (isLeader) this.#addLoss(strike, i, sums)
     else if (kind === 'isolate') this.#addRejoin(strike, i, sums)
+  }
+
+  /** The structure function counts the strike itself. A leader that it stops has no advantage in the next election. */
+  #addOutage({ kind, rate }: Strike, i: number, isLeader: boolean, sums: Sums): void {
+    const { candidates, next, restart } = this.#succession
+    sums.rate += rate
+    sums.failovers += rate * (restart?.downtime ?? this.#timing.notice + this.#timing.rest)
+    if (kind !== 'stop' || !isLeader) return
+    if (next === 'following') this.#move(i, (i + 1) % candidates.length, rate, 0)
+    else if (restart === null && next === 'first') this.#move(i, 0, rate, 0)
+    else if (restart === null) for (const j of candidates.keys()) this.#move(i, j, rate / candidates.length, 0)
   }
 
   #addLoss(strike: Strike, i: number, sums: Sums): void {

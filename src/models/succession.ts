@@ -26,7 +26,6 @@ export interface Succession {
 
 type Rules = Partial<Succession> & Pick<Succession, 'next'>
 
-const resumes = { downtime: 0, keepsLead: true }
 const unknown = (): Rules => ({ next: 'unknown', rejoin: 'unknown' })
 
 /** The rules of each protocol. A protocol without an entry does not compile. */
@@ -38,8 +37,8 @@ const rules: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, c
   etcd: () => ({ next: 'any' }),
   consul: () => ({ next: 'any' }),
   'multi-paxos': () => ({ next: 'any', rejoin: 'quick-election' }),
-  paxos: () => ({ next: 'any', restart: resumes }),
-  vsr: () => ({ next: 'following', restart: resumes, rejoin: 'unknown' }),
+  paxos: () => ({ next: 'any', restart: { downtime: 0, keepsLead: true }, rejoin: 'quick-election' }),
+  vsr: () => ({ next: 'following', restart: { downtime: 0, keepsLead: false }, rejoin: 'unknown' }),
   standby: ({ config: { failback, promotion, resync } }, candidates) => ({
     next: 'first',
     ...(failback === true && { ranks: candidates }),
