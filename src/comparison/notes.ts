@@ -8,7 +8,7 @@ import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
 import { duel, LEVEL } from './ranking.js'
 import type { Standing } from './standing.js'
-import { unfinishedShare } from './unfinished.js'
+import { unfinishedOf } from './unfinished.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -103,7 +103,7 @@ function* onMetric(design: Design, { duels }: Standing): Generator<Note> {
 /** Requests without an answer, where they affect a metric that was asked for. */
 function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Note> {
   const waiting = contenders.flatMap(one => {
-    const share = unfinishedShare(one, by)
+    const share = unfinishedOf(one, by)
     return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
   })
   if (waiting.length > 0)

@@ -19,7 +19,7 @@ import { notesOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { priceOf, type Standing, standingOf } from './standing.js'
 import type { Tally } from './tally.js'
-import { unfinishedShare } from './unfinished.js'
+import { unfinishedOf } from './unfinished.js'
 
 export interface Ending {
   readonly stopped: CompareResult['stopped']
@@ -77,7 +77,7 @@ export function resultOf(
     }
   })
   const winners = question === 'baseline' ? contenders : best === undefined ? [] : [contenders[best]]
-  const flattered = winners.some(one => unfinishedShare(one, by) > 0)
+  const flattered = winners.some(one => unfinishedOf(one, by) > 0)
   const answered = blind.length > 0 || undecided || flattered ? 'unknown' : verdictOnAnswer(design, standing)
   return {
     format: 'nines.compare/1',

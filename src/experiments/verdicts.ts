@@ -2,7 +2,9 @@ import { type Estimate, type ExpectationResult, judge } from '../results/index.j
 import { type Expectation, metrics, missingPeriod } from '../scenario/index.js'
 import { measured } from './metric-values.js'
 import type { Study } from './study-trials.js'
+import { subjectOf } from './subject.js'
 import { trialsToSettle } from './trials-to-settle.js'
+import { unfinishedShare } from './unfinished.js'
 import { type Exposure, exposureOf, isRare, type Missed, trialsToSee, weightOf } from './unseen/index.js'
 
 export interface Judged {
@@ -16,6 +18,19 @@ const mostTrials = 1e9
 
 /** The verdict on an expectation. It is open unless it holds for the trials and for the long run. */
 export function verdictOn(study: Study, expectation: Expectation): Judged {
+  const judged = withUnseenFaults(study, expectation)
+  if (judged.result.verdict !== 'pass' || study.sample !== undefined) return judged
+  const { scenario } = study.plan
+  const { place } = subjectOf(scenario, expectation)
+  const share = unfinishedShare(scenario, expectation, () => study.trials.map(t => t.workloads[place].requests))
+  // The quantile of a latency stands if the waiting requests fit well above it.
+  const tolerated = expectation.metric === 'latency' ? (1 - expectation.quantile) / 2 : expectation.threshold / 2
+  if (share <= tolerated) return judged
+  const why = `${Math.round(100 * share)}% of the requests still waited at the end; use a longer horizon`
+  return { ...judged, result: { ...judged.result, verdict: 'unknown', why, moreTrials: null } }
+}
+
+function withUnseenFaults(study: Study, expectation: Expectation): Judged {
   const { plan, trials } = study
   const { unit } = metrics.find(({ name }) => name === expectation.metric)!
   const period = missingPeriod(plan.scenario, expectation.metric)
