@@ -68,9 +68,10 @@ export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, 
   const estimate = { ...intervalOf(gap, own), level }
   const noise = halfWidth(gap, own)
   const found = estimate.low > 0 || estimate.high < 0
-  // The interval has the most that these can do. They cannot undo a finding, and below the noise they hide none.
+  // The interval has the most that these can do. So they cannot undo a finding. Between variants that were equal in
+  // every trial they matter only if they exceed one event.
   const isCovered = ({ atMost, cutOff, effect }: OutageEffect): boolean =>
-    (atMost === true || cutOff === true) && (found || (rules.matters === null && Math.abs(effect) < noise))
+    (atMost === true || cutOff === true) && (found || (rules.matters === null && gap.equal && Math.abs(effect) < noise))
   const rarest = rarestAbove(
     { ...gap, kinds: gap.kinds.filter(kind => !isCovered(kind)) },
     rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size),

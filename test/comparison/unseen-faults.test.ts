@@ -53,6 +53,14 @@ describe('a fault that the trials did not see', () => {
     expect(result.notes[0].message).toContain('brown-out')
   })
 
+  it('does so whether or not a trial happened to meet it', async () => {
+    const results = []
+    for (const seed of ['a', 'b', 'c', 'd']) results.push(await json(`compare often.yaml --trials 20 --seed ${seed}`))
+    const met = results.map(({ variants }) => variants.find(({ name }) => name === 'shared').estimate.value > 0)
+    expect(new Set(met).size).toBe(2)
+    expect(results.map(({ code }) => code)).toEqual([3, 3, 3, 3])
+  })
+
   it('leaves a ranking alone that it could not', async () => {
     expect(await json('compare seldom.yaml --trials 20')).toMatchObject({ code: 0, best: 'shared', tied: [] })
   })

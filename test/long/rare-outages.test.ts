@@ -100,16 +100,15 @@ describe('rare outages', () => {
 
   it.each(cases)('$name', async ({ name, text, truth, trials, precision = 0, pick }) => {
     const { scenario } = loadScenario(`version: 1\nname: rare\n${text}`, 'rare.yaml')
-    const studies = precision > 0 ? STUDIES / 5 : STUDIES
     let [covered, low, wrong] = [0, 0, 0]
-    for (let i = 0; i < studies; i++) {
+    for (let i = 0; i < STUDIES; i++) {
       const found = pick(await runStudy(scenario!, { workers: 1, file: '', seed: `rare ${i}`, trials, precision }))
       if (found.low <= truth * (1 + 1e-9) && truth <= found.high * (1 + 1e-9)) covered++
       if (found.high < truth * (1 - 1e-9)) low++
       if (found.high < truth / 1.1) wrong++
     }
-    rows.push([name, `${studies}`, percent(covered / studies), percent(low / studies), percent(wrong / studies)])
-    expect(covered / studies).toBeGreaterThanOrEqual(0.9)
+    rows.push([name, `${STUDIES}`, percent(covered / STUDIES), percent(low / STUDIES), percent(wrong / STUDIES)])
+    expect(covered / STUDIES).toBeGreaterThanOrEqual(0.9)
   })
 
   afterAll(() =>

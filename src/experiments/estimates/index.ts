@@ -1,6 +1,6 @@
 /** Estimates over the trials of a study, in order of their numbers. Null means that there is too little data. */
 export { unavailabilities } from './components.js'
-export { endedLengths, meanOutage, outageLength, outageLengths } from './outages.js'
+export { meanOutage, outageLength, outageLengths } from './outages.js'
 export { periodsBroken } from './periods.js'
 export { histogramEstimate, mergedHistogram, quantileOf } from './quantiles.js'
 export { perYear } from './rates.js'

@@ -13,16 +13,6 @@ import {
 import { inGroups } from './groups.js'
 import { exactly, manyTrials } from './trials.js'
 
-/** Lengths of all outages that ended and have a record. */
-export function endedLengths(summaries: readonly ServiceSummary[]): number[] {
-  const lengths: number[] = []
-  for (const { records, downAtStart } of summaries) {
-    for (const { censored, start, length } of records)
-      if (!censored && !(downAtStart && start === 0)) lengths.push(length)
-  }
-  return lengths
-}
-
 /**
  * Appends the lengths of the outages that began during measuring. Those still open at the end are censored: leaving
  * them out would leave out the long ones.

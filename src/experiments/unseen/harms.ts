@@ -3,14 +3,13 @@ import { type Rule, type Strike, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
   badLinks,
+  heldUp,
   ifUnfenced,
   lossy,
   onMembers,
-  pausedLeader,
   preempting,
   slowMembers,
   staleStandby,
-  stalledDisks,
   steppedClock,
   unevenCut,
   unwatchedProcess,
@@ -52,7 +51,7 @@ const nothing: Harms = {
 
 const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
 const stop: Harms = { ...onNodes, downtime: staleStandby, twoLeaders: preempting, suspicions: returningNodes }
-const pause: Harms = { ...stop, twoLeaders: ifUnfenced(pausedLeader) }
+const pause: Harms = { ...stop, twoLeaders: ifUnfenced(heldUp) }
 const endOfProcess: Harms = { ...stop, downtime: strike => unwatchedProcess(strike) ?? staleStandby(strike) }
 
 const ofLinks = (downtime: Rule): Harms => ({
@@ -82,8 +81,8 @@ export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
   // Only protocols write to disks.
   'disk-stall': {
     ...onNodes,
-    downtime: stalledDisks,
-    twoLeaders: ifUnfenced(stalledDisks),
+    downtime: heldUp,
+    twoLeaders: ifUnfenced(heldUp),
     requests: ifProtocol(requestsHit),
   },
   'clock-step': {

@@ -76,8 +76,8 @@ export const unevenCut: Rule = strike => {
 export const lossy: Rule = strike =>
   strike.effect.kind === 'loss' && strike.effect.loss === 1 ? unevenCut(strike) : badLinks(strike)
 
-/** Members that wait for their disks cannot vote, lead or follow. */
-export const stalledDisks: Rule = strike => {
+/** Members that are paused, or wait for their disks, cannot vote, lead or follow. */
+export const heldUp: Rule = strike => {
   if (!runsProtocol(strike) || !onMembers(strike)) return null
   const patience = patienceOfMembers(serviceOf(strike))
   const slack = patience === null ? 0 : slackOf(patience)
@@ -98,7 +98,7 @@ export const slowMembers: Rule = strike => {
   const sync = service.members.reduce((most, n) => Math.max(most, quantile(nodes[n].disk.sync, 0.999)), 0)
   const patience = patienceOfMembers(service)
   const slack = patience === null ? strike.plan.settle[strike.place] / 100 : slackOf(patience)
-  return SYNCS * sync * strike.effect.factor <= slack ? null : stalledDisks(strike)
+  return SYNCS * sync * strike.effect.factor <= slack ? null : heldUp(strike)
 }
 
 /** A product may not watch the process that fails, and then keeps its leader. */
@@ -155,6 +155,3 @@ export const ifUnfenced =
   (rule: Rule): Rule =>
   strike =>
     mayServeAlone(strike) ? rule(strike) : null
-
-/** A leader that wakes up may have been replaced. */
-export const pausedLeader: Rule = stalledDisks
