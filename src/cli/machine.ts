@@ -33,10 +33,13 @@ export function machine(): World {
   }
 }
 
+/** The part of V8's heap limit in which no object stays. */
+const YOUNG_GENERATION = 48 * 2 ** 20
+
 function memory(): number {
   // Loaded here because few commands need it.
   const { used_heap_size: used, heap_size_limit: limit } = process.getBuiltinModule('node:v8').getHeapStatistics()
   // Packed trials are outside the heap, whose limit does not cover them.
   const most = Math.min(totalmem(), process.constrainedMemory() || Infinity)
-  return Math.max(used / limit, process.memoryUsage().arrayBuffers / most)
+  return Math.max(used / Math.max(limit - YOUNG_GENERATION, limit / 2), process.memoryUsage().arrayBuffers / most)
 }

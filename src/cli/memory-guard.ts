@@ -2,8 +2,8 @@ import { limitReached, trialTooLarge } from './failure.js'
 import type { World } from './world.js'
 
 /**
- * Maximum share of the heap. V8 ends the whole process with a stack trace when old objects have filled their part,
- * which is 0.84 of a heap of 300 MB and more of a larger one.
+ * Maximum share of the heap for old objects. Above 0.8, V8 ends the whole process with a stack trace when several
+ * collections in a row free little.
  */
 const MOST_IN_USE = 0.75
 /** Below this share of the heap, no garbage is collected. */
