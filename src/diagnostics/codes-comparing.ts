@@ -52,6 +52,10 @@ export const comparingPages: readonly Page[] = [
     'the metric was chosen for you',
     'Without `--by`, a comparison takes a metric that can see what the variants change. Balancers, queues, time-outs and retries show only in requests, so a workload decides between them. Among services, the one that nothing depends on decides. `--by` names another metric, and `--service` another service.',
   ),
+]
+
+/** R44x of comparisons. */
+export const winnerPages: readonly Page[] = [
   warningPage(
     'R442',
     'the winner is down longer',

@@ -1,5 +1,5 @@
 import { schedulePages } from './codes-checking.js'
-import { comparingPages, variantPages } from './codes-comparing.js'
+import { comparingPages, variantPages, winnerPages } from './codes-comparing.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
 import { historyPages } from './codes-histories.js'
@@ -30,6 +30,7 @@ export const pages: readonly Page[] = [
   ...solvingPages,
   ...comparingPages,
   ...controllerPages,
+  ...winnerPages,
   ...syntaxPages,
   ...meaningPages,
   ...variantPages,

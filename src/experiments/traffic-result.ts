@@ -94,7 +94,9 @@ function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
   const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
   const bounded =
     inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
-  return withRare(bounded, bounded.high, rareAmong(study, causes.requests(study.plan, s), s))
+  const rare = rareAmong(study, causes.requests(study.plan, s), s)
+  // A rare fault adds only the requests that would not have failed without it.
+  return withRare(bounded, bounded.high, { ...rare, unavailability: (1 - bounded.high) * rare.unavailability })
 }
 
 /** A quantile of the time from request to answer. */
