@@ -56,6 +56,7 @@ const {
   inverseGammaQ,
   betaI,
   inverseBetaI,
+  stationaryDistribution,
   studentQuantile,
   sum,
 } = numerics
@@ -80,6 +81,17 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
   ['inverseGammaQ', 2_000, (u, v) => [inverseGammaQ(u * 3, v * 1e-20)], 'f9566a8f'],
   ['betaI', 5_000, (u, v) => [betaI(u * 50, v * 50, u * v)], 'a9faf8c5'],
   ['inverseBetaI', 2_000, (u, v) => [inverseBetaI(u * 500, v * 3, (u + v) / 2)], '8f704521'],
+  [
+    'stationaryDistribution',
+    2_000,
+    (u, v) =>
+      stationaryDistribution([
+        [0, u, v],
+        [v * 1e-9, 0, u],
+        [1, u * v, 0],
+      ]),
+    '24d2b654',
+  ],
   ['studentQuantile', 2_000, (u, v) => [studentQuantile(u, v * 100)], 'f1acd68f'],
   ['sum', 2_000, (u, v) => [sum([u, v * 1e16, u * 1e-16, -v * 1e16, anySize(u, v)])], '23844cbc'],
 ]
