@@ -20,6 +20,7 @@ export class Model {
   readonly periodic: ReadonlySet<string>
   readonly structure: Structure
   readonly tuning: Tuning
+  readonly #ranges = new WeakMap<Question, Range>()
   readonly #failovers: (FailoverEstimate | null)[] = []
 
   constructor(scenario: Scenario, tuning: Tuning = untouched) {
@@ -48,7 +49,8 @@ export class Model {
 
   /** The probability of a question. It has a range if periodic components meet more or less often than by chance. */
   structural(question: Question): Range {
-    return withPeriodic(this, question)
+    if (!this.#ranges.has(question)) this.#ranges.set(question, withPeriodic(this, question))
+    return this.#ranges.get(question) as Range
   }
 
   /** Share of time in which a service is down, with the estimated failovers. */

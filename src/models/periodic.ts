@@ -81,10 +81,13 @@ export function withPeriodic({ scenario, components, periodic, probabilities }: 
 type Given = (active: readonly number[]) => number
 type Ends = Pick<Range, 'low' | 'high'>
 
+/** Any single component gives a lower bound, so only a few are tried. */
+const MOST_ALONE = 10
+
 /** Bounds for any times. At worst, each of them has the effect of all together. */
 function anyOverlap(parts: readonly Component[], given: Given): Ends {
   const none = given([])
-  const alone = parts.slice(0, MOST_SETS).map(({ unavailability }, i) => unavailability * (given([i]) - none))
+  const alone = parts.slice(0, MOST_ALONE).map(({ unavailability }, i) => unavailability * (given([i]) - none))
   const any = parts.reduce((sum, { unavailability }) => sum + unavailability, 0)
   return { low: none + Math.max(...alone), high: none + any * (given([...parts.keys()]) - none) }
 }
