@@ -3,17 +3,17 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
 
 /** These tests replace modules, which requires that vitest loads the source. */
-const mocking = ['test/cluster/{clocks,disk,network,restarts}.test.ts', 'test/experiments/traces.test.ts']
+const mocking = ['test/simulate/cluster/{clocks,disk,network,restarts}.test.ts', 'test/simulate/study/traces.test.ts']
 
 /** These tests load protocols for the whole process, or are slowed by V8's optimisations for other code. */
 const isolated = [
-  'test/checking/{command,library,truth}.test.ts',
-  'test/cli/{own-protocols,shipped}.test.ts',
-  'test/cluster/{raft-election,traffic,two-leaders}.test.ts',
-  'test/experiments/{forecasts,pace}.test.ts',
+  'test/check/protocols/{command,library,truth}.test.ts',
+  'test/app/cli/{own-protocols,shipped}.test.ts',
+  'test/simulate/cluster/{raft-election,traffic,two-leaders}.test.ts',
+  'test/simulate/study/{forecasts,pace}.test.ts',
   'test/house/{find-a-bug-page,library-page,own-protocol-page,pages}.test.ts',
-  'test/protocols/own-protocol.test.ts',
-  'test/protocols/*-laws.test.ts',
+  'test/algorithms/protocols/own-protocol.test.ts',
+  'test/algorithms/protocols/*-laws.test.ts',
   'test/scenario/own-traits.test.ts',
   'test/scenarios/*.test.ts',
 ]
@@ -32,7 +32,9 @@ const builtModules: Plugin = {
   resolveId(id, importer) {
     if (importer === undefined || !id.startsWith('.')) return null
     const [folder, ...path] = relative(import.meta.dirname, resolve(dirname(importer), id)).split(sep)
-    return folder === 'src' && !['cli', 'studio'].includes(path[0]) ? join(import.meta.dirname, 'dist', ...path) : null
+    return folder === 'src' && !(path[0] === 'app' && ['cli', 'studio'].includes(path[1]))
+      ? join(import.meta.dirname, 'dist', ...path)
+      : null
   },
 }
 

@@ -1,8 +1,8 @@
 // Searches for every mutant, and then in the correct protocols; writes docs/measured/check-mutants.md.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
-import { type Case, check, finish, matters, mutantsFor } from '../src/checking/index.js'
-import { hunt } from '../src/checking/score.js'
+import { type Case, check, finish, matters, mutantsFor } from '../src/check/protocols/index.js'
+import { hunt } from '../src/check/protocols/score.js'
 import { loadScenario } from '../src/scenario/index.js'
 import { markdownTable } from './markdown-table.js'
 

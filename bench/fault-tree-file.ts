@@ -3,9 +3,9 @@
  * Prints the probability of the first top, the count of cut sets of up to 20 events if asked, and what each step took in ms.
  */
 import { readFileSync } from 'node:fs'
-import { compileDiagram, importance, minimalCutSets, topProbability } from '../src/analysis/fault-tree/index.js'
-import { readOpenPsa, treeOf } from '../src/analysis/open-psa/index.js'
-import { makeSource, renderText } from '../src/diagnostics/index.js'
+import { makeSource, renderText } from '../src/base/diagnostics/index.js'
+import { compileDiagram, importance, minimalCutSets, topProbability } from '../src/solve/fault-tree/index.js'
+import { readOpenPsa, treeOf } from '../src/solve/open-psa/index.js'
 
 const args = process.argv.slice(2)
 const wantsSets = args.includes('--cut-sets')

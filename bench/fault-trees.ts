@@ -216,7 +216,7 @@ A count by hand confirms that. The top is g8 and g3 and g4 and g5. g5 takes four
 more, g8 one (e11) or more. The 48 · 6 · 8 = 2304 cut sets of seven events have 2.304e-11 together, and there are none with fewer.`,
   '',
   `SCRAM prints rounding errors where the true value is 0 or infinite. An infinite risk reduction worth is printed as 0 or as about 1e10, and a Birnbaum
-measure of 0 as about 1e-15. The tests of \`test/analysis/open-psa/scram.test.ts\` allow only for that.`,
+measure of 0 as about 1e-15. The tests of \`test/solve/open-psa/scram.test.ts\` allow only for that.`,
 ]
 
 function measureOwnTrees(): void {

@@ -1,8 +1,8 @@
 // Processor time to read and judge generated histories, with the explanation of a failure.
 import { cpus } from 'node:os'
-import { judgeHistory } from '../src/judges/index.js'
-import { SeedTree } from '../src/random/index.js'
-import { modelOf, randomHistory, type Workload } from '../test/judges/random-history.js'
+import { SeedTree } from '../src/base/random/index.js'
+import { judgeHistory } from '../src/check/histories/index.js'
+import { modelOf, randomHistory, type Workload } from '../test/check/histories/random-history.js'
 
 const HISTORIES = 5
 const MOST_MILLISECONDS = 2000

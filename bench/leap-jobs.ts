@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { Session } from 'node:inspector/promises'
-import { compile, runTrial, startWorld } from '../src/cluster/index.js'
-import { runStudy } from '../src/experiments/index.js'
-import { Trace } from '../src/kernel/index.js'
+import { HOUR } from '../src/base/units/index.js'
 import { loadScenario, type Scenario } from '../src/scenario/index.js'
-import { HOUR } from '../src/units/index.js'
+import { compile, runTrial, startWorld } from '../src/simulate/cluster/index.js'
+import { Trace } from '../src/simulate/kernel/index.js'
+import { runStudy } from '../src/simulate/study/index.js'
 import { areasOf, type CpuProfile } from './areas.js'
 
 /** What a figure runs in a process of its own. */

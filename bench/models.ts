@@ -1,4 +1,4 @@
-import { type EventView, Simulation } from '../src/kernel/index.js'
+import { type EventView, Simulation } from '../src/simulate/kernel/index.js'
 import { TABLE_MASK, type Tables } from './tables.js'
 
 /** A model that runs so many more events and says what time it is then. */

@@ -1,6 +1,6 @@
 import { Bench } from 'tinybench'
-import { EventQueue, NUMBERS } from '../src/kernel/event-queue.js'
-import { fingerprintOf, Simulation } from '../src/kernel/index.js'
+import { EventQueue, NUMBERS } from '../src/simulate/kernel/event-queue.js'
+import { fingerprintOf, Simulation } from '../src/simulate/kernel/index.js'
 import { hold } from './models.js'
 import { makeTables } from './tables.js'
 

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import { SeedTree } from '../src/random/index.js'
+import { SeedTree } from '../src/base/random/index.js'
 
 export const TABLE_SIZE = 65_536
 export const TABLE_MASK = TABLE_SIZE - 1

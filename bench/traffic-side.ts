@@ -2,9 +2,9 @@
 // lines "MODEL REQUESTS" in, "CPU MEAN" out (nanoseconds; mean time of a request, µs).
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { compile, runTrial } from '../src/cluster/index.js'
+import { histogramMean } from '../src/base/statistics/index.js'
 import { loadScenario } from '../src/scenario/index.js'
-import { histogramMean } from '../src/statistics/index.js'
+import { compile, runTrial } from '../src/simulate/cluster/index.js'
 import { Station } from './traffic/station.js'
 import { GAP, SERVERS, WORK } from './traffic/system.js'
 

@@ -3,7 +3,7 @@
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { manyServers } from '../src/analysis/queueing/index.js'
+import { manyServers } from '../src/solve/calculator/queueing/index.js'
 import { machine, median, onOneCore } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { OtherSide } from './other-side.js'

@@ -45,8 +45,11 @@ async function build(name, input) {
 
 rmSync(FOLDER, { recursive: true, force: true })
 mkdirSync(FOLDER, { recursive: true })
-const light = await build('light', 'src/studio/light.ts')
-const main = [...(await build('main', 'src/studio/main.ts')), ...(await build('worker', 'src/studio/worker/main.ts'))]
+const light = await build('light', 'src/app/studio/light.ts')
+const main = [
+  ...(await build('main', 'src/app/studio/main.ts')),
+  ...(await build('worker', 'src/app/studio/worker/main.ts')),
+]
 for (const [name, output] of Object.entries({ light, main }))
   writeFileSync(
     `${FOLDER}/${name}-licences.txt`,
@@ -54,7 +57,7 @@ for (const [name, output] of Object.entries({ light, main }))
   )
 
 const sheets = ['report', 'controls', 'viewer', 'workbench'].map(name =>
-  readFileSync(`src/studio/styles/${name}.css`, 'utf8'),
+  readFileSync(`src/app/studio/styles/${name}.css`, 'utf8'),
 )
 writeFileSync(
   `${FOLDER}/style.css`,

@@ -35,9 +35,9 @@ const requiredSaxes = {
 
 const bundle = await rolldown({
   input: {
-    main: 'src/cli/main.ts',
-    worker: 'src/experiments/worker.ts',
-    'search-worker': 'src/checking/search-worker.ts',
+    main: 'src/app/cli/main.ts',
+    worker: 'src/simulate/study/run/worker.ts',
+    'search-worker': 'src/check/protocols/search-worker.ts',
   },
   platform: 'node',
   // The first starts its threads from a file of its own. The other is loaded for a few scenarios and files only.
@@ -56,7 +56,7 @@ const { output } = await bundle.write({
     groups: [
       {
         name: 'basics',
-        test: /[\\/]src[\\/](units|diagnostics|numerics)[\\/]|seedrandom/,
+        test: /[\\/]src[\\/]base[\\/](units|diagnostics|numerics)[\\/]|seedrandom/,
         minShareCount: 4,
       },
     ],
@@ -76,4 +76,4 @@ writeFileSync(
 
 // A study from a program then starts its threads as fast as the command line does.
 const WORKER = "'../cli/worker.js'"
-writeFileSync('dist/experiments/worker.js', `export * from ${WORKER}\nexport { default } from ${WORKER}\n`)
+writeFileSync('dist/simulate/study/run/worker.js', `export * from ${WORKER}\nexport { default } from ${WORKER}\n`)

@@ -1,8 +1,8 @@
-import { erfc, exp, log } from '../src/numerics/index.js'
+import { erfc, exp, log } from '../src/base/numerics/index.js'
 
 /**
- * Makes src/random/ziggurat-tables.ts. The tables are literals in the source, so that a change to `numerics` cannot move
- * them unseen; a test holds the file against this, and `UPDATE=1 npx vitest run test/random/ziggurat-tables.test.ts`
+ * Makes src/base/random/ziggurat-tables.ts. The tables are literals in the source, so that a change to `numerics` cannot move
+ * them unseen; a test holds the file against this, and `UPDATE=1 npx vitest run test/base/random/ziggurat-tables.test.ts`
  * writes it anew.
  */
 

@@ -1,18 +1,5 @@
 /** The package root: read a scenario, run it, solve it, tell the story of an outage, print a result, read one again. */
-export { type Problem, renderText } from './diagnostics/index.js'
-export {
-  type Downtimes,
-  forecast,
-  type Progress,
-  runStudy,
-  type StudyOptions,
-  type TraceOptions,
-  type TrialOptions,
-  traceOutage,
-  traceTrial,
-  traceWindow,
-  type WindowOptions,
-} from './experiments/index.js'
+
 export {
   type CompareFilesOptions,
   compareFiles,
@@ -24,8 +11,8 @@ export {
   runFile,
   type SolveOptions,
   solve,
-} from './library/index.js'
-export { renderStory } from './report/index.js'
+} from './app/library/index.js'
+export { type Problem, renderText } from './base/diagnostics/index.js'
 export {
   type CompareResult,
   type Estimate,
@@ -42,6 +29,7 @@ export {
   version,
   writeResult,
 } from './results/index.js'
+export { renderStory } from './results/report/index.js'
 export {
   type LoadedScenario,
   type LoadOptions,
@@ -50,3 +38,16 @@ export {
   type Scenario,
   scenarioJsonSchema,
 } from './scenario/index.js'
+export {
+  type Downtimes,
+  forecast,
+  type Progress,
+  runStudy,
+  type StudyOptions,
+  type TraceOptions,
+  type TrialOptions,
+  traceOutage,
+  traceTrial,
+  traceWindow,
+  type WindowOptions,
+} from './simulate/study/index.js'

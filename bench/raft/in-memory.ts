@@ -5,7 +5,7 @@ import {
   type RaftConfig,
   type RaftState,
   raft,
-} from '../../src/protocols/index.js'
+} from '../../src/algorithms/protocols/index.js'
 import type { Work } from './work.js'
 
 type Message = Parameters<typeof raft.describe>[0]

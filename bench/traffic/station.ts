@@ -1,5 +1,5 @@
-import { type EventView, Simulation } from '../../src/kernel/index.js'
-import { SeedTree } from '../../src/random/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
+import { type EventView, Simulation } from '../../src/simulate/kernel/index.js'
 
 const ARRIVAL = 1
 const DEPARTURE = 2

@@ -1,6 +1,6 @@
-"""Reference values for test/statistics, from scipy and numpy (written with scipy 1.10.1, numpy 1.24.2).
+"""Reference values for test/base/statistics, from scipy and numpy (written with scipy 1.10.1, numpy 1.24.2).
 
-    python3 scripts/reference/intervals.py > test/statistics/reference.json
+    python3 scripts/reference/intervals.py > test/base/statistics/reference.json
 """
 
 import json

@@ -1,6 +1,6 @@
-"""Reference values for test/laws, from mpmath's own functions and quadrature with 40 digits.
+"""Reference values for test/base/laws, from mpmath's own functions and quadrature with 40 digits.
 
-    python3 scripts/reference/laws.py > test/laws/reference.json
+    python3 scripts/reference/laws.py > test/base/laws/reference.json
 
 Each law is given by its survival function alone. Mean and variance are areas under it (substituting x = e^t),
 residual life in equilibrium likewise, quantiles come from root finding.

@@ -1,4 +1,4 @@
-export { operand, shellCommand } from '../diagnostics/index.js'
+export { operand, shellCommand } from '../base/diagnostics/index.js'
 export type { BugCost, CostOfWrites, MeasuredCost, UnknownCost, YearlyCost } from './bug-cost.js'
 export type {
   CheckedProperty,

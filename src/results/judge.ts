@@ -1,4 +1,4 @@
-import { moreTrialsNeeded } from '../statistics/index.js'
+import { moreTrialsNeeded } from '../base/statistics/index.js'
 import { asWritten, keeps, type Operator } from './comparison.js'
 import type { Estimate, ExpectationResult, Verdict } from './result.js'
 

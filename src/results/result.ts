@@ -1,4 +1,4 @@
-import type { Interval as Estimate, QuantileTable } from '../statistics/index.js'
+import type { Interval as Estimate, QuantileTable } from '../base/statistics/index.js'
 import type { FailoverData, FailoverSteps, PresetResult } from './failover.js'
 
 export type { Estimate, QuantileTable }

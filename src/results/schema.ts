@@ -1,5 +1,5 @@
 import { ZodError, z } from 'zod'
-import { commentInJson } from '../diagnostics/index.js'
+import { commentInJson } from '../base/diagnostics/index.js'
 import { failoverFields } from './failover-schema.js'
 import { withLaterFields } from './later-fields.js'
 import type { RunResult } from './result.js'

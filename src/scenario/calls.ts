@@ -1,4 +1,4 @@
-import type { Law } from '../laws/index.js'
+import type { Law } from '../base/laws/index.js'
 
 /** The calls that a request of a service makes to other services. */
 export interface Calls {

@@ -1,4 +1,4 @@
-import { sha256 } from '../numerics/index.js'
+import { sha256 } from '../base/numerics/index.js'
 import type { Scenario } from './scenario.js'
 
 /**

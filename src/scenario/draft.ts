@@ -1,4 +1,4 @@
-import { hasErrors } from '../diagnostics/index.js'
+import { hasErrors } from '../base/diagnostics/index.js'
 import type { DomainBody, Nested } from './language/domains.js'
 import type { NodeGroup } from './language/nodes.js'
 import type { Root } from './language/root.js'

@@ -1,6 +1,12 @@
-import { detectorFor } from '../detectors/index.js'
-import { constant } from '../laws/index.js'
-import { type AnyBuiltInProtocol, builtIn, type Owner, type Owners, type Preset } from '../protocols/index.js'
+import { detectorFor } from '../algorithms/detectors/index.js'
+import {
+  type AnyBuiltInProtocol,
+  builtIn,
+  type Owner,
+  type Owners,
+  type Preset,
+} from '../algorithms/protocols/index.js'
+import { constant } from '../base/laws/index.js'
 import { kubernetesPreset } from './kubernetes.js'
 import type { Monitor, Service } from './scenario.js'
 

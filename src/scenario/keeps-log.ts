@@ -1,4 +1,4 @@
-import { traitsFor } from '../protocols/index.js'
+import { traitsFor } from '../algorithms/protocols/index.js'
 import type { Service } from './scenario.js'
 
 /**

@@ -1,4 +1,4 @@
-import type { Law } from '../laws/index.js'
+import type { Law } from '../base/laws/index.js'
 
 /** The control plane and what it runs. Durations are in microseconds. */
 export interface Kubernetes {

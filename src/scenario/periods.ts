@@ -1,5 +1,5 @@
-import { say, words } from '../diagnostics/index.js'
-import { formatDuration, parseDate, windowBoundaries } from '../units/index.js'
+import { say, words } from '../base/diagnostics/index.js'
+import { formatDuration, parseDate, windowBoundaries } from '../base/units/index.js'
 import type { Root } from './language/root.js'
 import type { Scenario } from './scenario.js'
 import { type Reading, report } from './shape/reading.js'

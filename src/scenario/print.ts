@@ -1,5 +1,5 @@
-import { describePreset } from '../protocols/index.js'
-import { printDuration } from '../units/index.js'
+import { describePreset } from '../algorithms/protocols/index.js'
+import { printDuration } from '../base/units/index.js'
 import { presetOf } from './failover-owners.js'
 import { fields, root } from './language/root.js'
 import type { LoadedScenario } from './load.js'

@@ -1,4 +1,4 @@
-import { constant, type Law } from '../laws/index.js'
+import { constant, type Law } from '../base/laws/index.js'
 
 /** How the processes of a node start and end. Durations are in microseconds. */
 export interface ProcessSettings {

@@ -1,4 +1,4 @@
-import type { Law } from '../laws/index.js'
+import type { Law } from '../base/laws/index.js'
 
 /** The arrival process, if it is not Poisson at a constant rate. Times are from the start of measuring. */
 export type Arrivals =

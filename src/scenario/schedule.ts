@@ -1,4 +1,4 @@
-import type { Span } from '../diagnostics/index.js'
+import type { Span } from '../base/diagnostics/index.js'
 
 /** Steps that need nothing but a member. */
 export const plainSteps = ['sync', 'crash', 'restart', 'pause', 'resume', 'read', 'snapshot'] as const

@@ -1,5 +1,5 @@
-import { builtIn, traitsFor } from '../protocols/index.js'
-import { membersOf } from '../quorum/index.js'
+import { builtIn, traitsFor } from '../algorithms/protocols/index.js'
+import { membersOf } from '../algorithms/quorum/index.js'
 import type { Service } from './scenario.js'
 import { firstQuorums } from './service-quorums.js'
 

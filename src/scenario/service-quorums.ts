@@ -1,5 +1,5 @@
-import { type PhaseQuorums, traitsFor } from '../protocols/index.js'
-import { majority } from '../quorum/index.js'
+import { type PhaseQuorums, traitsFor } from '../algorithms/protocols/index.js'
+import { majority } from '../algorithms/quorum/index.js'
 import type { Service } from './scenario.js'
 
 type Group = Pick<Service, 'members' | 'redundancy'>

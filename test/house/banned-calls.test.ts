@@ -22,10 +22,10 @@ const BANNED_MEMBERS = new Set([
 
 /** Each with its reason; an entry that is no longer needed fails the test. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'src/checking/host/guard.ts performance': 'tells slow work from a protocol that never returns',
-  'src/checking/team.ts setImmediate': 'lets an interrupt in between two chunks of runs',
-  'src/experiments/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
-  'src/testing/adapters/ticks.ts Math.random': 'is replaced by draws of the host during a step, and never called',
+  'src/check/protocols/host/guard.ts performance': 'tells slow work from a protocol that never returns',
+  'src/check/protocols/worker-pool.ts setImmediate': 'lets an interrupt in between two chunks of runs',
+  'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
+  'src/app/testing/adapters/ticks.ts Math.random': 'is replaced by draws of the host during a step, and never called',
 }
 
 describe('below cli', () => {

@@ -6,9 +6,9 @@ import { importsOf, sourcesUnder, targetOf } from '../support/sources.js'
  * remove, and add none.
  */
 const REMAINING = [
-  'src/balancers/envoy: host-sets, localities, zones',
-  'src/balancers/health: haproxy-check, haproxy-timers',
-  'src/cluster/world: part, world',
+  'src/algorithms/balancers/envoy: host-sets, localities, zones',
+  'src/algorithms/balancers/health: haproxy-check, haproxy-timers',
+  'src/simulate/cluster/world: part, world',
 ]
 
 type Graph = ReadonlyMap<string, readonly string[]>

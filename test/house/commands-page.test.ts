@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { EXIT } from '../../src/cli/io.js'
-import { main } from '../../src/cli/program.js'
-import { fake } from '../cli/fake-world.js'
+import { EXIT } from '../../src/app/cli/io.js'
+import { main } from '../../src/app/cli/program.js'
+import { fake } from '../app/cli/fake-world.js'
 
 /** Rewritten by `UPDATE=1 npx vitest run test/house/commands-page.test.ts`. */
 const FILE = new URL('../../docs/commands.md', import.meta.url)

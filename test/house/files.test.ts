@@ -38,8 +38,8 @@ describe('files', () => {
   it('are each reachable from the command line, from a page or from what the package exports', () => {
     const byPath = new Map(sources.map(file => [file.path, file]))
     const alive = new Set<string>()
-    const pages = ['main', 'light', 'worker/main'].map(entry => `src/studio/${entry}.ts`)
-    const queue = ['src/cli/main.ts', ...pages, ...packageExports().map(entry => entry.source)]
+    const pages = ['main', 'light', 'worker/main'].map(entry => `src/app/studio/${entry}.ts`)
+    const queue = ['src/app/cli/main.ts', ...pages, ...packageExports().map(entry => entry.source)]
     for (let path = queue.pop(); path !== undefined; path = queue.pop()) {
       const file = byPath.get(path)
       if (file === undefined || alive.has(path)) continue

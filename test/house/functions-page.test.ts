@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { functionsReference } from '../support/functions-reference.js'
+import { functionsReference } from './support/functions-reference.js'
 
 /** Rewritten by `UPDATE=1 npx vitest run test/house/functions-page.test.ts`. */
 const FILE = new URL('../../docs/functions.md', import.meta.url)

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
-import { renderText } from '../../src/report/index.js'
+import { renderText } from '../../src/results/report/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 
 const page = new URL('../../docs/intervals.md', import.meta.url)
 

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { traceTrial } from '../../src/experiments/index.js'
-import type { TraceRecord } from '../../src/kernel/index.js'
+import { formatDuration } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { formatDuration } from '../../src/units/index.js'
+import type { TraceRecord } from '../../src/simulate/kernel/index.js'
+import { traceTrial } from '../../src/simulate/study/index.js'
 
 const page = new URL('../../docs/leap.md', import.meta.url)
 const HEARTBEAT = 100_000

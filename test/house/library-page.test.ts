@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { TEMPLATE } from '../../src/cli/commands/init.js'
-import { logged, project, snippetsOf } from '../support/snippets.js'
+import { TEMPLATE } from '../../src/app/cli/commands/init.js'
+import { logged, project, snippetsOf } from './support/snippets.js'
 
 const read = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
 const page = read('library.md')

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import * as lease from '../../docs/own-protocol/majority-lease.mjs'
-import { runStudy } from '../../src/experiments/index.js'
-import { adoptProtocol, readOwnProtocol } from '../../src/protocols/index.js'
-import { renderText } from '../../src/report/index.js'
+import { adoptProtocol, readOwnProtocol } from '../../src/algorithms/protocols/index.js'
 import type { RunResult } from '../../src/results/index.js'
+import { renderText } from '../../src/results/report/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { FULL_SIZE } from '../support/effort.js'
 
 const at = (path: string): URL => new URL(`../../docs/${path}`, import.meta.url)

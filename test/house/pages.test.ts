@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { TEMPLATE } from '../../src/cli/commands/init.js'
-import { main } from '../../src/cli/program.js'
-import { messageOf } from '../../src/diagnostics/index.js'
-import * as experiments from '../../src/experiments/index.js'
+import { TEMPLATE } from '../../src/app/cli/commands/init.js'
+import { main } from '../../src/app/cli/program.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { fake } from '../cli/fake-world.js'
+import * as experiments from '../../src/simulate/study/index.js'
+import { fake } from '../app/cli/fake-world.js'
 import { ROOT } from '../support/sources.js'
 
 /** What pages tell a reader to type: links, commands, scenarios and programs. */
@@ -62,7 +62,15 @@ describe.each(pages)('$path', ({ path, text }) => {
 
   it('names source files that exist', () => {
     const named = [...text.matchAll(/`((?:[\w-]+\/)+[\w.-]+\.(?:ts|mjs|sh))`/g)].map(([, file]) => file)
-    const folders = ['', 'src', 'src/cluster', 'src/protocols', 'src/balancers', 'test/long', dirname(path)]
+    const folders = [
+      '',
+      'src',
+      'src/simulate/cluster',
+      'src/algorithms/protocols',
+      'src/algorithms/balancers',
+      'test/long',
+      dirname(path),
+    ]
     expect(named.filter(file => !folders.some(folder => existsSync(join(ROOT, folder, file))))).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { fieldsDeclaredIn, fieldsReadIn } from '../support/part-fields.js'
 import { importsOf, sourcesUnder, targetOf } from '../support/sources.js'
+import { fieldsDeclaredIn, fieldsReadIn } from './support/part-fields.js'
 
 /** The parts of the simulated world. Each may import only those before it; see docs/ARCHITECTURE.md. */
 const ORDER = [
@@ -33,13 +33,13 @@ const USED_TOO_EARLY = [
 /** Files that stand above all parts. */
 const ABOVE = ['compile', 'index', 'parts', 'trial', 'visits', 'member-view']
 
-const partOf = (path: string): string => path.slice('src/cluster/'.length).split(/[/.]/)[0]
+const partOf = (path: string): string => path.slice('src/simulate/cluster/'.length).split(/[/.]/)[0]
 
-const sources = sourcesUnder('src/cluster')
+const sources = sourcesUnder('src/simulate/cluster')
 const targetsOf = (file: (typeof sources)[number]): string[] =>
   importsOf(file)
     .map(({ specifier }) => targetOf(file.path, specifier))
-    .filter((target): target is string => target?.startsWith('src/cluster/') === true)
+    .filter((target): target is string => target?.startsWith('src/simulate/cluster/') === true)
 
 describe('the parts of the simulated world', () => {
   it('are the ones in the list', () => {
@@ -62,7 +62,7 @@ describe('the parts of the simulated world', () => {
 
   it('are all known to one file only', () => {
     const knowing = sources.filter(file => targetsOf(file).filter(target => target.endsWith('/part.ts')).length > 1)
-    expect(knowing.map(({ path }) => path)).toEqual(['src/cluster/parts.ts'])
+    expect(knowing.map(({ path }) => path)).toEqual(['src/simulate/cluster/parts.ts'])
   })
 
   it('use the plan, state and tools of the parts before them', () => {

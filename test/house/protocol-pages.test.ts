@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { traceWindow } from '../../src/experiments/index.js'
-import { MINUTE } from '../../src/units/index.js'
-import { played } from '../cli/transcript.js'
+import { MINUTE } from '../../src/base/units/index.js'
+import { traceWindow } from '../../src/simulate/study/index.js'
+import { played } from '../app/cli/transcript.js'
 import {
   downtimeByFault,
   failovers,

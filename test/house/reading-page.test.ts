@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { traceOutage } from '../../src/experiments/index.js'
-import { renderStory } from '../../src/report/index.js'
+import { renderStory } from '../../src/results/report/index.js'
+import { traceOutage } from '../../src/simulate/study/index.js'
 import { loadShipped } from '../support/shipped.js'
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
@@ -11,7 +11,7 @@ describe(PAGE, () => {
   it('explains every line of a report', () => {
     const page = read(PAGE)
     const labels = ['facts', 'traffic-facts', 'health-facts'].flatMap(file =>
-      [...read(`src/report/${file}.ts`).matchAll(/label(?:: |\s=\s)'([^']+)'/g)].map(([, label]) => label),
+      [...read(`src/results/report/run/${file}.ts`).matchAll(/label(?:: |\s=\s)'([^']+)'/g)].map(([, label]) => label),
     )
     expect(labels.length).toBeGreaterThan(30)
     for (const label of [...labels, 'caused by', 'charged to', 'months', 'years', 'worst nodes', 'reproduce']) {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
-import { renderText } from '../../src/report/index.js'
+import { renderText } from '../../src/results/report/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { loadShipped, shippedNames, shippedQuestion } from '../support/shipped.js'
 
 /** `UPDATE=1 npx vitest run test/house/readme.test.ts` rewrites the report, and the questions of the scenarios. */

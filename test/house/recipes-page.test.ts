@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Experiments } from '../../src/cli/experiments.js'
-import * as experiments from '../../src/experiments/index.js'
-import { played } from '../cli/transcript.js'
+import type { Experiments } from '../../src/app/cli/experiments.js'
+import * as experiments from '../../src/simulate/study/index.js'
+import { played } from '../app/cli/transcript.js'
 
 const page = readFileSync(new URL('../../docs/recipes.md', import.meta.url), 'utf8')
 

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { traceTrial } from '../../src/experiments/index.js'
-import type { TraceRecord } from '../../src/kernel/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { type Part, resultsReference } from '../support/results-reference.js'
+import type { TraceRecord } from '../../src/simulate/kernel/index.js'
+import { traceTrial } from '../../src/simulate/study/index.js'
+import { type Part, resultsReference } from './support/results-reference.js'
 
 /** The tables of fields are made by `UPDATE=1 npx vitest run test/house`; the rest is written by hand. */
 const FILE = new URL('../../docs/results.md', import.meta.url)

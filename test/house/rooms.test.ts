@@ -116,7 +116,7 @@ describe('the rooms of the house', () => {
 
   it('know seedrandom in one file', () => {
     const files = sources.filter(file => importsOf(file).some(({ specifier }) => specifier.startsWith('seedrandom')))
-    expect(files.map(file => file.path)).toEqual(['src/random/seed-tree.ts'])
+    expect(files.map(file => file.path)).toEqual(['src/base/random/seed-tree.ts'])
   })
 })
 

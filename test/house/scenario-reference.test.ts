@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { metrics } from '../../src/scenario/index.js'
-import { scenarioReference } from '../support/scenario-reference.js'
+import { scenarioReference } from './support/scenario-reference.js'
 
 /** Made by `UPDATE=1 npx vitest run test/house`. */
 const FILE = new URL('../../docs/scenario-language.md', import.meta.url)

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { controllersOf, loadScenario } from '../../src/scenario/index.js'
-import { randomFile } from '../models/random-files.js'
-import { load, takeAdvice } from '../models/taking-advice.js'
+import { load, takeAdvice } from '../solve/advice/taking-advice.js'
+import { randomFile } from '../solve/model/random-files.js'
 import { loadShipped, shippedFolder, shippedNames } from '../support/shipped.js'
 
 describe('advice, carried out in the text of the file, does what it promised', () => {

@@ -8,8 +8,8 @@ import {
   mean,
   uniform,
   weibull,
-} from '../../src/laws/index.js'
-import { DAY, HOUR } from '../../src/units/index.js'
+} from '../../src/base/laws/index.js'
+import { DAY, HOUR } from '../../src/base/units/index.js'
 import { measuredPage, percent } from '../support/measured-page.js'
 import { mode, nodes, scenario, service } from '../support/scenarios.js'
 import { ofService, trialsOf, unavailability } from '../support/trials.js'

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
 import { compareFiles } from '../../src/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { ROOT } from '../support/sources.js'
 
 const nines = (line: string) =>

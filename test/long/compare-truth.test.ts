@@ -1,13 +1,13 @@
 import { createRequire } from 'node:module'
 import { afterAll, expect, it } from 'vitest'
+import { sobolIndices } from '../../src/base/statistics/decisions/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { sobolIndices } from '../../src/statistics/decisions/index.js'
 import { ishigami, selectAmong, server, trap } from '../support/comparing.js'
 import { measuredPage, percent } from '../support/measured-page.js'
 
 // Node loads the built package itself, which is several times as fast as through vitest.
-const built: typeof import('../../src/comparison/index.js') = createRequire(import.meta.url)(
-  '../../dist/comparison/index.js',
+const built: typeof import('../../src/simulate/compare/index.js') = createRequire(import.meta.url)(
+  '../../dist/simulate/compare/index.js',
 )
 
 const REPETITIONS = 1000

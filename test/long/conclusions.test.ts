@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { solveScenario } from '../../src/models/index.js'
 import type { Scenario } from '../../src/scenario/index.js'
-import { conclusions } from '../support/conclusions.js'
+import { solveScenario } from '../../src/solve/model/index.js'
 import { loadShipped, shippedNames } from '../support/shipped.js'
+import { conclusions } from './support/conclusions.js'
 
 // The built package runs several times as fast as its source under vitest.
-const built: typeof import('../../src/experiments/index.js') = await import(
-  new URL('../../dist/experiments/index.js', import.meta.url).href
+const built: typeof import('../../src/simulate/study/index.js') = await import(
+  new URL('../../dist/simulate/study/index.js', import.meta.url).href
 )
 
 /** A shipped scenario with one text in place of another. */

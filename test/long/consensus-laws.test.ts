@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
-import { hostilities } from '../support/consensus/hostilities.js'
-import { pageOf, type Search, type Sweep, search, sweep } from '../support/consensus/hunt.js'
-import { cases } from '../support/consensus/subjects/index.js'
+import { hostilities } from '../algorithms/protocols/support/consensus/hostilities.js'
+import { pageOf, type Search, type Sweep, search, sweep } from '../algorithms/protocols/support/consensus/hunt.js'
+import { cases } from '../algorithms/protocols/support/consensus/subjects/index.js'
 
 /** HUNT_SHARE=0.2 takes a fifth of the seeds; the page says how many it were. */
 const share = Number(process.env['HUNT_SHARE'] ?? 1)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { MILLISECOND as MS, SECOND } from '../../src/units/index.js'
-import { calling } from '../support/calls.js'
+import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
+import { calling } from '../simulate/cluster/support/calls.js'
 import { constant } from '../support/scenarios.js'
 import { trialsOf } from '../support/trials.js'
 

@@ -1,5 +1,5 @@
 import { it } from 'vitest'
-import { holdAgainstReport } from '../support/forecasts.js'
+import { holdAgainstReport } from '../simulate/study/support/forecasts.js'
 import { shippedNames } from '../support/shipped.js'
 
 // A few of its trials have no quorum for long, and candidates then make most of the events of the whole study.

@@ -14,10 +14,10 @@ import {
   named,
   textOf,
   unfold,
-} from '../support/browser.js'
+} from '../app/studio/support/browser.js'
+import { WATCHED } from '../app/studio/support/watched.js'
 import { shippedNames } from '../support/shipped.js'
 import { ROOT } from '../support/sources.js'
-import { WATCHED } from '../support/watched.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { studentQuantile } from '../../src/numerics/index.js'
+import { studentQuantile } from '../../src/base/numerics/index.js'
+import { casesOfFaults, casesOfLoss, type LeapCase } from '../simulate/cluster/support/leap-cases.js'
+import { pairAgainstChain, suspicionsAgainstRuns } from '../simulate/cluster/support/rare-faults.js'
 import { kolmogorovCritical } from '../support/ks.js'
-import { agreement, agreementHead as head } from '../support/leap-agreement.js'
-import { casesOfFaults, casesOfLoss, type LeapCase } from '../support/leap-cases.js'
 import { measuredPage, percent } from '../support/measured-page.js'
-import { pairAgainstChain, suspicionsAgainstRuns } from '../support/rare-faults.js'
+import { agreement, agreementHead as head } from './support/leap-agreement.js'
 
 /**
  * Every protocol and detector in both fidelities, from seeds of their own, over thousands of outages or suspicions. All

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { certificatesHold, simulatedIsFull, snapshotsOfRandomHold, sumsHold } from '../support/leap-promises.js'
+import {
+  certificatesHold,
+  simulatedIsFull,
+  snapshotsOfRandomHold,
+  sumsHold,
+} from '../simulate/cluster/support/leap-promises.js'
 
-// What test/leap holds for a few systems put together by chance, for many.
+// What test/simulate/cluster/leap holds for a few systems put together by chance, for many.
 const seeds = Array.from({ length: 200 }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {

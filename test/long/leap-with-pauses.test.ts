@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { studentQuantile } from '../../src/numerics/index.js'
+import { studentQuantile } from '../../src/base/numerics/index.js'
+import { casesOfPauses } from '../simulate/cluster/support/leap-pauses.js'
 import { kolmogorovCritical } from '../support/ks.js'
-import { agreement, agreementHead } from '../support/leap-agreement.js'
-import { casesOfPauses } from '../support/leap-pauses.js'
 import { measuredPage } from '../support/measured-page.js'
+import { agreement, agreementHead } from './support/leap-agreement.js'
 
 /** As `leap-against-full.test.ts`, for nodes that pause: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150

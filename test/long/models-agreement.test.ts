@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { YEAR } from '../../src/units/index.js'
-import { agreements, type Case } from '../models/agreement.js'
-import { combinations, compared } from '../models/random-agreement.js'
-import { randomCluster } from '../models/random-designs.js'
+import { YEAR } from '../../src/base/units/index.js'
+import { randomCluster } from '../solve/advice/random-designs.js'
+import { agreements, type Case } from '../solve/model/agreement.js'
+import { combinations, compared } from '../solve/model/random-agreement.js'
 import { measuredPage, replaceTable } from '../support/measured-page.js'
 
 const DAY = 86_400e6

@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest'
+import { clients, columnOf, compared, recordings } from '../algorithms/protocols/support/preset-recordings.js'
+import { median } from '../algorithms/protocols/support/presets.js'
 import { measuredPage, percent } from '../support/measured-page.js'
-import { clients, columnOf, compared, recordings } from '../support/preset-recordings.js'
-import { median } from '../support/presets.js'
 
 const TRIALS = 400
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { normalQuantile } from '../../src/numerics/index.js'
-import { poissonRateInterval } from '../../src/statistics/index.js'
+import { normalQuantile } from '../../src/base/numerics/index.js'
+import { poissonRateInterval } from '../../src/base/statistics/index.js'
 import {
   type FailoverRow,
   failoverCells,

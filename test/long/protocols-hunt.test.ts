@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { paxosLockMutants } from '../../src/protocols/mutants/single-paxos.js'
-import { runPaxosSchedule } from '../support/paxos-schedule.js'
-import { primaryBackupMutants } from '../support/primary-backup-mutants.js'
-import { runPrimaryBackupSchedule } from '../support/primary-backup-schedule.js'
-import { figure2Mutants, runSchedule } from '../support/raft-schedule.js'
+import { paxosLockMutants } from '../../src/algorithms/protocols/mutants/single-paxos.js'
+import { runPaxosSchedule } from '../algorithms/protocols/support/paxos-schedule.js'
+import { primaryBackupMutants } from '../algorithms/protocols/support/primary-backup-mutants.js'
+import { runPrimaryBackupSchedule } from '../algorithms/protocols/support/primary-backup-schedule.js'
+import { figure2Mutants, runSchedule } from '../algorithms/protocols/support/raft-schedule.js'
 
 const schedules = 20_000
 const patience = 20_000

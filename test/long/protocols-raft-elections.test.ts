@@ -1,13 +1,17 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { normalQuantile } from '../../src/numerics/index.js'
-import { SeedTree } from '../../src/random/index.js'
-import { clopperPearson } from '../../src/statistics/index.js'
+import { normalQuantile } from '../../src/base/numerics/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
+import { clopperPearson } from '../../src/base/statistics/index.js'
+import { modelOf, splitVoteCells, wan } from '../algorithms/protocols/support/raft-split-vote-cells.js'
+import {
+  electionTime,
+  estimatedElectionTime,
+  splitVoteChance,
+} from '../algorithms/protocols/support/raft-split-vote-oracle.js'
+import { type FirstElection, firstElection } from '../algorithms/protocols/support/raft-split-vote-trial.js'
 import { measuredPage, percent } from '../support/measured-page.js'
-import { modelOf, splitVoteCells, wan } from '../support/raft-split-vote-cells.js'
-import { electionTime, estimatedElectionTime, splitVoteChance } from '../support/raft-split-vote-oracle.js'
-import { type FirstElection, firstElection } from '../support/raft-split-vote-trial.js'
-import { worldFirstElection, worldOf } from '../support/raft-split-vote-world.js'
 import { meanOver } from '../support/trials.js'
+import { worldFirstElection, worldOf } from './support/raft-split-vote-world.js'
 
 /** Two hosts for each of nine rates and of three means; together they go wrong once in a thousand choices of seeds. */
 const comparisons = 2 * (splitVoteCells.length + 3)
@@ -98,7 +102,7 @@ afterAll(() => {
   page.table(
     'How often the first vote is split, latency constant',
     `The first vote is split when a server stands for a later term before the first term has a leader. \`l\` is the one-way latency divided by the width of
-the timeout range (100–200 ms here). The formula is that of section 9.2, with the derivation in \`test/support/raft-split-vote-oracle.ts\`. Intervals
+the timeout range (100–200 ms here). The formula is that of section 9.2, with the derivation in \`test/algorithms/protocols/support/raft-split-vote-oracle.ts\`. Intervals
 are exact, at 99 %.`,
     ['live servers', 'thesis', 'formula', 'protocol', 'simulator'],
     splitRows,
@@ -110,7 +114,7 @@ are exact, at 99 %.`,
 - _Thesis_: 10 000 elections of its simulator AvailSim for each number of failed servers. The figures are from its text. Without failed servers it
   shows only a curve.
 - _Estimate_: the sum at the end of section 9.3 for a constant latency of 35 ms.
-- _Model_: the independent model of \`test/support/raft-split-vote-oracle.ts\`, ${thousands(wanTrials.model)} elections.
+- _Model_: the independent model of \`test/algorithms/protocols/support/raft-split-vote-oracle.ts\`, ${thousands(wanTrials.model)} elections.
 - _Protocol_ and _simulator_: ${thousands(wanTrials.protocol)} and ${thousands(wanTrials.world)} elections.
 
 The two means of the thesis are above those of the model, by 2 % and by 5 %. That is more than chance explains in 10 000 elections, and the cause is

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { type FigureCell, figureCell, figureRows } from '../support/raft-figure-table.js'
+import { type FigureCell, figureCell, figureRows } from './support/raft-figure-table.js'
 
 const latencies = [1, 2, 2.5, 3, 3.75, 5, 7.5, 15]
 const blocks = 11

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import seedrandom from 'seedrandom'
 import { describe, expect, it } from 'vitest'
-import { SeedTree } from '../../src/random/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
 
 /** Names as a study makes them: trials, nodes and purposes. */
 function* names(): Generator<string[]> {

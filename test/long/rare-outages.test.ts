@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
 import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { measuredPage, percent } from '../support/measured-page.js'
 
 const STUDIES = 100

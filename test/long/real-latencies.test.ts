@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { haproxy } from '../../src/balancers/index.js'
-import { SeedTree } from '../../src/random/index.js'
+import { haproxy } from '../../src/algorithms/balancers/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
+import { histogramMean } from '../../src/base/statistics/index.js'
 import type { PolicyUse } from '../../src/scenario/index.js'
-import { histogramMean } from '../../src/statistics/index.js'
 import { apart, type Compared, compare } from '../real/latency-comparison.js'
 import { explain } from '../real/latency-picks.js'
 import {

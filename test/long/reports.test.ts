@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { renderMarkdown } from '../../src/report/index.js'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
+import { renderMarkdown } from '../../src/results/report/index.js'
 import { shippedNames } from '../support/shipped.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
-import { normalQuantile } from '../../src/numerics/index.js'
+import { normalQuantile } from '../../src/base/numerics/index.js'
 import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
+import { mmck } from '../simulate/support/queues.js'
 import { measuredPage } from '../support/measured-page.js'
-import { mmck } from '../support/queues.js'
 
 const page = measuredPage(
   'Sampled traffic',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Agreement } from '../support/schema-agreement.js'
+import { Agreement } from '../scenario/support/schema-agreement.js'
 
 it('the schema and the program have the same keys and accept the same values at each of them', {
   timeout: 1_800_000,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { perYear, requestUnavailability } from '../../src/experiments/estimates/index.js'
-import { hyperexponential, type Law } from '../../src/laws/index.js'
-import { histogramMean, type Interval, meanInterval } from '../../src/statistics/index.js'
-import { MILLISECOND as MS, SECOND } from '../../src/units/index.js'
-import { md1, mg1, mmc, mmck, supermarket } from '../support/queues.js'
+import { hyperexponential, type Law } from '../../src/base/laws/index.js'
+import { histogramMean, type Interval, meanInterval } from '../../src/base/statistics/index.js'
+import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
+import { perYear, requestUnavailability } from '../../src/simulate/study/estimates/index.js'
+import { bestOf, station } from '../simulate/cluster/support/stations.js'
+import { md1, mg1, mmc, mmck, supermarket } from '../simulate/support/queues.js'
 import { constant, exponential } from '../support/scenarios.js'
-import { bestOf, station } from '../support/stations.js'
 import { meanOver, trialsOf } from '../support/trials.js'
 
 /** Student with 39 degrees of freedom, two-sided at 1e-4. */

@@ -1,16 +1,16 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { SeedTree } from '../../src/random/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
 import {
   diagnoseTail,
   meanInterval,
   relativeHalfWidth,
   sampleQuantile,
   unavailabilityInterval,
-} from '../../src/statistics/index.js'
-import { coveragePage } from '../statistics/coverage-page.js'
-import { coverageCells, coverageOf, studyOf, unavailabilityOf } from '../statistics/renewal.js'
-import { redundantStudy, stormyStudy, stormyUnavailability } from '../statistics/systems.js'
-import { HOUR, heavyUnits, plainUnits } from '../statistics/units.js'
+} from '../../src/base/statistics/index.js'
+import { coveragePage } from '../base/statistics/coverage-page.js'
+import { coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
+import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/statistics/systems.js'
+import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
 import { percent } from '../support/measured-page.js'
 
 const REPETITIONS = 1000

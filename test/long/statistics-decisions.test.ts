@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { equilibriumSurvival, exponential, type Law, mean, quantile, weibull } from '../../src/laws/index.js'
-import { log, pow } from '../../src/numerics/index.js'
-import { SeedTree, type Stream, sample } from '../../src/random/index.js'
+import { equilibriumSurvival, exponential, type Law, mean, quantile, weibull } from '../../src/base/laws/index.js'
+import { log, pow } from '../../src/base/numerics/index.js'
+import { SeedTree, type Stream, sample } from '../../src/base/random/index.js'
 import {
   comparePaired,
   meanInterval,
@@ -13,7 +13,7 @@ import {
   stoppingRule,
   type TrialDowntime,
   unavailabilityInterval,
-} from '../../src/statistics/index.js'
+} from '../../src/base/statistics/index.js'
 import {
   coverageCells,
   coverageOf,
@@ -22,8 +22,8 @@ import {
   studyOf,
   type Unit,
   unavailabilityOf,
-} from '../statistics/renewal.js'
-import { plainUnits } from '../statistics/units.js'
+} from '../base/statistics/renewal.js'
+import { plainUnits } from '../base/statistics/units.js'
 import { measuredPage, percent } from '../support/measured-page.js'
 
 const REPETITIONS = 1000

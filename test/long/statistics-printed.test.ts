@@ -1,10 +1,10 @@
 import { afterAll, expect, it } from 'vitest'
-import { runStudy } from '../../src/experiments/index.js'
 import type { Estimate } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { coveragePage } from '../statistics/coverage-page.js'
-import { knownSystems } from '../statistics/printed-intervals.js'
-import { type Coverage, coverageCells } from '../statistics/renewal.js'
+import { runStudy } from '../../src/simulate/study/index.js'
+import { coveragePage } from '../base/statistics/coverage-page.js'
+import { knownSystems } from '../base/statistics/printed-intervals.js'
+import { type Coverage, coverageCells } from '../base/statistics/renewal.js'
 
 const STUDIES = 200
 const page = coveragePage()
@@ -25,7 +25,7 @@ it.each(knownSystems)('$name', async ({ name, scenario: text, printed }) => {
 afterAll(() => {
   page.table(
     'What a report prints',
-    `${STUDIES} studies each of the systems in \`test/statistics/printed-intervals.ts\`. Some studies see too few events for an interval: "told" counts the others.
+    `${STUDIES} studies each of the systems in \`test/base/statistics/printed-intervals.ts\`. Some studies see too few events for an interval: "told" counts the others.
 Downtime, nines and budgets are the unavailability in other units. The time to decide has no formula, so it is missing here. It is a quantile like
 that of failovers.`,
     ['system', 'number', 'told', 'covered', 'too high', 'too low'],

@@ -1,5 +1,5 @@
-import { type Ending, type Policy, policyNamed } from '../../src/balancers/index.js'
-import { SeedTree } from '../../src/random/index.js'
+import { type Ending, type Policy, policyNamed } from '../../src/algorithms/balancers/index.js'
+import { SeedTree } from '../../src/base/random/index.js'
 import type { Run } from './latency-recording.js'
 import { policyConfigOf, strategyOf } from './latency-simulated.js'
 

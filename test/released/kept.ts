@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
-import { machine } from '../../src/cli/machine.js'
-import { main } from '../../src/cli/program.js'
-import type { World } from '../../src/cli/world.js'
-import { fieldsMissing } from '../support/fields.js'
+import type { World } from '../../src/app/cli/environment.js'
+import { machine } from '../../src/app/cli/machine.js'
+import { main } from '../../src/app/cli/program.js'
+import { fieldsMissing } from './support/fields.js'
 
 /**
  * The promise to users: what worked with version 0.1.0 (commit 65ce72d) works with this one. The files beside this one

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { Simulation } from '../../src/kernel/index.js'
 import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
-import { fieldsMissing } from '../support/fields.js'
-import { keysMissing } from '../support/scenario-keys.js'
+import { Simulation } from '../../src/simulate/kernel/index.js'
 import { shippedFolder } from '../support/shipped.js'
 import { kept, keptScenarios, linesOf, nines, stillRuns } from './kept.js'
+import { fieldsMissing } from './support/fields.js'
+import { keysMissing } from './support/scenario-keys.js'
 
 describe.each([
   ['0.1.0', ''],

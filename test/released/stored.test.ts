@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { sealed } from '../../src/cli/stored-file.js'
-import { compile } from '../../src/cluster/index.js'
+import { sealed } from '../../src/app/cli/stored-file.js'
 import { parseResult, runResultSchema, version, writeResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { digestsOfReleases } from '../../src/scenario/variants/index.js'
+import { compile } from '../../src/simulate/cluster/index.js'
 import { folder } from '../support/comparing.js'
-import { fieldsMissing } from '../support/fields.js'
 import { kept, linesOf } from './kept.js'
+import { fieldsMissing } from './support/fields.js'
 
 /** The files of `0.7.0`, as the commands in its `calls.txt` name them. */
 const all: Record<string, string> = { 'tree.xml': kept('tree.xml') }

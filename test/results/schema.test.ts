@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
-import { interrupted, nasty, quiet, webShop } from '../report/fixtures.js'
+import { interrupted, nasty, quiet, webShop } from './report/fixtures.js'
 
 /** The same data with the keys of every object in another order. */
 function shuffled(value: unknown): unknown {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { helpOf, messageOf, type Problem, plain } from '../../src/diagnostics/index.js'
+import { helpOf, messageOf, type Problem, plain } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 
 interface Parts {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
 
 function load(protocol: string) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
+import { MINUTE, SECOND } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { MINUTE, SECOND } from '../../src/units/index.js'
 
 const scenario = (repair: string, workload = '') => `version: 1
 name: x

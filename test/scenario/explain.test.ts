@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { readOpenPsa } from '../../src/analysis/open-psa/index.js'
 import {
   type Example,
   explain,
@@ -8,10 +7,11 @@ import {
   type Problem,
   pages,
   renderPage,
-} from '../../src/diagnostics/index.js'
-import { runStudy } from '../../src/experiments/index.js'
+} from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario } from '../../src/scenario/index.js'
-import { played } from '../cli/transcript.js'
+import { runStudy } from '../../src/simulate/study/index.js'
+import { readOpenPsa } from '../../src/solve/open-psa/index.js'
+import { played } from '../app/cli/transcript.js'
 
 const needed = {
   version: 'version: 1',
@@ -43,7 +43,7 @@ type Shown = Page & { readonly wrong: Example; readonly right: Example }
 
 const withExamples = pages.filter((page): page is Shown => page.wrong !== null)
 
-/** Pages of expressions are held to in test/analysis/expression. */
+/** Pages of expressions are held to in test/solve/calculator/expression. */
 const examples = withExamples.filter(({ code }) => /^[FS]/.test(code))
 
 /** What the command line says of an example that has to be run or solved. */

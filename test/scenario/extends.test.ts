@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
+import { HOUR, MINUTE } from '../../src/base/units/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
-import { HOUR, MINUTE } from '../../src/units/index.js'
 
 const base = `version: 1
 name: base

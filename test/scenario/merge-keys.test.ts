@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { makeSource, messageOf } from '../../src/diagnostics/index.js'
+import { makeSource, messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { parseTree } from '../../src/scenario/text/parse.js'
 import { printTree } from '../../src/scenario/text/print-tree.js'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { renderConcise, renderGithub, renderJson, renderText } from '../../src/diagnostics/index.js'
+import { renderConcise, renderGithub, renderJson, renderText } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
 import { sized } from '../support/effort.js'
 import { scenarios } from './samples.js'

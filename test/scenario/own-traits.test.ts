@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import * as lease from '../../docs/own-protocol/majority-lease.mjs'
-import { plain } from '../../src/diagnostics/index.js'
-import { adoptProtocol, readOwnProtocol } from '../../src/protocols/index.js'
+import { adoptProtocol, readOwnProtocol } from '../../src/algorithms/protocols/index.js'
+import { plain } from '../../src/base/diagnostics/index.js'
 import { firstQuorums, kindOf, loadScenario, mayLead, roundOf } from '../../src/scenario/index.js'
 
 const source = { digest: '', file: 'x.mjs', url: '' }

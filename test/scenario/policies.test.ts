@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { policies } from '../../src/balancers/index.js'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { policies } from '../../src/algorithms/balancers/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
 
 const around = (policy: string) => `version: 1

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { helpOf, messageOf, pages, renderText } from '../../src/diagnostics/index.js'
+import { helpOf, messageOf, pages, renderText } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 
 const head = 'version: 1\nname: x\nhorizon: 10y\n'
@@ -260,7 +260,7 @@ expect:
 
 describe('codes', () => {
   it('in the source all have a page, and every page has its code in the source', () => {
-    const files = ['src/scenario', 'src/protocols', 'src/importers', 'src/cli'].flatMap(room =>
+    const files = ['src/scenario', 'src/algorithms/protocols', 'src/app/cli'].flatMap(room =>
       readdirSync(room, { recursive: true, encoding: 'utf8' }).map(name => join(room, name)),
     )
     const used = files

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Problem, plain } from '../../src/diagnostics/index.js'
+import { type Problem, plain } from '../../src/base/diagnostics/index.js'
 import { type JsonSchema, loadScenario, scenarioJsonSchema } from '../../src/scenario/index.js'
 
 const head = `version: 1

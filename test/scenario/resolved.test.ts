@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { exponential, gamma, lognormal, mean, variance, weibull } from '../../src/laws/index.js'
+import { exponential, gamma, lognormal, mean, variance, weibull } from '../../src/base/laws/index.js'
+import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../src/base/units/index.js'
 import { loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
-import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../src/units/index.js'
 import { scenarios } from './samples.js'
 
 const head = 'version: 1\nname: x\nhorizon: 10y\ntrials: 1000\n'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Agreement } from '../support/schema-agreement.js'
+import { Agreement } from './support/schema-agreement.js'
 
 describe('the schema and the program', () => {
   const agreement = new Agreement(1)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { checkSuggestions } from '../support/typed-wrong.js'
+import { checkSuggestions } from './support/typed-wrong.js'
 
 /** The replacement that is offered for a value, or what is wrong with it. */
 function offered(line: string): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { SECOND } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
-import { SECOND } from '../../src/units/index.js'
 
 function warmup(protocol: string): number {
   const text = `version: 1\nname: x\nhorizon: 1d\nnodes: { n: { count: 3 } }\nservices: { s: { on: n, protocol: ${protocol} } }\n`

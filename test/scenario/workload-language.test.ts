@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
+import { HOUR, MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
-import { HOUR, MILLISECOND as MS, SECOND } from '../../src/units/index.js'
 
 const files: { readonly [path: string]: string } = {
   'a.csv': 'at,ms,who\n0,3,x\n1.5,4.5,y\n',

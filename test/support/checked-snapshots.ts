@@ -1,4 +1,4 @@
-import { World } from '../../src/cluster/world/world.js'
+import { World } from '../../src/simulate/cluster/world/world.js'
 
 /** Every snapshot that a test takes of a world is of one whose counts agree with each other. */
 const checked = Symbol.for('nines: worlds are checked')

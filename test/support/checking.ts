@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { prepare } from '../../src/checking/prepare.js'
+import { prepare } from '../../src/check/protocols/prepare.js'
 import { loadScenario } from '../../src/scenario/index.js'
 
 export const example = name => readFileSync(new URL(`../../docs/own-protocol/${name}`, import.meta.url), 'utf8')

@@ -1,4 +1,4 @@
-import { normalQuantile } from '../../src/numerics/index.js'
+import { normalQuantile } from '../../src/base/numerics/index.js'
 
 /** Pearson's statistic for counts against expected counts. */
 export function chiSquare(counts: ArrayLike<number>, expected: (index: number) => number): number {

@@ -1,10 +1,10 @@
-import { main } from '../../src/cli/program.js'
-import { Evidence } from '../../src/comparison/evidence.js'
-import { isDropped, leaderOf } from '../../src/comparison/ranking.js'
-import * as experiments from '../../src/experiments/index.js'
-import { SeedTree } from '../../src/random/index.js'
-import { nextLook, pooledRatio } from '../../src/statistics/decisions/index.js'
-import { type FakeOptions, fake } from '../cli/fake-world.js'
+import { main } from '../../src/app/cli/program.js'
+import { SeedTree } from '../../src/base/random/index.js'
+import { nextLook, pooledRatio } from '../../src/base/statistics/decisions/index.js'
+import { Evidence } from '../../src/simulate/compare/evidence.js'
+import { isDropped, leaderOf } from '../../src/simulate/compare/ranking.js'
+import * as experiments from '../../src/simulate/study/index.js'
+import { type FakeOptions, fake } from '../app/cli/fake-world.js'
 
 /** One server, whose unavailability is mttr / (mtbf + mttr). */
 export const server = (more = '', node = 'mtbf: 30d, mttr: 1h') => `version: 1

@@ -1,6 +1,6 @@
-import type { VsrConfig } from '../../src/protocols/index.js'
+import type { VsrConfig } from '../../src/algorithms/protocols/index.js'
 import type { Redundancy } from '../../src/scenario/index.js'
-import { splitVoteChance } from './raft-split-vote-oracle.js'
+import { splitVoteChance } from '../algorithms/protocols/support/raft-split-vote-oracle.js'
 
 /**
  * How long a service is without a leader when that one crashes in silence, by counting the protocol's messages and syncs

@@ -1,6 +1,6 @@
-import { compile, startWorld, summarise, type World } from '../../src/cluster/index.js'
-import { Trace, type TraceRecord } from '../../src/kernel/index.js'
 import type { Scenario } from '../../src/scenario/index.js'
+import { compile, startWorld, summarise, type World } from '../../src/simulate/cluster/index.js'
+import { Trace, type TraceRecord } from '../../src/simulate/kernel/index.js'
 import { ksTwoSample } from './ks.js'
 
 /** One system under both fidelities, from seeds of their own: what either saw, and how far they lie apart. */

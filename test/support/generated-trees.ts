@@ -1,5 +1,5 @@
-import type { BasicEvent, FaultTree, Gate, GateOp } from '../../src/analysis/fault-tree/index.js'
-import type { Stream } from '../../src/random/index.js'
+import type { Stream } from '../../src/base/random/index.js'
+import type { BasicEvent, FaultTree, Gate, GateOp } from '../../src/solve/fault-tree/index.js'
 import { SeedTree } from './seed-tree.js'
 
 /** What a generated tree is like. All its nodes are needed, and gates have two or more different arguments. */

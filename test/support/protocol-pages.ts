@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { runStudy } from '../../src/experiments/index.js'
+import { DAY, formatDuration, SECOND } from '../../src/base/units/index.js'
 import type { QuantileTable, RunResult } from '../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
-import { DAY, formatDuration, SECOND } from '../../src/units/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { electionsByLoss, failoverByCount } from './failover-formulas.js'
 
 // Tables of the pages of docs/protocols, from runs of the scenarios beside them.

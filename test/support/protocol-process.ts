@@ -1,5 +1,5 @@
-import type { Law } from '../../src/laws/index.js'
-import type { Effects, Input, Plain, Protocol, Status, Stored, Write } from '../../src/protocols/index.js'
+import type { Effects, Input, Plain, Protocol, Status, Stored, Write } from '../../src/algorithms/protocols/index.js'
+import type { Law } from '../../src/base/laws/index.js'
 
 /** What one step asked of its host. */
 export interface Asked<M> {

@@ -1,6 +1,6 @@
-import type { Law } from '../../src/laws/index.js'
+import type { Law } from '../../src/base/laws/index.js'
+import { DAY, YEAR } from '../../src/base/units/index.js'
 import type { ClusterNode, Domain, FailureMode, LinkClass, Scenario, Service } from '../../src/scenario/index.js'
-import { DAY, YEAR } from '../../src/units/index.js'
 
 /** Building blocks for tests that speak of resolved scenarios, without a file in between. */
 

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom'
-import { Stream } from '../../src/random/index.js'
+import { Stream } from '../../src/base/random/index.js'
 
 /**
  * The streams that test data are drawn from: fault trees whose probabilities by another program are stored, and schedules

@@ -1,6 +1,6 @@
-import { summarise } from '../../src/cluster/index.js'
-import { messageOf } from '../../src/diagnostics/index.js'
+import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
+import { summarise } from '../../src/simulate/cluster/index.js'
 import { tracedWorld } from './worlds.js'
 
 export const loaded = (text: string, horizon = '2h') =>

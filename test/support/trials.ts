@@ -1,7 +1,7 @@
-import { compile, runTrial } from '../../src/cluster/index.js'
-import type { ServiceSummary, TrialSummary } from '../../src/measures/index.js'
+import { unavailabilityInterval } from '../../src/base/statistics/index.js'
 import type { Scenario } from '../../src/scenario/index.js'
-import { unavailabilityInterval } from '../../src/statistics/index.js'
+import { compile, runTrial } from '../../src/simulate/cluster/index.js'
+import type { ServiceSummary, TrialSummary } from '../../src/simulate/tallies/index.js'
 
 /** All trials of a scenario, in order of their number. */
 export function trialsOf(scenario: Scenario, count = scenario.trials): TrialSummary[] {

@@ -1,6 +1,6 @@
-import { compile, type Plan, startWorld, type World } from '../../src/cluster/index.js'
-import { Trace, type TraceRecord } from '../../src/kernel/index.js'
 import type { Fault, FaultEffect, Scenario } from '../../src/scenario/index.js'
+import { compile, type Plan, startWorld, type World } from '../../src/simulate/cluster/index.js'
+import { Trace, type TraceRecord } from '../../src/simulate/kernel/index.js'
 import { constant } from './scenarios.js'
 
 /** A world under test, with all it has to tell. */

@@ -1,4 +1,4 @@
-import { type Law, mean, variance } from '../../laws/index.js'
+import { type Law, mean, variance } from '../../base/laws/index.js'
 import { isAutoscaled, machinesOf } from '../controllers.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn } from '../fault-kinds.js'
 import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'

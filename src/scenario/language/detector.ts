@@ -1,5 +1,5 @@
-import { type DetectorConfig, detectors } from '../../detectors/index.js'
-import { filled } from '../../options/index.js'
+import { type DetectorConfig, detectors } from '../../algorithms/detectors/index.js'
+import { filled } from '../../base/options/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { type Field, maybe, object } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'

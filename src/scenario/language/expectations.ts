@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { metrics } from '../metrics.js'
 import { byForm, isMapTree, isScalarTree, listOf, refine } from '../shape/collection.js'
 import { object, preset, required } from '../shape/object.js'

@@ -1,4 +1,4 @@
-import { constant, type Law } from '../../laws/index.js'
+import { constant, type Law } from '../../base/laws/index.js'
 import type { FailureMode, Repair } from '../scenario.js'
 import { mapOf } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'

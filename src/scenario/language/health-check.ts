@@ -1,5 +1,5 @@
-import { healthChecks } from '../../balancers/index.js'
-import type { Law } from '../../laws/index.js'
+import { healthChecks } from '../../algorithms/balancers/index.js'
+import type { Law } from '../../base/laws/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type Fields, maybe, object } from '../shape/object.js'

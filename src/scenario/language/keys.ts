@@ -1,4 +1,4 @@
-import { say } from '../../diagnostics/index.js'
+import { say } from '../../base/diagnostics/index.js'
 import type { Keys } from '../scenario.js'
 import { refine } from '../shape/collection.js'
 import { object, preset, required } from '../shape/object.js'

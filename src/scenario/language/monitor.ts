@@ -1,4 +1,4 @@
-import type { DetectorConfig } from '../../detectors/index.js'
+import type { DetectorConfig } from '../../algorithms/detectors/index.js'
 import { refine } from '../shape/collection.js'
 import { type Fields, object, preset, required } from '../shape/object.js'
 import { positiveDuration } from '../shape/scalar.js'

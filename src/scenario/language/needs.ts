@@ -1,4 +1,4 @@
-import { suggest } from '../../diagnostics/index.js'
+import { suggest } from '../../base/diagnostics/index.js'
 import { scalar } from '../shape/scalar.js'
 
 /** Number of members that a service needs. `of` is the number of members that the author expects, or null. */

@@ -1,4 +1,4 @@
-import { say, suggest, words } from '../../diagnostics/index.js'
+import { say, suggest, words } from '../../base/diagnostics/index.js'
 import { mapOf, type Named } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { object, preset } from '../shape/object.js'

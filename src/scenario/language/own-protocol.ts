@@ -1,5 +1,5 @@
-import { listing, makeSource, type Problem, say, suggest, words } from '../../diagnostics/index.js'
-import { type OwnProtocol, ownProtocol, ownProtocolNames } from '../../protocols/index.js'
+import { type OwnProtocol, ownProtocol, ownProtocolNames } from '../../algorithms/protocols/index.js'
+import { listing, makeSource, type Problem, say, suggest, words } from '../../base/diagnostics/index.js'
 import { type Field, object, preset } from '../shape/object.js'
 import { type Reading, readingAside, report, within } from '../shape/reading.js'
 import { type JsonSchema, mismatch, type Shape } from '../shape/shape.js'

@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { stationaryDistribution } from '../../numerics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import { stationaryDistribution } from '../../base/numerics/index.js'
 import type { Arrivals } from '../scenario.js'
 import { listOf, refine } from '../shape/collection.js'
 import { maybe, object, required } from '../shape/object.js'

@@ -1,4 +1,4 @@
-import { balancerPolicies, type PlainDescription, policies } from '../../balancers/index.js'
+import { balancerPolicies, type PlainDescription, policies } from '../../algorithms/balancers/index.js'
 import { byForm, isMapTree, isScalarTree, mapOf, type Named, refine } from '../shape/collection.js'
 import { type Fields, maybe, object, preset } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'

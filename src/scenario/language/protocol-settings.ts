@@ -1,4 +1,4 @@
-import type { BuiltInSetting, BuiltInSettings } from '../../protocols/index.js'
+import type { BuiltInSetting, BuiltInSettings } from '../../algorithms/protocols/index.js'
 import { mapOf, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type Field, type Fields, maybe, preset } from '../shape/object.js'

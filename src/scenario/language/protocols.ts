@@ -1,4 +1,9 @@
-import { type AnyBuiltInProtocol, type BuiltInKind, type BuiltInSettings, builtIn } from '../../protocols/index.js'
+import {
+  type AnyBuiltInProtocol,
+  type BuiltInKind,
+  type BuiltInSettings,
+  builtIn,
+} from '../../algorithms/protocols/index.js'
 import { refine } from '../shape/collection.js'
 import { object } from '../shape/object.js'
 import type { Shape } from '../shape/shape.js'

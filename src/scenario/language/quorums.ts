@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { mapOf, oneOrMany } from '../shape/collection.js'
 import { maybe, object, type Refusals } from '../shape/object.js'
 import { reference } from '../shape/reference.js'

@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { byForm, isScalarTree, listOf, refine } from '../shape/collection.js'
 import { type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'

@@ -1,4 +1,4 @@
-import { log } from '../../numerics/index.js'
+import { log } from '../../base/numerics/index.js'
 
 /** A node that a pod fits on. */
 export interface Candidate {

@@ -1,5 +1,5 @@
-import { runTimeWeights } from '../../balancers/index.js'
-import { say, words } from '../../diagnostics/index.js'
+import { runTimeWeights } from '../../algorithms/balancers/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { keepsLog } from '../keeps-log.js'
 import type { OperationEntry } from '../language/operations.js'
 import type { BalancerOrder, BalancerUse, Service } from '../scenario.js'

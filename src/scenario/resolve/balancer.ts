@@ -1,5 +1,5 @@
-import { balancerPolicies, policyNamed } from '../../balancers/index.js'
-import { say } from '../../diagnostics/index.js'
+import { balancerPolicies, policyNamed } from '../../algorithms/balancers/index.js'
+import { say } from '../../base/diagnostics/index.js'
 import type { PolicyBody } from '../language/policies.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { BalancerUse, ClusterNode, Domain } from '../scenario.js'

@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { mean } from '../../laws/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import { mean } from '../../base/laws/index.js'
 import type { Call, Calls } from '../calls.js'
 import { keepsLog } from '../keeps-log.js'
 import type { CallEntry } from '../language/calls.js'

@@ -1,4 +1,4 @@
-import { type AnyBuiltInProtocol, builtIn } from '../../protocols/index.js'
+import { type AnyBuiltInProtocol, builtIn } from '../../algorithms/protocols/index.js'
 import type { Watch } from '../language/monitor.js'
 import type { BuiltInBody, ProtocolBody } from '../language/protocols.js'
 import type { Redundancy } from '../scenario.js'

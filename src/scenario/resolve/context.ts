@@ -1,4 +1,4 @@
-import { listing, say, suggest, words } from '../../diagnostics/index.js'
+import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
 import { full, type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { type Place, spanOf } from '../text/tree.js'

@@ -1,7 +1,8 @@
 /** Reports what Kubernetes and replacements cannot do or be combined with. The scenario must have no other errors. */
-import { type Phrase, say, words } from '../../diagnostics/index.js'
-import { traitsFor } from '../../protocols/index.js'
-import { membersOf } from '../../quorum/index.js'
+
+import { traitsFor } from '../../algorithms/protocols/index.js'
+import { membersOf } from '../../algorithms/quorum/index.js'
+import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { breaches } from '../assumptions/index.js'
 import type { Kubernetes } from '../kubernetes.js'
 import type { FaultEntry } from '../language/faults.js'

@@ -1,4 +1,4 @@
-import { listing, say, words } from '../../diagnostics/index.js'
+import { listing, say, words } from '../../base/diagnostics/index.js'
 import type { Costs } from '../costs.js'
 import type { CostsEntry } from '../language/costs.js'
 import { leadService } from '../lead-service.js'

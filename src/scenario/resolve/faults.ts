@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { constant, mean } from '../../laws/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import { constant, mean } from '../../base/laws/index.js'
 import { type EffectKey, effectNames, type FaultEntry } from '../language/faults.js'
 import type { Fault, FaultEffect } from '../scenario.js'
 import type { Named } from '../shape/collection.js'

@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { mean } from '../../laws/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import { mean } from '../../base/laws/index.js'
 import type { Kubernetes, KubernetesOrder, OnPods, PodSet } from '../kubernetes.js'
 import type { OperationEntry } from '../language/operations.js'
 import type { Root } from '../language/root.js'

@@ -1,4 +1,4 @@
-import { say } from '../../diagnostics/index.js'
+import { say } from '../../base/diagnostics/index.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import type { Place } from '../text/tree.js'

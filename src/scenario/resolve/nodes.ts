@@ -1,4 +1,4 @@
-import { say, suggest, words } from '../../diagnostics/index.js'
+import { say, suggest, words } from '../../base/diagnostics/index.js'
 import type { NodeGroup } from '../language/nodes.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'

@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { traitsFor } from '../../protocols/index.js'
+import { traitsFor } from '../../algorithms/protocols/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import type { OperationEntry } from '../language/operations.js'
 import type { Restart } from '../processes.js'
 import type { Operation, Service } from '../scenario.js'

@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import { constant, mean } from '../../laws/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import { constant, mean } from '../../base/laws/index.js'
 import type { PodSet, Probe } from '../kubernetes.js'
 import { repairOf } from '../language/failures.js'
 import type { KubernetesEntry, PodSetEntry } from '../language/kubernetes.js'

@@ -1,5 +1,14 @@
-import { listing, say, words } from '../../diagnostics/index.js'
-import { apart, count, grid, majority, moreThanHalf, type Quorum, weighted, withWitnesses } from '../../quorum/index.js'
+import {
+  apart,
+  count,
+  grid,
+  majority,
+  moreThanHalf,
+  type Quorum,
+  weighted,
+  withWitnesses,
+} from '../../algorithms/quorum/index.js'
+import { listing, say, words } from '../../base/diagnostics/index.js'
 import type { QuorumBody } from '../language/quorums.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'

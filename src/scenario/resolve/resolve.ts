@@ -1,5 +1,5 @@
-import { hasErrors, say, words } from '../../diagnostics/index.js'
-import { LONGEST_DURATION } from '../../units/index.js'
+import { hasErrors, say, words } from '../../base/diagnostics/index.js'
+import { LONGEST_DURATION } from '../../base/units/index.js'
 import { hasLeader } from '../keeps-log.js'
 import type { Nested } from '../language/domains.js'
 import { isDifference } from '../language/expectations.js'

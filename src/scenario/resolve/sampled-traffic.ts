@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { unsampled } from '../sampled-traffic.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'

@@ -1,4 +1,4 @@
-import { hasErrors, say, words } from '../../diagnostics/index.js'
+import { hasErrors, say, words } from '../../base/diagnostics/index.js'
 import type { ScheduleSection } from '../language/schedule.js'
 import type { Service } from '../scenario.js'
 import type { Schedule, ScheduleStep } from '../schedule.js'

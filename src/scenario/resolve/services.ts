@@ -1,5 +1,5 @@
-import { say, words } from '../../diagnostics/index.js'
-import type { Law } from '../../laws/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
+import type { Law } from '../../base/laws/index.js'
 import { keepsLog } from '../keeps-log.js'
 import type { Kubernetes } from '../kubernetes.js'
 import type { Needs } from '../language/needs.js'

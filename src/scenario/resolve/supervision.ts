@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { nodesStruck } from '../fault-kinds.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'

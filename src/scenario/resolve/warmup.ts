@@ -1,7 +1,7 @@
-import { healthCheckNamed } from '../../balancers/index.js'
-import { detectorFor } from '../../detectors/index.js'
-import { type Law, quantile } from '../../laws/index.js'
-import { traitsFor } from '../../protocols/index.js'
+import { healthCheckNamed } from '../../algorithms/balancers/index.js'
+import { detectorFor } from '../../algorithms/detectors/index.js'
+import { traitsFor } from '../../algorithms/protocols/index.js'
+import { type Law, quantile } from '../../base/laws/index.js'
 import { ownersOf } from '../failover-owners.js'
 import type { BalancerUse, DetectorGroup, Monitor, Service } from '../scenario.js'
 

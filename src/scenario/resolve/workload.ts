@@ -1,5 +1,5 @@
-import { say, suggest, words } from '../../diagnostics/index.js'
-import { MILLISECOND, printRatio } from '../../units/index.js'
+import { say, suggest, words } from '../../base/diagnostics/index.js'
+import { MILLISECOND, printRatio } from '../../base/units/index.js'
 import { keepsLog } from '../keeps-log.js'
 import type { WorkloadEntry } from '../language/watchers.js'
 import type { Arrivals, RequestClass, Service, Workload } from '../scenario.js'

@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { isNull, type Place, type Tree } from '../text/tree.js'
 import { failedSince, inWhere, named as namedReading, type Reading, readingAside, report } from './reading.js'
 import { mismatch, type Shape } from './shape.js'

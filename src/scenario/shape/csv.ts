@@ -1,4 +1,3 @@
-import { type Phrase, say, words } from '../../diagnostics/index.js'
 import {
   type Cell,
   cellsOf,
@@ -11,8 +10,9 @@ import {
   readTable,
   refuseTotal,
   type Table,
-} from '../../tables/index.js'
-import { DURATION_UNITS, unitLength } from '../../units/index.js'
+} from '../../base/csv/index.js'
+import { type Phrase, say, words } from '../../base/diagnostics/index.js'
+import { DURATION_UNITS, unitLength } from '../../base/units/index.js'
 import { entryOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 

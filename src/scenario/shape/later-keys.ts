@@ -1,4 +1,4 @@
-import { say, suggest, words } from '../../diagnostics/index.js'
+import { say, suggest, words } from '../../base/diagnostics/index.js'
 import type { Tree } from '../text/tree.js'
 import { type Fields, type FieldsOf, object } from './object.js'
 import { inWhere, report } from './reading.js'

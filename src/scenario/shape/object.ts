@@ -1,4 +1,4 @@
-import { type Phrase, say, suggest } from '../../diagnostics/index.js'
+import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
 import { type Entry, type MapTree, type Place, type PlainYaml, spanOf, type Tree, treeOf } from '../text/tree.js'
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'

@@ -1,4 +1,4 @@
-import { type Details, type Phrase, type Problem, problem, say } from '../../diagnostics/index.js'
+import { type Details, type Phrase, type Problem, problem, say } from '../../base/diagnostics/index.js'
 import { type Place, spanOf } from '../text/tree.js'
 
 /** Reads a file named in a scenario, relative to the file that names it. */

@@ -1,4 +1,4 @@
-import { listing, say, words } from '../../diagnostics/index.js'
+import { listing, say, words } from '../../base/diagnostics/index.js'
 import { type Entry, type MapTree, spanOf } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 import type { JsonSchema } from './shape.js'

@@ -1,4 +1,4 @@
-import { say, suggest, words } from '../../diagnostics/index.js'
+import { say, suggest, words } from '../../base/diagnostics/index.js'
 import {
   DRIFT_PATTERN,
   DURATION_PATTERN,
@@ -19,7 +19,7 @@ import {
   RATIO_PATTERN,
   type Refusal,
   SIZE_PATTERN,
-} from '../../units/index.js'
+} from '../../base/units/index.js'
 import { isNull, partOf, type ScalarTree, spanOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 import { defined, type JsonSchema, type Shape, wrongType } from './shape.js'

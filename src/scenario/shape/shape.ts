@@ -1,4 +1,4 @@
-import { say, words } from '../../diagnostics/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import { isNull, type Place, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 

@@ -1,4 +1,4 @@
-import { listing, say, suggest, words } from '../../diagnostics/index.js'
+import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
 import { spanOf, type Tree, treeOf } from '../text/tree.js'
 import { byForm, isMapTree, isScalarTree, refine } from './collection.js'
 import { inWhere, readingAside, report, within } from './reading.js'

@@ -1,4 +1,4 @@
-import { decodeText, type Problem, problem, say, words } from '../../diagnostics/index.js'
+import { decodeText, type Problem, problem, say, words } from '../../base/diagnostics/index.js'
 
 /**
  * Maximum size of a scenario file in bytes. It allows about ten thousand lines; put measured values into a CSV file.

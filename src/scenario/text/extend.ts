@@ -1,4 +1,4 @@
-import { makeSource, type Problem, type Source, say, words } from '../../diagnostics/index.js'
+import { makeSource, type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
 import { type Entry, entryOf, isNull, type MapTree, type ScalarTree, type Tree } from './tree.js'

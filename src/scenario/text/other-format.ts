@@ -1,4 +1,4 @@
-import { type Problem, problem, type Source, spanIn, words } from '../../diagnostics/index.js'
+import { type Problem, problem, type Source, spanIn, words } from '../../base/diagnostics/index.js'
 
 interface Format {
   /** Patterns that a file of this format must all match. */

@@ -22,7 +22,7 @@ import {
   say,
   spanIn,
   words,
-} from '../../diagnostics/index.js'
+} from '../../base/diagnostics/index.js'
 import { full } from '../shape/reading.js'
 import { type Entry, isNull, type MapTree, type Place, type ScalarTree, spanOf, type Tree } from './tree.js'
 import { unspacedPair } from './unspaced-colon.js'

@@ -1,4 +1,4 @@
-import { lineAt } from '../../diagnostics/index.js'
+import { lineAt } from '../../base/diagnostics/index.js'
 import type { MapTree, Place, Tree } from './tree.js'
 
 const comments = 48

@@ -1,5 +1,5 @@
-import { exp, log } from '../../numerics/index.js'
-import { DAY, HOUR, MILLISECOND, MINUTE, parseMeanDuration, parseRate, SECOND } from '../../units/index.js'
+import { exp, log } from '../../base/numerics/index.js'
+import { DAY, HOUR, MILLISECOND, MINUTE, parseMeanDuration, parseRate, SECOND } from '../../base/units/index.js'
 
 /** A value of a scenario as a number, with a function that writes other numbers in its notation. */
 export interface Quantity {

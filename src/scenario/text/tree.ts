@@ -1,4 +1,4 @@
-import { type Source, type Span, spanIn } from '../../diagnostics/index.js'
+import { type Source, type Span, spanIn } from '../../base/diagnostics/index.js'
 
 /** The place of a value in the file. For a default it is that of the object without the key. */
 export interface Place {

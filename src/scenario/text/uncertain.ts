@@ -1,4 +1,4 @@
-import { type Problem, say, words } from '../../diagnostics/index.js'
+import { type Problem, say, words } from '../../base/diagnostics/index.js'
 import { report } from '../shape/reading.js'
 import { along, type Range, rangeOf } from './range.js'
 import { type MapTree, mapTree, type ScalarTree, type Tree, withText } from './tree.js'

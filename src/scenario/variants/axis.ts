@@ -1,4 +1,4 @@
-import { makeSource, type Phrase, type Problem, type Source, say, words } from '../../diagnostics/index.js'
+import { makeSource, type Phrase, type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
 import { report } from '../shape/reading.js'
 import { parseTree } from '../text/parse.js'
 import { type Range, rangeOf } from '../text/range.js'

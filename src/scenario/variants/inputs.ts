@@ -1,4 +1,4 @@
-import { exp, log } from '../../numerics/index.js'
+import { exp, log } from '../../base/numerics/index.js'
 import { LAW_NAMES } from '../shape/law.js'
 import { along, quantityOf, type Range, rangeOf } from '../text/range.js'
 import { type Entry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'

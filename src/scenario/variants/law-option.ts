@@ -1,5 +1,5 @@
-import { hasErrors, makeSource, type Problem, type Source } from '../../diagnostics/index.js'
-import type { Law } from '../../laws/index.js'
+import { hasErrors, makeSource, type Problem, type Source } from '../../base/diagnostics/index.js'
+import type { Law } from '../../base/laws/index.js'
 import { time } from '../shape/law.js'
 import { type ReadFile, readingAside } from '../shape/reading.js'
 import { parseTree } from '../text/parse.js'

@@ -1,4 +1,4 @@
-import { listing, type Problem, say, suggest, words } from '../../diagnostics/index.js'
+import { listing, type Problem, say, suggest, words } from '../../base/diagnostics/index.js'
 import { fields } from '../language/root.js'
 import { unknownName } from '../resolve/context.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'

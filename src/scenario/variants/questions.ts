@@ -1,4 +1,4 @@
-import { type Problem, type Source, say, words } from '../../diagnostics/index.js'
+import { type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
 import { differenceParts, measureParts } from '../language/expectations.js'
 import { COST, metricNamed } from '../metrics.js'
 import { missingPeriod } from '../periods.js'

@@ -1,4 +1,4 @@
-import { printDuration } from '../../units/index.js'
+import { printDuration } from '../../base/units/index.js'
 import type { Scenario } from '../scenario.js'
 import type { Schedule, ScheduleStep } from '../schedule.js'
 import { printTree } from '../text/print-tree.js'

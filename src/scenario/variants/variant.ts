@@ -1,4 +1,4 @@
-import { hasErrors, type Problem, say } from '../../diagnostics/index.js'
+import { hasErrors, type Problem, say } from '../../base/diagnostics/index.js'
 import { type Original, readTree } from '../load.js'
 import type { Scenario } from '../scenario.js'
 import { type Entry, entryOf, type MapTree, withoutKeys } from '../text/tree.js'

@@ -1,0 +1,93 @@
+import { whole } from '../../../base/options/index.js'
+import { described } from '../description.js'
+import { drawByWeight } from './draws.js'
+import { type GenericConfig, genericPolicy } from './generic-policy.js'
+import type { Roster } from './roster.js'
+import { smoothest } from './rotations.js'
+
+/** The fewest requests in flight for the weight. Equal servers take turns by smooth round robin. */
+export const fewestConnections = genericPolicy<GenericConfig, { readonly current: number[] }>({
+  name: 'least-connections',
+  start: ({ servers }) => ({ current: servers.map(() => 0) }),
+  choose: ({ own, roster, candidates }) => smoothest(own.current, roster.weight, leastLoaded(roster, candidates)),
+})
+
+/** All candidates with the minimum load for their weight, compared without division. */
+function leastLoaded(roster: Roster, candidates: readonly number[]): number[] {
+  const { inFlight, weight } = roster
+  let best = candidates[0]
+  for (const i of candidates) if (inFlight[i] * weight[best] < inFlight[best] * weight[i]) best = i
+  return candidates.filter(i => inFlight[i] * weight[best] === inFlight[best] * weight[i])
+}
+
+export interface LeastRequestConfig extends GenericConfig {
+  /** How many are drawn, with replacement; 2 by default. */
+  readonly choices?: number
+}
+
+/**
+ * The power of d choices (Mitzenmacher 2001). Draws d servers by weight and takes the one with the fewest requests in
+ * flight for its weight; the first if equal.
+ */
+export const leastRequest = genericPolicy<LeastRequestConfig, Record<string, never>>({
+  name: 'least-request',
+  start: () => ({}),
+  choose({ config, roster, candidates, stream }) {
+    const { inFlight, weight } = roster
+    let best = drawByWeight(roster, candidates, stream)
+    for (let drawn = 1; drawn < (config.choices ?? 2); drawn++) {
+      const i = drawByWeight(roster, candidates, stream)
+      if (inFlight[i] * weight[best] < inFlight[best] * weight[i]) best = i
+    }
+    return best
+  },
+})
+
+/** Join the shortest queue: the fewest requests in flight for the weight. Of equal servers one is drawn by weight. */
+export const joinShortestQueue = genericPolicy<GenericConfig, Record<string, never>>({
+  name: 'join-shortest-queue',
+  start: () => ({}),
+  choose: ({ roster, candidates, stream }) => drawByWeight(roster, leastLoaded(roster, candidates), stream),
+})
+
+/**
+ * Join the idle queue (Lu et al., Performance Evaluation 2011, JIQ-Random). A server that becomes idle joins a queue,
+ * and the next request takes the first of the queue. If the queue is empty, a server is drawn by weight.
+ */
+export const joinIdleQueue = genericPolicy<GenericConfig, { idle: number[] }>({
+  name: 'join-idle-queue',
+  start: ({ servers }) => ({ idle: servers.map((_, i) => i) }),
+  choose({ own, roster, candidates, stream }) {
+    const next = own.idle.find(i => candidates.includes(i) && roster.inFlight[i] === 0)
+    const chosen = next ?? drawByWeight(roster, candidates, stream)
+    own.idle = own.idle.filter(i => i !== chosen)
+    return chosen
+  },
+  hear(_config, own, happening, roster) {
+    if (happening.kind !== 'ended' || roster.inFlight[happening.server] > 0) return
+    if (!own.idle.includes(happening.server)) own.idle.push(happening.server)
+  },
+})
+
+export const describedLeastRequest = described(leastRequest, {
+  about: 'of some servers drawn by weight, the one with the fewest requests in flight for its weight',
+  source: 'Mitzenmacher 2001',
+  interchangeable: true,
+  options: { choices: whole('servers', [1, 100], 2, 'how many are drawn, with replacement', 'Mitzenmacher 2001') },
+  server: {},
+})
+
+export const describedJoinShortestQueue = described(joinShortestQueue, {
+  about: 'the fewest requests in flight for the weight; of equal servers a random one',
+  source: 'textbook',
+  interchangeable: true,
+  options: {},
+  server: {},
+})
+
+export const describedJoinIdleQueue = described(joinIdleQueue, {
+  about: 'a server that has become idle; without one, a random server',
+  source: 'Lu et al., Performance Evaluation 2011',
+  options: {},
+  server: {},
+})

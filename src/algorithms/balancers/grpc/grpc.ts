@@ -1,0 +1,87 @@
+import type { Stream } from '../../../base/random/index.js'
+import { type Choice, type Happening, noReleases, type Policy, type Request, refused } from '../contract.js'
+import { isUsable, newRoster, note, usable } from '../generic/roster.js'
+import type { GrpcConfig } from './config.js'
+import { countCall, grpcIntervalOf, newGrpcOutliers, passGrpcIntervals } from './outliers.js'
+import { byReports, report } from './reported-weights.js'
+import { byRing } from './ring.js'
+import type { GrpcState } from './state.js'
+
+export const grpc: Policy<GrpcConfig, GrpcState> = {
+  name: 'grpc',
+  init: ({ servers }) => ({
+    roster: newRoster(servers),
+    outliers: newGrpcOutliers(servers),
+    sequence: 0,
+    connected: -1,
+    worth: servers.map(() => 0),
+    reportedAt: servers.map(() => -1),
+    reportingSince: servers.map(() => -1),
+    taken: null,
+  }),
+  pick,
+  tell,
+  begun: (config, { outliers }, share) => {
+    if (config.outliers !== undefined) outliers.due = (1 - share) * grpcIntervalOf(config.outliers)
+  },
+  due: ({ outliers }) => (outliers.due < 0 ? Infinity : outliers.due),
+}
+
+function ready({ roster, outliers }: GrpcState): number[] {
+  return usable(roster).filter(i => outliers.endpoints[i].ejectedAt < 0)
+}
+
+function pick(config: GrpcConfig, state: GrpcState, request: Request, stream: Stream): Choice {
+  pass(config, state, request.now)
+  const members = ready(state)
+  if (members.length === 0) return refused
+  return { server: choose(config, state, members, request, stream), wait: false }
+}
+
+function choose(config: GrpcConfig, state: GrpcState, members: number[], request: Request, stream: Stream): number {
+  const { policy } = config
+  switch (policy.by) {
+    case 'pick_first':
+      if (!members.includes(state.connected)) state.connected = members[0]
+      return state.connected
+    case 'round_robin':
+      return members[state.sequence++ % members.length]
+    case 'least_request': {
+      let best = members[stream.below(members.length)]
+      for (let drawn = 1; drawn < Math.min(10, policy.choices ?? 2); drawn++) {
+        const i = members[stream.below(members.length)]
+        if (state.roster.inFlight[i] < state.roster.inFlight[best]) best = i
+      }
+      return best
+    }
+    case 'ring_hash':
+      return byRing(config, state, members, request, stream)
+    case 'weighted_round_robin':
+      return byReports(policy, state, members, request.now)
+  }
+}
+
+function tell(config: GrpcConfig, state: GrpcState, happening: Happening): typeof noReleases {
+  pass(config, state, happening.now)
+  note(state.roster, happening)
+  switch (happening.kind) {
+    case 'load':
+      report(config, state, happening)
+      break
+    case 'up':
+      // A new connection begins a new blackout period (A58).
+      state.reportingSince[happening.server] = -1
+      break
+    case 'down':
+      if (!isUsable(state.roster, state.connected)) state.connected = -1
+      break
+    case 'ended':
+      if (config.outliers !== undefined) countCall(state.outliers, happening.server, happening.ending)
+  }
+  return noReleases
+}
+
+function pass(config: GrpcConfig, state: GrpcState, now: number): void {
+  if (config.outliers === undefined) return
+  if (passGrpcIntervals(config.outliers, state.outliers, now)) state.roster.changes++
+}

@@ -1,0 +1,59 @@
+import type { DescribedPolicy } from './description.js'
+import { describedEnvoy } from './envoy/descriptor.js'
+import { describedFinagle } from './finagle/descriptor.js'
+import { describedWeightedRandom } from './generic/draws.js'
+import { describedHashModulo } from './generic/hash-modulo.js'
+import { describedJump } from './generic/jump.js'
+import { describedEwma, describedPeakEwma } from './generic/latencies.js'
+import { describedJoinIdleQueue, describedJoinShortestQueue, describedLeastRequest } from './generic/loads.js'
+import { describedMaglev } from './generic/maglev.js'
+import { describedPrequal } from './generic/prequal.js'
+import { describedRendezvous } from './generic/rendezvous.js'
+import { describedReportedLoad } from './generic/reported-load.js'
+import { describedBoundedLoads, describedRing } from './generic/ring-rules.js'
+import { describedSmoothWeighted } from './generic/rotations.js'
+import { describedSubset } from './generic/subsets.js'
+import { describedZoneAware } from './generic/zones.js'
+import { describedGrpc } from './grpc/descriptor.js'
+import { describedHaproxy } from './haproxy/descriptor.js'
+import { describedKetama } from './ketama/ketama.js'
+import { describedLinkerd } from './linkerd/descriptor.js'
+import { describedNginx } from './nginx/descriptor.js'
+import { describedHash, describedLeastConnections, describedRandom, describedRoundRobin } from './plain-policies.js'
+
+/** All policies, textbook ones first. */
+export const policies: readonly DescribedPolicy[] = [
+  describedRoundRobin,
+  describedSmoothWeighted,
+  describedRandom,
+  describedWeightedRandom,
+  describedLeastConnections,
+  describedHash,
+  describedLeastRequest,
+  describedJoinShortestQueue,
+  describedJoinIdleQueue,
+  describedEwma,
+  describedPeakEwma,
+  describedReportedLoad,
+  describedHashModulo,
+  describedRing,
+  describedRendezvous,
+  describedJump,
+  describedMaglev,
+  describedBoundedLoads,
+  describedPrequal,
+  describedZoneAware,
+  describedSubset,
+  describedKetama,
+  describedHaproxy,
+  describedNginx,
+  describedEnvoy,
+  describedGrpc,
+  describedFinagle,
+  describedLinkerd,
+]
+
+/** The policy of that name, or null. */
+export function policyNamed(name: string): DescribedPolicy | null {
+  return policies.find(({ description }) => description.name === name) ?? null
+}

@@ -1,0 +1,48 @@
+import { constant, type Law, mean } from '../../base/laws/index.js'
+
+/** The steps of a failover, in order. `attach`: replicas attach. `learn`: clients learn of the new leader. */
+export const failoverSteps = ['detect', 'agree', 'promote', 'attach', 'learn'] as const
+
+export type FailoverStep = (typeof failoverSteps)[number]
+
+/** How the silence of a leader starts a failover. Times are in microseconds. */
+export interface Silence {
+  /** Time from the last heartbeat until a watcher acts. Each watcher has its own draw. */
+  readonly timeout: Law
+  readonly period: number
+  readonly watchers: number
+  /** Number of watchers that must miss the leader at the same time; 1 unless given. */
+  readonly together?: number
+  /** Of a heartbeat that needs an answer: the time after which it is repeated. */
+  readonly retry?: number
+  /** A leader whose heartbeat has no answer for so long steps down. */
+  readonly givesUp?: number
+}
+
+/** The setting on which the length of a step depends most. */
+export interface Owner {
+  readonly setting: string
+  /** Its mean in microseconds; a plain number if `isCount`. */
+  readonly value: number
+  readonly isCount?: true
+  /** Of a time-out: the tolerated silence if the setting is multiplied by `factor`. Null if that is not known. */
+  silence?(factor: number): Silence | null
+}
+
+/** A step without an owner takes the time of messages, syncs and fixed periods. */
+export type Owners = { readonly [step in FailoverStep]?: Owner }
+
+/** The owner of a step that waits for a time from `law`. */
+export const waitsFor = (setting: string, law: Law): Owner => ({ setting, value: mean(law) })
+
+/** The owner of the detection where each follower has an election timer. */
+export function electionTimer(setting: string, law: Law, rest: Omit<Silence, 'timeout'>): Owner {
+  return {
+    ...waitsFor(setting, law),
+    silence(factor) {
+      if (law.kind === 'constant') return { ...rest, timeout: constant(factor * law.value) }
+      if (law.kind !== 'uniform') return null
+      return { ...rest, timeout: { ...law, low: factor * law.low, high: factor * law.high } }
+    },
+  }
+}

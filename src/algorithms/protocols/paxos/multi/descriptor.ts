@@ -1,0 +1,47 @@
+import { say, words } from '../../../../base/diagnostics/index.js'
+import { mean } from '../../../../base/laws/index.js'
+import { formatDuration } from '../../../../base/units/index.js'
+import type { BuiltInProtocol, Doubt, Group } from '../../built-in-protocol.js'
+import type { Traits } from '../../contract.js'
+import { electionTimer } from '../../failover.js'
+import { usualTraits } from '../../traits.js'
+import { inBothPhases } from '../quorums.js'
+import { firstQuorums, isWitness, type MultiPaxosConfig } from './config.js'
+import { multiPaxos } from './multi-paxos.js'
+import { configure, settings } from './settings.js'
+
+const traits: Traits<MultiPaxosConfig> = {
+  ...usualTraits,
+  round: 'ballot',
+  quorums: config => inBothPhases(firstQuorums(config)),
+  mayLead: (config, member) => !isWitness(config, member),
+  waits: ({ electionTimeout }) => [electionTimeout],
+  opensSession: { kind: 'open-session' },
+}
+
+/** Warns of members that start elections while all others still refuse to promise anything. */
+function doubts({ reads, lease, electionTimeout }: MultiPaxosConfig, { service }: Group): readonly Doubt[] {
+  const wait = mean(electionTimeout)
+  if (reads !== 'lease' || lease === undefined || lease <= wait) return []
+  return [
+    {
+      code: 'S313',
+      at: 'lease',
+      message: say`the lease of ${service} lasts ${formatDuration(lease)} after a heartbeat, longer than its election timeout of ${formatDuration(wait)}`,
+      help: [words('every failover lasts at least as long as the lease')],
+    },
+  ]
+}
+
+export const describedMultiPaxos: BuiltInProtocol<MultiPaxosConfig, typeof settings> = {
+  protocol: multiPaxos,
+  settings,
+  traits,
+  title: 'multi-paxos',
+  about: 'Multi-Paxos: a replicated log, with quorums of any shape',
+  configure,
+  owners: ({ electionTimeout, heartbeat: period, members }) => ({
+    detect: electionTimer('election-timeout', electionTimeout, { period, watchers: members - 1 }),
+  }),
+  doubts,
+}

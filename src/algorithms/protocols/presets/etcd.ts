@@ -1,0 +1,116 @@
+import { words } from '../../../base/diagnostics/index.js'
+import { type Law, quantile, uniform } from '../../../base/laws/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import { moreThanHalf } from '../../quorum/index.js'
+import type { BuiltInProtocol } from '../built-in-protocol.js'
+import type { Effects, Protocol } from '../contract.js'
+import { etcdWays, firstVoters, type RaftConfig } from '../raft/config.js'
+import { describedRaft } from '../raft/descriptor.js'
+import type { RaftMessage } from '../raft/messages.js'
+import { raft } from '../raft/raft.js'
+import { settings as ofRaft } from '../raft/settings.js'
+import type { RaftState } from '../raft/state.js'
+import { transfer } from '../raft/transfer.js'
+import { positive } from '../settings.js'
+import { presets } from './presets.js'
+import { Relay } from './relay.js'
+
+const settings = {
+  'heartbeat-interval': {
+    ...positive('100ms', 'time between heartbeats, and the length of a tick'),
+    slips: ['heartbeat'],
+  },
+  'election-timeout': positive('1s', 'a follower starts an election after one to two times this silence'),
+  'pre-vote': ofRaft['pre-vote'],
+  members: { ...ofRaft.members, about: 'initial voters; by default all members' },
+} as const
+
+/** Raft as the etcd server configures it. */
+export function etcdConfig(members: number, heartbeat: number, timeout: number, preVote: boolean): RaftConfig {
+  // A follower waits for n to 2n - 1 of its own ticks, and a heartbeat arrives anywhere within the first of them.
+  const ticks = Math.floor(timeout / heartbeat)
+  return {
+    ...etcdWays,
+    members,
+    heartbeat,
+    electionTimeout: { kind: 'uniform', low: (ticks - 1) * heartbeat, high: (2 * ticks - 1) * heartbeat },
+    preVote,
+    checkQuorum: true,
+    batch: ofRaft.batch.default,
+    window: ofRaft.window.default,
+    backlog: ofRaft.backlog.default,
+  }
+}
+
+const timeoutOf = ({ electionTimeout, heartbeat }: RaftConfig): number => quantile(electionTimeout, 0) + heartbeat
+
+/** A voter whose own ticks lag behind ignores an early candidate, and that candidate does not ask again. */
+class Ticks extends Relay<RaftMessage, RaftMessage> {
+  readonly #tick: number
+
+  constructor(out: Effects<RaftMessage>, tick: number) {
+    super(out)
+    this.#tick = tick
+  }
+
+  send(to: number, message: RaftMessage): void {
+    this.out.send(to, message)
+  }
+
+  override after(name: string, law: Law): void {
+    this.out.after(
+      name,
+      name === 'sticky' && law.kind === 'constant' ? uniform(law.value, law.value + this.#tick) : law,
+    )
+  }
+
+  override every(name: string, period: number): void {
+    if (name !== 'retry') this.out.every(name, period)
+  }
+}
+
+/** A leader that is told to stop first transfers its leadership. */
+export const etcd: Protocol<RaftConfig, RaftState, RaftMessage> = {
+  ...raft,
+  name: 'etcd',
+  step(config, state, input, out) {
+    if (input.kind !== 'stop' || state.role !== 'leader')
+      return raft.step(config, state, input, new Ticks(out, config.heartbeat))
+    const { progress, configuration, self } = state
+    const [heir] = configuration.voters
+      .filter(m => m !== self)
+      .sort((a, b) => Number(progress[b].active) - Number(progress[a].active) || progress[b].match - progress[a].match)
+    if (heir !== undefined) transfer(config, state, out, heir, -1)
+  },
+  stopped: (_, { role, transfer }) => role !== 'leader' || transfer === -1,
+}
+
+export const describedEtcd: BuiltInProtocol<RaftConfig, typeof settings> = {
+  protocol: etcd,
+  settings,
+  traits: describedRaft.traits,
+  title: 'etcd',
+  about: 'etcd: Raft with its ticks, its defaults, and a hand-over before a stop',
+  preset: presets.etcd,
+  voters: firstVoters,
+  configure: (said, members) => ({
+    ...etcdConfig(members, said['heartbeat-interval'], said['election-timeout'], said['pre-vote']),
+    ...(said.members !== null && { voters: said.members }),
+  }),
+  owners(config) {
+    const { members, heartbeat: period, preVote = false } = config
+    const value = timeoutOf(config)
+    const silence = (factor: number) => ({
+      timeout: etcdConfig(members, period, factor * value, preVote).electionTimeout,
+      period,
+      watchers: members - 1,
+      together: preVote ? moreThanHalf(members) : 1,
+    })
+    return { detect: { setting: 'election-timeout', value, silence } }
+  },
+  conflicts(config) {
+    if (timeoutOf(config) >= 5 * config.heartbeat && timeoutOf(config) <= 50 * SECOND) return []
+    const message = words('`election-timeout` must be at least 5 times `heartbeat-interval`, and at most 50s')
+    return [{ code: 'S260', at: 'election-timeout', message, help: [words('the default is 10 times')] }]
+  },
+}

@@ -1,0 +1,68 @@
+import { say, words } from '../../../../base/diagnostics/index.js'
+import { constant } from '../../../../base/laws/index.js'
+import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
+import type { BuiltInProtocol } from '../../built-in-protocol.js'
+import { type Silence, waitsFor } from '../../failover.js'
+import { positive } from '../../settings.js'
+import { usualTraits } from '../../traits.js'
+import { clientsLearnSetting } from '../clients.js'
+import { first } from '../members.js'
+import { presets } from '../presets.js'
+import { masterDown, type VrrpConfig, vrrp } from './vrrp.js'
+
+const settings = {
+  advert_int: { ...positive('1s', 'time between advertisements of the master'), slips: ['heartbeat', 'interval'] },
+  version: { is: 'count', default: 2, least: 2, most: 3, about: 'the version of VRRP' },
+  priority: { is: 'numbers', default: null, least: 1, most: 254, about: 'priorities by node or group, 100 by default' },
+  nopreempt: { is: 'flag', default: false, about: 'whether a backup leaves the address to a master of lower priority' },
+  preempt_delay: { is: 'duration', default: '0s', about: 'time for which a backup accepts a master of lower priority' },
+  'clients-learn': clientsLearnSetting,
+} as const
+
+/** The backup with the highest priority acts first. */
+function silence(config: VrrpConfig, factor: number): Silence {
+  const [best, second = best] = [...config.priorities].sort((a, b) => b - a)
+  const period = factor * config.interval
+  return {
+    timeout: constant(masterDown({ ...config, interval: period }, second)),
+    period,
+    watchers: config.members - 1,
+  }
+}
+
+export const describedKeepalived: BuiltInProtocol<VrrpConfig, typeof settings> = {
+  protocol: vrrp,
+  settings,
+  traits: {
+    ...usualTraits,
+    roles: { leading: ['master'], choosing: [] },
+    servesAlone: true,
+    waits: config => [masterDown(config, 0), config.clientsLearn],
+    orders: {},
+    unclaimed: { 'one-leader': 'VRRP has no terms', 'one-at-a-time': 'each side of a partition has a master' },
+  },
+  title: 'keepalived',
+  about: 'keepalived: a virtual address that moves by VRRP',
+  preset: presets.keepalived,
+  configure: (said, members) => ({
+    members,
+    interval: said.advert_int,
+    version: said.version,
+    priorities: first(members).map(m => said.priority?.[m] ?? 100),
+    preempt: !said.nopreempt,
+    preemptDelay: said.preempt_delay,
+    clientsLearn: said['clients-learn'],
+  }),
+  owners: config => ({
+    detect: { setting: 'advert_int', value: config.interval, silence: factor => silence(config, factor) },
+    learn: waitsFor('clients-learn', config.clientsLearn),
+  }),
+  conflicts({ version, interval }) {
+    // An advertisement has 8 bits for seconds in version 2, and 12 bits for hundredths in version 3.
+    const [unit, maximum] = version === 2 ? [SECOND, 255] : [10 * MILLISECOND, 4095]
+    if (interval % unit === 0 && interval <= maximum * unit) return []
+    const message = say`version ${version} of VRRP does not support this ${'advert_int'}`
+    const help = [words('`version: 2` has whole seconds up to 255s, and `version: 3` has steps of 10ms up to 40.95s')]
+    return [{ code: 'S260', at: 'advert_int', message, help }]
+  },
+}

@@ -1,0 +1,66 @@
+import { constant, type Law, quantile } from '../../../../base/laws/index.js'
+import type { Quorum } from '../../../quorum/index.js'
+import type { PhaseQuorums, Quiet } from '../../contract.js'
+import type { Silence } from '../../failover.js'
+import type { RaftConfig } from '../../raft/config.js'
+import { RETRANSMISSION } from '../tcp.js'
+
+/** The rules in which products differ. Times are in microseconds. */
+export interface LockRules {
+  /** The store runs this Raft among its own members. */
+  readonly engine: 'etcd' | 'consul'
+  readonly raft: RaftConfig
+  /** Time without a renewal after which the lock is lost. */
+  readonly ttl: number
+  /** Time between renewals. */
+  readonly period: number
+  /** A holder steps down when a renewal has had no answer for so long. */
+  readonly givesUp: number
+  /** Whose clock measures the `ttl`. Only a store that does so notifies the contenders. */
+  readonly expiry: 'store' | 'contenders'
+  /** Time between two searches of the store for expired locks. */
+  readonly sweep: number
+  /** Time that a new leader of the store adds to the `ttl`. */
+  readonly extension: number
+  /** Time for which an expired lock cannot be acquired. */
+  readonly lockDelay: number
+  /** Whether contenders replicate data, and compare their positions before they acquire the lock. */
+  readonly replicates: boolean
+  /** Whether a holder without a store continues while all other contenders answer. */
+  readonly failsafe: boolean
+  /** Whether a holder releases the lock when it is told to stop. */
+  readonly releases: boolean
+  /** Time until a member serves that finds its own lock after a restart. */
+  readonly recovery: Law
+  /** Time after which a member in `recovery` hands over, if another one answers; null: never. */
+  readonly startTimeout: number | null
+}
+
+export interface LockConfig extends LockRules {
+  readonly members: number
+  /** Places among the members. A node can be both a contender and a server of the store. */
+  readonly contenders: readonly number[]
+  readonly store: readonly number[]
+  /** The member that holders write to, or none. */
+  readonly resource: readonly number[]
+  readonly fencing: boolean
+  readonly promotion: Law
+  readonly demotion: Law
+  readonly clientsLearn: Law
+  /** The members that a holder needs at this moment, and in the long run. */
+  readonly serves: Quorum
+  readonly quorums: PhaseQuorums
+}
+
+export function silenceOf({ ttl, period, givesUp }: Pick<LockRules, 'ttl' | 'period' | 'givesUp'>): Silence {
+  return { timeout: constant(ttl), period, givesUp, watchers: 1, retry: RETRANSMISSION }
+}
+
+export function quiet(config: LockConfig): Quiet {
+  const { period, raft, givesUp, ttl } = config
+  const elections = 3 * quantile(raft.electionTimeout, 1)
+  const ofStore = { timeout: raft.electionTimeout, period: raft.heartbeat, watchers: raft.members - 1 }
+  // An election in the store has no effect on a holder that can wait for it.
+  const silences = [silenceOf(config), ...(Math.min(givesUp, ttl - period) < elections ? [ofStore] : [])]
+  return { period, settles: Math.max(3 * period, elections), silences }
+}

@@ -1,0 +1,130 @@
+import { words } from '../../../../base/diagnostics/index.js'
+import { constant } from '../../../../base/laws/index.js'
+import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
+import { moreThanHalf, type Quorum } from '../../../quorum/index.js'
+import type { Doubt } from '../../built-in-protocol.js'
+import type { Traits } from '../../contract.js'
+import { type Owner, type Owners, waitsFor } from '../../failover.js'
+import type { ValuesOf } from '../../settings.js'
+import { usualTraits } from '../../traits.js'
+import { clientsLearnSetting } from '../clients.js'
+import { etcdConfig } from '../etcd.js'
+import { atLeast, first, leaderAndVoters } from '../members.js'
+import { presets } from '../presets.js'
+import type { LockConfig, LockRules } from './config.js'
+import { lock } from './lock.js'
+import { noStaleWrite } from './resource.js'
+
+/** The settings that all locks share. */
+export const lockSettings = {
+  store: {
+    is: 'nodes',
+    default: null,
+    about: 'the servers of the store that has the lock; by default the nodes of `on`',
+    slips: ['dcs', 'etcd', 'servers'],
+  },
+  promotion: { is: 'law', default: '0s', about: 'time from acquiring the lock until the member serves' },
+  demotion: { is: 'law', default: '0s', about: 'time from the end of serving until the release, in a hand-over' },
+  'clients-learn': clientsLearnSetting,
+  resource: {
+    is: 'nodes',
+    default: null,
+    about: 'a separate node that the holder writes to; stale writes are counted there',
+  },
+  fencing: {
+    is: 'flag',
+    default: false,
+    about: 'whether the resource rejects a write with an older token than it has seen',
+  },
+} as const
+
+type Differences = Pick<LockRules, 'ttl' | 'period' | 'givesUp'> & Partial<LockRules>
+
+/** The configuration of a lease in etcd with its default times, except for `rules`. */
+export function lockConfig(
+  said: ValuesOf<typeof lockSettings>,
+  members: number,
+  own: number,
+  rules: Differences,
+): LockConfig {
+  const contenders = first(own)
+  const store = said.store ?? contenders
+  const resource = said.resource ?? []
+  const withResource = (quorum: Quorum): Quorum =>
+    resource.length === 0 ? quorum : { kind: 'joint', of: [quorum, atLeast(1, resource)] }
+  const serves = withResource(atLeast(1, contenders))
+  const elect = withResource(leaderAndVoters(contenders, moreThanHalf(store.length), store))
+  // A lost store that shares nodes with the contenders takes contenders along, so the failsafe mode cannot help.
+  const outlivesStore = rules.failsafe === true && store.some(m => m >= own)
+  return {
+    engine: 'etcd',
+    raft: etcdConfig(store.length, 100 * MILLISECOND, SECOND, true),
+    expiry: 'store',
+    sweep: 500 * MILLISECOND,
+    // One election time-out (`lessor.Promote`).
+    extension: SECOND,
+    lockDelay: 0,
+    replicates: false,
+    failsafe: false,
+    releases: true,
+    recovery: said.promotion,
+    startTimeout: null,
+    ...rules,
+    members,
+    contenders,
+    store,
+    resource,
+    fencing: said.fencing,
+    promotion: said.promotion,
+    demotion: said.demotion,
+    clientsLearn: said['clients-learn'],
+    serves,
+    quorums: { elect, commit: outlivesStore ? serves : elect },
+  }
+}
+
+export function lockOwners({ lockDelay, promotion, clientsLearn }: LockConfig, detect: Owner): Owners {
+  return {
+    detect,
+    agree: waitsFor('lock-delay', constant(lockDelay)),
+    promote: waitsFor('promotion', promotion),
+    learn: waitsFor('clients-learn', clientsLearn),
+  }
+}
+
+const traits: Traits<LockConfig> = {
+  ...usualTraits,
+  roles: { leading: ['promoting', 'announcing', 'primary'], choosing: [] },
+  quorums: ({ quorums }) => quorums,
+  mayLead: ({ contenders }, member) => contenders.includes(member),
+  waits: ({ ttl, raft, promotion, clientsLearn }) => [ttl, raft.electionTimeout, promotion, clientsLearn],
+  patience: ({ ttl }) => ttl,
+  orders: { transfer: to => ({ kind: 'transfer', to }) },
+  unclaimed: { 'one-at-a-time': 'a paused holder can outlive its lock' },
+  invariants: ({ resource }) => resource.map(place => ['no-stale-write', members => noStaleWrite(members, place)]),
+}
+
+export function lockConflicts({ resource, fencing, contenders, store }: LockConfig): Doubt[] {
+  const help = [words('add a node for the storage, and name it as `resource`')]
+  if (fencing && resource.length === 0)
+    return [
+      { code: 'S260', at: 'fencing', message: words('`fencing` needs a `resource` that checks the tokens'), help },
+    ]
+  if (resource.length > 1 || resource.some(m => contenders.includes(m) || store.includes(m)))
+    return [
+      { code: 'S260', at: 'resource', message: words('`resource` must be one node outside of `on` and `store`'), help },
+    ]
+  return []
+}
+
+/** What the descriptions of all locks share. */
+export function describedLock(name: keyof typeof presets) {
+  return {
+    protocol: { ...lock, name },
+    traits,
+    title: name,
+    preset: presets[name],
+    voters: ({ store }: LockConfig) => store,
+    conflicts: lockConflicts,
+  }
+}

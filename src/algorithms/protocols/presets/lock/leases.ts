@@ -1,0 +1,109 @@
+import { words } from '../../../../base/diagnostics/index.js'
+import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import type { Owners } from '../../failover.js'
+import { positive } from '../../settings.js'
+import { consulConfig, multiplierSetting } from '../consul.js'
+import { type LockConfig, silenceOf } from './config.js'
+import { JITTER } from './contender.js'
+import { describedLock, lockConfig, lockConflicts, lockOwners, lockSettings } from './descriptor.js'
+
+/** For a client library that derives its other times from the `ttl`. */
+function ownedByTtl(config: LockConfig, value: number): Owners {
+  const { ttl, period, givesUp } = config
+  const silence = (factor: number) =>
+    silenceOf({ ttl: factor * ttl, period: factor * period, givesUp: factor * givesUp })
+  return lockOwners(config, { setting: 'ttl', value, silence })
+}
+
+const ofEtcd = {
+  ttl: positive('60s', 'time to live of the lease; it is renewed after a third'),
+  ...lockSettings,
+} as const
+
+export const describedEtcdLock: BuiltInProtocol<LockConfig, typeof ofEtcd> = {
+  ...describedLock('etcd-lock'),
+  settings: ofEtcd,
+  about: 'a leader that holds a lease in etcd',
+  configure(said, members, own) {
+    const period = Math.ceil(said.ttl / 3)
+    return lockConfig(said, members, own, { ttl: said.ttl, period, givesUp: said.ttl - period })
+  },
+  owners: config => ownedByTtl(config, config.ttl),
+}
+
+const ofConsul = {
+  ttl: positive('15s', 'time to live of the session; it is renewed after half, and expires after twice this time'),
+  'lock-delay': {
+    is: 'duration',
+    default: '15s',
+    about: 'time for which the lock of an expired session stays blocked',
+  },
+  raft_multiplier: multiplierSetting,
+  ...lockSettings,
+} as const
+
+export const describedConsulLock: BuiltInProtocol<LockConfig, typeof ofConsul> = {
+  ...describedLock('consul-lock'),
+  settings: ofConsul,
+  about: 'a leader that holds a lock with a session in Consul',
+  configure(said, members, own) {
+    const period = Math.ceil(said.ttl / 2)
+    return lockConfig(said, members, own, {
+      engine: 'consul',
+      raft: consulConfig(said.store?.length ?? own, said.raft_multiplier),
+      ttl: 2 * said.ttl,
+      period,
+      givesUp: period,
+      sweep: 0,
+      extension: 0,
+      lockDelay: said['lock-delay'],
+    })
+  },
+  owners: config => ownedByTtl(config, config.ttl / 2),
+}
+
+const ofKubernetes = {
+  'lease-duration': positive('15s', 'time for which a candidate must see no renewal, on its own clock'),
+  'renew-deadline': positive('10s', 'time after which a leader that cannot renew steps down'),
+  'retry-period': positive('2s', 'time between renewals; candidates read the Lease after 1 to 2.2 times as long'),
+  'release-on-cancel': {
+    is: 'flag',
+    default: false,
+    about: 'whether a leader releases the Lease when it is told to stop',
+  },
+  ...lockSettings,
+} as const
+
+function leaseConflicts(config: LockConfig): Doubt[] {
+  const { ttl, period, givesUp } = config
+  // `ranges` reports times in the wrong order.
+  const isTight = givesUp === ttl || (givesUp >= period && givesUp <= JITTER * period)
+  if (!isTight) return lockConflicts(config)
+  const message = words('`renew-deadline` must be above 1.2 times `retry-period`, and below `lease-duration`')
+  return [{ code: 'S260', at: 'renew-deadline', message, help: [words('client-go does not start with other values')] }]
+}
+
+export const describedKubernetesLease: BuiltInProtocol<LockConfig, typeof ofKubernetes> = {
+  ...describedLock('kubernetes-lease'),
+  settings: ofKubernetes,
+  conflicts: leaseConflicts,
+  ranges: [
+    ['retry-period', 'renew-deadline'],
+    ['renew-deadline', 'lease-duration'],
+  ],
+  about: 'leader election with a Lease of Kubernetes, as in client-go',
+  configure: (said, members, own) =>
+    lockConfig(said, members, own, {
+      ttl: said['lease-duration'],
+      period: said['retry-period'],
+      givesUp: said['renew-deadline'],
+      releases: said['release-on-cancel'],
+      expiry: 'contenders',
+    }),
+  owners: config =>
+    lockOwners(config, {
+      setting: 'lease-duration',
+      value: config.ttl,
+      silence: factor => silenceOf({ ...config, ttl: factor * config.ttl }),
+    }),
+}

@@ -1,0 +1,90 @@
+import { words } from '../../../../base/diagnostics/index.js'
+import { SECOND } from '../../../../base/units/index.js'
+import { moreThanHalf } from '../../../quorum/index.js'
+import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import { waitsFor } from '../../failover.js'
+import { manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { usualTraits } from '../../traits.js'
+import { clientsLearnSetting } from '../clients.js'
+import { atLeast, first, leaderAndVoters } from '../members.js'
+import { presets } from '../presets.js'
+import { redisCluster } from './shard.js'
+import { type ShardConfig, silenceOf } from './state.js'
+
+const settings = {
+  'other-masters': {
+    is: 'nodes',
+    default: null,
+    about: 'the masters of the other shards, which vote; at least two are required',
+    slips: ['masters'],
+  },
+  'other-replicas': { is: 'nodes', default: null, about: 'the replicas of the other shards, which only gossip' },
+  'cluster-node-timeout': {
+    ...positive('15s', 'time without an answer to a ping after which a node is suspected'),
+    slips: ['node-timeout'],
+  },
+  'cluster-replica-validity-factor': manyOrNone(
+    10,
+    'maximum age of the data of a candidate, in time-outs; 0: no limit',
+  ),
+  'clients-learn': clientsLearnSetting,
+} as const
+
+function configure(said: ValuesOf<typeof settings>, members: number, own: number): ShardConfig {
+  const shard = first(own)
+  const masters = said['other-masters'] ?? []
+  const majority = moreThanHalf(masters.length + 1)
+  return {
+    members,
+    shard,
+    masters,
+    replicas: said['other-replicas'] ?? [],
+    majority,
+    timeout: said['cluster-node-timeout'],
+    validityFactor: said['cluster-replica-validity-factor'],
+    clientsLearn: said['clients-learn'],
+    serves: atLeast(1, shard),
+    quorums: {
+      elect: leaderAndVoters(shard, majority, masters),
+      commit: leaderAndVoters(shard, majority - 1, masters),
+    },
+  }
+}
+
+function conflicts({ members, shard, masters, replicas }: ShardConfig): Doubt[] {
+  const at = 'other-masters'
+  const help = [words('`on` has the nodes of one shard, and `other-masters` one node for each other shard')]
+  if (masters.length < 2)
+    return [{ code: 'S261', at, message: words('a failover needs the votes of at least 2 `other-masters`'), help }]
+  if (shard.length + masters.length + replicas.length === members) return []
+  return [{ code: 'S260', at, message: words('a node of Redis Cluster must have only one role'), help }]
+}
+
+export const describedRedisCluster: BuiltInProtocol<ShardConfig, typeof settings> = {
+  protocol: redisCluster,
+  settings,
+  traits: {
+    ...usualTraits,
+    round: 'epoch',
+    roles: { leading: ['master'], choosing: [] },
+    quorums: ({ quorums }) => quorums,
+    mayLead: ({ shard }, member) => shard.includes(member),
+    waits: ({ timeout, clientsLearn }) => [Math.max(timeout, SECOND), clientsLearn],
+    patience: ({ timeout }) => timeout,
+    orders: {},
+    unclaimed: {
+      'one-at-a-time': 'a replaced master serves until it is told',
+      progress: 'all replicas can be too stale',
+    },
+  },
+  title: 'redis-cluster',
+  about: 'one shard of Redis Cluster; the first node of `on` starts as its master',
+  preset: presets['redis-cluster'],
+  voters: ({ masters }) => [0, ...masters],
+  configure,
+  conflicts,
+  owners: config => ({
+    detect: { setting: 'cluster-node-timeout', value: config.timeout, silence: factor => silenceOf(config, factor) },
+    learn: waitsFor('clients-learn', config.clientsLearn),
+  }),
+}

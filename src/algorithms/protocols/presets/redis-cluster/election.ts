@@ -1,0 +1,64 @@
+import { uniform } from '../../../../base/laws/index.js'
+import { SECOND } from '../../../../base/units/index.js'
+import { ageOf, lead, noteAge } from '../replication.js'
+import { gossip } from './gossip.js'
+import { adoptOwner, type Out, type ShardConfig, type ShardState, save, sendTo } from './state.js'
+
+/** The default of `repl-ping-replica-period`. */
+const REPLICA_PING = 10 * SECOND
+
+const electionTimeout = ({ timeout }: ShardConfig): number => Math.max(2 * timeout, 2 * SECOND)
+
+/** The tick of a replica whose master has failed. */
+export function campaign(config: ShardConfig, me: ShardState, out: Out): void {
+  const { timeout, validityFactor, shard, masters } = config
+  const { now, election, saved, copy, peers } = me
+  if (validityFactor > 0 && ageOf(copy, out.clock()) - timeout > REPLICA_PING + validityFactor * timeout) return
+  const rivals = shard.filter(m => m !== saved.owner && m !== me.self)
+  // A replica waits a second for each other one that has more data.
+  const rank = rivals.filter(m => lead(peers[m].position, copy.position) > 0).length
+  if (election === null || now - election.at > 2 * electionTimeout(config)) {
+    const at = now + out.draw('delay', uniform(SECOND / 2, SECOND)) + rank * SECOND
+    me.election = { at, rank, epoch: 0, votes: [] }
+    // The others can have an old position of this replica, and correct their ranks.
+    for (const m of rivals) gossip(me, out, m, 'pong')
+  } else if (election.epoch === 0 && rank > election.rank) {
+    election.at += (rank - election.rank) * SECOND
+    election.rank = rank
+  } else if (now >= election.at && election.epoch === 0) {
+    save(me, out, { epoch: saved.epoch + 1 })
+    election.epoch = saved.epoch
+    out.note('election-started', saved.epoch)
+    sendTo(me, out, masters, { type: 'auth-request', epoch: saved.epoch, configEpoch: saved.configEpoch })
+  }
+}
+
+/** A master votes once in an epoch, and once in two time-outs for the replicas of one master. */
+export function onAuthRequest(
+  { timeout }: ShardConfig,
+  me: ShardState,
+  out: Out,
+  from: number,
+  { epoch, configEpoch }: { readonly epoch: number; readonly configEpoch: number },
+): void {
+  const { saved, now } = me
+  if (epoch < saved.epoch || epoch <= saved.voteEpoch || configEpoch < saved.configEpoch) return
+  if (me.failedAt === null || now - me.votedAt < 2 * timeout) return
+  me.votedAt = now
+  save(me, out, { epoch, voteEpoch: epoch })
+  out.note('vote', from)
+  sendTo(me, out, [from], { type: 'auth-ack', epoch })
+}
+
+export function onAuthAck(config: ShardConfig, me: ShardState, out: Out, from: number, epoch: number): void {
+  const { election, self } = me
+  if (election?.epoch !== epoch || election.votes.includes(from) || me.now - election.at > electionTimeout(config))
+    return
+  if (election.votes.push(from) < config.majority) return
+  adoptOwner(me, out, self, epoch)
+  out.note('role', 'master')
+  noteAge(me.copy, SECOND, out)
+  me.known = false
+  out.after('learn', config.clientsLearn)
+  for (const m of me.peers.keys()) if (m !== self) gossip(me, out, m, 'pong')
+}

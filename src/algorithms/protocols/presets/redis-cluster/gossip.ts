@@ -1,0 +1,88 @@
+import { uniform } from '../../../../base/laws/index.js'
+import { SECOND } from '../../../../base/units/index.js'
+import { RETRANSMISSION } from '../tcp.js'
+import { adoptOwner, type Gossip, NEVER, type Out, type ShardConfig, type ShardState, save, sendTo } from './state.js'
+
+/** Number of random nodes of which a node pings one each second, and that a message tells about. */
+const SAMPLED = 5
+const TOLD = 3
+
+export const pick = (out: Out, count: number): number =>
+  Math.min(count - 1, Math.floor(out.draw('pick', uniform(0, count))))
+
+export function gossip(me: ShardState, out: Out, to: number, type: Gossip['type']): void {
+  const { peers, now, self } = me
+  const { owner, configEpoch, epoch } = me.saved
+  const healthy = [...peers.keys()].filter(m => m !== self && !peers[m].suspected)
+  const pongs: [number, number][] = []
+  while (pongs.length < Math.min(TOLD, peers.length - 2) && healthy.length > 0) {
+    const [m] = healthy.splice(pick(out, healthy.length), 1)
+    // The message has whole seconds.
+    pongs.push([m, now - Math.floor(peers[m].pongAt / SECOND) * SECOND])
+  }
+  if (type === 'ping') {
+    peers[to].pingedAt = now
+    peers[to].waitingSince ??= now
+  }
+  const suspectsOwner = peers[owner].suspected || me.failedAt !== null
+  sendTo(me, out, [to], { type, owner, configEpoch, epoch, suspectsOwner, position: [...me.copy.position], pongs })
+}
+
+/** Pings the node with the oldest pong in a random sample. */
+export function pingSome(me: ShardState, out: Out): void {
+  const { peers, self } = me
+  const sample = Array.from({ length: SAMPLED }, () => pick(out, peers.length))
+  const [oldest] = sample
+    .filter(m => m !== self && peers[m].waitingSince === null)
+    .sort((a, b) => peers[a].pongAt - peers[b].pongAt)
+  if (oldest !== undefined) gossip(me, out, oldest, 'ping')
+}
+
+/** Sends the pings that are due, and suspects nodes whose answer is overdue. */
+export function watch({ timeout }: ShardConfig, me: ShardState, out: Out): void {
+  const { now, peers, self } = me
+  for (const [m, peer] of peers.entries()) {
+    if (m === self) continue
+    const { waitingSince, suspected } = peer
+    const isDue =
+      waitingSince === null
+        ? now - peer.pongAt > timeout / 2
+        : now - peer.pingedAt >= (suspected ? SECOND : RETRANSMISSION)
+    if (isDue) gossip(me, out, m, 'ping')
+    if (suspected || now - Math.max(waitingSince ?? now, peer.heardAt) <= timeout) continue
+    peer.suspected = true
+    if (m === me.saved.owner) out.note('pfail', true)
+  }
+}
+
+export function onGossip(config: ShardConfig, me: ShardState, out: Out, from: number, message: Gossip): void {
+  const { now, peers, saved } = me
+  const peer = peers[from]
+  peer.heardAt = now
+  peer.position = [...message.position]
+  if (message.epoch > saved.epoch) save(me, out, { epoch: message.epoch })
+  if (message.configEpoch > saved.configEpoch) adoptOwner(me, out, message.owner, message.configEpoch)
+  if (message.type === 'ping') gossip(me, out, from, 'pong')
+  else {
+    peer.pongAt = now
+    peer.waitingSince = null
+    peer.suspected = false
+    if (from === saved.owner && now - (me.failedAt ?? now) > 2 * config.timeout) me.failedAt = null
+  }
+  // A pong that another node has received saves a ping.
+  for (const [m, age] of message.pongs)
+    if (peers[m].waitingSince === null) peers[m].pongAt = Math.max(peers[m].pongAt, now - age)
+  if (message.owner !== saved.owner || !config.masters.includes(from)) return
+  peer.reportedAt = message.suspectsOwner ? now : NEVER
+  if (message.suspectsOwner) countReports(config, me, out)
+}
+
+/** A suspicion becomes a failure when a report arrives and a majority of the masters shares it. */
+function countReports({ masters, majority, timeout }: ShardConfig, me: ShardState, out: Out): void {
+  const { now, peers, saved, self } = me
+  if (me.failedAt !== null || !peers[saved.owner].suspected) return
+  if (masters.filter(m => m === self || now - peers[m].reportedAt <= 2 * timeout).length < majority) return
+  me.failedAt = now
+  out.note('master-failed', true)
+  sendTo(me, out, peers.keys(), { type: 'fail', configEpoch: saved.configEpoch })
+}

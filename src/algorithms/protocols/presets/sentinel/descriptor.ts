@@ -1,0 +1,116 @@
+import { say, words } from '../../../../base/diagnostics/index.js'
+import { moreThanHalf } from '../../../quorum/index.js'
+import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import { waitsFor } from '../../failover.js'
+import { many, manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { usualTraits } from '../../traits.js'
+import { clientsLearnSetting } from '../clients.js'
+import { atLeast, first, leaderAndVoters } from '../members.js'
+import { presets } from '../presets.js'
+import { HELLO_PERIOD, type SentinelConfig, silenceOf } from './config.js'
+import { redisSentinel } from './sentinel.js'
+
+const settings = {
+  sentinels: {
+    is: 'nodes',
+    default: null,
+    about: 'the nodes of the sentinels; by default those of `on`',
+    slips: ['observers'],
+  },
+  quorum: many(2, 'number of sentinels that must suspect the master'),
+  'down-after': {
+    ...positive('30s', 'time without an answer to a ping after which a sentinel suspects a server'),
+    slips: ['down-after-milliseconds'],
+  },
+  'failover-timeout': positive(
+    '3m',
+    'limit of each stage of a failover; the next attempt begins after twice this time',
+  ),
+  'parallel-syncs': many(1, 'number of replicas that attach to a new master at once'),
+  'replica-priority': {
+    is: 'numbers',
+    default: null,
+    about: 'priorities by node or group, 100 by default; the lowest is promoted, but never 0',
+  },
+  'min-replicas-to-write': manyOrNone(0, 'number of attached replicas without which a master refuses writes', 30),
+  'min-replicas-max-lag': positive('10s', 'time without an acknowledgement after which a replica does not count'),
+  gone: {
+    ...manyOrNone(0, 'number of sentinels that no longer exist, but count until `SENTINEL RESET`', 1000),
+    slips: ['remembered', 'ghosts'],
+  },
+  resync: { is: 'law', default: '0s', about: 'time that a replica needs to attach to a master' },
+  'clients-learn': clientsLearnSetting,
+} as const
+
+function configure(said: ValuesOf<typeof settings>, members: number, own: number): SentinelConfig {
+  const { quorum, gone, resync, 'min-replicas-to-write': minReplicas } = said
+  const servers = first(own)
+  const sentinels = said.sentinels ?? servers
+  const votes = Math.max(quorum, moreThanHalf(sentinels.length + gone))
+  const commit = atLeast(1 + minReplicas, servers)
+  const elect = leaderAndVoters(servers, votes, sentinels)
+  return {
+    members,
+    servers,
+    sentinels,
+    quorum,
+    votes,
+    gone,
+    downAfter: said['down-after'],
+    failoverTimeout: said['failover-timeout'],
+    parallelSyncs: said['parallel-syncs'],
+    priorities: servers.map(m => said['replica-priority']?.[m] ?? 100),
+    minReplicas,
+    maxLag: said['min-replicas-max-lag'],
+    resync,
+    clientsLearn: said['clients-learn'],
+    serves: atLeast(1, servers),
+    quorums: { commit, elect: minReplicas === 0 ? elect : { kind: 'joint', of: [elect, commit] } },
+  }
+}
+
+function conflicts({ votes, quorum, sentinels, minReplicas, servers }: SentinelConfig): Doubt[] {
+  if (votes > sentinels.length) {
+    const at = quorum > sentinels.length ? 'quorum' : 'gone'
+    const message = say`a failover needs the votes of ${votes} sentinels, but the service has ${sentinels.length}`
+    return [{ code: 'S261', at, message, help: [say`lower ${at}, or add sentinels`] }]
+  }
+  if (minReplicas < servers.length) return []
+  const message = say`a write needs ${minReplicas} replicas, but the service has ${servers.length - 1}`
+  return [{ code: 'S260', at: 'min-replicas-to-write', message, help: [words('lower it, or add nodes to `on`')] }]
+}
+
+export const describedSentinel: BuiltInProtocol<SentinelConfig, typeof settings> = {
+  protocol: redisSentinel,
+  settings,
+  traits: {
+    ...usualTraits,
+    round: 'epoch',
+    roles: { leading: ['master'], choosing: [] },
+    quorums: ({ quorums }) => quorums,
+    mayLead: ({ priorities }, member) => member === 0 || (priorities[member] ?? 0) > 0,
+    waits: ({ downAfter, resync, clientsLearn }) => [downAfter, HELLO_PERIOD, resync, clientsLearn],
+    patience: ({ downAfter, maxLag }) => Math.max(downAfter, maxLag),
+    orders: {},
+    unclaimed: {
+      'one-at-a-time': 'a replaced master serves until it is told',
+      progress: 'all replicas can be too stale',
+    },
+  },
+  title: 'redis-sentinel',
+  about: 'Redis with Sentinel; the first node of `on` starts as the master',
+  preset: presets['redis-sentinel'],
+  voters: ({ sentinels }) => sentinels,
+  configure,
+  conflicts,
+  owners: config => ({
+    detect: { setting: 'down-after', value: config.downAfter, silence: factor => silenceOf(config, factor) },
+    attach: waitsFor('resync', config.resync),
+    learn: waitsFor('clients-learn', config.clientsLearn),
+  }),
+  doubts({ votes, gone, sentinels }) {
+    if (gone === 0 || votes < sentinels.length) return []
+    const message = say`a failover needs the votes of all ${votes} sentinels, because ${sentinels.length + gone} are counted`
+    return [{ code: 'S333', at: 'gone', message, help: [words('run `SENTINEL RESET` on each sentinel')] }]
+  },
+}

@@ -1,0 +1,123 @@
+import { SECOND } from '../../../../base/units/index.js'
+import type { Stored } from '../../contract.js'
+import { ageOf, type Copy, moveTo, newCopy, noteAge, type Position, REPL_TIMEOUT } from '../replication.js'
+import type { SentinelConfig } from './config.js'
+import type { Out, ToServer } from './messages.js'
+
+/** A Redis server. It does what sentinels tell it, and never steps down by itself. */
+export interface Server {
+  readonly self: number
+  /** The server that it follows, or itself. */
+  master: number
+  attached: boolean
+  /** When its master closed the connection, or -1. */
+  closedAt: number
+  /** After SIGTERM a master refuses writes, and waits for the next acknowledgements of its replicas. */
+  life: 'running' | 'draining' | 'ended'
+  /** Whether clients use it as their master, and the epoch in which they were told to. */
+  clients: 'none' | 'learning' | 'connected'
+  epoch: number
+  /** The newest epoch that a sentinel has told clients. */
+  newest: number
+  /** For each replica, the time for which its last acknowledgement still counts. */
+  readonly fresh: number[]
+  readonly copy: Copy
+}
+
+/** The token of a server's writes, for which nothing waits. */
+export const SERVER_TOKEN = 0
+
+export function newServer({ servers }: SentinelConfig, self: number, { values }: Stored): Server {
+  const master = (values['replicaof'] as number | undefined) ?? 0
+  return {
+    self,
+    master,
+    attached: false,
+    closedAt: -1,
+    life: 'running',
+    clients: 'none',
+    epoch: 0,
+    newest: 0,
+    fresh: servers.map(() => 0),
+    copy: newCopy(),
+  }
+}
+
+export function acceptsWrites({ minReplicas }: SentinelConfig, { clients, fresh, life }: Server): boolean {
+  return (
+    life === 'running' &&
+    clients === 'connected' &&
+    (minReplicas === 0 || fresh.filter(left => left > 0).length >= minReplicas)
+  )
+}
+
+export function startServer({ resync }: SentinelConfig, { self, master }: Server, out: Out): void {
+  out.every('replication', SECOND)
+  if (master !== self) out.after('resync', resync)
+}
+
+export function onServerTimer({ servers }: SentinelConfig, me: Server, out: Out, name: string): void {
+  if (name === 'replication' && me.life === 'draining') me.life = 'ended'
+  if (name === 'learn') me.clients = 'connected'
+  else if (name === 'resync') {
+    me.attached = true
+    out.send(me.master, { type: 'ack' })
+  } else if (me.master !== me.self) me.copy.silent++
+  else {
+    const position: Position = [me.epoch, out.clock()]
+    moveTo(me.copy, position, out.clock())
+    for (const m of servers) {
+      me.fresh[m] = Math.max(0, me.fresh[m] - SECOND)
+      if (m !== me.self) out.send(m, { type: 'stream', position })
+    }
+  }
+}
+
+export function onServerMessage(config: SentinelConfig, me: Server, out: Out, from: number, message: ToServer): void {
+  const { self, master, attached, copy } = me
+  switch (message.type) {
+    case 'ping':
+      out.send(from, { type: 'pong' })
+      me.newest = Math.max(me.newest, message.epoch)
+      if (master !== self || message.master !== self || message.epoch < me.newest) return
+      me.epoch = message.epoch
+      if (me.clients !== 'none') return
+      me.clients = 'learning'
+      return out.after('learn', config.clientsLearn)
+    case 'get-info': {
+      const downFor =
+        me.closedAt >= 0 ? out.clock() - me.closedAt : Math.max(0, ageOf(copy, out.clock()) - REPL_TIMEOUT)
+      return out.send(from, {
+        type: 'info',
+        master,
+        attached,
+        position: [...copy.position],
+        downFor: downFor - (downFor % SECOND),
+      })
+    }
+    case 'replicaof':
+      return follow(config, me, out, message.master)
+    case 'stream':
+      if (from !== master || !attached) return
+      me.closedAt = -1
+      moveTo(copy, message.position, out.clock())
+      return out.send(from, { type: 'ack' })
+    case 'ack':
+      me.fresh[from] = config.maxLag + SECOND
+  }
+}
+
+function follow({ resync }: SentinelConfig, me: Server, out: Out, master: number): void {
+  if (master === me.master) return
+  me.master = master
+  me.attached = false
+  me.closedAt = -1
+  me.clients = 'none'
+  me.fresh.fill(0)
+  out.cancel('learn')
+  out.persist(SERVER_TOKEN, [{ kind: 'put', key: 'replicaof', value: master }])
+  out.note('role', master === me.self ? 'master' : 'replica')
+  if (master !== me.self) return out.after('resync', resync)
+  out.cancel('resync')
+  noteAge(me.copy, SECOND, out)
+}

@@ -1,0 +1,25 @@
+import type { Law } from '../../../base/laws/index.js'
+
+/**
+ * A primary and its backups with failover by heartbeat. Members are preferred in their order. Durations in
+ * microseconds; the same for all members.
+ */
+export interface PrimaryBackupConfig {
+  readonly members: number
+  /** Period of every member's heartbeats, which carry its epoch and its role. */
+  readonly heartbeat: number
+  /** From the decision to take over to serving: mounting, replaying, moving an address. */
+  readonly promotion: Law
+  /**
+   * Time for which a restarted member copies from the primary before it can be promoted. The copy ends with the next
+   * heartbeat.
+   */
+  readonly resync: Law
+  /** Whether a primary hands over to a preferred member with an up-to-date copy. False unless given. */
+  readonly failback?: boolean
+  /**
+   * What happens when no member with an up-to-date copy is left. `allow` (default): a member that may lack the last
+   * writes is promoted. `refuse`: the members wait until all have answered, so that the best copy is known.
+   */
+  readonly stale?: 'allow' | 'refuse'
+}

@@ -1,0 +1,107 @@
+import type { Effects } from '../contract.js'
+import { type Deferred, deferOwn, persist } from '../outbox.js'
+import type { PrimaryBackupConfig } from './config.js'
+import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
+import { tellAll } from './send.js'
+import { epochWrites, nextEpoch, type PrimaryBackupState } from './state.js'
+import { mayBeStale } from './succession.js'
+
+type Out = Effects<PrimaryBackupMessage>
+
+export function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  const epoch = nextEpoch(state.epoch, state.self, config.members)
+  cancelResync(state, out)
+  out.note('election-started', epoch)
+  if (mayBeStale(state)) out.note('stale-promotion', epoch)
+  setPart(state, out, 'promoting')
+  state.leader = state.self
+  state.promoted = 0
+  state.announced = 0
+  state.raising = 0
+  state.base = state.epoch
+  adopt(state, out, epoch, 2)
+  out.after('promote', config.promotion)
+}
+
+/** All writes are synced. Only now can an epoch be sent, and a promotion be completed. */
+export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  if (state.syncedEpoch === state.epoch) return
+  state.syncedEpoch = state.epoch
+  if (state.part !== 'promoting') return
+  state.announced = 1
+  if (state.promoted === 1) serve(config, state, out)
+  else tellAll(config, state, out)
+}
+
+/**
+ * A member that was away returns with a higher epoch, whose primary is gone. The present leader continues in an epoch
+ * above it, once that is on disk. Writes that only the other one had are lost.
+ */
+export function raise(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, above: number): void {
+  if (state.raising > above) return
+  state.raising = nextEpoch(above, state.self, config.members)
+  persist(state.outbox, out, [{ kind: 'put', key: 'epoch', value: state.raising }])
+  deferOwn(state.outbox, 'raised', state.raising, 0)
+}
+
+export function raised(
+  config: PrimaryBackupConfig,
+  state: PrimaryBackupState,
+  out: Out,
+  step: Deferred<PrimaryBackupMessage>,
+): void {
+  if (state.part === 'backup' || state.raising !== step.term || step.term <= state.epoch) return
+  state.base = state.epoch
+  state.epoch = step.term
+  state.syncedEpoch = step.term
+  state.announced = 1
+  out.note('epoch', state.epoch)
+  if (state.part === 'promoting' && state.promoted === 1) {
+    serve(config, state, out)
+    return
+  }
+  if (state.part === 'primary') out.note('serving', state.epoch)
+  tellAll(config, state, out)
+}
+
+export function serve(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  state.ready = 1
+  setPart(state, out, 'primary')
+  out.note('serving', state.epoch)
+  tellAll(config, state, out)
+}
+
+export function stepDown(
+  config: PrimaryBackupConfig,
+  state: PrimaryBackupState,
+  out: Out,
+  ready: 0 | 1,
+  copy: Copy,
+): void {
+  out.cancel('promote')
+  setPart(state, out, 'backup')
+  state.announced = 0
+  state.raising = 0
+  state.ready = ready
+  state.leader = -1
+  adopt(state, out, state.epoch, copy)
+  tellAll(config, state, out)
+}
+
+/** Enters an epoch and writes it to disk with the rank of the own copy. */
+export function adopt(state: PrimaryBackupState, out: Out, epoch: number, copy: Copy): void {
+  state.epoch = epoch
+  state.copy = copy
+  persist(state.outbox, out, epochWrites(state))
+}
+
+export function cancelResync(state: PrimaryBackupState, out: Out): void {
+  if (state.resyncing === 0) return
+  state.resyncing = 0
+  out.cancel('resync')
+}
+
+function setPart(state: PrimaryBackupState, out: Out, part: Part): void {
+  state.part = part
+  out.note('role', part)
+}

@@ -1,0 +1,49 @@
+import { say, words } from '../../../base/diagnostics/index.js'
+import { majority } from '../../quorum/index.js'
+import type { BuiltInProtocol, Doubt, Group } from '../built-in-protocol.js'
+import type { Traits } from '../contract.js'
+import { electionTimer } from '../failover.js'
+import { usualTraits } from '../traits.js'
+import { firstMembers, type VsrConfig } from './config.js'
+import { configure, settings } from './settings.js'
+import { vsr } from './vsr.js'
+
+const traits: Traits<VsrConfig> = {
+  ...usualTraits,
+  round: 'view',
+  roles: { leading: ['primary'], choosing: ['view-change'] },
+  quorums(config) {
+    const quorum = majority(firstMembers(config))
+    return { elect: quorum, commit: quorum }
+  },
+  waits: ({ viewTimeout }) => [viewTimeout],
+  orders: { ...usualTraits.orders, snapshot: { kind: 'checkpoint' } },
+  opensSession: { kind: 'open-session' },
+}
+
+/** Warns of the recovery of the 2012 report, which can lose acknowledged operations (Michael et al., DISC 2017). */
+function doubts({ keeps, recovery }: VsrConfig, { service }: Group): readonly Doubt[] {
+  if (keeps === 'disk' || recovery !== 'liskov') return []
+  return [
+    {
+      code: 'S314',
+      at: 'recovery',
+      message: say`with ${'recovery: liskov'} late messages from before a crash can make ${service} lose acknowledged operations (safety)`,
+      help: [words('`recovery: crash-vector` prevents this')],
+    },
+  ]
+}
+
+export const describedVsr: BuiltInProtocol<VsrConfig, typeof settings> = {
+  protocol: vsr,
+  settings,
+  traits,
+  title: 'vsr',
+  about: 'Viewstamped Replication: a replicated log that needs no disk',
+  noWitnesses: 'every member becomes the primary when its turn comes',
+  configure,
+  owners: ({ viewTimeout, heartbeat: period, members }) => ({
+    detect: electionTimer('view-timeout', viewTimeout, { period, watchers: members - 1 }),
+  }),
+  doubts,
+}

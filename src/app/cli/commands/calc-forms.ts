@@ -1,0 +1,185 @@
+import { type Command, Option } from 'commander'
+import type { Answer } from '../../../results/report/index.js'
+import type { ColorChoice } from '../appearance.js'
+import type { AlertOptions, BudgetOptions } from '../calc/budgets.js'
+import type { CreditOptions } from '../calc/credit.js'
+import type { DetectorOptions } from '../calc/detector.js'
+import type { QueueOptions } from '../calc/queues.js'
+import type { ReplicasOptions } from '../calc/replicas.js'
+import type { World } from '../environment.js'
+
+interface Formatted {
+  readonly format: 'text' | 'json' | 'markdown'
+}
+
+export const formatOption = () =>
+  new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text')
+
+export const calendarOption = () =>
+  new Option('--calendar <name>', 'plain: 30-day months, 365-day years; julian: 365.25; gregorian')
+    .choices(['plain', 'julian', 'gregorian'])
+    .default('plain')
+
+export const startOption = () =>
+  new Option('--start <date>', 'where the gregorian month, quarter and year begin, e.g. 2024-02-01')
+
+/**
+ * The options of a form. `calc` itself parses the options that it shares with the form, wherever they are written.
+ * Options that the form does not have are refused.
+ */
+function optionsOf(calc: Command, form: Command): Formatted {
+  const options = { ...form.opts<Formatted>() }
+  for (const option of calc.options) {
+    const name = option.attributeName()
+    if (calc.getOptionValueSource(name) !== 'cli') continue
+    const known = form.options.some(other => other.attributeName() === name)
+    if (!known) form.error(`error: unknown option '${option.long}'`)
+    Object.assign(options, { [name]: calc.getOptionValue(name) })
+  }
+  return options
+}
+
+/** The subcommands of `nines calc`. The code that calculates is loaded when one runs. */
+export function addForms(calc: Command, world: World, color: () => ColorChoice): void {
+  const form = (name: string, summary: string, examples: readonly string[]): Command =>
+    calc
+      .command(name)
+      .summary(summary)
+      .description(`${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`)
+      .addHelpText('before', `Examples:\n${examples.map(example => `  $ nines calc ${name} ${example}\n`).join('')}`)
+
+  const answers = (command: Command, answer: (args: readonly string[], options: never) => Promise<Answer>): void => {
+    command.addOption(formatOption()).action(async () => {
+      const options = optionsOf(calc, command)
+      const made = await answer(command.args, options as never)
+      const { renderAnswer } = await import('../../../results/report/index.js')
+      world.stdout.write(renderAnswer(made, options.format))
+    })
+  }
+
+  answers(
+    form('budget', 'how much of an error budget is left, and how long it lasts', [
+      '99.9% --spent 20m --elapsed 10d',
+      '99.9% --failed 120 --requests 1000000 --window 28d',
+    ])
+      .argument('<promise>', 'the promise: 99.9%, 3 nines, 8.76h/y')
+      .option('--spent <duration>', 'downtime so far')
+      .option('--errors <share>', 'share of requests that failed so far')
+      .option('--failed <n>', 'requests that failed so far, with --requests')
+      .option('--requests <n>', 'requests so far')
+      .option('--elapsed <duration>', 'elapsed part of the window (default: all of it)')
+      .option('--window <duration>', 'window of the budget', '30d'),
+    async ([promise], options: BudgetOptions) => {
+      const { calcBudget } = await import('../calc/budgets.js')
+      return calcBudget(promise, options, world)
+    },
+  )
+
+  answers(
+    form('alert', 'burn-rate alerts for a budget, and when they fire', [
+      '99.9%',
+      '99.9% --window 28d --burn 10',
+      '99.9% --errors 5% --requests 10/h',
+    ])
+      .argument('<promise>', 'the promise: 99.9%, 3 nines, 8.76h/y')
+      .option('--window <duration>', 'window of the budget', '30d')
+      .option('--burn <rate>', 'an incident with this burn rate')
+      .option('--errors <share>', 'an incident in which this share of requests fails')
+      .option('--requests <rate>', 'request rate, e.g. 10/h: shows how many failures fire an alert'),
+    async ([promise], options: AlertOptions) => {
+      const { calcAlert } = await import('../calc/budgets.js')
+      return calcAlert(promise, options, world)
+    },
+  )
+
+  answers(
+    form('credit', 'the credit that a provider owes for a broken promise', [
+      '99.5% --tiers compute.yaml',
+      '6h50m/month --tiers compute.yaml \\\n      --calendar gregorian --start 2017-02-01',
+    ])
+      .argument('<availability>', 'the measured availability: 99.5%, or a downtime, 3h/month')
+      .requiredOption('--tiers <file>', 'YAML with name, per (month) and tiers: [{ below: 99.9%, credit: 10% }, …]')
+      .addOption(calendarOption())
+      .addOption(startOption()),
+    async ([promise], options: CreditOptions) => {
+      const { calcCredit } = await import('../calc/credit.js')
+      return calcCredit(promise, options, color(), world)
+    },
+  )
+
+  answers(
+    form('replicas', 'how many nines each replica adds, and the limit', [
+      '99%',
+      '99% --beta 10% --target 99.95%',
+      '99.9% --needed majority',
+    ])
+      .argument('<availability>', 'availability of one replica')
+      .option('--needed <k>', 'how many replicas are needed: a number or majority', '1')
+      .option('--beta <share>', 'share of failures that hit all replicas at once')
+      .option('--target <availability>', 'availability to reach: adds the number of replicas'),
+    async ([promise], options: ReplicasOptions) => {
+      const { calcReplicas } = await import('../calc/replicas.js')
+      return calcReplicas(promise, options, world)
+    },
+  )
+
+  answers(
+    form('detector', 'detection time against false suspicions on a link', [
+      '--latency 1ms..40ms --loss 1% --heartbeat 1s',
+      "--latency '{ exponential: 20ms }' --loss 1% \\\n      --within 2s --mistakes 1/month",
+    ])
+      .requiredOption('--latency <law>', 'one way, as in a scenario: 5ms, 1ms..40ms or a law in braces')
+      .requiredOption('--loss <share>', 'share of heartbeats that are lost')
+      .option('--heartbeat <duration>', 'time between heartbeats')
+      .option('--timeout <duration>', 'silence after which the detector suspects')
+      .option('--mistakes <rate>', 'maximum rate of false suspicions, e.g. 1/month: finds the time-out')
+      .option('--within <duration>', 'detection time to reach, with --mistakes: finds the heartbeat too'),
+    async (_, options: DetectorOptions) => {
+      const { calcDetector } = await import('../calc/detector.js')
+      return calcDetector(options, color(), world)
+    },
+  )
+
+  for (const [name, what] of [
+    ['erlang-b', 'are lost when all servers are busy'],
+    ['erlang-c', 'have to wait when all servers are busy'],
+  ] as const) {
+    answers(
+      form(name, `the share of arrivals that ${what}`, ['14 10', "'?' 10 --target 1%"])
+        .argument('<servers>', "number of servers; '?' finds the number for --target")
+        .argument('<erlangs>', 'offered traffic: arrivals per second times seconds of service')
+        .option('--target <share>', 'maximum of that share'),
+      async ([servers, erlangs], options: { readonly target?: string }) => {
+        const { calcErlang } = await import('../calc/queues.js')
+        return calcErlang(name, servers, erlangs, options, world)
+      },
+    )
+  }
+
+  answers(
+    form('queue', 'waiting times and response times of a queue', [
+      '--arrivals 200/s --service 8ms --servers 3',
+      '--arrivals 200/s --service 8ms --servers 3 --room 20',
+      '--arrivals 100/s --service 8ms --variation 0',
+    ])
+      .requiredOption('--arrivals <rate>', 'Poisson, e.g. 200/s')
+      .requiredOption('--service <duration>', 'mean time of service')
+      .option('--servers <n>', 'number of servers', '1')
+      .option('--room <n>', 'maximum number of requests, those in service included; more are rejected')
+      .option('--variation <x>', 'squared coefficient of variation of service: 0 constant, 1 exponential'),
+    async (_, options: QueueOptions) => {
+      const { calcQueue } = await import('../calc/queues.js')
+      return calcQueue(options, world)
+    },
+  )
+
+  answers(
+    form('supermarket', 'the gain from joining the shortest of several queues', ['90% 2'])
+      .argument('<utilisation>', 'utilisation of each server: 90%')
+      .argument('<choices>', 'number of queues that an arrival compares'),
+    async ([utilisation, choices]) => {
+      const { calcSupermarket } = await import('../calc/queues.js')
+      return calcSupermarket(utilisation, choices, world)
+    },
+  )
+}

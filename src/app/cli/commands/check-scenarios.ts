@@ -1,0 +1,207 @@
+import { protocolFor } from '../../../algorithms/protocols/index.js'
+import { problem, words } from '../../../base/diagnostics/index.js'
+import {
+  type Case,
+  CheckError,
+  CONTRACT,
+  check,
+  DEFAULT_RUNS,
+  matters,
+  mutantNamed,
+  mutantsFor,
+  replayCommand,
+  score,
+  searchCommand,
+  Team,
+  watched,
+  within,
+} from '../../../check/protocols/index.js'
+import { type CheckResult, exitCode, worst } from '../../../results/index.js'
+import { type Checked, renderChecks } from '../../../results/report/check/index.js'
+import type { World } from '../environment.js'
+import { executing } from '../executing.js'
+import { usageError } from '../failure.js'
+import { type Input, showProblems } from '../input.js'
+import { EXIT } from '../io.js'
+import { type Loaded, type Refused, scenarioFrom, shown, withoutRefused } from '../load.js'
+import { checkOutput, emit, lookFor, renderPage } from '../output.js'
+import { type Options, refuseUnused } from './check-options.js'
+import { refitted, saveStory } from './check-stories.js'
+
+/** The number of runs when only the time ends a search. */
+const UNLIMITED = 1_000_000_000
+/** Milliseconds. The simulation limits itself to a few seconds. */
+const COST_LIMIT = 60_000
+
+/** Searches or replays scenarios. A file or service that cannot be checked does not stop the others. */
+export async function checkScenarios(inputs: readonly Input[], given: Options, world: World): Promise<number> {
+  const { output = null, format, color, time, quiet = false } = given
+  // Reading a scenario calls `budget` and the traits of a module.
+  const read: ReturnType<typeof shown>[] = []
+  for (const input of inputs)
+    read.push(
+      shown(world, await watched(`${input.file}: a function of the module`, () => scenarioFrom(world, input)), color),
+    )
+  const files = withoutRefused(read)
+  refuseUnused(world, given, `${given.strategy ?? 'guided'} search`)
+  if (given.mutants) refuseUnused(world, given, '--mutants')
+  const schedules = files.scenarios.filter(({ scenario }) => scenario.schedule !== undefined).length
+  if (schedules === files.scenarios.length) refuseUnused(world, given, 'a file with a schedule')
+  else refuseUnused(world, given, 'a file without a schedule')
+  if (files.scenarios.every(({ scenario }) => scenario.schedule?.breaks === ''))
+    refuseUnused(world, given, 'a schedule without `breaks`')
+  for (const file of [output, given.story ?? null]) await checkOutput(world, file)
+
+  const options = { ...given, runs: given.runs ?? (time === undefined ? DEFAULT_RUNS : UNLIMITED) }
+  const results: Checked[] = []
+  const refused: Refused[] = [...files.refused]
+  const errors: (() => void)[] = []
+  const interrupted = await executing(world, options, async execution => {
+    const team = new Team({ ...execution, now: () => world.now() / 1000, time: time && time / 1_000_000 })
+    try {
+      for (const loaded of files.scenarios) {
+        const refuse = (error: unknown): void => {
+          if (!(error instanceof CheckError)) throw error
+          refused.push({ file: loaded.file, why: error.message })
+          errors.push(() => showError(world, loaded, error, options))
+        }
+        await checkFile(loaded, { world, team, options, results, refuse, stop: execution.stop }).catch(refuse)
+      }
+    } finally {
+      await team.close()
+    }
+    return execution.stop.requested
+  })
+  if (results.length > 0 || format === 'junit') {
+    const text =
+      format === 'html'
+        ? await renderPage(world, results, { refused })
+        : renderChecks(results, format, { ...lookFor(world, color, output), quiet, refused })
+    await emit(world, text, output)
+  }
+  for (const show of errors) show()
+  if (interrupted) return EXIT.interrupted
+  const breaksContract = results.some(
+    one => 'counterexample' in one && one.counterexample?.property === CONTRACT && one.mutant === null,
+  )
+  return refused.length > 0 || breaksContract ? EXIT.usage : exitCode(worst(results.map(({ verdict }) => verdict)))
+}
+
+interface Session {
+  readonly world: World
+  readonly team: Team
+  readonly options: Options & { readonly runs: number }
+  readonly results: Checked[]
+  readonly stop: { readonly requested: boolean }
+  refuse(error: unknown): void
+}
+
+async function checkFile(loaded: Loaded, session: Session): Promise<void> {
+  const { world, team, options, results, stop, refuse } = session
+  const { file, scenario } = loaded
+  const cases = casesOf(loaded, options)
+  const scores = options.mutants === true && scenario.schedule === undefined
+  let passed = 0
+  for (const of of cases) {
+    if (stop.requested) return
+    try {
+      const refit = options.refit ? await refitted(world, file, of) : null
+      const result = await checkCase(refit?.of ?? of, file, session)
+      // If only other runs show the bug, the marks would leave a story that no longer shows it.
+      if (result.verdict === 'pass' || (result.verdict === 'fail' && result.explored.runs === 1)) await refit?.save()
+      // Every mutant of a broken protocol would count as found, so the protocol itself is checked first.
+      if (scores && result.verdict === 'pass') passed += 1
+      else results.push(result)
+    } catch (error) {
+      refuse(error)
+    }
+  }
+  const { strategy = 'guided', seed = scenario.seed, modules } = options
+  if (passed < cases.length || strategy === 'exhaustive') return
+  const result = await team.finish(score(cases, { ...options, strategy, seed, file }))
+  const found = result.mutants.find(({ outcome }) => outcome === 'found')
+  const of = found && {
+    ...cases.find(({ service }) => scenario.services[service].id === found.service)!,
+    mutant: found.id,
+  }
+  results.push({
+    ...result,
+    story: of && searchCommand(of, { ...options, file }, { runs: found.runs, states: 0 }, modules),
+  })
+}
+
+async function checkCase(
+  of: Case,
+  file: string,
+  { world, team, options, results, stop }: Session,
+): Promise<CheckResult> {
+  const result = await team.finish(check(of, { ...options, file }))
+  const isFirst = results.every(one => !('replay' in one))
+  if (result.strategy === 'replay') {
+    const isNew = result.counterexample !== null && result.explored.runs > 1
+    const story = isNew ? await saveStory(world, result, options.story, isFirst) : null
+    return story === null ? result : { ...result, replay: replayCommand(story, of, options.modules) }
+  }
+  const reproduce = searchCommand(
+    of,
+    { ...options, file },
+    result.explored,
+    options.modules,
+    result.verdict === 'unknown',
+  )
+  if (result.counterexample === null) return { ...result, reproduce }
+  const story = await saveStory(world, result, options.story, isFirst)
+  const isPriced = options.cost && !options.quiet && !stop.requested && result.counterexample.property !== CONTRACT
+  return {
+    ...result,
+    ...(isPriced && { cost: await costOf(of) }),
+    ...(story !== null && { replay: replayCommand(story, of, options.modules) }),
+    reproduce,
+  }
+}
+
+/** Loads the simulator, which a search does not need. */
+async function costOf({ scenario, service, mutant }: Case): Promise<CheckResult['cost']> {
+  const { bugCost } = await import('../../../simulate/study/index.js')
+  const protocol = protocolFor(scenario.services[service].redundancy)!
+  const sides =
+    mutant === undefined
+      ? { protocol }
+      : { protocol: mutantNamed(scenario.services[service], mutant).protocol, reference: protocol }
+  // The simulation may meet an endless loop that the search did not. The report then has no cost.
+  return within(COST_LIMIT, () => bugCost(scenario, service, sides), 'while the cost of the bug is simulated')?.value
+}
+
+function casesOf({ file, scenario, original }: Loaded, { service: id, faults, properties, mutant }: Options): Case[] {
+  const { services, schedule } = scenario
+  const caseOf = (service: number): Case => ({ scenario, original, service, faults, properties, mutant })
+  if (schedule !== undefined) return [caseOf(schedule.service)]
+  if (id !== undefined) {
+    const named = services.findIndex(service => service.id === id)
+    if (named < 0)
+      throw new CheckError(
+        `${file} has no service \`${id}\``,
+        `its services are ${services.map(one => one.id).join(', ')}`,
+      )
+    return [caseOf(named)]
+  }
+  const all = [...services.keys()].filter(s => protocolFor(services[s].redundancy) !== null)
+  if (all.length === 0)
+    throw new CheckError(
+      `no service of ${file} has a protocol to check`,
+      '`nines run` checks its promises, and `nines validate` its text',
+    )
+  if (mutant === undefined) return all.map(caseOf)
+  const has = (s: number) => mutantsFor(services[s]).find(one => one.id === mutant)
+  return [caseOf(all.find(s => has(s) && matters(has(s)!, services[s])) ?? all.find(has) ?? all[0])]
+}
+
+function showError(world: World, { sources }: Loaded, { message, help, span }: CheckError, { color }: Options): void {
+  if (span === undefined) usageError(world, message, help)
+  else
+    showProblems(
+      world,
+      { sources, problems: [problem('S243', 'error', words(message), { span, help: [words(help)] })] },
+      color,
+    )
+}

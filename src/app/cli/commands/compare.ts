@@ -1,0 +1,171 @@
+import { escapeControls } from '../../../base/diagnostics/index.js'
+import { exitCode, type TrialRow } from '../../../results/index.js'
+import {
+  counted,
+  renderCompareMarkdown,
+  renderCompareText,
+  renderCurveCsv,
+  renderInfluenceCsv,
+  renderInfluenceMarkdown,
+  renderInfluenceText,
+  renderTrialsCsv,
+} from '../../../results/report/index.js'
+import {
+  baselineOf,
+  CannotCompare,
+  compare,
+  type Design,
+  designOf,
+  Inquiry,
+  whatMatters,
+} from '../../../simulate/compare/index.js'
+import { type TrialStore, VersionCount } from '../../../simulate/study/index.js'
+import type { World } from '../environment.js'
+import { executing, workersOf } from '../executing.js'
+import { usageError } from '../failure.js'
+import { showProblems } from '../input.js'
+import { CliExit, EXIT } from '../io.js'
+import { openJournal } from '../journal.js'
+import { type Loaded, loadAll } from '../load.js'
+import { checkOutput, emit, lookFor, renderPage, toFile } from '../output.js'
+import { readStored, sealed } from '../stored-file.js'
+import { forecastOf, paceOf } from './compare-forecast.js'
+import { type CompareOptions, checkOptions } from './compare-options.js'
+
+/** Compares the variants of the files. A comparison without one of its files would mislead, so all must be valid. */
+export async function compareFiles(files: readonly string[], options: CompareOptions, world: World): Promise<number> {
+  checkOptions(options, files.length, world)
+  const { scenarios, refused } = await loadAll(world, files, options.color)
+  return refused.length > 0 ? EXIT.usage : compareLoaded(scenarios, options, world)
+}
+
+/** @param parts the trials of all shards */
+export async function compareLoaded(
+  files: readonly Loaded[],
+  options: CompareOptions,
+  world: World,
+  parts?: TrialStore,
+): Promise<number> {
+  const inquiry = new Inquiry(files, options)
+  let shown = inquiry.problems.length
+  const show = (): void => {
+    showProblems(world, { problems: inquiry.problems.slice(shown), sources: inquiry.sources }, options.color)
+    shown = inquiry.problems.length
+  }
+  try {
+    if (options.whatMatters) return await influence(inquiry, options, world)
+    const file = options.baseline
+    const against =
+      file === undefined ? undefined : { file, baseline: await readStored(world, file, 'nines.baseline/1') }
+    const design = designOf(inquiry, { against, save: options.saveBaseline, rows: options.format === 'csv' })
+    show()
+    return await carryOut(design, files, options, world, parts)
+  } catch (error) {
+    if (!(error instanceof CannotCompare)) throw error
+    show()
+    if (error.message === '') throw new CliExit(EXIT.usage)
+    const exit = usageError(world, error.message, error.help)
+    if (error.variants === null) throw exit
+    const { trials = files[0].scenario.trials } = options
+    const { timeOf } = await paceOf(files[0].scenario, workersOf(world, options.workers), world)
+    world.stderr.write(`  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}\n`)
+    throw exit
+  }
+}
+
+/** Opens the file of `--resume`, and checks that the outputs can be written. */
+async function openFiles({ files }: Inquiry, seed: string | undefined, options: CompareOptions, world: World) {
+  const store = options.resume === undefined ? undefined : await openJournal(world, options.resume, files, seed)
+  for (const file of [options.output, options.saveBaseline]) await checkOutput(world, file ?? null)
+  return store
+}
+
+const asJson = (result: object): string => `${JSON.stringify(result, null, 2)}\n`
+
+async function carryOut(
+  design: Design,
+  files: readonly Loaded[],
+  options: CompareOptions,
+  world: World,
+  parts?: TrialStore,
+): Promise<number> {
+  const { contenders, seed } = design
+  const { format, quiet, shard, time, output = null } = options
+  if (options.dryRun) {
+    await emit(world, await forecastOf(design, workersOf(world, options.workers), world), output)
+    return EXIT.ok
+  }
+  const store = (await openFiles(design.inquiry, seed, options, world)) ?? parts
+  if (shard !== undefined) {
+    const { writePart } = await import('../shard.js')
+    const scenarios = contenders.map(({ simulated }) => simulated)
+    return writePart(
+      { command: 'compare', shard, files, scenarios, seed, store },
+      { ...options, trials: design.trials! },
+      world,
+    )
+  }
+  const isCurve = design.question === 'curve'
+  const rows = new Map(contenders.map(({ name }): [string, TrialRow[]] => [name, []]))
+  const keep = (found: readonly TrialRow[]): void => {
+    for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
+  }
+  const versions = new VersionCount()
+  const compared = await executing(world, options, execution =>
+    compare(design, {
+      ...execution,
+      store,
+      versions,
+      timelines: format === 'json' || format === 'html',
+      ...(time !== undefined && { isLate: () => 1000 * world.now() >= time }),
+      ...(format === 'csv' && !isCurve && { onRows: keep }),
+    }),
+  )
+  const result = versions.stated(compared)
+  const text = (to: string | null): string => renderCompareText(result, { ...lookFor(world, options.color, to), quiet })
+  const renderers = {
+    text: () => text(output),
+    json: () => asJson(result),
+    html: () => renderPage(world, [result], { files: files.length === 1 ? files : [], light: options.light }),
+    markdown: () => renderCompareMarkdown(result, quiet),
+    csv: () =>
+      isCurve
+        ? renderCurveCsv(result)
+        : renderTrialsCsv([...rows.values()].flatMap(own => own.sort((a, b) => a.trial - b.trial))),
+  }
+  const isWhole = result.stopped !== 'interrupted'
+  try {
+    await emit(world, await renderers[format](), output)
+    // CSV has no place for the answer.
+    if (format === 'csv' && toFile(output)) world.stdout.write(text(null))
+  } finally {
+    // The trials are worth keeping even if the report cannot be written.
+    if (isWhole && options.saveBaseline !== undefined) {
+      // A later comparison needs to know whose random draws these are.
+      const { version } = result.simulatedBy?.[0] ?? result
+      await emit(world, sealed({ ...baselineOf(contenders, seed), version }), options.saveBaseline)
+      if (!quiet) world.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
+    }
+  }
+  return isWhole ? exitCode(result.verdict) : EXIT.interrupted
+}
+
+async function influence(inquiry: Inquiry, options: CompareOptions, world: World): Promise<number> {
+  const { quiet, output = null, seed = inquiry.files[0].scenario.seed } = options
+  const store = await openFiles(inquiry, seed, options, world)
+  const versions = new VersionCount()
+  const found = await executing(world, options, execution =>
+    whatMatters(inquiry, options.factor, { ...execution, store, versions }),
+  )
+  if (found === null) return EXIT.interrupted
+  const result = versions.stated(found)
+  const renderers = {
+    text: () => renderInfluenceText(result, { ...lookFor(world, options.color, output), quiet }),
+    json: () => asJson(result),
+    html: () => renderPage(world, [result], { files: inquiry.files, light: options.light }),
+    markdown: () => renderInfluenceMarkdown(result, quiet),
+    csv: () => renderInfluenceCsv(result),
+  }
+  await emit(world, await renderers[options.format](), output)
+  return EXIT.ok
+}

@@ -1,0 +1,28 @@
+import type { Command } from 'commander'
+import { pages } from '../../../base/diagnostics/index.js'
+import type { World } from '../environment.js'
+import { EXIT } from '../io.js'
+import { bashScript } from './completion-bash.js'
+import { fishScript } from './completion-fish.js'
+import { type Place, placesOf } from './completion-tree.js'
+import { zshScript } from './completion-zsh.js'
+import { type Question, questionsOfShipped } from './init-shipped.js'
+
+const SCRIPTS = { bash: bashScript, zsh: zshScript, fish: fishScript } satisfies {
+  [shell: string]: (places: readonly Place[]) => string
+}
+
+export type Shell = keyof typeof SCRIPTS
+
+/** Prints the completion script of a shell. */
+export async function completion(shell: Shell, program: Command, world: World): Promise<number> {
+  const shipped = await questionsOfShipped(world)
+  const chosen = (all: readonly Question[]) => all.map(({ name, question }) => ({ word: name, about: question }))
+  const places = placesOf(program, {
+    scenarios: chosen(shipped.filter(({ ownProtocol }) => !ownProtocol)),
+    copies: chosen(shipped),
+    codes: pages.map(({ code, title }) => ({ word: code, about: title })),
+  })
+  world.stdout.write(SCRIPTS[shell](places))
+  return EXIT.ok
+}

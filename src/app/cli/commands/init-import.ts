@@ -1,0 +1,83 @@
+import { basename, dirname, isAbsolute, join, normalize } from 'node:path'
+import { decodeText, makeSource, reasonOf, type Source, wrap } from '../../../base/diagnostics/index.js'
+import { counted } from '../../../results/report/index.js'
+import { type FindFiles, importFiles } from '../../../scenario/import/index.js'
+import type { ColorChoice } from '../appearance.js'
+import type { World } from '../environment.js'
+import { fileError, usageError } from '../failure.js'
+import { nameOf, showProblems } from '../input.js'
+import { CliExit, EXIT } from '../io.js'
+import type { CopiedScenario } from './init-shipped.js'
+
+const MOST_MEBIBYTES = 16
+const MOST_BYTES = MOST_MEBIBYTES * 1024 * 1024
+const MOST_LISTED = 12
+
+/** The scenario for configuration files, and a summary for standard error. */
+export async function imported(
+  world: World,
+  files: readonly string[],
+  path: string,
+  color: ColorChoice,
+): Promise<CopiedScenario> {
+  const sources: Source[] = []
+  for (const file of new Set(files)) {
+    const bytes = await world.files.read(file, MOST_BYTES + 1).catch((error: NodeJS.ErrnoException) => {
+      throw fileError(world, 'read', file, error, error.code === 'EISDIR' ? 'give each file with its own --import' : '')
+    })
+    sources.push(sourceOf(world, normalize(nameOf(file)), bytes))
+  }
+  const result = await importFiles(sources, finder(world))
+  if ('code' in result) {
+    // Lines of the file are not shown, because they may contain passwords.
+    showProblems(world, { problems: [result], sources: () => undefined }, color)
+    throw new CliExit(EXIT.usage)
+  }
+  const { text, services, guesses, omissions } = result
+  const lines = [
+    `imported ${counted(services.length, 'service')}: ${shortened(services, '').join(', ')}`,
+    ...(omissions.length === 0 ? [] : ['not taken over:']),
+    ...shortened(omissions, ' at the end of the scenario').map(one => `- ${one}`),
+    `${guesses} values are marked FILL IN; replace them before you rely on a result`,
+  ]
+  const summary = `${lines.flatMap(line => wrap(line, 80, 2)).join('\n')}\n`
+  return { scenario: { path, text }, beside: [], modules: [], summary }
+}
+
+const shortened = (items: readonly string[], where: string): readonly string[] =>
+  items.length <= MOST_LISTED
+    ? items
+    : [...items.slice(0, MOST_LISTED), `and ${items.length - MOST_LISTED} more${where}`]
+
+function sourceOf(world: World, file: string, bytes: Uint8Array): Source {
+  if (bytes.length > MOST_BYTES) {
+    throw usageError(world, `\`${file}\` is larger than ${MOST_MEBIBYTES} MiB`, 'import the files of one application')
+  }
+  const decoded = decodeText(bytes)
+  if (!decoded.ok) throw usageError(world, `cannot read \`${file}\`: ${decoded.why}`, decoded.help)
+  const text = decoded.text.replace(/\r\n?/g, '\n')
+  // Text that was copied from a web page may have no-break spaces, or the fences of Markdown.
+  return makeSource(file, text.replaceAll('\u00a0', ' ').replace(/^```\w*$/gm, ''))
+}
+
+/** Reads included files. Those that cannot be read are left out, and the importer lists them. */
+function finder(world: World): FindFiles {
+  return async (path, from) => {
+    const whole = isAbsolute(path) ? path : join(dirname(from), path)
+    const pattern = new RegExp(
+      `^(?!\\.)${basename(whole)
+        .replace(/[^\w*]/g, '\\$&')
+        .replace(/\*+/g, '.*')}$`,
+    )
+    try {
+      const names = path.includes('*')
+        ? (await world.files.list(dirname(whole))).filter(name => pattern.test(name))
+        : [basename(whole)]
+      const files = names.sort().map(name => join(dirname(whole), name))
+      return files.map(file => sourceOf(world, file, world.files.readNow(file, MOST_BYTES)))
+    } catch (error) {
+      if (reasonOf(error) === null) throw error
+      return []
+    }
+  }
+}

@@ -1,0 +1,101 @@
+import { basename, dirname, join } from 'node:path'
+import { decodeText, suggest, wrap } from '../../../base/diagnostics/index.js'
+import { loadScenario } from '../../../scenario/index.js'
+import type { World } from '../environment.js'
+import { usageError } from '../failure.js'
+import { type Shipped, shippedScenarios } from '../shipped.js'
+
+/** Maximum size in bytes of a file that comes with the package. */
+export const MOST_SHIPPED = 64 * 1024 * 1024
+const COLUMNS = 80
+
+export interface Question {
+  readonly name: string
+  readonly question: string
+  /** Whether the scenario needs a protocol module. */
+  readonly ownProtocol: boolean
+}
+
+/** The question that each shipped scenario answers. */
+export async function questionsOfShipped(world: World): Promise<Question[]> {
+  return (await shippedScenarios(world)).map(({ name, path, ownProtocol }) => {
+    const [, question = ''] = /^# Question: (.*)$/m.exec(textOf(world, path)) ?? []
+    return { name, question, ownProtocol }
+  })
+}
+
+/** The list of shipped scenarios in 80 columns. */
+export async function listOfShipped(world: World): Promise<string> {
+  const all = await questionsOfShipped(world)
+  const column = Math.max(...all.map(({ name }) => name.length)) + 2
+  const blocks = all.map(({ name, question }) =>
+    wrap(`${name.padEnd(column - 1)} ${question}`, COLUMNS, column).join('\n'),
+  )
+  return `${blocks.join('\n')}\n`
+}
+
+/** A file to be written. */
+export interface Copy {
+  readonly path: string
+  readonly text: string
+}
+
+export interface CopiedScenario {
+  /** Printed on standard error once the scenario is written. */
+  readonly summary?: string
+  readonly scenario: Copy
+  /** The files that the scenario refers to: CSV files, scenarios that it extends, protocol modules. */
+  readonly beside: readonly Copy[]
+  /** The paths of those files that must be named by `--protocol`. */
+  readonly modules: readonly string[]
+}
+
+/** A shipped scenario with all files that it refers to, to be written to `file`. An unknown name ends the command. */
+export async function copyOfShipped(world: World, name: string, file: string): Promise<CopiedScenario> {
+  const all = await shippedScenarios(world)
+  const found = all.find(scenario => scenario.name === name)
+  if (found === undefined) {
+    const near = suggest(
+      name,
+      all.map(scenario => scenario.name),
+    )
+    const help = near === null ? '`nines init --list` lists them' : `did you mean ${near}?`
+    throw usageError(world, `no scenario \`${name}\` comes with nines`, help)
+  }
+  const text = textOf(world, found.path)
+  const modules = modulesOf(found, text)
+  const beside = [...filesOf(world, found, text), ...modules].map(path => ({
+    path: join(dirname(file), path),
+    text: textOf(world, join(dirname(found.path), path)),
+  }))
+  return {
+    scenario: { path: file, text },
+    beside,
+    modules: modules.map(path => join(dirname(file), path)),
+  }
+}
+
+/** Paths of the files that the reader of scenarios asks for, relative to the scenario. */
+function filesOf(world: World, { path }: Shipped, text: string): string[] {
+  const asked = new Set<string>()
+  loadScenario(text, basename(path), {
+    readFile(wanted, from) {
+      const file = join(dirname(from), wanted)
+      asked.add(file)
+      return { file, text: textOf(world, join(dirname(path), file)) }
+    },
+  })
+  return [...asked]
+}
+
+/** A scenario names its own protocol by name alone. The module of that name lies beside the scenario. */
+function modulesOf({ ownProtocol }: Shipped, text: string): string[] {
+  if (!ownProtocol) return []
+  return [...new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => `${name}.mjs`))]
+}
+
+function textOf(world: World, path: string): string {
+  const decoded = decodeText(world.files.readNow(path, MOST_SHIPPED))
+  if (!decoded.ok) throw new Error(`${path} ${decoded.why}`)
+  return decoded.text
+}

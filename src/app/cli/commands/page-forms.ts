@@ -1,0 +1,28 @@
+import type { Command } from 'commander'
+import type { World } from '../environment.js'
+import { light } from '../study-options.js'
+
+export function addPages(program: Command, world: World, report: (code: number) => void): void {
+  program
+    .command('report')
+    .summary('draw stored results as a web page')
+    .description('Writes one HTML file from results that were stored with --format json or --format html.')
+    .argument('<file...>', 'results of run, solve, compare or check; - for standard input')
+    .option('-o, --output <file>', 'the HTML file (default: standard output, unless that is a terminal)')
+    .addOption(light())
+    .addHelpText('before', 'Example:\n  $ nines report result.json -o result.html\n')
+    .action(async (files: string[], options) => {
+      const { drawStored } = await import('./report.js')
+      report(await drawStored(files, options, world))
+    })
+  program
+    .command('studio')
+    .summary('edit, run and watch a scenario in a browser')
+    .description('Serves a page with an editor and the simulator on this machine, until Ctrl-C. It changes no file.')
+    .argument('[file]', 'scenario file (default: web-shop)')
+    .option('--no-open', 'print the address without opening a browser')
+    .action(async (file: string | undefined, _options, command) => {
+      const { studio } = await import('./studio.js')
+      report(await studio(file ?? 'web-shop', command.optsWithGlobals(), world))
+    })
+}

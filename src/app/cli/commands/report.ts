@@ -1,0 +1,103 @@
+import { decodeText, escapeControls, messageOf } from '../../../base/diagnostics/index.js'
+import type { RunResult } from '../../../results/index.js'
+import { articleOf, type Drawable } from '../../../results/report/html/index.js'
+import { scenarioDigest } from '../../../scenario/index.js'
+import type { ComparedFile } from '../../../simulate/compare/index.js'
+import { variationIn, vary } from '../../../simulate/study/index.js'
+import type { World } from '../environment.js'
+import { usageError } from '../failure.js'
+import { readBytes } from '../input.js'
+import { EXIT } from '../io.js'
+import { scenarioFrom } from '../load.js'
+import { checkOutput, emit } from '../output.js'
+import { inOrder, renderPage } from '../pages.js'
+import { shippedScenarios } from '../shipped.js'
+import { MOST_STORED, whyNotJson } from '../stored-file.js'
+
+const DRAWABLE = /^nines\.(run|solve|fault-tree|compare|influence|check|mutants|history)\/1$/
+const IN_PAGE = /<script type="application\/json" data-name="result">([^<]*)<\/script>/g
+const HELP = '`nines run`, `solve`, `compare` and `check` write results with --format json'
+
+/** Draws stored results. The exit code does not depend on their verdicts, because this command judges nothing. */
+export async function drawStored(
+  names: readonly string[],
+  { output, light }: { readonly output?: string; readonly light?: boolean },
+  world: World,
+): Promise<number> {
+  const results: Drawable[] = []
+  for (const name of names) results.push(...(await resultsIn(name, world)))
+  await checkOutput(world, output ?? null)
+  const files: (ComparedFile | undefined)[] = []
+  for (const result of results)
+    files.push(result.format === 'nines.run/1' ? await scenarioOf(result, world) : undefined)
+  await emit(world, await renderPage(world, results, { files, light }), output ?? null)
+  return EXIT.ok
+}
+
+async function resultsIn(file: string, world: World): Promise<Drawable[]> {
+  const refuse = (why: string, help = HELP) => usageError(world, `cannot draw \`${file}\`: ${why}`, help)
+  const bytes = await readBytes(world, file, MOST_STORED + 1)
+  if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
+  const decoded = decodeText(bytes)
+  if (!decoded.ok) throw refuse(`it ${decoded.why}`)
+  const { text } = decoded
+  if (text.trim() === '') throw refuse('it is empty')
+  if (/^(version|extends):/m.test(text) && !/^\s*</.test(text))
+    throw refuse('it is a scenario', `\`nines run ${file} -o report.html\` runs and draws it`)
+  const documents = (/^\s*</.test(text) ? [...text.matchAll(IN_PAGE)].map(([, json]) => json) : [text]).flatMap(
+    json => {
+      try {
+        return JSON.parse(json)
+      } catch (error) {
+        throw refuse(json === text ? whyNotJson(text, placeOf(error, text)) : whyNotJson(''))
+      }
+    },
+  )
+  if (documents.length === 0) throw refuse('it contains no result')
+  const results: Drawable[] = []
+  for (const document of documents) {
+    const format: unknown = document?.format
+    if (typeof format !== 'string' || !DRAWABLE.test(format))
+      throw refuse(typeof format === 'string' ? `its format is ${format}` : 'it has no format')
+    try {
+      results.push(await inOrder(document))
+      // Only some formats have a schema. Drawing finds the fields that the others lack.
+      articleOf({ result: document })
+    } catch (error) {
+      const path = (error as { issues?: { path: unknown[] }[] }).issues?.[0].path.join('.')
+      throw refuse(`${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is missing or wrong`)
+    }
+  }
+  return results
+}
+
+function placeOf(error: unknown, text: string): string {
+  const offset = /position (\d+)/.exec(`${error}`)?.[1]
+  const lines = text.slice(0, Number(offset)).split('\n')
+  return offset === undefined ? '' : ` (line ${lines.length}, column ${lines[lines.length - 1].length + 1})`
+}
+
+/** The scenario in a result, if this version runs it to the same events. */
+async function scenarioOf(
+  { text, version, scenario: { file, digest, options }, services }: RunResult,
+  world: World,
+): Promise<ComparedFile | undefined> {
+  const without = (why: string): undefined => {
+    world.stderr.write(`note: no simulator or moving timeline for ${escapeControls(`${file}: ${why}`)}\n`)
+  }
+  if (version !== world.version) return without(`nines ${version} wrote the result`)
+  if (text === undefined) return without('the result does not contain its scenario')
+  const at = (await shippedScenarios(world)).find(({ name }) => name === file)?.path ?? file
+  const read = scenarioFrom(world, { file, at, bytes: new TextEncoder().encode(text) })
+  const { scenario, original } = read
+  if (scenario === null || original === undefined)
+    return without(`in its scenario, ${messageOf(read.problems.find(({ severity }) => severity === 'error')!)}`)
+  const fits = services.every(({ id }) => scenario.services.some(service => service.id === id))
+  try {
+    if (fits && scenarioDigest(vary(scenario, variationIn(options)).scenario) === digest)
+      return { ...read, scenario, original }
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
+  }
+  return without('the scenario or a file that it names has changed')
+}

@@ -1,0 +1,240 @@
+import { suggest } from '../../../base/diagnostics/index.js'
+import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../../results/index.js'
+import { limitedTo, renderForecast } from '../../../results/report/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { TrialStore } from '../../../simulate/study/index.js'
+import type { ColorChoice } from '../appearance.js'
+import type { World } from '../environment.js'
+import { workersOf } from '../executing.js'
+import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
+import { fileError, limitReached, usageError } from '../failure.js'
+import type { Format } from '../formats.js'
+import { listenForInterrupt } from '../interrupt.js'
+import { EXIT } from '../io.js'
+import { type Loaded, type LoadedFiles, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
+import { memoryGuard } from '../memory-guard.js'
+import { checkOutput, emit, lookFor, renderResults } from '../output.js'
+import { secondsFor } from '../probe.js'
+import { type ProgressLine, progressOn } from '../progress.js'
+import type { Share } from '../shard.js'
+
+export interface RunOptions {
+  readonly color: ColorChoice
+  readonly seed?: string
+  readonly trials?: number
+  readonly precision?: number
+  readonly workers?: number
+  readonly fidelity?: Scenario['fidelity']
+  readonly traffic?: TrafficMode
+  readonly timeOnly?: boolean
+  readonly shard?: Part['shard']
+  readonly resume?: string
+  readonly service?: string
+  readonly format: Format
+  readonly light?: boolean
+  readonly output?: string
+  readonly trace?: string
+  readonly dryRun?: boolean
+  readonly quiet?: boolean
+}
+
+/** Trials are numbered from 1. */
+const FIRST_TRIAL = 1
+
+/** Simulates each scenario and reports it. A file that cannot run is reported, and the others still run. */
+export async function run(files: readonly string[], options: RunOptions, world: World): Promise<number> {
+  if (options.trace !== undefined && files.length > 1) throw usageError(world, '--trace takes a single scenario')
+  if (options.dryRun && options.trace !== undefined) {
+    throw usageError(world, '--trace cannot be combined with --dry-run, which runs no trial')
+  }
+  if (options.dryRun && options.format !== 'text' && options.format !== 'json') {
+    throw usageError(world, `--dry-run does not support --format ${options.format}`, '--format text or --format json')
+  }
+  if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
+    throw usageError(world, '--shard takes a single scenario, without --dry-run and --trace')
+  }
+  return runLoaded(await loadAll(world, files, options.color), options, world)
+}
+
+/** @param parts the trials of all shards */
+export async function runLoaded(
+  { scenarios, refused }: LoadedFiles,
+  options: RunOptions,
+  world: World,
+  parts?: TrialStore,
+): Promise<number> {
+  const { service } = options
+  if (service !== undefined) for (const loaded of scenarios) requireService(loaded, service, world)
+  if (options.timeOnly) for (const loaded of scenarios) refuseRequests(loaded, world)
+  if (options.traffic === 'sampled') for (const loaded of scenarios) refuseUnsampled(loaded, world)
+  const store = parts ?? (await journalOf(scenarios, options, world))
+  await checkOutput(world, options.output ?? null)
+  if (options.shard !== undefined) return runShard(scenarios[0], { shard: options.shard, store }, options, world)
+  if (options.dryRun) {
+    await dryRun(scenarios, options, world)
+    return refused.length > 0 ? EXIT.usage : EXIT.ok
+  }
+  if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, world)
+  const { results, rows, interrupted, full } = await studies(scenarios, options, world, store)
+  const text = await renderResults(
+    world,
+    {
+      results: service === undefined ? results : results.map(result => limitedTo(service, result)),
+      files: scenarios,
+      rows,
+      refused,
+    },
+    {
+      format: options.format,
+      color: options.color,
+      light: options.light,
+      quiet: options.quiet === true,
+      output: options.output ?? null,
+    },
+  )
+  await emit(world, text, options.output ?? null)
+  if (full) {
+    const done = results.reduce((sum, result) => sum + result.trials.done, 0)
+    throw limitReached(world, {
+      message: `the study was stopped: the outages of ${done} trials fill the memory`,
+      help: 'fewer trials, a smaller `limits: { outages-kept: … }`, or more memory',
+    })
+  }
+  if (interrupted) return EXIT.interrupted
+  return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
+}
+
+function requireService({ file, scenario }: Loaded, service: string, world: World): void {
+  const ids = scenario.services.map(({ id }) => id)
+  if (ids.includes(service)) return
+  const meant = suggest(service, ids)
+  throw usageError(world, `${file} has no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
+}
+
+async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: RunOptions, world: World) {
+  if (resume === undefined || dryRun) return undefined
+  const { openJournal } = await import('../journal.js')
+  return openJournal(world, resume, files, seed)
+}
+
+async function runShard(
+  loaded: Loaded,
+  share: Pick<Share, 'shard' | 'store'>,
+  options: RunOptions,
+  world: World,
+): Promise<number> {
+  const { scenario } = loaded
+  const { seed = scenario.seed, trials = scenario.trials, precision = scenario.precision } = options
+  if (precision > 0) {
+    const help = 'the end would depend on the trials of the other shards; use a fixed --trials'
+    throw usageError(world, '--shard cannot be combined with a precision', help)
+  }
+  const [{ writePart }, { vary }] = await Promise.all([
+    import('../shard.js'),
+    import('../../../simulate/study/index.js'),
+  ])
+  const scenarios = [vary(scenario, options).scenario]
+  const fixed = { ...options, seed, trials }
+  return writePart({ ...share, command: 'run', files: [loaded], scenarios, seed }, fixed, world)
+}
+
+/** Maximum share of the available memory. The rest is needed to merge the trials. */
+const MOST_MEMORY = 0.6
+
+async function studies(scenarios: readonly Loaded[], options: RunOptions, world: World, store?: TrialStore) {
+  const { runStudy } = await world.experiments()
+  const results: RunResult[] = []
+  const rows: TrialRow[] = []
+  let line: ProgressLine | null = null
+  let full = false
+  const interruption = listenForInterrupt(world, () => line?.clear())
+  const { stop } = interruption
+  const onTurn = memoryGuard(world)
+  try {
+    for (const { scenario, file, original } of scenarios) {
+      if (interruption.stop.requested) break
+      const progress = progressOn(world, scenarios.length > 1 ? scenario.name : '')
+      line = progress
+      const onProgress = (made: Progress): void => {
+        if (!options.quiet) progress.show(made)
+        if (world.memory() < MOST_MEMORY) return
+        full = true
+        interruption.stop.requested = true
+      }
+      const onRows = (all: readonly TrialRow[]): void => {
+        for (const row of all) if (row.service === (options.service ?? row.service)) rows.push(row)
+      }
+      const wanted = {
+        ...((options.format === 'json' || options.format === 'html') && { text: original.text }),
+        ...(options.format === 'csv' && { onRows }),
+      }
+      try {
+        results.push(
+          await runStudy(scenario, { ...study(options, world, file), ...wanted, store, onProgress, onTurn, stop }),
+        )
+      } finally {
+        progress.clear()
+      }
+    }
+  } finally {
+    interruption.release()
+  }
+  const incomplete = results.some(result => result.trials.incomplete)
+  return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
+}
+
+function study(options: RunOptions, world: World, file: string): StudyOptions {
+  const { seed, trials, precision, fidelity, traffic, timeOnly } = options
+  const workers = workersOf(world, options.workers)
+  return { seed, trials, precision, fidelity, traffic, timeOnly, workers, file }
+}
+
+async function dryRun(scenarios: readonly Loaded[], options: RunOptions, world: World): Promise<void> {
+  const experiments = await world.experiments()
+  const started = world.now() / 1000
+  const look = lookFor(world, options.color, options.output ?? null)
+  const texts: string[] = []
+  const documents: unknown[] = []
+  for (const { scenario, file } of scenarios) {
+    const settings = study(options, world, file)
+    const forecast = await experiments.forecast(scenario, settings)
+    const simulating = await secondsFor(scenario, forecast, settings, experiments, world.now)
+    // Every run starts as this one did. Further threads load the simulator while the first one works.
+    const seconds = simulating === null ? null : simulating + started
+    documents.push({ format: 'nines.forecast/1', file, ...forecast, seconds })
+    const precision = options.precision ?? scenario.precision
+    texts.push(
+      renderForecast(forecast, { name: scenario.name, file, workers: settings.workers, precision, seconds }, look),
+    )
+  }
+  const json = JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2) + '\n'
+  await emit(world, options.format === 'json' ? json : texts.join('\n'), options.output ?? null)
+}
+
+/**
+ * Writes one JSON record a line. This happens before the study, so that a path that cannot be written is reported at
+ * once.
+ */
+async function trace(
+  { scenario }: { scenario: Scenario },
+  path: string,
+  options: RunOptions,
+  world: World,
+): Promise<void> {
+  const { traceTrialInTurns } = await world.experiments()
+  const { seed, fidelity, traffic, timeOnly } = options
+  try {
+    const writer = await world.files.open(path)
+    try {
+      await traceTrialInTurns(scenario, { seed, fidelity, traffic, timeOnly, trial: FIRST_TRIAL }, record => {
+        writer.write(JSON.stringify(record) + '\n')
+      })
+    } catch (error) {
+      writer.abandon()
+      throw error
+    }
+    writer.close()
+  } catch (error) {
+    throw fileError(world, 'write', path, error)
+  }
+}

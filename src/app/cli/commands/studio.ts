@@ -1,0 +1,86 @@
+import { spawn } from 'node:child_process'
+import { type Carried, type CarriedFile, dataBlock, html, pageOf } from '../../../results/report/html/index.js'
+import { decodeScenario, loadScenario, mostBytes, type ReadFile } from '../../../scenario/index.js'
+import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
+import { readBeside } from '../../library/files/index.js'
+import type { ColorChoice } from '../appearance.js'
+import type { World } from '../environment.js'
+import { usageError } from '../failure.js'
+import { type Input, nameOf, readBytes, readInput, showProblems } from '../input.js'
+import { CliExit, EXIT } from '../io.js'
+import { servePage } from '../page-server.js'
+import { assetsOf } from '../pages.js'
+import { shippedScenarios } from '../shipped.js'
+
+interface StudioOptions {
+  readonly open: boolean
+  readonly color: ColorChoice
+  readonly protocol: readonly string[]
+}
+
+/** Serves the studio until Ctrl-C. Every load of the page reads the file again. */
+export async function studio(file: string, options: StudioOptions, world: World): Promise<number> {
+  if (options.protocol.length > 0)
+    throw usageError(
+      world,
+      'the studio cannot load a protocol module',
+      '`nines run --format html` draws such a scenario',
+    )
+  const read = async (): Promise<Carried> => carry(await readInput(world, file, mostBytes + 1), options, world)
+  const first = await read()
+  const examples: Carried[] = []
+  for (const { name, path, ownProtocol } of await shippedScenarios(world))
+    if (!ownProtocol && name !== file && name !== 'mutants')
+      examples.push(carry({ file: name, at: path, bytes: await readBytes(world, path, mostBytes) }, options, world))
+  const assets = await assetsOf(true)
+  const server = await servePage(async () => {
+    const scenarios = dataBlock('scenarios', [file === '-' ? first : await read(), ...examples])
+    return pageOf(
+      'nines studio',
+      html`<main><noscript>The studio needs JavaScript.</noscript></main>${scenarios}`,
+      assets,
+    )
+  }).catch((error: Error) => {
+    throw usageError(world, `cannot listen on the loopback address: ${error.message}`)
+  })
+  await new Promise<void>(resolve => {
+    const release = world.onInterrupt(() => {
+      release()
+      resolve()
+    })
+    world.stdout.write(`${server.url}\n`)
+    world.stderr.write('The studio is at this address, for this machine only. Ctrl-C ends it.\n')
+    if (options.open && world.stdout.isTTY) openBrowser(server.url)
+  })
+  server.close()
+  return EXIT.ok
+}
+
+/** A scenario as it is written, also with errors, and the files that it names. */
+function carry({ file, at, bytes }: Input, { color }: StudioOptions, world: World): Carried {
+  const decoded = decodeScenario(bytes, nameOf(at))
+  if (!decoded.ok) {
+    showProblems(world, { problems: [decoded.problem], sources: () => undefined }, color)
+    throw new CliExit(EXIT.usage)
+  }
+  // The editor counts a line break as one character.
+  const text = decoded.text.replace(/\r\n?/g, '\n')
+  const files: CarriedFile[] = []
+  const readFile: ReadFile = (path, from) => {
+    const found = readBeside(path, from === file ? nameOf(at) : from, world.files.readNow)
+    if ('text' in found) files.push({ ...found, path, from })
+    return found
+  }
+  const { original } = loadScenario(text, file, { readFile })
+  // Variants may name further CSV files.
+  if (original !== undefined) for (const patch of patchesOf(original)) readVariant(original, patch, [])
+  return { file, text, files }
+}
+
+/** A failure is ignored, because the address has been printed. */
+function openBrowser(url: string): void {
+  const program = process.platform === 'darwin' ? 'open' : process.platform === 'win32' ? 'explorer' : 'xdg-open'
+  spawn(program, [url], { stdio: 'ignore', detached: true })
+    .on('error', () => {})
+    .unref()
+}

@@ -1,0 +1,80 @@
+import { printDuration } from '../../../base/units/index.js'
+import { renderSpaceTime } from '../../../results/report/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import { type ColorChoice, glyphsFor, paintFor } from '../appearance.js'
+import type { World } from '../environment.js'
+import type { TrafficMode } from '../experiments.js'
+import { usageError } from '../failure.js'
+import { emit } from '../output.js'
+
+/** The options of `nines trace` as written on the command line. */
+export interface TraceCommandOptions {
+  readonly color: ColorChoice
+  readonly trial?: number
+  readonly outage?: 'worst' | number
+  /** Microseconds from the start of measuring. */
+  readonly from?: number
+  readonly to?: number
+  readonly seed?: string
+  readonly service?: string
+  readonly fidelity?: Scenario['fidelity']
+  readonly traffic?: TrafficMode
+  readonly timeOnly?: boolean
+  readonly format: 'text' | 'json' | 'html' | 'svg' | 'perfetto'
+  readonly light?: boolean
+  readonly output?: string
+}
+
+/** The interval of a trial to trace. */
+export interface Stretch {
+  readonly from: number
+  readonly to: number
+}
+
+/** The interval asked for. An interval outside the trial ends the command. */
+export function stretchOf({ from, to }: TraceCommandOptions, scenario: Scenario, world: World): Stretch {
+  if (from === undefined || to === undefined) {
+    const [given, other] = from === undefined ? ['--to', '--from'] : ['--from', '--to']
+    throw usageError(world, `${given} needs ${other}`)
+  }
+  const { warmup, horizon } = scenario
+  if (to < from) throw usageError(world, `--to is before --from: --from ${shown(from)} --to ${shown(to)}`)
+  const lasts = `the trial lasts from ${shown(-warmup)}, when its warm-up begins, to its horizon of ${shown(horizon)}`
+  if (from < -warmup) throw usageError(world, `--from ${shown(from)} is before the start of the trial`, lasts)
+  if (to > horizon) throw usageError(world, `--to ${shown(to)} is after the end of the trial`, lasts)
+  return { from, to }
+}
+
+const shown = printDuration
+
+/** Prints what the members of a service did between two times of a trial. */
+export async function traceStretch(
+  file: string,
+  scenario: Scenario,
+  options: TraceCommandOptions,
+  world: World,
+): Promise<void> {
+  const stretch = stretchOf(options, scenario, world)
+  const { traceWindow } = await world.experiments()
+  const { seed, trial, service, fidelity, traffic, timeOnly } = options
+  const told = await traceWindow(scenario, {
+    seed,
+    trial: trial ?? 1,
+    service,
+    file,
+    fidelity,
+    traffic,
+    timeOnly,
+    ...stretch,
+  })
+  const toFile = options.output !== undefined && options.output !== '-'
+  const look = {
+    paint: paintFor(toFile ? 'never' : options.color, world.stdout, world.env),
+    glyphs: glyphsFor(world.env),
+  }
+  const text =
+    options.format === 'json'
+      ? (await import('../../../results/index.js')).writeSpaceTime(told)
+      : renderSpaceTime(told, look)
+  await emit(world, text, options.output ?? null)
+}

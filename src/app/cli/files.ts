@@ -1,0 +1,88 @@
+import { appendFileSync, fstatSync, type Stats } from 'node:fs'
+import { access, constants, open, readdir, stat } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { readWhole } from '../library/files/index.js'
+import type { Files, Writer } from './environment.js'
+import { replacing } from './replace-file.js'
+
+const CHUNK = 64 * 1024
+
+/** The files of the real machine. A file that was read is overwritten only by `rewrite`. */
+export function realFiles(): Files {
+  /** Device and inode numbers, so that links and other spellings of a path count as the same file. */
+  const inputs = new Set<string>()
+  const identity = ({ dev, ino }: Stats): string => `${dev}:${ino}`
+  const remember = (stats: Stats): void => {
+    if (stats.isFile()) inputs.add(identity(stats))
+  }
+  /** Stats of a file that may be written; null if it does not exist yet. */
+  const target = async (path: string): Promise<Stats | null> => {
+    const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') return null
+      throw error
+    })
+    if (found !== null && inputs.has(identity(found))) throw Object.assign(new Error(path), { code: 'EINPUT' })
+    return found
+  }
+  return {
+    async read(path, limit) {
+      if (path === '-') remember(fstatSync(0))
+      const file = path === '-' ? null : await open(path, 'r')
+      if (file !== null) remember(await file.stat())
+      const stream = file === null ? process.stdin : file.createReadStream({ highWaterMark: CHUNK })
+      const chunks: Uint8Array[] = []
+      let size = 0
+      for await (const chunk of stream) {
+        chunks.push(chunk)
+        size += chunk.length
+        if (size >= limit) break
+      }
+      return Buffer.concat(chunks).subarray(0, limit)
+    },
+    readNow: (path, limit) => readWhole(path, limit, remember),
+    async write(path, text) {
+      finish(replacing(path, await target(path)), text)
+    },
+    rewrite: async (path, text) => finish(replacing(path, await stat(path)), text),
+    append: (path, text) => appendFileSync(path, text),
+    async check(path) {
+      const found = await target(path)
+      if (found?.isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' })
+      await access(found === null ? dirname(path) : path, constants.W_OK)
+    },
+    exists: path =>
+      access(path).then(
+        () => true,
+        () => false,
+      ),
+    async list(folder) {
+      const entries = await readdir(folder, { withFileTypes: true })
+      return entries.filter(entry => !entry.isDirectory()).map(({ name }) => name)
+    },
+    async open(path) {
+      const writer = replacing(path, await target(path))
+      let held = ''
+      return {
+        write(text) {
+          held += text
+          if (held.length < CHUNK) return
+          writer.write(held)
+          held = ''
+        },
+        close: () => finish(writer, held),
+        abandon: writer.abandon,
+      }
+    },
+  }
+}
+
+/** Writes the rest of a file and puts it in its place. An incomplete file is dropped. */
+function finish(writer: Writer, rest: string): void {
+  try {
+    writer.write(rest)
+  } catch (error) {
+    writer.abandon()
+    throw error
+  }
+  writer.close()
+}

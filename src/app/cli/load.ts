@@ -1,0 +1,93 @@
+import { plain } from '../../base/diagnostics/index.js'
+import { type LoadedScenario, mostBytes, requestExpectations, scalesWithLoad, unsampled } from '../../scenario/index.js'
+import type { ComparedFile } from '../../simulate/compare/index.js'
+import { scenarioIn } from '../library/files/index.js'
+import type { ColorChoice } from './appearance.js'
+import type { World } from './environment.js'
+import { usageError } from './failure.js'
+import { type Input, nameOf, readInput, showProblems } from './input.js'
+import { CliExit, EXIT } from './io.js'
+
+/** Reading one byte more than a scenario may have shows that it is too large. */
+const MOST_READ = mostBytes + 1
+
+export interface Loaded extends ComparedFile {
+  readonly draft: LoadedScenario['draft']
+}
+
+/** A file that cannot run, with its first problem. */
+export interface Refused {
+  readonly file: string
+  readonly why: string
+}
+
+export interface LoadedFiles {
+  readonly scenarios: readonly Loaded[]
+  readonly refused: readonly Refused[]
+}
+
+export interface Read extends LoadedScenario {
+  readonly file: string
+}
+
+/** Reads a scenario with all its problems. Only a file that cannot be read at all ends the command. */
+export async function readScenario(world: World, file: string): Promise<Read> {
+  return scenarioFrom(world, await readInput(world, file, MOST_READ))
+}
+
+/** Parses the scenario in the content of a file. */
+export function scenarioFrom(world: World, { file, at, bytes }: Input): Read {
+  return { file, ...scenarioIn(bytes, nameOf(at), world.files.readNow) }
+}
+
+/** Reads all scenarios and prints their problems. Ends the command when none can run. */
+export async function loadAll(world: World, files: readonly string[], color: ColorChoice): Promise<LoadedFiles> {
+  const loaded: (Loaded | Refused)[] = []
+  for (const file of files) {
+    try {
+      loaded.push(shown(world, await readScenario(world, file), color))
+    } catch (error) {
+      // The reason has been printed.
+      if (!(error instanceof CliExit)) throw error
+      loaded.push({ file, why: 'it cannot be read' })
+    }
+  }
+  return withoutRefused(loaded)
+}
+
+/** A scenario that can run, or the reason why it cannot. Its problems are printed in both cases. */
+export function shown(world: World, read: Read, color: ColorChoice): Loaded | Refused {
+  showProblems(world, read, color)
+  const { file, scenario, original, problems } = read
+  if (scenario !== null && original !== undefined) return { ...read, scenario, original }
+  const error = problems.find(({ severity }) => severity === 'error')
+  return { file, why: error === undefined ? 'it is not a scenario' : plain(error.message) }
+}
+
+/** Separates the scenarios that can run from the files that cannot. Ends the command when none can run. */
+export function withoutRefused(loaded: readonly (Loaded | Refused)[]): LoadedFiles {
+  const scenarios = loaded.filter(one => 'scenario' in one)
+  if (scenarios.length === 0) throw new CliExit(EXIT.usage)
+  return { scenarios, refused: loaded.filter(one => 'why' in one) }
+}
+
+/** Ends the command for a scenario with expectations about requests, which `--time-only` leaves out. */
+export function refuseRequests({ file, scenario }: Loaded, world: World): void {
+  if (scalesWithLoad(scenario))
+    throw usageError(world, `${file} has an autoscaler, which needs requests`, 'leave out --time-only')
+  const asked = requestExpectations(scenario).map(({ text }) => `\`${text}\``)
+  if (asked.length === 0) return
+  const help = '--time-only simulates no requests; leave it out, or remove that expectation'
+  throw usageError(world, `${file} expects ${asked.join(' and ')}`, help)
+}
+
+/** Ends the command for a scenario that `--traffic sampled` does not support. */
+export function refuseUnsampled({ file, scenario }: Loaded, world: World): void {
+  const [refused] = unsampled(scenario)
+  if (refused === undefined) return
+  throw usageError(
+    world,
+    `${file}: --traffic sampled does not support ${refused.of}: ${refused.why}`,
+    '--traffic full simulates every request',
+  )
+}

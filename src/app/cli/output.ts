@@ -1,0 +1,86 @@
+import type { RunResult, TrialRow } from '../../results/index.js'
+import { renderStudies, renderTrialsCsv, type TextOptions } from '../../results/report/index.js'
+import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
+import type { World } from './environment.js'
+import { fileError } from './failure.js'
+import type { Format } from './formats.js'
+import type { Loaded, Refused } from './load.js'
+
+export interface OutputOptions {
+  readonly format: Format
+  readonly color: ColorChoice
+  readonly quiet: boolean
+  readonly light?: boolean
+  /** Null or `-` for standard output. */
+  readonly output: string | null
+}
+
+export interface Outcome {
+  readonly results: readonly RunResult[]
+  /** The scenario of each result. */
+  readonly files: readonly Loaded[]
+  readonly rows: readonly TrialRow[]
+  /** Files that could not run; JUnit output has an error for each. */
+  readonly refused: readonly Refused[]
+}
+
+/** All results as one document in the format asked for. */
+export async function renderResults(
+  world: World,
+  { results, files, rows, refused }: Outcome,
+  options: OutputOptions,
+): Promise<string> {
+  switch (options.format) {
+    case 'json': {
+      // Loaded here because the schemas of results take long to load and text does not need them.
+      const { writeResult } = await import('../../results/index.js')
+      return writeResult(results.length + refused.length === 1 ? results[0] : results)
+    }
+    case 'html':
+      return renderPage(world, results, { files, light: options.light, refused })
+    case 'csv':
+      return renderTrialsCsv(rows)
+    default:
+      return renderStudies(results, options.format, {
+        ...lookFor(world, options.color, options.output),
+        quiet: options.quiet,
+        refused,
+      })
+  }
+}
+
+/** Loads the charts only when a page is written. */
+export const renderPage: typeof import('./pages.js').renderPage = async (...args) =>
+  (await import('./pages.js')).renderPage(...args)
+
+/** Colours and symbols of text output. A file gets the same text on every terminal. */
+export function lookFor(world: World, color: ColorChoice, output: string | null): TextOptions {
+  return toFile(output) ? {} : { paint: paintFor(color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
+}
+
+/** Ends the command early if its results could not be written later. */
+export async function checkOutput(world: World, output: string | null): Promise<void> {
+  if (!toFile(output)) return
+  try {
+    await world.files.check(output)
+  } catch (error) {
+    throw fileError(world, 'write', output, error)
+  }
+}
+
+/** Writes to the file named, or to standard output. */
+export async function emit(world: World, text: string, output: string | null): Promise<void> {
+  if (!toFile(output)) {
+    world.stdout.write(text)
+    return
+  }
+  try {
+    await world.files.write(output, text)
+  } catch (error) {
+    throw fileError(world, 'write', output, error)
+  }
+}
+
+export function toFile(output: string | null): output is string {
+  return output !== null && output !== '-'
+}

@@ -1,0 +1,65 @@
+import { createHash } from 'node:crypto'
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { adoptProtocol, readOwnProtocol } from '../../algorithms/protocols/index.js'
+import { wrongDefault } from '../../scenario/index.js'
+import type { World } from './environment.js'
+import { usageError } from './failure.js'
+import { readBytes } from './input.js'
+import type { CliExit } from './io.js'
+
+const MOST_BYTES = 16 * 1024 * 1024
+const HELP = 'docs/own-protocol.md describes what a module must export'
+
+/**
+ * Loads the modules named by `--protocol`, so that scenarios can use their protocols. Only the command line names code,
+ * because a scenario is data. `checks` is true for `nines check`, which also watches the code of the modules.
+ *
+ * @throws CliExit when a module cannot be loaded or is not a protocol
+ */
+export async function adoptProtocols(world: World, files: readonly string[], checks = false): Promise<void> {
+  const checking = checks ? await import('../../check/protocols/index.js') : null
+  checking?.watchThisThread()
+  for (const file of files) {
+    const bytes = await readBytes(world, file, MOST_BYTES)
+    const url = pathToFileURL(resolve(file)).href
+    const source = { file, url, digest: createHash('sha256').update(bytes).digest('hex') }
+    const loading = (): ReturnType<typeof load> => load(world, file, url)
+    const exported = await (checking?.watched(`${file}: loading the module`, loading) ?? loading())
+    const own = readOwnProtocol(exported, source)
+    if (typeof own === 'string') throw usageError(world, `${file} is not a protocol: ${own}`, HELP)
+    const misspelt = checking?.misspeltExport(exported)
+    if (misspelt) throw usageError(world, `${file}: ${misspelt}`, 'docs/check.md describes these exports')
+    const wrong = wrongDefault(own)
+    if (wrong !== null) {
+      throw usageError(world, `${file}: the default of setting \`${wrong}\` must be a ${own.settings[wrong].is}`, HELP)
+    }
+    adoptProtocol(own)
+  }
+}
+
+/** An error in the module itself is reported with the module's own message. */
+async function load(world: World, file: string, url: string): Promise<{ readonly [name: string]: unknown }> {
+  try {
+    return await world.module(url)
+  } catch (error) {
+    throw usageError(world, `${file} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`, HELP)
+  }
+}
+
+/**
+ * Ends a command for an error that was thrown through one of its modules, with the place there; null for other errors.
+ */
+export function moduleError(world: World, files: readonly string[], error: unknown): CliExit | null {
+  if (!(error instanceof Error)) return null
+  const { name, message, stack = '' } = error
+  for (const file of files) {
+    const [, rest] = stack.split(`${pathToFileURL(resolve(file)).href}:`, 2)
+    const place = /^\d+:\d+/.exec(rest ?? '')
+    if (place === null) continue
+    const exit = usageError(world, `${file}:${place[0]}: ${name}: ${message}`, 'NINES_DEBUG=1 adds the stack')
+    if (world.env.NINES_DEBUG) world.stderr.write(`${stack}\n`)
+    return exit
+  }
+  return null
+}

@@ -1,0 +1,85 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import {
+  type Assets,
+  type Carried,
+  type Drawable,
+  reportOf,
+  type Shown,
+  studyOf,
+} from '../../results/report/html/index.js'
+import type { ComparedFile } from '../../simulate/compare/index.js'
+import type { World } from './environment.js'
+import type { Refused } from './load.js'
+import { packageRoot } from './package-root.js'
+
+/** The bundles that `npm run build` made of room `studio`. */
+export async function assetsOf(withSimulator: boolean): Promise<Assets> {
+  const read = (name: string): Promise<string> => readFile(join(packageRoot(), 'dist', 'studio', name), 'utf8')
+  const entry = withSimulator ? 'main' : 'light'
+  const [style, script, licences] = await Promise.all(['style.css', `${entry}.js`, `${entry}-licences.txt`].map(read))
+  return { style, script, licences, simulator: withSimulator ? await read('worker.js') : null }
+}
+
+/** The scenario for the simulator in a page. A user's protocol is a Node module, which a page cannot load. */
+export function carriedOf(
+  { file, scenario, original }: ComparedFile,
+  light: boolean | undefined,
+  world: World,
+): Carried | undefined {
+  if (light) return undefined
+  if (scenario.services.some(({ redundancy }) => redundancy.kind === 'own')) {
+    world.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
+    return undefined
+  }
+  // An export of incidents may have columns that the readers of a report should not see.
+  if (original.tables.size > 0)
+    world.stderr.write('note: the page contains the CSV files with all columns; --light leaves them out\n')
+  return { file, text: original.text, files: [...original.tables].map(([path, text]) => ({ path, file: path, text })) }
+}
+
+interface PageOptions {
+  /** The scenario of each result, where it has one that can run again. */
+  readonly files?: readonly (ComparedFile | undefined)[]
+  readonly light?: boolean
+  readonly refused?: readonly Refused[]
+}
+
+/** Results as one HTML file. */
+export async function renderPage(
+  world: World,
+  results: readonly Drawable[],
+  { files = [], light, refused }: PageOptions = {},
+): Promise<string> {
+  const all: Shown[] = []
+  for (const [i, given] of results.entries()) {
+    const [result, file] = [await inOrder(given), files[i]]
+    const carried = file && carriedOf(file, light, world)
+    // After Ctrl-C no trial runs again. Trials of another version might run to other events.
+    if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy)
+      all.push({ result, carried })
+    else {
+      const { worstTimelines } = await import('../../simulate/study/index.js')
+      all.push({
+        result,
+        timelines: worstTimelines(file.scenario, result),
+        carried: carried && { ...carried, study: studyOf(result) },
+      })
+    }
+  }
+  return reportOf(all, await assetsOf(all.some(({ carried }) => carried !== undefined)), refused)
+}
+
+/**
+ * Orders the fields as `--format json` does, so that the data in a page has the same bytes.
+ *
+ * @throws ZodError if the result does not match its schema
+ */
+export async function inOrder(result: Drawable): Promise<Drawable> {
+  const { runResultSchema, solveResultSchema, faultTreeResultSchema, withLaterFields } = await import(
+    '../../results/index.js'
+  )
+  if (result.format === 'nines.run/1') return withLaterFields(runResultSchema, result)
+  if (result.format === 'nines.solve/1') return withLaterFields(solveResultSchema, result)
+  return result.format === 'nines.fault-tree/1' ? withLaterFields(faultTreeResultSchema, result) : result
+}

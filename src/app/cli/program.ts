@@ -1,0 +1,311 @@
+import { Argument, Command, CommanderError, Option } from 'commander'
+import type { ColorChoice } from './appearance.js'
+import { calcCommand } from './commands/calc.js'
+import { addCheck } from './commands/check-forms.js'
+import { addCompare, addMerge } from './commands/compare-forms.js'
+import type { Shell } from './commands/completion.js'
+import { addPages } from './commands/page-forms.js'
+import type { World } from './environment.js'
+import { limitIn, limitReached } from './failure.js'
+import { FORMATS, PROBLEM_FORMATS } from './formats.js'
+import { CliExit, EXIT } from './io.js'
+import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
+import { settleOutputs } from './output-options.js'
+import { fidelity, format, light, listed, output, resume, shard, TIME_ONLY, traffic, workers } from './study-options.js'
+
+/**
+ * Runs a command line and returns its exit code. Commands are loaded when they are called, so a calculation does not
+ * load the simulator.
+ */
+export async function main(args: readonly string[], world: World): Promise<number> {
+  if (args.length === 0) {
+    world.stderr.write(SHORT_HELP)
+    return EXIT.usage
+  }
+  let code: number = EXIT.ok
+  const program = commandLine(world, result => {
+    code = result
+  })
+  try {
+    await program.parseAsync([...args], { from: 'user' })
+    return code
+  } catch (error) {
+    if (error instanceof CliExit) return error.code
+    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage
+    const limit = limitIn(error)
+    if (limit !== null) return limitReached(world, limit).code
+    const modules: readonly string[] = program.opts().protocol
+    if (modules.length > 0) {
+      const { moduleError } = await import('./own-protocols.js')
+      const exit = moduleError(world, modules, error)
+      if (exit !== null) return exit.code
+    }
+    const { reportInternal } = await import('./internal-error.js')
+    return reportInternal(error, args, world)
+  }
+}
+
+const SHORT_HELP = `nines: will this cluster keep its promise?
+
+  nines calc 99.95%        the downtime that 99.95% allows
+  nines run web-shop       simulate a shop in three zones and check its promises
+  nines init --list        the scenarios that come with nines
+
+nines --help lists all commands.
+`
+
+const EXAMPLES = `Examples:
+  $ nines calc 99.95%                the downtime it allows a day, month, year
+  $ nines init shop.yaml             a commented scenario to start from
+  $ nines run shop.yaml              simulate it and check its promises
+  $ nines run shop.yaml --dry-run    forecast run time and precision
+  $ nines solve shop.yaml            solve it by formula, and list improvements
+  $ nines compare shop.yaml --vary nodes.db.count=3,5
+                                     which variant is better, and by how much
+  $ nines check store.yaml           search for faults that break its protocol
+  $ nines trace shop.yaml --trial 17 --outage worst
+                                     the timeline of one outage
+  $ nines studio shop.yaml           edit, run and watch it in a browser
+`
+
+const EXIT_CODES = `
+Exit codes: 0 all promises hold, 1 one is broken, 2 bad usage or scenario,
+3 inconclusive, 70 an internal error, 130 interrupted. Results go to
+standard output, everything else to standard error.`
+
+type Report = (code: number) => void
+
+function commandLine(world: World, report: Report): Command {
+  const program = new Command('nines')
+    .description('Simulates a cluster from a scenario file: its availability, and the causes of its downtime.')
+    .version(world.version)
+    .addOption(
+      new Option('--color <when>', 'colours in text output').choices(['auto', 'always', 'never']).default('auto'),
+    )
+    .option('--protocol <file>', 'a module with a protocol of your own; may be given several times', listed, [])
+    .addHelpText('before', EXAMPLES)
+    .addHelpText('after', EXIT_CODES)
+    .showHelpAfterError('(add --help for what is understood)')
+    .exitOverride()
+    .configureOutput({
+      writeOut: text => world.stdout.write(text),
+      writeErr: text => world.stderr.write(text),
+      getOutHelpWidth: () => 80,
+      getErrHelpWidth: () => 80,
+    })
+  const color = (): ColorChoice => program.opts().color
+  program.hook('preAction', async (_, command) => {
+    settleOutputs(command, world)
+    const modules: readonly string[] = program.opts().protocol
+    if (modules.length === 0) return
+    const { adoptProtocols } = await import('./own-protocols.js')
+    await adoptProtocols(world, modules, command.name() === 'check')
+  })
+  addRun(program, world, report, color)
+  addSolve(program, world, report, color)
+  addCompare(program, world, report)
+  addCheck(program, world, report)
+  addTrace(program, world, report, color)
+  program.addCommand(calcCommand(world, color))
+  addPages(program, world, report)
+  addMerge(program, world, report)
+  addScenarioCommands(program, world, report, color)
+  return program
+}
+
+type Color = () => ColorChoice
+
+function addRun(program: Command, world: World, report: Report, color: Color): void {
+  program
+    .command('run')
+    .summary('simulate scenarios and check their promises')
+    .description(
+      'Simulates each scenario and reports its availability, the causes of its downtime, and whether each promise holds.',
+    )
+    .argument('<file...>', 'scenario files, or names that `nines init --list` shows; - for standard input')
+    .option('--seed <text>', 'any text; the same seed gives the same result on every machine')
+    .option('--trials <n>', 'number of independent runs of the horizon', trialCount)
+    .option(
+      '--precision <share>',
+      'stop when the unavailability of every service in an expectation is known to this relative half-width, e.g. 5%',
+      precision,
+    )
+    .addOption(fidelity())
+    .addOption(traffic())
+    .option('--time-only', TIME_ONLY)
+    .addOption(shard())
+    .addOption(resume())
+    .addOption(workers())
+    .addOption(format(FORMATS))
+    .addOption(light())
+    .option('--service <id>', 'report only this service; the exit code still covers all promises')
+    .addOption(output())
+    .option(
+      '--trace <file>',
+      'write the records of the first trial to a file, one JSON object a line; --fidelity full adds every message',
+    )
+    .option('--dry-run', 'forecast events, outages, precision and run time, without running the study')
+    .option('-q, --quiet', 'print only the verdict with its figure, and no progress; in Markdown, ten lines')
+    .addHelpText(
+      'before',
+      `Examples:
+  $ nines run shop.yaml --precision 5%
+  $ nines run shop.yaml -o shop.html
+  $ nines run shop.yaml pair.yaml --format junit -o results.xml
+
+Variants and baselines: nines compare --help
+`,
+    )
+    .action(async (files: string[], options) => {
+      const { run } = await import('./commands/run.js')
+      report(await run(files, { ...options, color: color() }, world))
+    })
+}
+
+function addSolve(program: Command, world: World, report: Report, color: Color): void {
+  program
+    .command('solve')
+    .summary('solve scenarios by formula, with importances and improvements')
+    .description(
+      'Solves scenarios, and fault trees in Open-PSA files, by formula: availability, importance of each component, and improvements.',
+    )
+    .argument('<file...>', 'scenario files, or the Open-PSA files of one model; - for standard input')
+    .option('--cut-sets <n>', 'count the minimal cut sets, and list the n most probable ones', listLength)
+    .option('--max-order <n>', 'maximum number of events in a cut set', trialCount)
+    .option(
+      '--prime-implicants',
+      'fault trees with negations: list prime implicants, which also name events that must not happen',
+    )
+    .option('--top <gate>', 'fault trees: the gate to solve (default: every gate without a parent)', String)
+    .option('--trials <n>', 'fault trees: number of draws of uncertain probabilities', drawCount)
+    .option('--seed <text>', 'seed of those draws; any text')
+    .option('--mission-time <hours>', 'fault trees: mission time (default: 8760, a year)', hours)
+    .option('--independent', 'fault trees: leave out common causes')
+    .addOption(format(['text', 'json', 'markdown', 'html']))
+    .addOption(light())
+    .addOption(output())
+    .option('-q, --quiet', 'print only the verdict line of each scenario or top event')
+    .addHelpText(
+      'before',
+      `Examples:
+  $ nines solve shop.yaml                    exact, without simulation
+  $ nines solve shop.yaml --cut-sets 5       failures that take it down together
+  $ nines solve tree.xml --cut-sets 10       a fault tree in Open-PSA format
+  $ nines solve tree.xml data.xml --trials 10000 --seed 7
+`,
+    )
+    .action(async (files: string[], options) => {
+      const { solve } = await import('./commands/solve.js')
+      report(await solve(files, { ...options, color: color() }, world))
+    })
+}
+
+function addTrace(program: Command, world: World, report: Report, color: Color): void {
+  program
+    .command('trace')
+    .summary('print the timeline of one outage, or of an interval of time')
+    .description(
+      'Runs one trial again and prints the timeline of an outage: what failed, when it was detected, and what followed. With --from and --to, prints everything the members of a service did: every message, timer, role and write.',
+    )
+    .argument('<file>', 'scenario file')
+    .option(
+      '--trial <n>',
+      'number of the trial, as reports name it (default with --from and --to: 1; for a picture of an outage: the worst trial)',
+      trialCount,
+    )
+    .option('--outage <which>', 'worst (the default), or the number of the outage in the trial, from 1', outageChoice)
+    .option('--from <time>', 'start of the interval, from the start of measuring; -2s is in the warm-up', moment)
+    .option('--to <time>', 'end of the interval', moment)
+    .option('--service <id>', 'the service to trace, when there are several')
+    .option('--seed <text>', 'the seed of the study')
+    .addOption(fidelity())
+    .addOption(traffic())
+    .option('--time-only', TIME_ONLY)
+    .addOption(format(['text', 'json', 'html', 'svg', 'perfetto']))
+    .addOption(light())
+    .addOption(output())
+    .addHelpText(
+      'before',
+      `Examples:
+  $ nines trace shop.yaml --trial 17 --outage worst
+  $ nines trace store.yaml --from 10s --to 12s     messages between members
+  $ nines trace store.yaml -o outage.html
+`,
+    )
+    .action(async (file: string, options) => {
+      const { trace } = await import('./commands/trace.js')
+      report(await trace(file, { ...options, color: color() }, world))
+    })
+}
+
+function addScenarioCommands(program: Command, world: World, report: Report, color: Color): void {
+  program
+    .command('validate')
+    .summary('check scenarios and print all problems')
+    .description('Reads scenarios and prints every problem with its place, without running them.')
+    .argument('<file...>', 'scenario files; - for standard input')
+    .addOption(format(PROBLEM_FORMATS))
+    .action(async (files: string[], options) => {
+      const { validate } = await import('./commands/validate.js')
+      report(await validate(files, { ...options, color: color() }, world))
+    })
+  program
+    .command('print')
+    .summary('print a scenario with its defaults')
+    .description('Prints a scenario with every default filled in, and the origin of each value.')
+    .argument('<file>', 'scenario file; - for standard input')
+    .option('--resolved', 'include all defaults and extended scenarios (always on)', true)
+    .option('-o, --output <file>', 'write to a file instead of standard output')
+    .action(async (file: string, options) => {
+      const { print } = await import('./commands/print.js')
+      report(await print(file, { ...options, color: color() }, world))
+    })
+  program
+    .command('schema')
+    .summary('print the JSON Schema of scenarios, for editors')
+    .option('-o, --output <file>', 'write to a file instead of standard output')
+    .action(async options => {
+      const { schema } = await import('./commands/print.js')
+      report(await schema(options, world))
+    })
+  program
+    .command('explain')
+    .summary('explain the code of an error or warning')
+    .argument('[code]', 'such as S101 (default: list all codes)')
+    .action(async (code: string | undefined) => {
+      const { explain } = await import('./commands/explain.js')
+      report(explain(code, world))
+    })
+  program
+    .command('init')
+    .summary('write a commented scenario to start from')
+    .argument('[file]', 'file to write (default: shop.yaml); - for standard output')
+    .option('--list', 'list the scenarios that come with nines, with the question that each answers')
+    .option('--from <name>', 'copy a scenario that comes with nines, and the files that it refers to')
+    .option(
+      '--import <file>',
+      'start from a file of Kubernetes, Compose, HAProxy or nginx; repeat it for several; - for standard input',
+      (file: string, earlier: string[] = []) => [...earlier, file],
+    )
+    .option('--force', 'replace existing files')
+    .action(async (file: string | undefined, _options, command) => {
+      const { init } = await import('./commands/init.js')
+      report(await init(file, command.optsWithGlobals(), world))
+    })
+  program
+    .command('completion')
+    .summary('print a script that completes command lines in a shell')
+    .addArgument(new Argument('<shell>', 'the shell').choices(['bash', 'zsh', 'fish']))
+    .addHelpText(
+      'before',
+      `Set-up for each shell:
+  ~/.bashrc    eval "$(nines completion bash)"
+  ~/.zshrc     eval "$(nines completion zsh)"
+  fish         nines completion fish > ~/.config/fish/completions/nines.fish
+`,
+    )
+    .action(async (shell: Shell) => {
+      const { completion } = await import('./commands/completion.js')
+      report(await completion(shell, program, world))
+    })
+}

@@ -1,0 +1,87 @@
+import { type Part, partOptions } from '../../results/index.js'
+import { type Scenario, scenarioDigest } from '../../scenario/index.js'
+import { Batches, type TrialStore } from '../../simulate/study/index.js'
+import type { TrialSummary } from '../../simulate/tallies/index.js'
+import type { World } from './environment.js'
+import { executing } from './executing.js'
+import { limitReached, usageError } from './failure.js'
+import { EXIT } from './io.js'
+import type { Loaded } from './load.js'
+import { emit } from './output.js'
+import { MOST_STORED, sealed } from './stored-file.js'
+
+export interface Share {
+  readonly command: Part['study']['command']
+  readonly shard: Part['shard']
+  readonly files: readonly Loaded[]
+  /** The scenarios as they are simulated. */
+  readonly scenarios: readonly Scenario[]
+  readonly seed: string
+  readonly store: TrialStore | undefined
+}
+
+interface ShardOptions {
+  readonly trials: number
+  readonly format: string
+  readonly output?: string
+  readonly workers?: number
+  readonly quiet?: boolean
+}
+
+/** Runs a share of the trials, and writes them with all that `nines merge` needs to finish the study. */
+export async function writePart(share: Share, options: ShardOptions, world: World): Promise<number> {
+  if (options.format !== 'text' && options.format !== 'json')
+    throw usageError(world, 'a shard writes trials and no report', `give --format ${options.format} to \`nines merge\``)
+  const { command, shard, scenarios } = share
+  const done = await runShare(share, options, world)
+  if (done === null) {
+    world.stderr.write('interrupted; no part was written\n')
+    return EXIT.interrupted
+  }
+  const digests = scenarios.map(scenarioDigest)
+  const files = share.files.map(({ file, original }) => ({ file, text: original.text, tables: [...original.tables] }))
+  const study = { command, options: partOptions(options), files, digests }
+  const trials = done.flatMap((all, v) => all.map((trial): Part['trials'][number] => [digests[v], { ...trial }]))
+  await emit(
+    world,
+    sealed({ format: 'nines.part/1', version: world.version, shard, study, trials }),
+    options.output ?? null,
+  )
+  return EXIT.ok
+}
+
+/** The trials of each scenario in order; null after an interrupt. */
+function runShare(
+  { shard, scenarios, seed, store }: Share,
+  options: ShardOptions,
+  world: World,
+): Promise<TrialSummary[][] | null> {
+  const [before, until] = [shard.index - 1, shard.index].map(index => Math.floor((options.trials * index) / shard.of))
+  const done = scenarios.map((): TrialSummary[] => [])
+  let bytes = 0
+  return executing(world, options, async execution => {
+    const keep = (v: number, trials: readonly TrialSummary[]): void => {
+      for (const trial of trials) done[v][trial.trial - before - 1] = trial
+      bytes += JSON.stringify(trials).length
+      // The rest of the limit is for the scenario and its CSV files.
+      if (bytes > MOST_STORED / 2)
+        throw limitReached(world, {
+          message: `the trials of a part may take ${MOST_STORED / 2e6} MB`,
+          help: 'more shards',
+        })
+      execution.onProgress(() => `${done[v].length} of ${until - before} trials`)
+    }
+    const batches = new Batches(scenarios, { ...execution, seed, store })
+    try {
+      const reached = await batches.extend(
+        new Map(scenarios.map((_, v) => [v, before])),
+        until,
+        keep,
+        () => execution.stop.requested,
+      )
+      return reached < until ? null : done
+    } finally {
+      await batches.close()
+    }
+  })
+}

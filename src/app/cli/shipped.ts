@@ -1,0 +1,66 @@
+import { dirname, join } from 'node:path'
+import { escapeControls, reasonOf, suggest } from '../../base/diagnostics/index.js'
+import type { World } from './environment.js'
+
+/** A scenario that comes with the package. */
+export interface Shipped {
+  readonly name: string
+  readonly path: string
+  /** Whether it needs a protocol module that lies beside it. Such a scenario runs only from a copy. */
+  readonly ownProtocol: boolean
+}
+
+const SCENARIO = /\.ya?ml$/
+
+/** All shipped scenarios, by name. */
+export async function shippedScenarios(world: World): Promise<Shipped[]> {
+  const folders = [
+    { folder: join(world.home, 'scenarios'), ownProtocol: false },
+    { folder: join(world.home, 'scenarios', 'compare'), ownProtocol: false },
+    { folder: join(world.home, 'scenarios', 'check'), ownProtocol: false },
+    { folder: join(world.home, 'docs', 'own-protocol'), ownProtocol: true },
+  ]
+  const found = await Promise.all(
+    folders.map(async ({ folder, ownProtocol }) => {
+      const files = (await listed(world, folder)).filter(file => SCENARIO.test(file))
+      return files.map(file => ({ name: file.replace(SCENARIO, ''), path: join(folder, file), ownProtocol }))
+    }),
+  )
+  return found.flat().sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+/** What to use or suggest for a file that does not exist: a shipped scenario, or a hint, which may be empty. */
+export type InPlace = { readonly at: string } | { readonly help: string }
+
+/**
+ * What a missing file may stand for. Only a bare name leads to a shipped scenario. If adding an extension gives an
+ * existing file, that file was probably meant.
+ */
+export async function inPlaceOf(world: World, file: string): Promise<InPlace> {
+  const beside = (await listed(world, dirname(file))).filter(name => SCENARIO.test(name))
+  const own = beside.find(name => join(dirname(file), name.replace(SCENARIO, '')) === join(file))
+  if (own !== undefined) return { help: meant(join(dirname(file), own)) }
+  const shipped = await shippedScenarios(world)
+  const named = shipped.find(({ name }) => name === file)
+  if (named !== undefined && !named.ownProtocol) return { at: named.path }
+  if (named !== undefined) return { help: `it needs a protocol module: \`nines init --from ${file}\` writes both` }
+  const bare = (file.split(/[/\\]/).at(-1) as string).replace(SCENARIO, '')
+  if (shipped.some(({ name }) => name === bare)) return { help: `the scenario that comes with nines is \`${bare}\`` }
+  const near = suggest(join(file), [
+    ...beside.map(name => join(dirname(file), name)),
+    ...shipped.map(({ name }) => name),
+  ])
+  return { help: near === null ? '' : meant(near) }
+}
+
+/** Names of files may contain control characters. */
+const meant = (file: string): string => `did you mean ${escapeControls(file)}?`
+
+async function listed(world: World, folder: string): Promise<readonly string[]> {
+  try {
+    return await world.files.list(folder)
+  } catch (error) {
+    if (reasonOf(error) === null) throw error
+    return []
+  }
+}

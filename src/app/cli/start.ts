@@ -1,0 +1,36 @@
+import { EXIT } from './io.js'
+import { machine } from './machine.js'
+import { main } from './program.js'
+import { guardStreams } from './streams.js'
+
+/** Runs the command line of this process. */
+export async function start(): Promise<void> {
+  const { stdout, stderr, isOutputLost } = guardStreams()
+  let code: number | null = null
+  // A stream may fail after the command has returned, and a user's module may call `process.exit(0)` before.
+  process.on('exit', given => {
+    if (code === null && given === EXIT.ok) {
+      stderr.write('error: the process was ended before it had a result\n')
+      stderr.write('  = help: a module of --protocol must not call `process.exit`\n')
+      process.exitCode = EXIT.usage
+    } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) process.exitCode = EXIT.usage
+  })
+  const world = { ...machine(), stdout, stderr }
+  let hasModules = false
+  const module: typeof world.module = url => {
+    hasModules = true
+    return world.module(url)
+  }
+  code = await main(process.argv.slice(2), { ...world, module })
+  process.exitCode = code
+  if (hasModules) await leave(code)
+}
+
+/** Milliseconds after which timers, sockets and threads that a user's module left open no longer hold the process. */
+const LINGER = 500
+
+async function leave(code: number): Promise<void> {
+  for (const stream of [process.stdout, process.stderr]) await new Promise(resolve => stream.write('', resolve))
+  if (code === EXIT.usage) (await import('../../check/protocols/index.js')).exitIfStuck(code)
+  setTimeout(() => process.exit(), LINGER).unref()
+}

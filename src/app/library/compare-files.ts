@@ -1,0 +1,56 @@
+import { availableParallelism } from 'node:os'
+import { hasErrors, renderConcise } from '../../base/diagnostics/index.js'
+import type { CompareResult } from '../../results/index.js'
+import {
+  CannotCompare,
+  type ComparedFile,
+  type CompareRequest,
+  compare,
+  designOf,
+  Inquiry,
+} from '../../simulate/compare/index.js'
+import { checkOptions, flag, oneOf, type Rule, text, wholeFrom } from './check-options.js'
+import { loadFile } from './files/index.js'
+
+export interface CompareFilesOptions extends CompareRequest {
+  /** Number of threads; by default one for each processor. The result does not depend on it. */
+  readonly workers?: number
+}
+
+const texts: Rule = ['a list of texts', value => Array.isArray(value) && value.every(one => typeof one === 'string')]
+
+const rules = {
+  ...{ by: text, service: text, reference: text, matters: text, target: text, seed: text, vary: texts, expect: texts },
+  ...{ points: wholeFrom(2), trials: wholeFrom(2), maxTrials: wholeFrom(2), workers: wholeFrom(1) },
+  scale: oneOf('linear', 'log'),
+  fidelity: oneOf('leap', 'full'),
+  traffic: oneOf('full', 'sampled'),
+  timeOnly: flag,
+  simulate: flag,
+} satisfies Record<keyof CompareFilesOptions, Rule>
+
+/**
+ * Compares the variants of scenario files, like `nines compare --format json`.
+ *
+ * @throws TypeError for an unknown option or an invalid value
+ * @throws Error that names the problems of the files, or the reason why they cannot be compared
+ */
+export async function compareFiles(
+  paths: readonly string[],
+  options: CompareFilesOptions = {},
+): Promise<CompareResult> {
+  checkOptions(options, rules)
+  if (!Array.isArray(paths) || paths.length === 0) throw new TypeError('`paths` must be a list of files')
+  const files: ComparedFile[] = []
+  for (const file of paths) {
+    const { scenario, original, problems, sources } = await loadFile(file)
+    if (scenario === null || original === undefined) throw new CannotCompare(renderConcise(problems).trimEnd())
+    files.push({ file, scenario, original, problems, sources })
+  }
+  const inquiry = new Inquiry(files, options)
+  try {
+    return await compare(designOf(inquiry), { workers: options.workers ?? availableParallelism(), timelines: true })
+  } catch (error) {
+    throw hasErrors(inquiry.problems) ? new CannotCompare(renderConcise(inquiry.problems).trimEnd()) : error
+  }
+}

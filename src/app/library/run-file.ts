@@ -1,0 +1,71 @@
+import { availableParallelism } from 'node:os'
+import type { Problem } from '../../base/diagnostics/index.js'
+import type { RunResult } from '../../results/index.js'
+import type { LoadedScenario } from '../../scenario/index.js'
+import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/study/index.js'
+import { callback, checkOptions, flag, oneOf, type Rule, text, wholeFrom } from './check-options.js'
+import { loadFile } from './files/index.js'
+
+export interface RunFileOptions
+  extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'store' | 'text'> {
+  /** Number of threads; by default one for each processor. The result does not depend on it. */
+  readonly workers?: number
+  /** Ends the study after the running trials. The promise is then rejected with the signal's reason. */
+  readonly signal?: AbortSignal
+}
+
+export interface FileRun {
+  /** Null if `problems` contains errors. */
+  readonly result: RunResult | null
+  /** The downtime of each service in every trial. */
+  readonly downtimes: Downtimes
+  /** Errors and warnings about the scenario, in order of place. */
+  readonly problems: readonly Problem[]
+  /** The text of every file that was read. `renderText` needs it to print problems. */
+  readonly sources: LoadedScenario['sources']
+}
+
+const rules = {
+  seed: text,
+  trials: wholeFrom(1),
+  precision: ['a share from 0 to below 1, such as 0.05', share => typeof share === 'number' && share >= 0 && share < 1],
+  fidelity: oneOf('leap', 'full'),
+  traffic: oneOf('full', 'sampled'),
+  timeOnly: flag,
+  workers: wholeFrom(1),
+  onProgress: callback,
+  onTurn: callback,
+  signal: ['an AbortSignal', signal => typeof (signal as AbortSignal | null)?.throwIfAborted === 'function'],
+  stop: ['an object', stop => typeof stop === 'object' && stop !== null],
+} satisfies Record<keyof RunFileOptions, Rule>
+
+/**
+ * Reads a scenario file and runs its study.
+ *
+ * @throws TypeError for an unknown option or an invalid value
+ * @throws the error of the operating system when the file cannot be read, the reason of an aborted signal, and the
+ * errors of `runStudy`
+ */
+export async function runFile(path: string, options: RunFileOptions = {}): Promise<FileRun> {
+  checkOptions(options, rules)
+  const { signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
+  signal?.throwIfAborted()
+  const { scenario, problems, sources, original } = await loadFile(path)
+  if (scenario === null) return { result: null, downtimes: {}, problems, sources }
+  const abort = (): void => {
+    stop.requested = true
+  }
+  signal?.addEventListener('abort', abort)
+  try {
+    signal?.throwIfAborted()
+    let downtimes: Downtimes = {}
+    const onDowntimes = (all: Downtimes): void => {
+      downtimes = all
+    }
+    const result = await runStudy(scenario, { ...rest, stop, workers, file: path, text: original?.text, onDowntimes })
+    signal?.throwIfAborted()
+    return { result, downtimes, problems, sources }
+  } finally {
+    signal?.removeEventListener('abort', abort)
+  }
+}

@@ -1,0 +1,43 @@
+import { operand, plain, shellCommand } from '../../base/diagnostics/index.js'
+import type { SolveResult } from '../../results/index.js'
+import type { LoadedScenario } from '../../scenario/index.js'
+import { solveScenario } from '../../solve/model/index.js'
+import { checkOptions, type Rule, wholeFrom } from './check-options.js'
+
+export interface SolveOptions {
+  /** Number of most probable cut sets to list. Without it none are computed. */
+  readonly cutSets?: number
+  /** Maximum number of components in a listed cut set. */
+  readonly maxOrder?: number
+}
+
+const rules = { cutSets: wholeFrom(0), maxOrder: wholeFrom(1) } satisfies Record<keyof SolveOptions, Rule>
+
+/**
+ * Solves a scenario by formula: its promises, importances and possible improvements, like `nines solve`.
+ *
+ * @throws TypeError for an unknown option or an invalid value
+ * @throws Error if the scenario was loaded with errors
+ * @throws AnalysisLimitError if it is too large to solve exactly
+ */
+export function solve(loaded: LoadedScenario, options: SolveOptions = {}): SolveResult {
+  checkOptions(options, rules)
+  const { cutSets, maxOrder } = options
+  if (maxOrder !== undefined && cutSets === undefined) throw new TypeError('option `maxOrder` needs `cutSets`')
+  const { scenario, draft, tree, problems } = loaded
+  if (scenario === null || tree === null) {
+    const error = problems.find(({ severity }) => severity === 'error')
+    throw new Error(`the scenario has errors${error === undefined ? '' : `: ${plain(error.message)}`}`)
+  }
+  const file = tree.place.source.file
+  const flags = [
+    ...(cutSets === undefined ? [] : ['--cut-sets', `${cutSets}`]),
+    ...(cutSets === undefined || maxOrder === undefined ? [] : ['--max-order', `${maxOrder}`]),
+  ]
+  return solveScenario(scenario, {
+    file,
+    draft,
+    cutSets: cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null },
+    reproduce: shellCommand(['nines', 'solve', operand(file), ...flags]),
+  })
+}

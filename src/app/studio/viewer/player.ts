@@ -1,0 +1,100 @@
+import type { Stretch } from '../../../results/index.js'
+import { Axis, type Chapter, type Course } from '../../../results/report/timeline/index.js'
+
+/** At normal speed the cursor crosses the view in this many milliseconds, at any zoom. */
+const CROSSING = 12_000
+
+/** The state of a viewer: the view, the cursor and the selected event. It knows no browser. */
+export class Player {
+  axis: Axis
+  view: Stretch
+  cursor = 0
+  /** The last event that has happened, or -1. */
+  event = -1
+  playing = false
+
+  constructor(course: Course) {
+    this.axis = new Axis(course)
+    this.view = this.axis.focus
+    const { events, origin } = course.timeline
+    const first = events.findIndex(
+      ({ kind, at, lane }) => kind === 'broken' || (kind === 'down' && lane === 0 && at === origin),
+    )
+    if (first >= 0) this.select(first)
+    else this.scrub(this.view[0])
+  }
+
+  get span(): number {
+    return this.view[1] - this.view[0]
+  }
+
+  /** The view as times of the trial. */
+  get stretch(): Stretch {
+    return [this.axis.timeAt(this.view[0]), this.axis.timeAt(this.view[1])]
+  }
+
+  look(view: Stretch): void {
+    this.view = this.axis.fit(view)
+  }
+
+  /** Keeps the position `around` in its place: by default the cursor, if it is in view. */
+  zoom(factor: number, around: number = this.#sees(this.cursor) ? this.cursor : this.view[0] + this.span / 2): void {
+    const [from, to] = this.axis.fit([0, this.span / factor])
+    const start = around - ((around - this.view[0]) * (to - from)) / this.span
+    this.look([start, start + to - from])
+  }
+
+  pan(share: number): void {
+    this.look([this.view[0] + share * this.span, this.view[1] + share * this.span])
+  }
+
+  scrub(position: number): void {
+    this.cursor = Math.max(this.view[0], Math.min(this.view[1], position))
+    this.event = this.axis.eventAt(this.cursor)
+  }
+
+  select(event: number): void {
+    this.playing = false
+    this.event = Math.min(this.axis.course.events.length - 1, Math.max(0, event))
+    this.cursor = this.axis.of(this.event)
+    if (!this.#sees(this.cursor)) this.look([this.cursor - this.span / 3, this.cursor + (2 * this.span) / 3])
+  }
+
+  step(by: 1 | -1): void {
+    this.select(by < 0 && this.cursor > this.axis.of(this.event) ? this.event : this.event + by)
+  }
+
+  /** Zooms to a chapter. A single event is shown within the first view. */
+  open({ from, to }: Chapter): void {
+    const [a, b] = [this.axis.of(from), this.axis.of(to)]
+    const { focus } = this.axis
+    if (b > a) this.look([a - (b - a) / 10, b + (b - a) / 10])
+    else this.look([Math.min(focus[0], a - (focus[1] - a) / 20), focus[1]])
+    this.select(from)
+  }
+
+  useSteps(bySteps: boolean): void {
+    const [from, to] = this.stretch
+    this.axis = new Axis(this.axis.course, bySteps)
+    this.look(
+      this.axis.course.timeline.trial === 0 ? this.axis.whole : [this.axis.positionAt(from), this.axis.positionAt(to)],
+    )
+    this.cursor = this.axis.of(this.event)
+  }
+
+  toggle(): void {
+    this.playing = !this.playing
+    const isOver = this.axis.of(this.event + 1) >= this.view[1]
+    if (this.playing && (isOver || !this.#sees(this.cursor))) this.scrub(this.view[0])
+  }
+
+  /** Plays on, until the end of the view. */
+  advance(milliseconds: number): void {
+    this.scrub(this.cursor + (this.span * milliseconds) / CROSSING)
+    if (this.cursor >= this.view[1]) this.playing = false
+  }
+
+  #sees(position: number): boolean {
+    return this.view[0] <= position && position <= this.view[1]
+  }
+}

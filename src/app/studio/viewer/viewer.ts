@@ -1,0 +1,225 @@
+import type { Stretch, Timeline } from '../../../results/index.js'
+import {
+  Course,
+  causesOf,
+  chaptersOf,
+  cursorLayer,
+  duration,
+  explain,
+  Frame,
+  holdings,
+  html,
+  offsetText,
+  overviewPicture,
+  picture,
+  recordCommand,
+  sentenceOf,
+} from '../../../results/report/timeline/index.js'
+import { button, element, fill, part } from '../elements.js'
+import { onGestures } from './dragging.js'
+import { EventList } from './event-list.js'
+import { HINT, LAYOUT, membersPanel, whyPanel } from './panels.js'
+import { Player } from './player.js'
+
+/** A timeline that a reader can scrub. Input changes the player, and the next frame draws what has changed. */
+export class Viewer {
+  readonly host: HTMLElement
+  readonly original: Timeline
+  readonly #root = element(LAYOUT)
+  #player!: Player
+  #list!: EventList
+  #width = 0
+  #frame: Frame | null = null
+  #drawnEvent: number | null = null
+  #isRequested = false
+  #lastTime = 0
+
+  constructor(host: HTMLElement, timeline: Timeline) {
+    this.host = host
+    this.original = timeline
+    this.#part('legend').append(host.querySelector('.legend')!.cloneNode(true))
+    host.prepend(this.#root)
+    this.#load(timeline)
+    this.#listenToControls()
+    this.#listenToPictures()
+    new ResizeObserver(([{ contentRect }]) => {
+      this.#width = Math.floor(contentRect.width)
+      this.#request()
+    }).observe(this.#root)
+  }
+
+  /** Shows another recording of the same trial, with the same zero of time. */
+  show(timeline: Timeline): void {
+    const { origin, command } = this.original
+    this.#load({ ...timeline, origin, command })
+  }
+
+  allowRecording(record: (stretch: Stretch, status: HTMLElement) => void): void {
+    if (this.original.round === '' && this.#player.axis.course.arrows.length === 0) return
+    const status = element(html`<span role="status"></span>`)
+    this.#part('recording').append(
+      button('Record all messages of this view', () => record(this.#player.stretch, status)),
+      status,
+    )
+  }
+
+  #part(name: string): HTMLInputElement {
+    return part(this.#root, name)
+  }
+
+  #load(timeline: Timeline): void {
+    const course = new Course(timeline)
+    this.#player = new Player(course)
+    this.#list = new EventList(this.#root, course, event => this.#act(player => player.select(event)))
+    const chapters = chaptersOf(course).map(chapter => {
+      const chip = button(chapter.title, () => {
+        for (const other of chapters) other.setAttribute('aria-pressed', `${other === chip}`)
+        this.#part('narration').textContent = chapter.text || explain(course, chapter.from) || HINT
+        this.#act(player => player.open(chapter))
+      })
+      return chip
+    })
+    this.#part('chapters').replaceChildren(...chapters)
+    this.#part('narration').textContent = HINT
+    this.#part('holds').textContent = holdings(timeline)
+    this.#part('steps').checked = this.#player.axis.bySteps
+    this.#part('command').hidden = timeline.command === ''
+    if (timeline.command === '') this.#part('more').firstElementChild!.textContent = 'Keys'
+    this.#part('stage').setAttribute('aria-valuemax', `${course.events.length}`)
+    this.#part('stage').setAttribute('aria-valuenow', '0')
+    this.#drawnEvent = null
+    this.#request()
+  }
+
+  #listenToControls(): void {
+    const controls: Record<string, [keys: string[], act: (player: Player) => void]> = {
+      back: [['ArrowLeft'], player => player.step(-1)],
+      next: [['ArrowRight'], player => player.step(1)],
+      play: [[' '], player => player.toggle()],
+      in: [['+', '='], player => player.zoom(3)],
+      out: [['-'], player => player.zoom(1 / 3)],
+      all: [[], player => player.look(player.axis.whole)],
+      reset: [['0'], () => this.#load(this.original)],
+      steps: [[], player => player.useSteps(this.#part('steps').checked)],
+    }
+    for (const [name, [, act]] of Object.entries(controls)) this.#part(name).onclick = () => this.#act(act)
+    this.#part('stage').onkeydown = event => {
+      const pan = event.shiftKey && { ArrowLeft: -0.25, ArrowRight: 0.25 }[event.key]
+      const act = Object.values(controls).find(([keys]) => keys.includes(event.key))?.[1]
+      if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return
+      event.preventDefault()
+      this.#act(pan ? player => player.pan(pan) : act)
+    }
+    this.#root.onclick = ({ target }) => {
+      const link = (target as Element).closest<HTMLElement>('[data-event]')
+      if (link === null) return
+      // The link is about to be replaced, so its panel keeps the focus.
+      link.closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true })
+      this.#act(player => player.select(Number(link.dataset['event'])))
+    }
+  }
+
+  #listenToPictures(): void {
+    const stage = this.#part('stage')
+    const scrub = (x: number): void =>
+      this.#act(player => {
+        player.playing = false
+        player.scrub(this.#frame!.scale.invert(x))
+      })
+    onGestures(stage, {
+      drag: (_, x) => scrub(x),
+      click: (x, y) => {
+        const event = this.#frame!.eventNear(x, y)
+        if (event < 0) scrub(x)
+        else this.#act(player => player.select(event))
+      },
+    })
+    const wheel = (event: WheelEvent): void => {
+      const { ctrlKey, metaKey, deltaX, deltaY, clientX } = event
+      // The plain wheel keeps scrolling the page.
+      if (!ctrlKey && !metaKey && Math.abs(deltaX) <= Math.abs(deltaY)) return
+      event.preventDefault()
+      const around = this.#frame!.scale.invert(clientX - stage.getBoundingClientRect().left)
+      this.#act(player =>
+        ctrlKey || metaKey ? player.zoom(2 ** (-deltaY / 100), around) : player.pan(deltaX / this.#width),
+      )
+    }
+    stage.addEventListener('wheel', wheel, { passive: false })
+    for (const name of ['near', 'far'] as const) {
+      const strip = this.#part(name)
+      // The close strip follows the view, so a gesture keeps the scale that it began with.
+      let at: (x: number) => number
+      strip.addEventListener('pointerdown', () => {
+        at = this.#overview(name).scale.clamp(true).invert
+      })
+      onGestures(strip, {
+        drag: (a, b) => this.#act(player => player.look([at(Math.min(a, b)), at(Math.max(a, b))])),
+        click: x => this.#act(player => player.look([at(x) - player.span / 2, at(x) + player.span / 2])),
+      })
+    }
+  }
+
+  #overview(name: 'near' | 'far'): Frame {
+    const { axis, view, span } = this.#player
+    const { focus, whole } = axis
+    const near =
+      view[0] >= focus[0] - span / 100 && view[1] <= focus[1] + span / 100
+        ? focus
+        : axis.fit([view[0] - span, view[1] + span])
+    return new Frame(axis, name === 'far' ? whole : near, this.#width)
+  }
+
+  #act(act: (player: Player) => void): void {
+    if (!this.#player.playing) this.#lastTime = performance.now()
+    act(this.#player)
+    this.#request()
+  }
+
+  #request(): void {
+    if (this.#isRequested) return
+    this.#isRequested = true
+    requestAnimationFrame(() => {
+      this.#isRequested = false
+      if (this.#width > 0) this.#draw()
+    })
+  }
+
+  #draw(): void {
+    const player = this.#player
+    if (player.playing) {
+      const now = performance.now()
+      player.advance(Math.min(200, now - this.#lastTime) * Number(this.#part('speed').value))
+      this.#lastTime = now
+      this.#request()
+    }
+    const { axis, view, event, playing, stretch } = player
+    const { course } = axis
+    if (this.#frame?.view !== view || this.#frame.width !== this.#width) this.#frame = this.#drawView()
+    const cursor = playing && matchMedia('(prefers-reduced-motion)').matches ? axis.of(event) : player.cursor
+    fill(
+      this.#part('cursor'),
+      cursorLayer(this.#frame, cursor, playing || cursor !== axis.of(event) ? [] : causesOf(course, event), playing),
+    )
+    this.#part('play').textContent = playing ? 'Pause' : 'Play'
+    this.#part('clock').textContent =
+      `at ${offsetText(axis.timeAt(cursor) - course.timeline.origin)} · ${duration(stretch[1] - stretch[0])} in view`
+    if (this.#drawnEvent === event) return
+    this.#drawnEvent = event
+    this.#part('stage').setAttribute('aria-valuenow', `${event + 1}`)
+    this.#part('stage').setAttribute('aria-valuetext', event < 0 ? 'start' : sentenceOf(course, event))
+    fill(this.#part('why'), whyPanel(course, event))
+    fill(this.#part('members'), membersPanel(course, event))
+    this.#list.select(event)
+  }
+
+  #drawView(): Frame {
+    const { axis, view, stretch } = this.#player
+    const frame = new Frame(axis, view, this.#width)
+    fill(this.#part('picture'), picture(frame))
+    this.#part('near').hidden = axis.whole[1] - axis.whole[0] < 3 * (axis.focus[1] - axis.focus[0])
+    for (const name of ['near', 'far'] as const)
+      fill(this.#part(name).lastElementChild!, overviewPicture(this.#overview(name), view))
+    this.#part('command').textContent = recordCommand(axis.course.timeline, stretch)
+    return frame
+  }
+}

@@ -1,0 +1,86 @@
+import { hasErrors, operand, renderText, shellCommand } from '../../../base/diagnostics/index.js'
+import { type RunResult, runResultSchema, solveResultSchema } from '../../../results/index.js'
+import { articleOf, type Carried, studyOf } from '../../../results/report/html/index.js'
+import { availabilityInterval, counted } from '../../../results/report/index.js'
+import { type Setting, settingsOf } from '../../../scenario/variants/index.js'
+import { type CompareRequest, compare, designOf, Inquiry } from '../../../simulate/compare/index.js'
+import { runStudy, variationIn, worstTimelines } from '../../../simulate/study/index.js'
+import { solveScenario } from '../../../solve/model/index.js'
+import { lint, read } from './reading.js'
+import { record, replay } from './replay.js'
+import { helpAt } from './schema-help.js'
+
+type Progress = (describe: () => string) => void
+
+/** A study with the options of the page's report, if it has one. */
+function study(carried: Carried, progress: Progress, withText: boolean): Promise<RunResult> {
+  const { scenario, original, file } = read(carried)
+  const fixed = carried.study && {
+    ...variationIn(carried.study.options),
+    seed: carried.study.seed,
+    trials: carried.study.trials,
+    precision: 0,
+  }
+  return runStudy(scenario, {
+    ...{ ...fixed, file, workers: 1, text: withText ? original.text : undefined },
+    onProgress: made =>
+      progress(() => {
+        const u = made.unavailability
+        return `${made.done} of ${counted(made.asked, 'trial')}${u === null || u.value === 0 ? '' : `, so far ${availabilityInterval(u)}`}`
+      }),
+  })
+}
+
+/** What a page can ask of its worker. Results come back as markup. */
+export const jobs = {
+  lint,
+  help: helpAt,
+  record,
+  replay,
+  settings(carried: Carried): Setting[] {
+    const { original, tree } = read(carried)
+    return settingsOf(original, tree!)
+  },
+  async fingerprint(carried: Carried, progress: Progress): Promise<string> {
+    return (await study(carried, progress, false)).fingerprint
+  },
+  async run(carried: Carried, progress: Progress): Promise<string> {
+    const result = runResultSchema.parse(await study(carried, progress, true))
+    const timelines = worstTimelines(read(carried).scenario, result)
+    return articleOf({ result, timelines, carried: { ...carried, study: studyOf(result) } }, 0).text
+  },
+  solve(carried: Carried): string {
+    const { scenario, draft, file } = read(carried)
+    const reproduce = shellCommand(['nines', 'solve', operand(file)])
+    return articleOf(
+      { result: solveResultSchema.parse(solveScenario(scenario, { file, draft, cutSets: null, reproduce })) },
+      0,
+    ).text
+  },
+  async compare(
+    { carried, ...request }: CompareRequest & { readonly carried: Carried },
+    onProgress: Progress,
+  ): Promise<string> {
+    const inquiry = new Inquiry([read(carried)], request)
+    try {
+      return articleOf({ result: await compare(designOf(inquiry), { workers: 1, timelines: true, onProgress }) }, 0)
+        .text
+    } catch (error) {
+      throw hasErrors(inquiry.problems) ? new Error(renderText(inquiry.problems, inquiry)) : error
+    }
+  },
+}
+
+export type Jobs = typeof jobs
+
+export interface Question {
+  readonly id: number
+  readonly job: keyof Jobs
+  readonly input: unknown
+}
+
+export type Answer = { readonly id: number } & (
+  | { readonly progress: string }
+  | { readonly output: unknown }
+  | { readonly error: string }
+)

@@ -1,0 +1,67 @@
+import { scenarioJsonSchema } from '../../../scenario/index.js'
+
+/** The keywords that the schema of scenarios uses. */
+interface Schema {
+  readonly $ref?: string
+  readonly allOf?: readonly Schema[]
+  readonly anyOf?: readonly Schema[]
+  readonly oneOf?: readonly Schema[]
+  readonly items?: Schema
+  readonly properties?: Readonly<Record<string, Schema>>
+  readonly definitions?: Readonly<Record<string, Schema>>
+  readonly additionalProperties?: Schema | boolean
+  readonly type?: string | readonly string[]
+  readonly enum?: readonly unknown[]
+  readonly const?: unknown
+  readonly examples?: readonly unknown[]
+  readonly default?: unknown
+  readonly description?: string
+}
+
+export interface Help {
+  readonly description: string
+  readonly keys: readonly { readonly key: string; readonly description: string }[]
+  readonly values: readonly string[]
+}
+
+let root: Schema | undefined
+
+/** What the schema says about the value at a path of keys. Lists do not appear in the path. */
+export function helpAt(path: readonly string[]): Help {
+  root ??= scenarioJsonSchema() as Schema
+  const inside = (forms: readonly Schema[], key: string): Schema[] =>
+    formsOf(
+      forms.flatMap(({ properties = {}, additionalProperties: other }) =>
+        Object.hasOwn(properties, key) ? properties[key] : typeof other === 'object' ? other : [],
+      ),
+    )
+  const forms = path.reduce(inside, [root])
+  const keys = new Map(forms.flatMap(form => Object.entries(form.properties ?? {})))
+  const values = forms.flatMap(form => [
+    form.default,
+    form.const,
+    ...(form.enum ?? form.examples ?? []),
+    ...([form.type].flat().includes('boolean') ? [true, false] : []),
+  ])
+  return {
+    description: describe(forms),
+    keys: [...keys].map(([key, schema]) => ({ key, description: describe(formsOf([schema])) })),
+    values: [...new Set(values.filter(value => value !== undefined && typeof value !== 'object').map(String))],
+  }
+}
+
+/** Schemas with all their alternatives and items. */
+function formsOf(schemas: readonly Schema[]): Schema[] {
+  const all = new Set(schemas)
+  for (const { $ref, allOf = [], anyOf = [], oneOf = [], items } of all)
+    for (const inner of [root?.definitions?.[$ref?.split('/').at(-1) ?? ''], ...allOf, ...anyOf, ...oneOf, items])
+      if (inner !== undefined) all.add(inner)
+  return [...all]
+}
+
+function describe(forms: readonly Schema[]): string {
+  const { description = '', default: usual } = forms.find(form => form.description !== undefined) ?? {}
+  return usual === undefined
+    ? description
+    : `${description} (default: ${typeof usual === 'string' ? usual : JSON.stringify(usual)})`
+}

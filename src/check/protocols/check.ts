@@ -1,0 +1,93 @@
+import type { CheckedProperty, CheckResult } from '../../results/index.js'
+import { version } from '../../results/index.js'
+import type { Answer } from './answer.js'
+import { CheckError } from './check-error.js'
+import { type ExhaustiveOptions, exhausted } from './exhaustive/exhausted.js'
+import { builtInProperties } from './properties/choice.js'
+import { whyUnexercised } from './properties/exercise.js'
+import { sampled } from './sampling.js'
+import type { SearchOptions } from './search/search.js'
+import { type Case, counterexampleOf } from './story/counterexample.js'
+import { replayed } from './story/regression.js'
+import type { Work } from './work.js'
+
+export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
+  /** The name of the file, for the result. */
+  readonly file: string
+  readonly strategy?: SearchOptions['strategy'] | 'exhaustive'
+}
+
+export const DEFAULT_RUNS = 2000
+
+/**
+ * Checks the protocol of one service, or plays the schedule of its scenario.
+ *
+ * @throws CheckError
+ */
+export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
+  const { scenario } = of
+  const { schedule } = scenario
+  const { strategy = 'guided', seed = scenario.seed, runs = DEFAULT_RUNS, depth, file } = options
+  const search = { strategy: strategy === 'exhaustive' ? 'guided' : strategy, seed, runs, depth } as const
+  const answer = yield* schedule !== undefined
+    ? replayed(of, schedule, search)
+    : strategy === 'exhaustive'
+      ? exhausted(of, options)
+      : sampled(of, search)
+  const { subject, explored, finding, isComplete, notes } = answer
+  const counterexample = finding && counterexampleOf(finding)
+  const properties = propertiesOf(answer, [counterexample?.property, ...(counterexample?.story.at(-1)?.broken ?? [])])
+  const gap = finding === null && isComplete ? gapIn(properties, of, answer) : null
+  // A bound on the depth cuts a search short, as a limit does.
+  if (gap !== null && (explored.scope === undefined || explored.depth! < explored.scope.depth)) throw gap
+  const counts = Object.values(explored.faults)
+  const isFaultless = of.faults !== undefined && counts.length > 0 && counts.every(count => count === 0)
+  const doubts = [
+    ...(gap === null ? [] : [gap.message]),
+    ...(isFaultless ? ['none of the selected faults occurred in any run; select others too, or raise --runs'] : []),
+  ]
+  return {
+    format: 'nines.check/1',
+    version,
+    file,
+    name: scenario.name,
+    service: scenario.services[of.service].id,
+    protocol: subject.name,
+    mutant: of.mutant ?? null,
+    members: subject.names.length,
+    strategy: schedule === undefined ? strategy : 'replay',
+    seed,
+    verdict: finding !== null ? 'fail' : isComplete && doubts.length === 0 ? 'pass' : 'unknown',
+    properties,
+    explored,
+    counterexample,
+    notes: finding === null ? [...doubts, ...notes.filter(note => note !== false)] : [],
+  }
+}
+
+function propertiesOf({ subject, events }: Answer, broken: readonly (string | undefined)[]): CheckedProperty[] {
+  return [...new Set([...builtInProperties.keys(), ...subject.properties, ...subject.skipped.keys()])].map(name => {
+    const text = builtInProperties.get(name) ?? `an invariant of the ${subject.module === null ? 'preset' : 'module'}`
+    if (broken.includes(name)) return { name, outcome: 'broken', text }
+    if (!subject.properties.has(name)) return { name, outcome: 'skipped', text: subject.skipped.get(name)! }
+    const why = whyUnexercised(name, events, subject)
+    return why === null ? { name, outcome: 'holds', text } : { name, outcome: 'skipped', text: why, exercised: false }
+  })
+}
+
+/** Why runs without a failure do not answer the question that was asked; null if they do. */
+function gapIn(properties: readonly CheckedProperty[], of: Case, { subject, explored }: Answer): CheckError | null {
+  const { schedule } = of.scenario
+  const named = [...(of.properties ?? schedule?.properties ?? []), schedule?.breaks]
+  const idle = properties.find(({ name, exercised }) => exercised === false && named.includes(name))
+  const more = explored.scope === undefined ? '' : ', or widen --scope'
+  if (idle !== undefined)
+    return new CheckError(
+      `\`${idle.name}\` was never exercised: ${idle.text}`,
+      `docs/check.md says what each property needs; check all properties to find the cause${more}`,
+    )
+  if (explored.scope !== undefined && explored.steps === 0)
+    return new CheckError('no step is possible within the scope', 'widen --scope')
+  if (properties.some(({ outcome }) => outcome === 'holds')) return null
+  return new CheckError(`no property of ${subject.name} was exercised`, `export \`invariants\` from its module${more}`)
+}

@@ -1,0 +1,44 @@
+import { operand, shellCommand } from '../../base/diagnostics/index.js'
+import type { CheckResult } from '../../results/index.js'
+import type { CheckOptions } from './check.js'
+import type { Target } from './prepare.js'
+
+const option = (name: string, value: string | number | undefined): string[] =>
+  value === undefined ? [] : [`--${name}`, String(value)]
+
+/** The command that plays a story. `modules` are the files of users' protocols. */
+export function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, modules: readonly string[]): string {
+  return shellCommand([
+    'nines',
+    'check',
+    operand(file),
+    ...option('mutant', mutant),
+    ...modules.flatMap(module => option('protocol', module)),
+  ])
+}
+
+/** The command that repeats a search. It has the number of runs or states in place of a time limit. */
+export function searchCommand(
+  of: Target,
+  options: CheckOptions,
+  { runs, scope, states }: Pick<CheckResult['explored'], 'runs' | 'scope' | 'states'>,
+  modules: readonly string[],
+  endedEarly = false,
+): string {
+  const { services, seed } = of.scenario
+  const bounds = Object.entries({
+    ...options.scope,
+    ...(endedEarly && scope && states <= scope.states && { states: Math.max(1, states - 1) }),
+  })
+  const words = [
+    ...option('service', services.length > 1 ? services[of.service].id : undefined),
+    ...option('strategy', options.strategy),
+    ...option('depth', options.depth),
+    ...(options.strategy !== 'exhaustive' ? [...option('seed', options.seed ?? seed), ...option('runs', runs)] : []),
+    ...option('scope', bounds.map(bound => bound.join('=')).join() || undefined),
+    ...(options.symmetry === false ? ['--no-symmetry'] : []),
+    ...option('faults', of.faults?.join()),
+    ...option('properties', of.properties?.join()),
+  ]
+  return `${replayCommand(options.file, of, modules)} ${shellCommand(words)}`
+}

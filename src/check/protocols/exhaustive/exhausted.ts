@@ -1,0 +1,98 @@
+import type { Scope } from '../../../results/index.js'
+import type { Answer } from '../answer.js'
+import { CheckError } from '../check-error.js'
+import { guarded, guardedOnce } from '../host/guard.js'
+import { CONTRACT } from '../host/step.js'
+import { prepare } from '../prepare.js'
+import { sampled, shortening } from '../sampling.js'
+import type { Case } from '../story/counterexample.js'
+import type { FaultKind } from '../subject.js'
+import type { Work } from '../work.js'
+import { Explorer } from './explorer.js'
+
+export interface ExhaustiveOptions {
+  readonly scope?: Partial<Scope>
+  readonly symmetry?: boolean
+}
+
+/** Runs without faults that a user's store must pass first. */
+const TIMED_RUNS = 16
+
+/** A set of messages and timers without time include all of these. */
+const inherent: readonly FaultKind[] = ['loss', 'delay', 'duplicate', 'reorder', 'slow-disk', 'pause']
+const timeless = ['progress', 'one-at-a-time']
+
+/** Visits all states of a scope. */
+export function* exhausted(of: Case, { scope: given, symmetry = true }: ExhaustiveOptions): Work<Answer> {
+  const prepared = prepare(of)
+  const { protocol, budget, habits, faults } = prepared
+  const properties = new Set([...prepared.properties].filter(name => !timeless.includes(name)))
+  const refusal = [
+    protocol.opaque === true && 'copies states, but those of this protocol are opaque',
+    protocol.budget !== undefined &&
+      (budget.drift !== null || budget.pauses === false) &&
+      'has no time, but the safety of this protocol depends on clocks',
+    (properties.size === 0 || of.properties?.some(name => timeless.includes(name))) &&
+      `has no time, so it cannot check ${timeless.join(' or ')}`,
+  ].find(Boolean)
+  if (refusal) throw new CheckError(`exhaustive search ${refusal}`, 'use another --strategy')
+  // A store that answers nothing has no wrong state, and the default scope has no reads.
+  if (prepared.module !== null && habits.isStore) {
+    const timed = yield* sampled({ ...of, faults: ['none'] }, { strategy: 'random', seed: '', runs: TIMED_RUNS })
+    if (timed.finding !== null) return timed
+  }
+  const dropped = timeless.map(name => [name, 'exhaustive search has no time'] as const)
+  const subject = {
+    ...prepared,
+    properties,
+    skipped: new Map([...dropped, ...prepared.skipped]),
+    faults: new Set([...faults, ...inherent]),
+  }
+  const scope = {
+    crashes: 0,
+    writes: habits.isStore ? 1 : 0,
+    reads: of.properties?.includes('linearizable') ? 1 : 0,
+    terms: 2 * Math.max(1, habits.term),
+    depth: 1000,
+    states: 1_000_000,
+    ...given,
+  }
+  const explorer = guarded(() => new Explorer(subject, scope, symmetry))
+  const describe = (seconds: number): string =>
+    `${explorer.states} states, ${Math.round(explorer.states / (seconds || 1))} a second, depth ${explorer.depth}`
+  for (let begins = true; !explorer.isOver && (yield { describe, begins }).end === null; begins = false) {
+    guardedOnce(() => explorer.expand(256))
+    for (const state of explorer.atRisk.splice(0)) if (explorer.failure === null) guarded(() => explorer.recover(state))
+  }
+  const { failure, states, steps, depth, isComplete, cuts, events } = explorer
+  if (failure?.violation.property === CONTRACT && of.mutant === undefined)
+    throw new CheckError(failure.violation.message, failure.violation.help ?? '')
+  return {
+    subject,
+    explored: {
+      runs: 0,
+      steps,
+      states,
+      lastNew: 0,
+      faults: {},
+      scope,
+      depth,
+      symmetric: explorer.representatives?.interchangeable ?? 0,
+    },
+    finding:
+      failure &&
+      (yield* shortening(
+        { ...of, faults: undefined, properties: [...properties] },
+        subject,
+        guarded(() => explorer.story()),
+        failure.violation,
+      )),
+    events,
+    isComplete,
+    notes: [
+      !isComplete && `the search ended early; it is complete for the scope depth=${depth}`,
+      ...[...cuts].map(bound => `there are further states beyond ${bound}=${scope[bound]}`),
+      explorer.moves.drew && 'random draws were tried with one low and one high value',
+    ],
+  }
+}

@@ -1,0 +1,157 @@
+import type { Stored } from '../../../algorithms/protocols/index.js'
+import { type Law, quantile } from '../../../base/laws/index.js'
+import { CheckError } from '../check-error.js'
+import { audit } from '../host/audit.js'
+import { Host, type Judge } from '../host/host.js'
+import { type Machine, type Member, newMember } from '../host/member.js'
+import { type Envelope, type Observation, receiving, type Step, type Violation } from '../host/step.js'
+import { MemoryStorage, type Unsynced } from '../host/storage.js'
+import type { Subject } from '../subject.js'
+import { Catalogue } from './catalogue.js'
+
+/** A member as plain data, without any times. */
+export interface Local {
+  readonly self: number
+  readonly state: unknown
+  readonly stored: Stored
+  readonly unsynced: readonly Unsynced[]
+  /** The timers that are set, in order of name, each with whether it repeats. */
+  readonly timers: readonly (readonly [name: string, repeats: boolean])[]
+  readonly machine: Machine
+  readonly suspects: boolean[]
+}
+
+export type Letter = Pick<Envelope, 'from' | 'to' | 'message'>
+
+/** What one step does. It depends only on the member's own state, so it is computed once for all states of the group. */
+export interface Move {
+  readonly id: number
+  readonly step: Step
+  /** The member afterwards, and the messages that it sent, as numbers of the catalogues. */
+  readonly local: number
+  readonly sent: readonly number[]
+  readonly observations: readonly Observation[]
+  readonly violation: Violation | null
+}
+
+/** Each of the first draws of a step is tried with a low and a high value. */
+const BRANCHING_DRAWS = 3
+const QUANTILES = [0.01, 0.99]
+const anyLength: Law = { kind: 'constant', value: 1 }
+
+/** Steps single members. */
+export class Moves {
+  readonly locals = new Catalogue<Local>()
+  readonly letters = new Catalogue<Letter>()
+  readonly all: Move[] = []
+  /** By message. */
+  readonly receivers: number[] = []
+  /** Whether the protocol drew a random number. */
+  drew = false
+  readonly #subject: Subject
+  readonly #members: Member[] = []
+  readonly #known: Map<number | string, readonly Move[]>[] = []
+
+  constructor(subject: Subject) {
+    this.#subject = subject
+  }
+
+  /** A member for reading. */
+  member(local: number): Member {
+    return (this.#members[local] ??= this.#load(this.locals.values[local]))
+  }
+
+  onMessage(local: number, letter: number): readonly Move[] {
+    const known = this.#known[local]?.get(letter)
+    if (known !== undefined) return known
+    return this.on(local, letter, () =>
+      receiving({
+        ...this.letters.copyOf(letter),
+        at: 0,
+        origin: -1,
+        ordinal: 0,
+        deliveries: 0,
+        text: null,
+        shape: null,
+      }),
+    )
+  }
+
+  /** `key` identifies the step among those of this member. `request` is the id that a client's request gets. */
+  on(local: number, key: number | string, makeStep: () => Step, request = 0): readonly Move[] {
+    const known = (this.#known[local] ??= new Map())
+    if (known.has(key)) return known.get(key)!
+    const moves: Move[] = []
+    for (let choice = 0, choices = 1; choice < choices; choice++) {
+      const move = audit(this.#subject, subject => this.#compute(subject, local, makeStep(), choice, request))
+      choices = Math.max(choices, 1 << Math.min(BRANCHING_DRAWS, move.step.draws.length))
+      if (move.local === local && move.sent.length + move.observations.length === 0 && move.violation === null) continue
+      this.all.push(move)
+      moves.push(move)
+    }
+    known.set(key, moves)
+    return moves
+  }
+
+  /** The numbers of the messages that were sent in a host, in ascending order. */
+  sentIn(host: Host): number[] {
+    const { budget } = this.#subject
+    if (host.usesClock && budget.drift !== null) {
+      throw new CheckError('exhaustive search has no time, but the protocol reads its clock', 'use another --strategy')
+    }
+    const ids = host.envelopes.map(({ from, to, message }) => {
+      const id = this.letters.idOf({ from, to, message })
+      this.receivers[id] = to
+      return id
+    })
+    return [...new Set(ids)].sort((a, b) => a - b)
+  }
+
+  localIn(host: Host, self: number): number {
+    const { state, storage, timers, machine, suspects } = host.members[self]
+    const set = timers.filter(({ since }) => since >= 0).sort((a, b) => (a.name < b.name ? -1 : 1))
+    return this.locals.idOf({
+      self,
+      state,
+      stored: storage.stored(),
+      unsynced: storage.unsynced,
+      timers: set.map(({ name, repeats }) => [name, repeats]),
+      machine,
+      suspects,
+    })
+  }
+
+  #compute(subject: Subject, local: number, step: Step, choice: number, request: number): Move {
+    const observations: Observation[] = []
+    const judge: Judge = { violation: null, observe: one => observations.push(one), look() {} }
+    const draw = (law: Law): number => {
+      this.drew = true
+      return quantile(law, QUANTILES[(choice >> step.draws.length) & 1])
+    }
+    const host = new Host(subject, [], { draw }, judge)
+    Object.assign(host.members[step.member], this.#load(this.locals.copyOf(local)))
+    // The member may answer any earlier request, and their number is not part of its state.
+    host.requests = step.kind === 'write' || step.kind === 'read' ? request : Infinity
+    host.forgetsTimers = true
+    host.perform(step)
+    const { violation } = judge
+    const after =
+      violation === null ? { local: this.localIn(host, step.member), sent: this.sentIn(host) } : { local, sent: [] }
+    return { id: this.all.length, step, ...after, observations, violation }
+  }
+
+  #load({ state, stored, unsynced, timers, machine, suspects }: Local): Member {
+    const { protocol, config } = this.#subject
+    const storage = new MemoryStorage(stored)
+    storage.unsynced.push(...unsynced)
+    return {
+      ...newMember(0),
+      state,
+      status: state === null ? null : protocol.status(config, state),
+      storage,
+      machine,
+      suspects,
+      timers: timers.map(([name, repeats]) => ({ name, repeats, law: anyLength, since: 0, drawn: -1, version: 0 })),
+    }
+  }
+}

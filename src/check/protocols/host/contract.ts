@@ -1,0 +1,79 @@
+import type { Status, Write } from '../../../algorithms/protocols/index.js'
+import { type Law, mean } from '../../../base/laws/index.js'
+import { CheckError } from '../check-error.js'
+
+/** A value of a protocol in a message to its author. */
+export function shown(value: unknown): string {
+  if (typeof value === 'function') return 'a function'
+  if (typeof value !== 'object' && typeof value !== 'string') return String(value)
+  try {
+    const text = JSON.stringify(value)
+    return text.length > 60 ? `${text.slice(0, 59)}…` : text
+  } catch {
+    return 'an object that is not plain data'
+  }
+}
+
+export function requireLaw(call: string, law: Law): void {
+  let average = Number.NaN
+  try {
+    average = law.kind === 'constant' ? law.value : mean(law)
+  } catch {
+    // Reported below.
+  }
+  // A deadline that has just passed gives a negative length. Such a timer goes off at once.
+  if (Number.isFinite(average) || (average > 0 && law.kind !== 'constant')) return
+  throw new CheckError(
+    `\`${call}\` was given ${shown(law)} as a law`,
+    "give a law in microseconds, such as { kind: 'constant', value: 1000 }",
+  )
+}
+
+export function requireWrites(writes: readonly Write[]): void {
+  if (Array.isArray(writes) && writes.every(isWrite)) return
+  throw new CheckError(
+    `\`persist\` was given ${shown(writes)}`,
+    "give a token and a list such as [{ kind: 'put', key, value }]",
+  )
+}
+
+function isWrite(write: Write | null): boolean {
+  if (write?.kind === 'put') return typeof write.key === 'string'
+  if (write?.kind === 'append') return Number.isInteger(write.from) && Array.isArray(write.entries)
+  return write?.kind === 'drop' && Number.isInteger(write.before)
+}
+
+export function requireStatus(status: Status | undefined, members: number): Status {
+  const wrong = wrongField(status, members)
+  if (wrong === null) return status!
+  const [field, kind] = wrong
+  const found =
+    typeof status === 'object' && status !== null
+      ? `${shown(status[field])} as \`${field}\`, which must be ${kind}`
+      : shown(status)
+  throw new CheckError(
+    `\`status\` returned ${found}`,
+    'return { role, term, leader, serving, lastIndex, commitIndex, pending }',
+  )
+}
+
+function wrongField(status: Status | undefined, members: number): readonly [keyof Status, string] | null {
+  if (typeof status?.role !== 'string') return ['role', 'a text']
+  if (!Number.isFinite(status.term)) return ['term', 'a number']
+  if (typeof status.serving !== 'boolean') return ['serving', 'true or false']
+  if (!Number.isInteger(status.leader) || status.leader < -1 || status.leader >= members)
+    return ['leader', 'a member or -1']
+  if (status.quorum !== undefined && typeof status.quorum?.kind !== 'string')
+    return ['quorum', 'a value of nines/quorum']
+  if (!Number.isFinite(status.lastIndex)) return ['lastIndex', 'a number']
+  return Number.isFinite(status.commitIndex) ? null : ['commitIndex', 'a number']
+}
+
+/** What was thrown, with its place if that is in the user's module. */
+export function thrown(error: unknown, module: { readonly file: string; readonly url: string } | null): string {
+  // An error from another realm is not an instance of this realm's `Error`.
+  const { name, message, stack = '' } = (error ?? {}) as Partial<Error>
+  if (typeof message !== 'string') return shown(error)
+  const place = module === null || module.url === '' ? null : /^\d+:\d+/.exec(stack.split(`${module.url}:`, 2)[1] ?? '')
+  return `${name}: ${message.slice(0, 300)}${place === null ? '' : ` (${module!.file}:${place[0]})`}`
+}

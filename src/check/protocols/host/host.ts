@@ -1,0 +1,319 @@
+import type { Effects, Input, Plain, Reply, Status, Stored } from '../../../algorithms/protocols/index.js'
+import { membersOf } from '../../../algorithms/quorum/index.js'
+import type { Law } from '../../../base/laws/index.js'
+import { CheckError } from '../check-error.js'
+import type { Subject } from '../subject.js'
+import { requireStatus, shown, thrown } from './contract.js'
+import { effectsOf, type Surroundings } from './effects.js'
+import { activity, isTooSlow } from './guard.js'
+import { emptyMachine, type Member, newMember, type Timer, timerOf } from './member.js'
+import { CONTRACT, type Envelope, KEY, type Observation, type Step, type Violation } from './step.js'
+
+/** Decides when things happen. The host tells it what there is to decide. */
+export interface Scheduler {
+  draw(law: Law): number
+  sent?(envelope: Envelope): void
+  timerSet?(member: number, timer: Timer): void
+  persisted?(member: number): void
+  observed?(observation: Observation): void
+  /** `before` is the status of the member before the step. */
+  stepped?(step: Step, before: Status | null): void
+}
+
+/** Checks properties. */
+export interface Judge {
+  violation: Violation | null
+  observe(observation: Observation): void
+  /** Called after every step of member `moved`. */
+  look(members: readonly Member[], moved: number, now: number): void
+}
+
+/** A client that repeats its write until it is answered. */
+interface ClientSession {
+  /** The number that the protocol gave it; null until then, and after the protocol has closed it. */
+  client: number | null
+  sequence: number
+  value: number
+  answered: boolean
+}
+
+/** More effects in one step mean an endless loop, which would fill the memory before a time limit ends it. */
+const MOST_EFFECTS = 100_000
+
+/** Runs the members of a protocol step by step. It has no queue of events: every strategy and replay brings its own order. */
+export class Host implements Surroundings {
+  now = 0
+  subject: Subject
+  readonly drift: readonly number[]
+  readonly members: readonly Member[]
+  readonly steps: Step[] = []
+  readonly envelopes: Envelope[] = []
+  readonly sessions = new Map<number, ClientSession>()
+  /** The draws during the start. */
+  draws: readonly number[] = []
+  requests = 0
+  /** The highest value that a client asked to write. */
+  written = 0
+  readonly values = new Set<number>()
+  reconfigured = false
+  usesClock = false
+  forgetsTimers = false
+  scheduler: Scheduler
+  readonly judge: Judge
+  readonly #effects: readonly Effects<unknown>[]
+  readonly #inSession = new Map<number, Step>()
+  #effectCount = 0
+  #clockReads = 0
+
+  constructor(subject: Subject, drift: readonly number[], scheduler: Scheduler, judge: Judge) {
+    this.subject = subject
+    this.drift = drift
+    this.scheduler = scheduler
+    this.judge = judge
+    this.members = subject.names.map((_, m) => newMember(drift[m] ?? 0))
+    this.#effects = subject.names.map((_, m) => effectsOf(this, m))
+  }
+
+  start(): void {
+    for (const m of this.members.keys()) if (this.judge.violation === null) this.#boot(m)
+    for (const m of this.members.keys()) if (this.judge.violation === null) this.judge.look(this.members, m, 0)
+  }
+
+  /** Executes a step now. `obstacle` says whether that is possible. */
+  perform(step: Step): void {
+    const before = this.members[step.member].status
+    step.at = this.now
+    step.index = this.steps.length
+    this.steps.push(step)
+    this.#execute(step, step.member, this.members[step.member])
+    if (this.judge.violation?.property !== CONTRACT) this.judge.look(this.members, step.member, this.now)
+    this.scheduler.stepped?.(step, before)
+  }
+
+  /** The voters as a member knows them. */
+  votersAt(m: number): readonly number[] {
+    const quorum = this.members[m].status?.quorum
+    return quorum === undefined ? [...this.members.keys()] : membersOf(quorum)
+  }
+
+  describe(envelope: Envelope): string {
+    return (envelope.text ??= describe(this.subject, envelope.message))
+  }
+
+  #execute(step: Step, m: number, member: Member): void {
+    const { orders } = this.subject.traits
+    const { peer } = step
+    switch (step.kind) {
+      case 'receive':
+        step.envelope!.deliveries += 1
+        if (member.suspects[peer]) {
+          member.suspects[peer] = false
+          this.tell(m, { kind: 'trust', peer })
+        }
+        return this.tell(m, { kind: 'message', from: peer, message: step.envelope!.message })
+      case 'timer': {
+        const timer = timerOf(member, step.text)!
+        if (timer.repeats) this.arm(m, timer)
+        else timer.since = -1
+        return this.tell(m, { kind: 'timer', name: step.text })
+      }
+      case 'sync':
+        return this.tell(m, { kind: 'stored', token: member.storage.sync()! })
+      case 'crash':
+        for (const timer of member.timers) timer.since = -1
+        member.storage.crash()
+        member.state = member.status = null
+        member.paused = false
+        member.timers = []
+        member.machine = emptyMachine()
+        member.suspects = []
+        return
+      case 'restart':
+        return this.#boot(m)
+      case 'pause':
+      case 'resume':
+        member.paused = step.kind === 'pause'
+        member.resumed = this.now
+        return
+      case 'clock-step':
+        member.offset += step.value
+        return
+      case 'suspect':
+        member.suspects[peer] = true
+        return this.tell(m, { kind: 'suspect', peer })
+      case 'write':
+        return this.#write(step)
+      case 'read':
+        return this.tell(m, { kind: 'read', id: this.#ask(step, 'read'), query: KEY })
+      case 'open-session':
+        this.sessions.set(step.session, { client: null, sequence: 0, value: 0, answered: true })
+        return this.#order(step, this.subject.opensSession)
+      case 'snapshot':
+        return this.#order(step, orders.snapshot!)
+      case 'transfer':
+        return this.#order(step, orders.transfer!(peer))
+      case 'members':
+        this.reconfigured = true
+        return this.#order(step, orders.change!(step.members, this.votersAt(m)))
+    }
+  }
+
+  #boot(m: number): void {
+    const member = this.members[m]
+    member.started = member.resumed = this.now
+    member.suspects = this.members.map(() => false)
+    this.tell(m, { kind: 'start' })
+  }
+
+  #ask(step: Step, what: 'write' | 'read' | 'order'): number {
+    const id = this.requests++
+    if (step.session > 0) this.#inSession.set(id, step)
+    this.observe({ kind: 'asked', member: step.member, id, what, value: step.value })
+    return id
+  }
+
+  #order(step: Step, operation: Plain): void {
+    if (operation !== null) this.tell(step.member, { kind: 'operate', id: this.#ask(step, 'order'), operation })
+  }
+
+  #write(step: Step): void {
+    const { value } = step
+    this.values.add(value)
+    this.written = Math.max(this.written, value)
+    const [id, command] = [this.#ask(step, 'write'), { key: KEY, value }]
+    const session = this.sessions.get(step.session)
+    if (session === undefined) return this.tell(step.member, { kind: 'request', id, command })
+    if (session.value !== value) Object.assign(session, { value, sequence: session.sequence + 1, answered: false })
+    this.tell(step.member, {
+      kind: 'request',
+      id,
+      command,
+      session: { client: session.client!, sequence: session.sequence },
+    })
+  }
+
+  tell(m: number, first: Input<unknown>): void {
+    const { subject } = this
+    const { protocol, config } = subject
+    const member = this.members[m]
+    let input = first
+    this.#clockReads = 0
+    this.#effectCount = 0
+    try {
+      for (;;) {
+        activity.begin(subject.names, m, input)
+        if (input.kind === 'start') {
+          activity.calls(': `init`')
+          member.state = protocol.init(config, m, storedOf(subject, member))
+          activity.calls()
+        }
+        protocol.step(config, member.state, input, this.#effects[m])
+        if (this.#clockReads-- === 0) break
+        input = { kind: 'clock', reading: Math.round(this.now * member.rate) + member.offset }
+      }
+      activity.calls(': `status`')
+      member.status = requireStatus(protocol.status(config, member.state), this.members.length)
+    } catch (error) {
+      if (isTooSlow(error)) throw error
+      const known = error instanceof CheckError
+      const what = known ? error.message : `the protocol threw ${thrown(error, subject.module)}`
+      const help = known ? error.help : 'any input can arrive in any state: handle it or ignore it'
+      this.judge.violation ??= { property: CONTRACT, message: `${activity.place()}: ${what}`, help }
+    }
+  }
+
+  #count(): void {
+    if (++this.#effectCount <= MOST_EFFECTS) return
+    throw new CheckError(
+      'the step does not end: it has more than 100,000 effects',
+      'look for a loop whose condition never changes',
+    )
+  }
+
+  send(from: number, to: number, message: unknown): void {
+    this.#count()
+    const envelope = {
+      from,
+      to,
+      message,
+      at: this.now,
+      origin: this.steps.length - 1,
+      ordinal: this.#effectCount,
+      deliveries: 0,
+      text: null,
+      shape: null,
+    }
+    this.envelopes.push(envelope)
+    this.scheduler.sent?.(envelope)
+  }
+
+  arm(member: number, timer: Timer): void {
+    this.#count()
+    timer.since = this.now
+    timer.version += 1
+    this.scheduler.timerSet?.(member, timer)
+  }
+
+  persisted(member: number): void {
+    this.#count()
+    this.scheduler.persisted?.(member)
+  }
+
+  observe(observation: Observation): void {
+    this.#count()
+    if (observation.kind === 'replied') this.#replied(observation.id, observation.reply as Reply | null)
+    this.judge.observe(observation)
+    this.scheduler.observed?.(observation)
+  }
+
+  #replied(id: number, reply: Reply | null): void {
+    if (!(Number.isInteger(id) && id >= 0 && id < this.requests)) {
+      throw new CheckError(
+        `\`reply\` was given ${shown(id)} as the request`,
+        'give it the `id` of the input that it answers',
+      )
+    }
+    const step = this.#inSession.get(id)
+    const session = step && this.sessions.get(step.session)
+    if (step === undefined || session?.value !== step.value) return
+    if (reply?.kind === 'refused') session.client = null
+    if (reply?.kind !== 'done') return
+    session.answered = true
+    if (step.kind === 'open-session' && typeof reply.result === 'number') session.client = reply.result
+  }
+
+  draw(law: Law): number {
+    this.#count()
+    const value = this.scheduler.draw(law)
+    const holder = this.steps.at(-1) ?? this
+    if (holder.draws.length === 0) holder.draws = [value]
+    else (holder.draws as number[]).push(value)
+    return value
+  }
+
+  readsClock(wall: boolean): void {
+    this.usesClock = true
+    if (!wall) return
+    this.#count()
+    this.#clockReads += 1
+  }
+}
+
+/** A user's protocol gets a copy. If it changed the values on its disk, they would survive a crash without a write. */
+function storedOf({ module }: Subject, { storage }: Member): Stored {
+  return module === null ? storage.stored() : JSON.parse(JSON.stringify(storage.stored()))
+}
+
+function describe({ protocol, module }: Subject, message: unknown): string {
+  const help = 'return one short line for every message'
+  let text: unknown
+  try {
+    activity.calls(': `describe`')
+    text = protocol.describe(message)
+  } catch (error) {
+    throw new CheckError(`\`describe\` threw ${thrown(error, module)} for the message ${shown(message)}`, help)
+  }
+  if (typeof text !== 'string')
+    throw new CheckError(`\`describe\` returned ${shown(text)} for the message ${shown(message)}`, help)
+  return text.slice(0, 200).trim() || 'message'
+}

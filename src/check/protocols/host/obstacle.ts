@@ -1,0 +1,61 @@
+import { printDuration } from '../../../base/units/index.js'
+import type { Subject } from '../subject.js'
+import type { Host } from './host.js'
+import { earliest, type Member, timerOf } from './member.js'
+import type { Step } from './step.js'
+
+/** Whether the budget allows a crash of member `m`. Without a disk, members that still recover count as down. */
+export function mayCrash({ budget }: Subject, members: readonly Member[], m: number): boolean {
+  if (budget.keeps !== 'nothing') return true
+  return (
+    members.filter(({ status }, other) => other === m || status === null || status.recovering).length <= budget.down
+  )
+}
+
+/** Why a step cannot happen at time `at`; null if it can. The text follows the name of the member. */
+export function obstacle(host: Host, step: Step, at: number): string | null {
+  const { subject, members } = host
+  const member = members[step.member]
+  const { kind } = step
+  if (kind === 'restart') return member.status === null ? null : 'is not down'
+  if (member.status === null) return 'is down'
+  if (kind === 'crash')
+    return mayCrash(subject, members, step.member) ? null : 'cannot crash within the budget of the protocol'
+  if (kind === 'resume') return member.paused ? null : 'is not paused'
+  if (member.paused) return 'is paused'
+  switch (kind) {
+    case 'timer': {
+      const timer = timerOf(member, step.text)
+      if (timer === undefined || timer.since < 0) return `has not set the timer \`${step.text}\``
+      const due = earliest(member, timer)
+      return at >= due ? null : `has set the timer \`${step.text}\` for ${printDuration(due)} or later`
+    }
+    case 'sync':
+      return member.storage.unsynced.length > 0 ? null : 'has nothing to sync'
+    case 'pause':
+      return subject.budget.pauses === false ? 'cannot pause within the budget of the protocol' : null
+    case 'suspect':
+      if (subject.silence === 0) return 'has no failure detector'
+      return step.peer === step.member || member.suspects[step.peer] ? 'cannot begin to suspect this member' : null
+    case 'write':
+      return writeObstacle(host, step)
+    case 'open-session':
+      return subject.opensSession === null || host.sessions.has(step.session) ? 'cannot open this session' : null
+    case 'snapshot':
+    case 'transfer':
+    case 'members':
+      return subject.traits.orders[kind === 'members' ? 'change' : kind] === undefined
+        ? 'does not support this order'
+        : null
+    default:
+      return null
+  }
+}
+
+function writeObstacle({ sessions, values }: Host, step: Step): string | null {
+  const session = sessions.get(step.session)
+  if (step.session > 0 && (session?.client ?? null) === null) return 'gets a write in a session that is not open'
+  if (session?.value === step.value) return null
+  if (session?.answered === false) return 'gets a new write in a session whose last write has no answer'
+  return values.has(step.value) ? 'gets a value that was written before' : null
+}

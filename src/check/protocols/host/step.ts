@@ -1,0 +1,95 @@
+import type { Plain, Reply } from '../../../algorithms/protocols/index.js'
+import type { ScheduleStep, StepKind } from '../../../scenario/index.js'
+
+/** A message that was sent. */
+export interface Envelope {
+  readonly from: number
+  readonly to: number
+  readonly message: unknown
+  readonly at: number
+  /** Index of the step that sent it; -1 for the start. */
+  readonly origin: number
+  /** Tells apart the messages of that step. */
+  readonly ordinal: number
+  deliveries: number
+  /** Its description, and the same without numbers. Both are made when first needed. */
+  text: string | null
+  shape: string | null
+}
+
+/** A step as it is executed. All steps have the same fields, which keeps the host's code monomorphic. */
+export interface Step {
+  at: number
+  /** Its index in the run that executed it. */
+  index: number
+  readonly kind: StepKind
+  readonly member: number
+  peer: number
+  text: string
+  value: number
+  session: number
+  members: readonly number[]
+  draws: readonly number[]
+  envelope: Envelope | null
+}
+
+const none: readonly number[] = []
+
+/** The index of a step that was not executed yet. */
+const NEW = -2
+
+export function stepOf(kind: StepKind, member: number, details: Partial<ScheduleStep> = {}): Step {
+  const { at = 0, peer = -1, text = '', value = 0, session = 0, members = none } = details
+  return { at, index: NEW, kind, member, peer, text, value, session, members, draws: none, envelope: null }
+}
+
+export function receiving(envelope: Envelope): Step {
+  const { to: member, from: peer } = envelope
+  return {
+    at: 0,
+    index: NEW,
+    kind: 'receive',
+    member,
+    peer,
+    text: '',
+    value: 0,
+    session: 0,
+    members: none,
+    draws: none,
+    envelope,
+  }
+}
+
+/** What properties are computed from, apart from the status of members. */
+export type Observation = { readonly member: number } & (
+  | { readonly kind: 'asked'; readonly id: number; readonly what: 'write' | 'read' | 'order'; readonly value: number }
+  | { readonly kind: 'replied'; readonly id: number; readonly reply: Plain }
+  /** `command` is a client's value, 0 for a no-op, or the text of anything else. `count` and `after` are of the machine before. */
+  | {
+      readonly kind: 'applied'
+      readonly index: number
+      readonly command: number | string
+      readonly count: number
+      readonly after: number
+    }
+)
+
+export interface Violation {
+  readonly property: string
+  readonly message: string
+  readonly help?: string
+}
+
+/** The property that a protocol breaks when it throws or misuses its host. It is always checked. */
+export const CONTRACT = 'contract'
+
+const NO_FUNCTION = 'the binding has no function'
+
+/** The answer of an adapter to a kind of request that its binding does not take. */
+export const unsupported = (name: string): Reply => ({ kind: 'refused', why: `${NO_FUNCTION} \`${name}\`` })
+
+export const isUnsupported = (reply: Reply | null): boolean =>
+  reply?.kind === 'refused' && String(reply.why).startsWith(NO_FUNCTION)
+
+/** The key that clients write and read. */
+export const KEY = 'x'

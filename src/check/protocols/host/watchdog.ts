@@ -1,0 +1,132 @@
+import { Worker } from 'node:worker_threads'
+import { escapeControls } from '../../../base/diagnostics/index.js'
+
+// Nothing can interrupt a thread that waits in a system call, and `process.exit` would wait for it. So each thread
+// writes what it calls to shared memory, and a further thread ends the process when a call does not return.
+
+/** The words of a board: a count of calls, the milliseconds that one may take (0 for any), and offsets of texts. */
+const BEAT = 0
+const LIMIT = 1
+const TEXTS = 2
+const PARTS = 4
+const HEAD = 4 * (TEXTS + PARTS)
+const BOARD_BYTES = 16_384
+const MOST_TEXT = 200
+
+/** Milliseconds between two looks. The watchdog counts its looks, so the time of a suspended process does not count. */
+const PERIOD = 250
+
+const HELP = 'look for a call that waits, such as a read from a pipe or a socket, or for another process'
+
+/** Plain text, so that it needs no file in a bundle. Only WASI lets a thread end its process with an exit code. */
+const SOURCE = `
+const { parentPort } = require('node:worker_threads')
+const watched = new Map()
+function end(code) {
+  try {
+    const wasi = new (require('node:wasi').WASI)({ version: 'preview1', returnOnExit: false })
+    wasi.initialize({ exports: { memory: new WebAssembly.Memory({ initial: 0 }) } })
+    wasi.wasiImport.proc_exit(code)
+  } finally {
+    process.kill(process.pid, 'SIGKILL')
+  }
+}
+function look(board) {
+  const { memory, words } = board
+  const beat = Atomics.load(words, ${BEAT})
+  const limit = Atomics.load(words, ${LIMIT})
+  board.waited = limit > 0 && beat === board.beat ? board.waited + ${PERIOD} : 0
+  board.beat = beat
+  if (board.waited <= limit) return
+  const bytes = Buffer.from(memory)
+  const place = [...words.slice(${TEXTS})].map(at => bytes.toString('utf8', at, bytes.indexOf(0, at))).join('')
+  try {
+    const erase = require('node:tty').isatty(2) ? '\\r\\u001b[K' : ''
+    require('node:fs').writeSync(2, erase + 'error: ' + place + ' does not return\\n  = help: ${HELP}\\n')
+  } finally {
+    end(2)
+  }
+}
+parentPort.on('message', ({ name, boards, code }) => {
+  if (code !== undefined) end(code)
+  watched.set(name, boards.map(memory => ({ memory, words: new Int32Array(memory, 0, ${TEXTS + PARTS}), waited: 0 })))
+})
+setInterval(() => [...watched.values()].flat().forEach(look), ${PERIOD})
+`
+
+export const newBoard = (): SharedArrayBuffer => new SharedArrayBuffer(BOARD_BYTES)
+
+/** What one thread tells the watchdog. */
+export class Board {
+  readonly #words: Int32Array
+  readonly #bytes: Buffer
+  readonly #offsets = new Map<string, number>()
+  #used = HEAD
+
+  constructor(memory: SharedArrayBuffer) {
+    this.#words = new Int32Array(memory, 0, TEXTS + PARTS)
+    this.#bytes = Buffer.from(memory)
+  }
+
+  get limit(): number {
+    return this.#words[LIMIT]
+  }
+
+  set limit(milliseconds: number) {
+    Atomics.add(this.#words, BEAT, 1)
+    Atomics.store(this.#words, LIMIT, milliseconds)
+  }
+
+  /** A call begins. The parts of its place stay apart, because joining them would take as long as a step. */
+  begin(member: string, relation: string, input: string): void {
+    if (this.#used > BOARD_BYTES - 4096) {
+      this.#offsets.clear()
+      this.#used = HEAD
+    }
+    const words = this.#words
+    words[BEAT] += 1
+    words[TEXTS] = this.#offsetOf(member)
+    words[TEXTS + 1] = this.#offsetOf(relation)
+    words[TEXTS + 2] = this.#offsetOf(input)
+  }
+
+  calls(what: string): void {
+    this.#words[TEXTS + 3] = this.#offsetOf(what)
+  }
+
+  #offsetOf(text: string): number {
+    let offset = this.#offsets.get(text)
+    if (offset !== undefined) return offset
+    offset = this.#used
+    this.#used += this.#bytes.write(escapeControls(text), offset, MOST_TEXT)
+    this.#bytes[this.#used++] = 0
+    this.#offsets.set(text, offset)
+    return offset
+  }
+}
+
+/** The thread that watches boards. It does not keep the process alive. */
+export class Watchdog {
+  readonly #thread = new Worker(SOURCE, { eval: true, execArgv: [], env: {} })
+
+  constructor() {
+    this.#thread.on('error', () => {}).unref()
+  }
+
+  /** Replaces the boards of this name. */
+  watch(name: string, boards: readonly SharedArrayBuffer[]): void {
+    this.#thread.postMessage({ name, boards })
+  }
+
+  /** Whether the process waits for the watchdog. It must while it awaits what may never happen. */
+  set isAwaited(waits: boolean) {
+    if (waits) this.#thread.ref()
+    else this.#thread.unref()
+  }
+
+  /** Ends the process, also if some of its threads wait in a system call. */
+  exit(code: number): void {
+    this.#thread.postMessage({ code })
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10 * PERIOD)
+  }
+}

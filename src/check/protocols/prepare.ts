@@ -1,0 +1,168 @@
+import { detectorFor } from '../../algorithms/detectors/index.js'
+import {
+  type FaultBudget,
+  ownProtocol,
+  protocolFor,
+  traitsFor,
+  wrongForChecking,
+} from '../../algorithms/protocols/index.js'
+import { quantile } from '../../base/laws/index.js'
+import { SECOND } from '../../base/units/index.js'
+import type { Scenario, Service } from '../../scenario/index.js'
+import { CheckError } from './check-error.js'
+import { shown } from './host/contract.js'
+import { guarded, watchThisThread } from './host/guard.js'
+import { mutantNamed } from './mutants.js'
+import { chooseProperties } from './properties/choice.js'
+import { type FaultKind, faultKinds, plainSubject, type Subject } from './subject.js'
+import { auditedSurvey, habitsOf } from './survey.js'
+
+/** What to check, as plain data that worker threads receive. */
+export interface Target {
+  readonly scenario: Scenario
+  readonly service: number
+  /** By default all within the protocol's budget, and all that apply to it. */
+  readonly faults?: readonly string[]
+  readonly properties?: readonly string[]
+  /** A property that is checked in addition. */
+  readonly also?: string
+  readonly mutant?: string
+}
+
+export interface Prepared extends Subject {
+  /** Of the protocol, also if a mutant replaces it. */
+  readonly name: string
+  /** Properties and faults that are left out, with the reason. */
+  readonly skipped: ReadonlyMap<string, string>
+  readonly spared: ReadonlyMap<FaultKind, string>
+}
+
+/** @throws CheckError for unknown names, and for a protocol that breaks the contract without any fault */
+export function prepare(target: Target): Prepared {
+  const service = target.scenario.services[target.service]
+  if (service.redundancy.kind === 'own') watchThisThread()
+  return guarded(() => {
+    let subject = bare(target.scenario, service)
+    const seen = [...auditedSurvey(subject, true).waits]
+    subject = timed(subject, seen)
+    const { redundancy } = service
+    const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name) : undefined
+    // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
+    for (let round = 1, isLast = false; !isLast; round++) {
+      const before = subject
+      const found = auditedSurvey(before, false)
+      seen.push(...found.waits)
+      subject = timed(before, seen)
+      isLast = round === 3 || (subject.tick === before.tick && subject.patience === before.patience)
+      const habits = isLast ? habitsOf(before, found, own?.traits?.keepsLog) : { ...before.habits, pace: found.pace }
+      subject = { ...subject, habits }
+    }
+    const invariants = subject.traits.invariants?.(subject.config) ?? Object.entries(own?.invariants ?? {})
+    const exclusive = target.scenario.expectations.some(
+      ({ metric, subject }) => metric === 'two-at-once' && subject === service.id,
+    )
+    const protocol = target.mutant === undefined ? subject.protocol : mutantNamed(service, target.mutant).protocol
+    return {
+      ...subject,
+      name: subject.protocol.name,
+      protocol,
+      ...chooseProperties({ ...subject, invariants }, target, exclusive),
+      ...chooseFaults(subject, target.faults),
+    }
+  })
+}
+
+function bare(scenario: Scenario, { id, redundancy, members }: Service): Subject {
+  const protocol = protocolFor(redundancy)
+  if (protocol === null || !('config' in redundancy)) {
+    throw new CheckError(`service \`${id}\` has no protocol to check`, 'give it a `protocol`, such as `protocol: raft`')
+  }
+  const { config } = redundancy
+  const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name)! : null
+  const wrong = own && wrongForChecking(own)
+  if (wrong) throw new CheckError(`${own.file}: ${wrong}`, 'docs/check.md describes these exports')
+  const traits = traitsFor(redundancy)!
+  // A user's protocol gets only the orders that it declares. A group with witnesses cannot change its members.
+  const orders =
+    own !== null
+      ? (own.traits?.orders ?? {})
+      : 'witnesses' in config
+        ? { ...traits.orders, change: undefined }
+        : traits.orders
+  const drift = Math.max(...members.map(node => scenario.nodes[node].clock.drift))
+  const monitor = 'monitor' in redundancy ? redundancy.monitor : null
+  return {
+    ...plainSubject(
+      protocol,
+      config,
+      { ...traits, orders },
+      members.map(node => scenario.nodes[node].id),
+    ),
+    budget: protocol.budget === undefined ? { down: 0, keeps: 'disk', drift } : valid(protocol.budget(config)),
+    silence: monitor === null ? 0 : detectorFor(monitor.detector).silence(monitor.detector, monitor.heartbeat),
+    module: own,
+  }
+}
+
+function valid(budget: FaultBudget | undefined): FaultBudget {
+  const { down = -1, keeps, drift } = budget ?? {}
+  if (
+    down >= 0 &&
+    (keeps === 'disk' || keeps === 'nothing') &&
+    (drift === null || (typeof drift === 'number' && drift >= 0))
+  )
+    return budget!
+  throw new CheckError(
+    `\`budget\` returned ${shown(budget)}`,
+    "return for example { down: 1, keeps: 'disk', drift: null }",
+  )
+}
+
+/** Takes the scales of time from what the protocol declares, and from the timers that it was seen to set. */
+function timed(subject: Subject, seen: readonly number[]): Subject {
+  const { protocol, traits, config, silence } = subject
+  const listens = protocol.listening?.(config)?.least ?? 0
+  const declared = traits.waits(config).map(wait => (typeof wait === 'number' ? wait : quantile(wait, 0.5)))
+  const found = [listens, silence, ...declared, ...seen].filter(wait => wait >= 1 && wait < Infinity)
+  const waits = found.length > 0 ? found : [SECOND]
+  const patience = Math.ceil([listens, silence].find(wait => waits.includes(wait)) ?? Math.max(...waits))
+  let tick = 1
+  while (10 * tick <= Math.min(patience / 100, Math.max(patience / 10_000, Math.min(...waits) / 10))) tick *= 10
+  return { ...subject, patience, tick, longestWait: Math.ceil(Math.max(...waits)) }
+}
+
+function chooseFaults(
+  { protocol, budget, traits, silence, module }: Subject,
+  asked?: readonly string[],
+): Pick<Prepared, 'faults' | 'spared'> {
+  const unknown = asked?.find(name => name !== 'none' && !faultKinds.includes(name as FaultKind))
+  if (unknown !== undefined)
+    throw new CheckError(`there is no fault \`${unknown}\``, `use none, or some of ${faultKinds.join(', ')}`)
+  const beyond = 'beyond the budget of the protocol'
+  const slow = budget.pauses === false && beyond
+  const reasons: { readonly [kind in FaultKind]?: string | false } = {
+    crash: budget.keeps === 'nothing' && budget.down === 0 && beyond,
+    pause: slow,
+    'slow-disk': slow,
+    'disk-stall': slow,
+    'clock-drift':
+      budget.drift === 0 && (protocol.budget === undefined ? 'neither a budget nor the nodes state a drift' : beyond),
+  }
+  const useless: typeof reasons = {
+    'clock-step': module === null && 'the protocol reads no wall clock',
+    membership: (traits.orders.change ?? traits.orders.transfer) === undefined && 'the protocol has no such orders',
+    'false-suspicion': silence === 0 && 'the protocol has no failure detector',
+  }
+  const faults = new Set<FaultKind>()
+  const spared = new Map<FaultKind, string>()
+  for (const kind of faultKinds.filter(kind => asked?.includes(kind) ?? true)) {
+    const reason = reasons[kind] || useless[kind]
+    if (!reason) faults.add(kind)
+    else if (reasons[kind] || asked !== undefined) spared.set(kind, reason)
+  }
+  if (faults.size === 0 && spared.size > 0 && asked !== undefined) {
+    const [[kind, reason]] = spared
+    throw new CheckError(`\`${kind}\` cannot be injected: ${reason}`, 'select other faults, or none')
+  }
+  return { faults, spared }
+}

@@ -1,0 +1,259 @@
+import type { MemberView, Reply, Stored } from '../../../algorithms/protocols/index.js'
+import { shown, thrown } from '../host/contract.js'
+import { activity } from '../host/guard.js'
+import type { Judge } from '../host/host.js'
+import { latest, type Member } from '../host/member.js'
+import { CONTRACT, KEY, type Observation, type Violation } from '../host/step.js'
+import { decidesOnce, type Subject } from '../subject.js'
+import { ACKNOWLEDGED, APPLIED, READ_BACK, SERVED } from './exercise.js'
+import { conflictOf, type Ledger, newLedger } from './ledger.js'
+
+type Of<K> = Extract<Observation, { kind: K }>
+
+const ASKS_QUORUM =
+  'if a leader asks a quorum before every answer, this is harmless: declare it with `aloneUntil: () => 0`'
+
+/** A command in words. */
+export const commandText = (command: number | string): string =>
+  typeof command === 'string' ? command : command === 0 ? 'a no-op' : `${KEY}=${command}`
+
+/** Checks the safety properties of one run while it happens. */
+export class Monitor implements Judge {
+  violation: Violation | null = null
+  /** Whether two members served at once, even if that is allowed. */
+  overlapped = false
+  /** The events of `exercise.ts` that have happened. */
+  events = 0
+  /** One step can break several properties. `violation` is the first. */
+  readonly broken: string[] = []
+  readonly ledger: Ledger
+  readonly #subject: Subject
+  /** The member that answered a client in this step. */
+  #answered = -1
+
+  constructor(subject: Subject, ledger = newLedger()) {
+    this.#subject = subject
+    this.ledger = ledger
+  }
+
+  /** Whether a value of a client was applied. That makes the protocol a store, whatever its other runs show. */
+  get appliesWrites(): boolean {
+    return this.ledger.commands.some(command => typeof command === 'number')
+  }
+
+  fail(property: string, message: string, help?: string): void {
+    if (property !== CONTRACT && !this.#subject.properties.has(property)) return
+    this.violation ??= { property, message, help }
+    if (!this.broken.includes(property)) this.broken.push(property)
+  }
+
+  observe(observation: Observation): void {
+    if (observation.kind === 'applied') this.#applied(observation)
+    else if (observation.kind === 'replied') this.#replied(observation)
+    else this.#asked(observation)
+  }
+
+  look(members: readonly Member[], moved: number, now: number): void {
+    const { protocol, invariants } = this.#subject
+    if (members[moved].status?.serving && protocol.leaders !== 'several') this.#serves(members, moved, now)
+    this.#answered = -1
+    if (invariants.length > 0) this.#invariants(members, now)
+  }
+
+  #asked({ id, what, value }: Of<'asked'>): void {
+    const { ledger } = this
+    const call = ++ledger.moment
+    ledger.requests[id] = { what, value, call }
+    if (what !== 'write') return
+    ledger.values[value] ??= { open: 0, applied: false, acknowledged: false, lastCall: call, firstReturn: -1 }
+    ledger.values[value].open += 1
+  }
+
+  #replied({ member, id, reply: given }: Of<'replied'>): void {
+    const { ledger } = this
+    const request = ledger.requests[id]
+    const reply = given as Reply | null
+    // A client takes the first answer.
+    ledger.requests[id] = null
+    if (!request || request.what === 'order' || decidesOnce(this.#subject)) return
+    const name = this.#subject.names[member]
+    const written = ledger.values[request.value]!
+    if (reply?.kind === 'done') {
+      ledger.moment += 1
+      this.#answered = member
+      if (request.what === 'read') return this.#read(name, reply.result ?? 0, request.call)
+      written.acknowledged = true
+      this.events |= ACKNOWLEDGED
+      // A write that is repeated in a session is one operation, which began with its first request.
+      conflictOf(ledger, request.value, 0)
+    } else if (request.what === 'write' && ['redirect', 'busy', 'refused'].includes(reply?.kind ?? '')) {
+      written.open -= 1
+      if (written.open === 0 && written.applied)
+        this.fail('validity', `${name} rejects ${commandText(request.value)}, which was applied`)
+    }
+  }
+
+  #read(name: string, value: unknown, call: number): void {
+    const { properties, habits } = this.#subject
+    if (!properties.has('linearizable') || !(habits.isStore || this.appliesWrites)) return
+    if ((this.events & READ_BACK) === 0 && this.ledger.values.some(written => written?.acknowledged))
+      this.events |= READ_BACK
+    if (typeof value !== 'number' || !this.ledger.values[value]?.open) {
+      return this.fail(
+        'linearizable',
+        `${name} answers a read with ${shown(value)}, which was never written`,
+        habits.help,
+      )
+    }
+    const newer = conflictOf(this.ledger, value, call)
+    if (newer < 0) return
+    const stale = value === 0 ? 'the initial value' : commandText(value)
+    this.fail(
+      'linearizable',
+      `${name} answers a read with ${stale}, which ${commandText(newer)} had replaced before the read began`,
+      habits.help,
+    )
+  }
+
+  #applied({ member, index, command, count, after }: Of<'applied'>): void {
+    const { ledger } = this
+    const { commands, indices, reached } = ledger
+    const does = (): string => `${this.#subject.names[member]} applies ${commandText(command)} at index ${index}`
+    ledger.reached = Math.max(reached, index)
+    if (command !== 0) this.events |= APPLIED
+    // The run goes on after a failure of a property that is not selected. So each test must stand by itself.
+    if (index <= after) this.fail('agreement', `${does()}, after it applied index ${after}`)
+    if (count < commands.length) {
+      const known = commands[count]
+      if (command === 0 ? index < indices[count] : command === known && index === indices[count]) return
+      const where = indices[count] === index ? 'there' : `at index ${indices[count]}`
+      // At a lower index the lost command could still follow, so `agreement` describes that case better.
+      const replaces = index >= indices[count] || !this.#subject.properties.has('agreement')
+      if (typeof known === 'number' && command !== known && replaces && ledger.values[known]?.acknowledged) {
+        this.fail(
+          'durability',
+          `${does()}, and so loses ${commandText(known)}, which was applied ${where} and acknowledged`,
+        )
+      }
+      this.fail('agreement', `${does()}, but the next command was ${commandText(known)} ${where}`)
+      if (count > 0 && commands.lastIndexOf(command, count - 1) >= 0)
+        this.fail('validity', `${does()}, for the second time`)
+    } else if (command !== 0) {
+      if (index <= reached) this.fail('agreement', `${does()}, where no command was applied before`)
+      if (typeof command === 'number' && ledger.values[command]?.applied)
+        this.fail('validity', `${does()}, for the second time`)
+      commands.push(command)
+      indices.push(index)
+    }
+    if (command === 0) return
+    const written = typeof command === 'number' ? ledger.values[command] : null
+    if (!written)
+      return this.fail(
+        'validity',
+        `${does()}, which no client requested`,
+        'apply `null` for entries that are not commands of clients',
+      )
+    if (written.open === 0) this.fail('validity', `${does()}, which was rejected`)
+    written.applied = true
+  }
+
+  /** A protocol without terms always says 0. Its members may serve one after another. */
+  servesIn(term: number, m: number): void {
+    const { names, traits, properties } = this.#subject
+    this.events |= SERVED
+    const first = term === 0 || !properties.has('one-leader') ? m : (this.ledger.served[term] ??= m)
+    if (first !== m) this.fail('one-leader', `${names[first]} and ${names[m]} both serve in ${traits.round} ${term}`)
+  }
+
+  #serves(members: readonly Member[], m: number, now: number): void {
+    const { names } = this.#subject
+    const { term } = members[m].status!
+    this.servesIn(term, m)
+    for (let other = 0; other < members.length; other++) {
+      const { status } = members[other]
+      if (other === m || !status?.serving) continue
+      const older = status.term < term ? [other] : status.term > term ? [m] : [other, m]
+      if (!this.#acts(members, m, now) || !this.#acts(members, other, now)) continue
+      const both = `${names[other]} and ${names[m]} serve at the same time`
+      if (older.length === 2 && this.#subject.budget.drift === null) this.fail('one-leader', both)
+      if (!older.every(one => this.#alone(members[one], one, now))) continue
+      this.overlapped = true
+      if (older.length === 2) this.fail('one-leader', both)
+      const { protocol, module } = this.#subject
+      this.fail('one-at-a-time', both, module !== null && protocol.aloneUntil === undefined ? ASKS_QUORUM : undefined)
+    }
+  }
+
+  /** A member that is paused or has a time-out to handle may be about to step down. It counts only if it answers a client. */
+  #acts(members: readonly Member[], m: number, now: number): boolean {
+    const { protocol, budget } = this.#subject
+    if (protocol.aloneUntil !== undefined || budget.drift === null || this.#answered === m) return true
+    const member = members[m]
+    return !member.paused && member.timers.every(timer => timer.since < 0 || latest(member, timer) > now)
+  }
+
+  /** Whether a member answers clients without asking a quorum. */
+  #alone({ state, rate }: Member, m: number, now: number): boolean {
+    const { protocol, config, names, module } = this.#subject
+    if (protocol.aloneUntil === undefined) return true
+    let problem: string
+    try {
+      activity.calls(': `aloneUntil`')
+      const until = protocol.aloneUntil(config, state)
+      if (typeof until === 'number' && !Number.isNaN(until)) return now * rate < until
+      problem = `returned ${shown(until)}`
+    } catch (error) {
+      problem = `threw ${thrown(error, module)}`
+    }
+    this.fail(CONTRACT, `${names[m]}: \`aloneUntil\` ${problem}`, 'return a reading of `out.clock()`, or 0')
+    return false
+  }
+
+  #invariants(members: readonly Member[], now: number): void {
+    const { invariants, names, config, module } = this.#subject
+    const views = members.map((member, m) => new View(names[m], member, now))
+    for (const [name, holds] of invariants) {
+      try {
+        activity.callsInvariant(name)
+        const answer = holds(views, config)
+        if (answer === true) continue
+        if (answer === false || typeof answer === 'string') this.fail(name, answer || 'the invariant is false')
+        else
+          this.fail(
+            CONTRACT,
+            `the invariant \`${name}\` returned ${shown(answer)}`,
+            'return true, false, or a text that says what is wrong',
+          )
+      } catch (error) {
+        this.fail(
+          CONTRACT,
+          `the invariant \`${name}\` threw ${thrown(error, module)}`,
+          '`state` and `status` are null while a member is down',
+        )
+      }
+    }
+  }
+}
+
+class View implements MemberView<unknown> {
+  readonly name: string
+  readonly state: unknown
+  readonly status: Member['status']
+  readonly paused: boolean
+  readonly clock: number
+  readonly #member: Member
+
+  constructor(name: string, member: Member, now: number) {
+    this.name = name
+    this.state = member.state
+    this.status = member.status
+    this.paused = member.paused
+    this.clock = now * member.rate
+    this.#member = member
+  }
+
+  /** A getter, because the copy is costly and few invariants need it. */
+  get stored(): Stored {
+    return this.#member.storage.stored()
+  }
+}

@@ -1,0 +1,46 @@
+import { workerData } from 'node:worker_threads'
+import { adoptProtocol, type OwnProtocol, readOwnProtocol } from '../../algorithms/protocols/index.js'
+import { CheckError } from './check-error.js'
+import { watched, watchThisThread } from './host/guard.js'
+import { prepare, type Target } from './prepare.js'
+import { type Outcome, outcomesOf, type Recipe } from './search/run.js'
+import type { Subject } from './subject.js'
+
+export interface WorkerData {
+  readonly modules: readonly Pick<OwnProtocol, 'url' | 'file' | 'digest'>[]
+  /** One for each thread, if a watchdog runs. */
+  readonly boards: readonly SharedArrayBuffer[]
+}
+
+export interface Task {
+  readonly target: Target
+  readonly recipes: readonly Recipe[]
+}
+
+const [{ workerId }, { modules, boards }] = workerData as [{ readonly workerId: number }, WorkerData]
+if (boards.length > 0) watchThisThread(boards[workerId - 1])
+// The main thread has accepted these modules.
+for (const source of modules) {
+  const exported = await watched(`${source.file}: loading the module in a worker thread`, () => import(source.url))
+  adoptProtocol(readOwnProtocol(exported, source) as OwnProtocol)
+}
+
+/** Null after an error, which can take seconds to meet again. */
+const subjects = new Map<string, Subject | null>()
+
+/** Does some runs; null if the protocol cannot be checked. */
+export default function run({ target, recipes }: Task): Outcome[] | null {
+  const key = JSON.stringify(target)
+  try {
+    if (!subjects.has(key)) subjects.set(key, prepare(target))
+    const subject = subjects.get(key)!
+    return subject && outcomesOf(subject, recipes)
+  } catch (error) {
+    if (!(error instanceof CheckError)) throw error
+    subjects.set(key, null)
+    return null
+  }
+}
+
+/** Answers once the modules are loaded. */
+export function ready(): void {}

@@ -1,0 +1,124 @@
+import type { Reply } from '../../../algorithms/protocols/index.js'
+import { type Observation, stepOf } from '../host/step.js'
+import { decidesOnce } from '../subject.js'
+import type { Swarm } from './swarm.js'
+import type { Timeline } from './timeline.js'
+
+/** The clients and the operator of one run. They prefer members that believe to lead, because some are mistaken. */
+export class Clients {
+  readonly #line: Timeline
+  readonly #swarm: Swarm
+  readonly #deeds: (() => void)[] = []
+  readonly #gap: number
+  readonly #reads: boolean
+  /** Chance that a new leader is asked at once. */
+  readonly #eager: number
+  /** Members that one order adds or removes. Changes of a single member follow rules of their own. */
+  readonly #mostChanged: number
+  readonly #writes = new Set<number>()
+  #values = 0
+
+  constructor(line: Timeline, swarm: Swarm) {
+    const { dice, host } = line
+    const { patience, habits, opensSession, traits, properties } = host.subject
+    this.#line = line
+    this.#swarm = swarm
+    this.#gap = (patience * dice.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
+    this.#reads = (habits.answersReads || (habits.isStore && properties.has('linearizable'))) && dice.chance(0.6)
+    this.#eager = dice.pick([0, 0.5, 1])
+    this.#mostChanged = dice.pick([1, 4])
+    const deeds = this.#deeds
+    const write = (): void => this.#write(this.#target())
+    deeds.push(write, write)
+    if (dice.chance(0.4)) deeds.push(() => this.#burst(this.#target()))
+    if (this.#reads) deeds.push(() => this.#read(this.#target()))
+    if (opensSession !== null && dice.chance(0.35)) deeds.push(...[0, 1, 2].map(() => this.#sessionClient()))
+    if (traits.orders.snapshot !== undefined && dice.chance(0.2))
+      deeds.push(() => line.offer(stepOf('snapshot', this.#target())))
+    if (swarm.has('membership') && dice.chance(0.5)) deeds.push(() => this.reconfigure(this.#target()))
+    this.#next()
+  }
+
+  /** The members that believe to lead. */
+  leaders(): number[] {
+    const found: number[] = []
+    for (const [m, { status }] of this.#line.host.members.entries())
+      if (status?.leader === m || status?.serving) found.push(m)
+    return found
+  }
+
+  /** A member has just begun to lead or to serve, or has resumed. */
+  greet(m: number): void {
+    const { dice } = this.#line
+    if (this.#reads && dice.chance(this.#eager)) this.#read(m)
+    if (this.#swarm.has('membership') && dice.chance(this.#eager)) this.reconfigure(m)
+    if (dice.chance(this.#eager)) this.#write(m)
+  }
+
+  /** A stale read shows best right after a write, at another member that still believes to lead. */
+  observed(observation: Observation): void {
+    if (!this.#reads || observation.kind === 'applied') return
+    if (observation.kind === 'asked') {
+      if (observation.what === 'write') this.#writes.add(observation.id)
+    } else if (this.#writes.delete(observation.id) && (observation.reply as Reply | null)?.kind === 'done') {
+      for (const m of this.leaders()) if (m !== observation.member) this.#line.after(0, () => this.#read(m))
+    }
+  }
+
+  reconfigure(m: number): void {
+    const { dice, host } = this.#line
+    const { traits, budget } = host.subject
+    if (traits.orders.change === undefined) return
+    const voters = new Set(host.votersAt(m))
+    for (const other of dice.shuffled(host.members.keys()).slice(0, 1 + dice.below(this.#mostChanged))) {
+      if (!voters.delete(other)) voters.add(other)
+    }
+    // Without disks, a smaller group would not survive the crashes that the budget allows.
+    if (voters.size < (budget.keeps === 'nothing' ? 2 * budget.down + 1 : 1)) return
+    if (this.#line.attempt(stepOf('members', m, { members: [...voters].sort((a, b) => a - b) })))
+      this.#swarm.count('membership')
+  }
+
+  #next(): void {
+    const line = this.#line
+    line.after(1 + line.dice.exponential(this.#gap), () => {
+      line.dice.pick(this.#deeds)()
+      this.#next()
+    })
+  }
+
+  #target(): number {
+    const { dice, host } = this.#line
+    const leaders = this.leaders()
+    return leaders.length === 0 || dice.chance(0.2) ? dice.below(host.members.length) : dice.pick(leaders)
+  }
+
+  #write(m: number): void {
+    this.#line.offer(stepOf('write', m, { value: ++this.#values }))
+  }
+
+  #burst(m: number): void {
+    for (let count = 2 + this.#line.dice.below(4); count > 0; count--) this.#write(m)
+  }
+
+  #read(m: number): void {
+    this.#line.offer(stepOf('read', m))
+  }
+
+  /** A client that opens a session and repeats its writes, sometimes also one whose answer it seems to have missed. */
+  #sessionClient(): () => void {
+    const line = this.#line
+    const { sessions } = line.host
+    let session = 0
+    return () => {
+      const known = sessions.get(session)
+      if (known === undefined || known.client === null) {
+        if (line.attempt(stepOf('open-session', this.#target(), { session: sessions.size + 1 })))
+          session = sessions.size
+        return
+      }
+      const repeats = !known.answered || (known.value > 0 && line.dice.chance(0.3))
+      line.attempt(stepOf('write', this.#target(), { value: repeats ? known.value : ++this.#values, session }))
+    }
+  }
+}

@@ -1,0 +1,115 @@
+import type { Reply } from '../../../algorithms/protocols/index.js'
+import { SeedTree } from '../../../base/random/index.js'
+import type { Host } from '../host/host.js'
+import { isUnsupported, type Observation, stepOf } from '../host/step.js'
+import { decidesOnce } from '../subject.js'
+import { Dice } from './random-choices.js'
+import { Timeline } from './timeline.js'
+
+/** Steps for each member after which a group that still does not work counts as stuck. */
+const MOST_STEPS = 20_000
+
+/** The group must work again within so many of its longest waits. Random time-outs can need several attempts. */
+export const RECOVERY = 200
+
+const seeds = new SeedTree('calm')
+
+/**
+ * The time after the last fault. Its course depends only on the steps before it, so a schedule need not list it.
+ * Members stay down as far as the budget allows.
+ */
+export class Calm {
+  /** The first value that is written in this time. */
+  readonly fresh: number
+  wrote = false
+  read = false
+  /** Whether a read returned a value that was written in this time. */
+  readFresh = false
+  /** Whether a read returned nothing, and whether two reads had different results. */
+  readNothing = false
+  readChanged = false
+  /** Whether a write was answered with a rejection. */
+  rejected = false
+  /** The requests for which the binding of an adapter has no function. */
+  readonly unsupported = new Set<string>()
+  #firstResult: string | undefined
+  readonly #host: Host
+  readonly #line: Timeline
+  readonly #asked = new Map<number, string>()
+  readonly #lastStep: number
+  #tries = 0
+
+  constructor(host: Host, loses: boolean) {
+    this.#host = host
+    this.fresh = host.written + 1
+    this.#lastStep = host.steps.length + Math.max(MOST_STEPS * host.members.length, 20 * host.subject.habits.pace)
+    host.now = host.steps.at(-1)?.at ?? 0
+    const line = new Timeline(host, new Dice(seeds.stream()))
+    this.#line = line
+    host.scheduler = { ...line.fair(), observed: observation => this.#observed(observation) }
+    // Messages from before a restart may have arrived while their receiver was down.
+    const restarts = host.members.map((_, m) =>
+      host.steps.findLastIndex(({ kind, member }) => kind === 'restart' && member === m),
+    )
+    for (const envelope of host.envelopes) {
+      if (loses && envelope.from !== envelope.to) continue
+      const { status } = host.members[envelope.to]
+      if (envelope.deliveries === 0 && status !== null && envelope.origin >= restarts[envelope.to])
+        line.deliverInOrder(envelope, line.moment())
+    }
+    // The budget is that of the first configuration.
+    let mayBeDown = host.reconfigured ? 0 : host.subject.budget.down
+    for (const [m, member] of host.members.entries()) {
+      for (const timer of member.timers) {
+        timer.drawn = -1
+        if (timer.since >= 0) line.setTimer(m, timer)
+      }
+      for (const _ of member.storage.unsynced) line.sync(m, line.moment())
+      if (member.paused) line.attempt(stepOf('resume', m))
+      if (member.status === null && mayBeDown-- <= 0) line.attempt(stepOf('restart', m))
+    }
+  }
+
+  /** Runs until `isDone`, for at most `length`. `poke` is called in between, ever more rarely. */
+  run(length: number, isDone: () => boolean, poke: () => void): void {
+    const host = this.#host
+    const end = host.now + length
+    const goesOn = (): boolean => host.judge.violation === null && host.steps.length < this.#lastStep
+    const { tick, patience } = host.subject
+    for (let wait = Math.max(8 * tick, patience / 8); host.now < end && goesOn() && !isDone(); wait *= 1.1) {
+      poke()
+      const until = host.now + Math.ceil(wait)
+      while (goesOn() && this.#line.advance(until));
+      if (goesOn()) host.now = until
+    }
+  }
+
+  /** Asks the members that serve. Every other time it asks one more, in turn, because not every protocol has a leader. */
+  ask(kind: 'write' | 'read'): void {
+    const host = this.#host
+    const turn = (this.#tries++ / 2) % host.members.length
+    for (const [m, { status }] of host.members.entries()) {
+      if (status?.serving || m === turn)
+        this.#line.attempt(stepOf(kind, m, { value: kind === 'write' ? host.written + 1 : 0 }))
+    }
+  }
+
+  #observed(observation: Observation): void {
+    if (observation.kind === 'asked') this.#asked.set(observation.id, observation.what)
+    if (observation.kind !== 'replied') return
+    const reply = observation.reply as Reply | null
+    const what = this.#asked.get(observation.id)
+    if (what !== undefined && isUnsupported(reply)) this.unsupported.add(what)
+    if (what === 'write') {
+      this.wrote ||= reply?.kind === 'done' || (reply?.kind === 'refused' && decidesOnce(this.#host.subject))
+      this.rejected ||= ['redirect', 'unknown', 'busy', 'refused'].includes(reply?.kind ?? '')
+    }
+    if (what !== 'read' || reply?.kind !== 'done') return
+    const result = JSON.stringify(reply.result ?? null)
+    this.read = true
+    this.readNothing ||= result === 'null'
+    this.readChanged ||= result !== (this.#firstResult ??= result)
+    this.readFresh ||=
+      typeof reply.result === 'number' && reply.result >= this.fresh && reply.result <= this.#host.written
+  }
+}

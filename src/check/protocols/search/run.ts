@@ -1,0 +1,148 @@
+import { quantile } from '../../../base/laws/index.js'
+import { SeedTree } from '../../../base/random/index.js'
+import { audit } from '../host/audit.js'
+import { guarded } from '../host/guard.js'
+import { Host } from '../host/host.js'
+import { receiving, type Violation } from '../host/step.js'
+import { Monitor } from '../properties/monitor.js'
+import { decidesOnce, losesMessages, type Subject } from '../subject.js'
+import { Clients } from './clients.js'
+import { Coverage } from './coverage.js'
+import { Nemesis } from './nemesis.js'
+import { Network } from './network.js'
+import { Priorities } from './priorities.js'
+import { Dice } from './random-choices.js'
+import { settle } from './settle.js'
+import { Swarm } from './swarm.js'
+import { Timeline } from './timeline.js'
+
+/** Everything that decides a run. */
+export interface Recipe {
+  readonly seed: string
+  /** From this step on, the run takes its random numbers from the stream of this number. The last number is its own. */
+  readonly streams: readonly (readonly [step: number, number: number])[]
+  /** The depth of probabilistic concurrency testing; 0 for a run that is ordered by time. */
+  readonly depth: number
+  /** Steps before the faults end; drawn unless given. */
+  readonly steps?: number
+}
+
+/** What a search keeps of a run. */
+export interface Outcome {
+  readonly steps: number
+  /** Each abstract state, followed by the step that first reached it. */
+  readonly states: readonly number[]
+  readonly faults: readonly number[]
+  readonly overlapped: boolean
+  /** The events that exercise properties. */
+  readonly events: number
+  readonly violation: Violation | null
+}
+
+export interface Run extends Outcome {
+  readonly host: Host
+  /** The number of steps that belong to the story. */
+  readonly told: number
+}
+
+/** Faults last for at most so many steps for each member. A run gets more if six time-outs need them. */
+const STEPS = 1000
+const MOST_STEPS = 30_000
+
+/** An audit takes as long as dozens of runs. */
+const isAudited = (number: number): boolean => number <= 4 || number % 256 === 0
+
+export function outcomesOf(subject: Subject, recipes: readonly Recipe[]): Outcome[] {
+  return guarded(() => {
+    const outcomes: Outcome[] = []
+    for (const recipe of recipes) {
+      const run = (of: Subject): Run => execute(of, recipe)
+      const {
+        host: _,
+        told: __,
+        ...outcome
+      } = isAudited(recipe.streams.at(-1)![1]) ? audit(subject, run) : run(subject)
+      outcomes.push(outcome)
+      if (outcome.violation !== null) break
+    }
+    return outcomes
+  })
+}
+
+/** One run with faults, and the calm time after it. */
+export function execute(given: Subject, recipe: Recipe): Run {
+  // Some faults must outlast a wait that is far longer than the detection, such as a promotion.
+  const isSlow = given.longestWait > 10 * given.patience && recipe.streams[0][1] % 4 === 3
+  const subject = isSlow ? { ...given, patience: given.longestWait } : given
+  const seeds = new SeedTree(recipe.seed).branch('check')
+  const streamOf = (part: number) => seeds.stream(String(recipe.streams[part][1]))
+  const dice = new Dice(streamOf(0))
+  const swarm = new Swarm(subject, dice)
+  const monitor = new Monitor(subject)
+  const host = new Host(subject, swarm.drift, { draw: () => 0 }, monitor)
+  const line = new Timeline(host, dice)
+  const size = host.members.length
+  const length = (subject.patience * dice.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
+  const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.habits.pace))
+  const steps = recipe.steps ?? Math.ceil((most * (recipe.depth === 0 ? 1000 : dice.pick([8, 32, 128, 512]))) / 1000)
+  const priorities = recipe.depth === 0 ? null : new Priorities(dice, size * size + size, steps, recipe.depth)
+  const states = disturb(line, swarm, priorities)
+  host.start()
+  const starves = subject.faults.has('delay')
+  for (let part = 0; part < recipe.streams.length; part++) {
+    if (part > 0) dice.stream = streamOf(part)
+    const last = recipe.streams[part + 1]?.[0] ?? host.steps.length + steps
+    const until = host.now + (recipe.steps === undefined ? length : subject.patience * steps)
+    const passTime = (): boolean => line.advance(until)
+    const advance =
+      priorities === null
+        ? passTime
+        : () => priorities.step(starves && line.agenda.next <= until ? passTime : null) || passTime()
+    while (monitor.violation === null && host.steps.length < last && advance());
+  }
+  // A replay does not know the scale of this run.
+  host.subject = given
+  const told = settle(host, monitor, losesMessages(subject))
+  const { violation, overlapped, events } = monitor
+  return { host, told, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
+}
+
+/** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */
+function disturb(line: Timeline, swarm: Swarm, priorities: Priorities | null): number[] {
+  const { host, dice } = line
+  const { members, subject } = host
+  const network = new Network(line, swarm)
+  const clients = new Clients(line, swarm)
+  const nemesis = new Nemesis(line, swarm, network, clients)
+  const slowest = swarm.has('slow-disk') ? subject.patience * dice.pick([0.02, 0.1, 0.3]) : 0
+  const disks = members.map(() => (dice.chance(0.7) ? slowest : 0))
+  for (const mean of disks) if (mean > 0) swarm.count('slow-disk')
+  // Timers of the shortest length make members compete, which random time-outs are meant to prevent.
+  const hurry = dice.pick([0, 0, 0.5, 0.9])
+  if (priorities !== null) {
+    network.carrier = envelope =>
+      priorities.add(line.link(envelope.from, envelope.to), () => line.offer(receiving(envelope)))
+  }
+  const coverage = new Coverage(members)
+  host.scheduler = {
+    draw: law => line.draw(law),
+    sent: envelope => network.send(envelope),
+    timerSet(m, timer) {
+      if (timer.drawn < 0 && !timer.repeats && dice.chance(hurry))
+        timer.drawn = quantile(timer.law, dice.between(0, 0.05))
+      line.setTimer(m, timer)
+    },
+    persisted(m) {
+      if (priorities !== null && subject.faults.has('slow-disk'))
+        priorities.add(members.length * members.length + m, line.syncing(m))
+      else line.sync(m, disks[m] > 0 ? dice.exponential(disks[m]) : line.moment())
+      nemesis.react('writes', m)
+    },
+    observed: observation => clients.observed(observation),
+    stepped(step, before) {
+      nemesis.stepped(step, before)
+      coverage.stepped(step, before)
+    },
+  }
+  return coverage.states
+}

@@ -1,0 +1,35 @@
+import { type FaultKind, faultKinds, type Subject } from '../subject.js'
+import type { Dice } from './random-choices.js'
+
+/** Where safety does not depend on clocks, they drift by up to this fraction. */
+const FREE_DRIFT = 0.2
+
+/**
+ * The kinds of faults of one run, and how many of each it had. Every run leaves out some kinds, because faults hide
+ * each other's bugs (swarm testing, Groce et al. 2012).
+ */
+export class Swarm {
+  /** In the order of `faultKinds`. */
+  readonly counts: number[] = faultKinds.map(() => 0)
+  /** By member, in parts per million. */
+  readonly drift: readonly number[]
+  readonly #kinds: ReadonlySet<FaultKind>
+
+  constructor({ faults, budget, names }: Subject, dice: Dice) {
+    const rare: readonly FaultKind[] = ['membership', 'pause', 'loss']
+    this.#kinds = new Set(faultKinds.filter(kind => dice.chance(rare.includes(kind) ? 0.4 : 0.75) && faults.has(kind)))
+    const most = this.has('clock-drift')
+      ? Math.floor(Math.min(0.5, budget.drift ?? dice.pick([0, FREE_DRIFT])) * 1_000_000)
+      : 0
+    this.drift = names.map(() => (most === 0 ? 0 : dice.pick([most, -most])))
+    if (most > 0) this.count('clock-drift')
+  }
+
+  has(kind: FaultKind): boolean {
+    return this.#kinds.has(kind)
+  }
+
+  count(kind: FaultKind): void {
+    this.counts[faultKinds.indexOf(kind)] += 1
+  }
+}

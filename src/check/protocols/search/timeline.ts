@@ -1,0 +1,154 @@
+import type { Law } from '../../../base/laws/index.js'
+import { sample } from '../../../base/random/index.js'
+import type { Host, Scheduler } from '../host/host.js'
+import { dueAfter, type Timer } from '../host/member.js'
+import { obstacle } from '../host/obstacle.js'
+import { type Envelope, receiving, type Step, stepOf } from '../host/step.js'
+import { Agenda } from './action-queue.js'
+import type { Dice } from './random-choices.js'
+
+/** Runs a host in virtual time: timers, failure detectors, and links and disks that keep their order. */
+export class Timeline {
+  readonly host: Host
+  readonly dice: Dice
+  readonly agenda = new Agenda()
+  /** What happens to a message at the end of its way. A network with faults replaces it. */
+  arrive = (envelope: Envelope): void => this.offer(receiving(envelope))
+  /** By member: what waits for the end of its pause. */
+  readonly #waiting: { readonly act: () => void; readonly isTimer: boolean }[][]
+  /** By member: its crashes, and the end of its last sync. */
+  readonly #lives: number[]
+  readonly #synced: number[]
+  /** By link: the last arrival that is planned, and the last one that happened. */
+  readonly #arrives: number[]
+  readonly #heard: number[]
+
+  constructor(host: Host, dice: Dice) {
+    const { members } = host
+    this.host = host
+    this.dice = dice
+    this.#waiting = members.map(() => [])
+    this.#lives = members.map(() => 0)
+    this.#synced = members.map(() => 0)
+    this.#arrives = new Array(members.length * members.length).fill(0)
+    this.#heard = this.#arrives.map(() => host.now)
+    if (host.subject.silence > 0) this.#watch()
+  }
+
+  /** The scheduler of a world without faults. */
+  fair(): Scheduler {
+    return {
+      draw: law => this.draw(law),
+      sent: envelope => this.deliverInOrder(envelope, this.moment()),
+      timerSet: (m, timer) => this.setTimer(m, timer),
+      persisted: m => this.sync(m, this.moment()),
+    }
+  }
+
+  /** The time that a message or a sync takes without faults. */
+  moment(): number {
+    return this.host.subject.tick * this.dice.between(0.5, 1.5)
+  }
+
+  draw(law: Law): number {
+    return sample(law, this.dice.stream)
+  }
+
+  link(from: number, to: number): number {
+    return from * this.host.members.length + to
+  }
+
+  after(delay: number, act: () => void): void {
+    this.agenda.add(this.host.now + Math.ceil(delay), act)
+  }
+
+  /** Runs the next action. Returns false if there is none up to `until`. */
+  advance(until: number): boolean {
+    if (this.agenda.next > until) return false
+    const { at, act } = this.agenda.take()
+    this.host.now = Math.max(this.host.now, at)
+    act()
+    return true
+  }
+
+  /** Executes a step if that is possible now. After a resume, `first` comes before all that has waited. */
+  attempt(step: Step, first?: () => void): boolean {
+    const { host } = this
+    const { kind, member } = step
+    if (host.judge.violation !== null || obstacle(host, step, host.now) !== null) return false
+    host.perform(step)
+    if (kind === 'receive') this.#heard[this.link(step.peer, member)] = host.now
+    else if (kind === 'crash') {
+      this.#lives[member] += 1
+      this.#synced[member] = 0
+      this.#waiting[member] = []
+    } else if (kind === 'resume') {
+      first?.()
+      // As in the simulator, a process handles what it has received before it looks at its timers.
+      const waiting = this.#waiting[member].splice(0)
+      for (const timers of [false, true]) for (const { act, isTimer } of waiting) if (isTimer === timers) act()
+    }
+    return true
+  }
+
+  /** Executes a step now, or when the pause of its member ends. */
+  offer(step: Step): void {
+    if (this.host.members[step.member].paused)
+      this.#waiting[step.member].push({ act: () => this.attempt(step), isTimer: false })
+    else this.attempt(step)
+  }
+
+  /** Returns whether the message overtakes an earlier one. */
+  deliver(envelope: Envelope, delay: number): boolean {
+    const link = this.link(envelope.from, envelope.to)
+    const at = this.host.now + Math.ceil(delay)
+    this.agenda.add(at, () => this.arrive(envelope))
+    this.#arrives[link] = Math.max(this.#arrives[link], at)
+    return at < this.#arrives[link]
+  }
+
+  deliverInOrder(envelope: Envelope, delay: number): void {
+    this.deliver(envelope, Math.max(delay, this.#arrives[this.link(envelope.from, envelope.to)] - this.host.now))
+  }
+
+  sync(m: number, delay: number): void {
+    this.#synced[m] = Math.max(this.#synced[m], this.host.now + Math.ceil(delay))
+    this.agenda.add(this.#synced[m], this.syncing(m))
+  }
+
+  /** The action that completes one write of a member, unless the member crashes before. */
+  syncing(m: number): () => void {
+    const life = this.#lives[m]
+    return () => {
+      if (this.#lives[m] === life) this.offer(stepOf('sync', m))
+    }
+  }
+
+  /** No later write of a member completes within this time. */
+  stall(m: number, length: number): void {
+    this.#synced[m] = Math.max(this.#synced[m], this.host.now + Math.ceil(length))
+  }
+
+  setTimer(m: number, timer: Timer): void {
+    const member = this.host.members[m]
+    const { version } = timer
+    if (timer.drawn < 0) timer.drawn = this.draw(timer.law)
+    const act = (): void => {
+      if (timer.version !== version || timer.since < 0) return
+      if (member.paused) this.#waiting[m].push({ act, isTimer: true })
+      else this.attempt(stepOf('timer', m, { text: timer.name }))
+    }
+    this.agenda.add(dueAfter(member, timer, timer.drawn), act)
+  }
+
+  #watch(): void {
+    const { members, subject, now } = this.host
+    for (const [m, { started }] of members.entries()) {
+      for (const peer of members.keys()) {
+        if (now - Math.max(started, this.#heard[this.link(peer, m)]) > subject.silence)
+          this.attempt(stepOf('suspect', m, { peer }))
+      }
+    }
+    this.after(subject.silence / 8, () => this.#watch())
+  }
+}

@@ -1,0 +1,143 @@
+import { SECOND } from '../../../base/units/index.js'
+import type { Counterexample } from '../../../results/index.js'
+import { loadScenario, type Scenario, type Schedule } from '../../../scenario/index.js'
+import { type Original, printTree, scheduleText, serviceAlone } from '../../../scenario/variants/index.js'
+import { CheckError } from '../check-error.js'
+import { DETERMINISM } from '../host/audit.js'
+import { guarded } from '../host/guard.js'
+import type { Violation } from '../host/step.js'
+import { prepare, type Target } from '../prepare.js'
+import { faultKinds, type Subject } from '../subject.js'
+import type { Played } from './loose-play.js'
+import { nearestSibling } from './nearest-passing.js'
+import type { Story } from './player.js'
+import { recorded } from './replay.js'
+import { Shrinker } from './shrink.js'
+import { statusChanges, tell } from './tell.js'
+
+/** A target with the file that it comes from. */
+export interface Case extends Target {
+  readonly original: Original
+}
+
+/** A failing run, which may have fewer members than the scenario that was searched. */
+export interface Finding {
+  readonly of: Case
+  readonly subject: Subject
+  readonly played: Played
+  readonly foundSteps: number
+}
+
+/** Smaller groups tolerate no fault, and have other bugs. */
+const FEWEST = 3
+
+/** Shortens a failing run. It yields the length so far, and ends early when it is resumed with true. */
+export function* shortened(
+  given: Case,
+  subject: Subject,
+  story: Story,
+  violation: Violation,
+): Generator<number, Finding, boolean> {
+  const within = (faults: Subject['faults']): Shrinker =>
+    guarded(() => new Shrinker({ ...subject, faults }, story, violation.property))
+  let shrinker = within(subject.faults)
+  // The shrinker's rules for a subset of faults are strict, and the run that was found must not be lost to them.
+  if (shrinker.best.violation?.property !== violation.property) shrinker = within(new Set(faultKinds))
+  if (shrinker.best.violation?.property !== violation.property) {
+    throw new CheckError(
+      `a run broke \`${violation.property}\`, but its steps do not break it again: the protocol is not deterministic`,
+      DETERMINISM,
+    )
+  }
+  let of = given
+  function* attempts(): Generator<() => void> {
+    yield* shrinker.shorten()
+    for (let size = FEWEST; size < shrinker.subject.names.length; size++) {
+      const smaller = withMembers(of, size)
+      if (smaller === null) break
+      yield () => choices(shrinker.best, size).some(kept => shrinker.tryMembers(smaller.subject, kept))
+      if (shrinker.subject === smaller.subject) of = smaller.of
+    }
+    yield* shrinker.tidy()
+  }
+  for (const attempt of attempts()) {
+    if (yield shrinker.best.story.steps.length) break
+    attempt()
+  }
+  return { of, subject: shrinker.subject, played: shrinker.best, foundSteps: story.steps.length }
+}
+
+/** The same service with fewer members; null if its settings name members that would be missing. */
+function withMembers(of: Case, size: number): Pick<Finding, 'of' | 'subject'> | null {
+  const { scenario, original } = loadScenario(serviceAlone(of.original.tree, of.scenario, of.service, SECOND, size), '')
+  if (scenario?.services[0].members.length !== size) return null
+  const smaller = { ...of, scenario, original: original!, service: 0 }
+  try {
+    return { of: smaller, subject: prepare(smaller) }
+  } catch (error) {
+    if (error instanceof CheckError) return null
+    throw error
+  }
+}
+
+/** Sets of members to keep, from those that take most steps. */
+function choices({ story, host }: Played, size: number): number[][] {
+  const steps = host.members.map((_, m) => story.steps.filter(({ member }) => member === m).length)
+  const busiest = [...steps.keys()].sort((a, b) => steps[b] - steps[a]).slice(0, size + 2)
+  const withoutOne = (sets: number[][]): number[][] =>
+    sets.flatMap(set => (set.length > size ? set.map((_, i) => set.toSpliced(-1 - i, 1)) : [set]))
+  return withoutOne(withoutOne([busiest]))
+    .slice(0, 40)
+    .map(set => set.sort((a, b) => a - b))
+}
+
+export function counterexampleOf({ of, subject, played, foundSteps }: Finding): Counterexample {
+  const { property, message, help = '' } = played.violation!
+  const story = guarded(() => tell(subject, played))
+  const nearest = nearestSibling(subject, played)
+  // A run that passes names no broken property, or its file would search for the bug.
+  const fileOf = (run: Played): string =>
+    storyFile(of, {
+      ...run.story,
+      service: of.service,
+      breaks: run === played ? property : '',
+      properties: of.properties ?? [],
+      steps: guarded(() => recorded(run)),
+    })
+  const breaksLater = story.at(-1)?.broken.includes(property) !== true
+  return {
+    property,
+    message,
+    help,
+    foundSteps,
+    round: subject.traits.round,
+    members: subject.names,
+    drift: played.story.drift,
+    story,
+    ending: breaksLater
+      ? played.host.members.map(({ status }) =>
+          status === null ? 'down' : statusChanges(subject, null, status).join(', '),
+        )
+      : [],
+    sibling: nearest && {
+      change: nearest.change,
+      step: nearest.step,
+      text: nearest.text,
+      scenario: fileOf(nearest.played),
+    },
+    scenario: fileOf(played),
+  }
+}
+
+function storyFile({ original: { tree }, scenario, service }: Case, schedule: Schedule): string {
+  const horizon = (Math.floor((schedule.steps.at(-1)?.at ?? 0) / SECOND) + 1) * SECOND
+  const alone = serviceAlone(tree, scenario, service, horizon)
+  const groupOf = (of: Scenario | null, s: number): string =>
+    JSON.stringify(of && [of.services[s].redundancy, of.services[s].members.map(node => of.nodes[node].id)])
+  // A service can depend on other parts of its file, such as a zone that `on` names.
+  const isSame = groupOf(loadScenario(alone, '').scenario, 0) === groupOf(scenario, service)
+  return (
+    (isSame ? alone : printTree({ ...tree, entries: tree.entries.filter(({ key }) => key !== 'schedule') })) +
+    scheduleText(tree, scenario, schedule)
+  )
+}

@@ -1,0 +1,109 @@
+import type { Schedule, ScheduleStep } from '../../../scenario/index.js'
+import { CheckError } from '../check-error.js'
+import { obstacle } from '../host/obstacle.js'
+import { type Envelope, stepOf } from '../host/step.js'
+import { settle } from '../search/settle.js'
+import { faultKinds, type Subject } from '../subject.js'
+import type { Played } from './loose-play.js'
+import { Player } from './player.js'
+
+export interface Replayed extends Played {
+  /** Indices of the steps that could not happen. */
+  readonly missed: readonly number[]
+  /** The events that exercise properties. */
+  readonly events: number
+}
+
+/** Timers may add so many steps to those of a schedule. */
+const MOST_ADDED = 100_000
+
+const REFIT = '--refit searches for the bug again; if it finds none, the steps that no longer happen become optional'
+
+/**
+ * Plays the steps of a file exactly, and then the calm time. With `refits`, every step is optional.
+ *
+ * @throws CheckError at the first step that cannot happen and is not optional
+ */
+export function replay(subject: Subject, schedule: Schedule, refits: boolean): Replayed {
+  const { budget, names, protocol } = subject
+  const drifts =
+    protocol.budget !== undefined && schedule.drift.some(ppm => Math.abs(ppm) > (budget.drift ?? 1) * 1_000_000)
+  if (drifts || (schedule.lateTimers && budget.pauses === false)) {
+    const key = drifts ? '`drift-ppm`' : '`timers: late`'
+    throw new CheckError(
+      `${key} of the schedule is beyond the budget of the protocol`,
+      'remove it, or search for a new schedule',
+      schedule.steps[0]?.span,
+    )
+  }
+  // The file alone says which messages and syncs happen.
+  const player = new Player({ ...subject, faults: new Set(faultKinds) }, schedule)
+  const { host, monitor } = player
+  const sent = new Messages()
+  const missed: number[] = []
+  for (const [i, given] of schedule.steps.entries()) {
+    if (!player.catchUp(given.at, schedule.steps.length + MOST_ADDED)) {
+      throw new CheckError(
+        `more than 100,000 timers go off before step ${i + 1}`,
+        'use an earlier time, or `timers: late`',
+        given.span,
+      )
+    }
+    if (monitor.violation !== null) break
+    const step = stepOf(given.kind, given.member, given)
+    let why = obstacle(host, step, given.at)
+    if (why === null && step.kind === 'receive') {
+      step.envelope = sent.like(host, step.peer, step.member, step.text)[(given.nth ?? 1) - 1] ?? null
+      const last = player.sentOn(step.peer, step.member).at(-1)
+      const instead =
+        last === undefined ? 'which has sent it nothing' : `whose last message to it is \`${host.describe(last)}\``
+      if (step.envelope === null) why = `cannot receive \`${step.text}\` from ${names[step.peer]}, ${instead}`
+    }
+    if (why === null) player.perform(step, given.at, given.draws ?? [])
+    else if (refits || given.optional) missed.push(i)
+    else
+      throw new CheckError(`step ${i + 1} does not fit the protocol: ${names[step.member]} ${why}`, REFIT, given.span)
+  }
+  if (missed.length > 0 && missed.length === schedule.steps.length) {
+    throw new CheckError(
+      'no step of the schedule fits the protocol',
+      'search for a new schedule',
+      schedule.steps[0].span,
+    )
+  }
+  const told = settle(host, monitor, schedule.loses)
+  return {
+    story: { ...schedule, steps: host.steps.slice(0, told) },
+    violation: monitor.violation,
+    skipped: [],
+    missed,
+    events: monitor.events,
+    host,
+  }
+}
+
+/** The steps of a run as a file has them. */
+export function recorded({ story, host }: Played): ScheduleStep[] {
+  const sent = new Messages()
+  return story.steps.map(({ envelope, ...step }) => {
+    if (envelope === null) return step
+    const text = host.describe(envelope)
+    return { ...step, text, nth: sent.like(host, envelope.from, envelope.to, text).indexOf(envelope) + 1 }
+  })
+}
+
+/** The messages of a run by link and description. */
+class Messages {
+  readonly #lists = new Map<string, Envelope[]>()
+  #known = 0
+
+  like(host: Played['host'], from: number, to: number, text: string): readonly Envelope[] {
+    for (; this.#known < host.envelopes.length; this.#known++) {
+      const envelope = host.envelopes[this.#known]
+      const key = `${envelope.from} ${envelope.to} ${host.describe(envelope)}`
+      if (!this.#lists.has(key)) this.#lists.set(key, [])
+      this.#lists.get(key)!.push(envelope)
+    }
+    return this.#lists.get(`${from} ${to} ${text}`) ?? []
+  }
+}

@@ -1,0 +1,105 @@
+import type { AnyProtocol, FaultBudget, Invariant, Plain, Traits } from '../../algorithms/protocols/index.js'
+
+export const faultKinds = [
+  'crash',
+  'pause',
+  'loss',
+  'delay',
+  'duplicate',
+  'reorder',
+  'partition',
+  'slow-disk',
+  'disk-stall',
+  'clock-drift',
+  'clock-step',
+  'membership',
+  'false-suspicion',
+] as const
+
+export type FaultKind = (typeof faultKinds)[number]
+
+/** What a protocol must do for its clients after faults have ended, and how it behaves without faults. */
+export interface Habits {
+  /** It shows a sign of being a store, whether or not it works as one. */
+  readonly isStore: boolean
+  /** Its state or its disk depends on the values that clients write. */
+  readonly keepsValues: boolean
+  /** False if it states that it has no reads of written values. */
+  readonly offersReads: boolean
+  readonly answersWrites: boolean
+  readonly answersReads: boolean
+  /** For a store that does not work even without faults: how its author can state that this is intended. */
+  readonly help?: string
+  /** By member: whether it applied a write. */
+  readonly applies: readonly boolean[]
+  /** Steps within one `patience`. A protocol that polls often and waits long needs longer runs. */
+  readonly pace: number
+  /** The highest term, which is not 1 where terms contain the number of a member. */
+  readonly term: number
+}
+
+/** A protocol in one configuration, with what is done to it and what is required of it. Times are in microseconds. */
+export interface Subject {
+  readonly protocol: AnyProtocol
+  readonly config: unknown
+  readonly traits: Traits<unknown>
+  readonly names: readonly string[]
+  readonly budget: FaultBudget
+  readonly faults: ReadonlySet<FaultKind>
+  readonly properties: ReadonlySet<string>
+  readonly invariants: readonly (readonly [name: string, holds: Invariant<unknown, unknown>])[]
+  readonly habits: Habits
+  /** The order that opens a session; null for none. */
+  readonly opensSession: Plain
+  /** The silence after which members act. Faults last from a fraction of it to several times as long. */
+  readonly patience: number
+  /** The longest of its timers and declared waits. */
+  readonly longestWait: number
+  /** The time that a message or a sync takes without faults: a power of ten, far below all time-outs. */
+  readonly tick: number
+  /** The silence after which the host suspects a peer; 0 for a protocol without a failure detector. */
+  readonly silence: number
+  /** The user's module, whose code is audited; null for a built-in protocol. */
+  readonly module: { readonly file: string; readonly url: string } | null
+}
+
+/** Whether one value is ever decided, so that an answer may be about the value of another client. */
+export const decidesOnce = ({ traits }: Subject): boolean => traits.decisions?.many === false
+
+/** Whether a message can be lost although its receiver is up. */
+export const losesMessages = ({ faults }: Subject): boolean => faults.has('loss') || faults.has('partition')
+
+/** A subject without faults and properties, before anything is known of its times. */
+export function plainSubject(
+  protocol: AnyProtocol,
+  config: unknown,
+  traits: Traits<unknown>,
+  names: readonly string[],
+): Subject {
+  return {
+    protocol,
+    config,
+    traits,
+    names,
+    budget: { down: 0, keeps: 'disk', drift: null },
+    faults: new Set(),
+    properties: new Set(),
+    invariants: [],
+    habits: {
+      isStore: false,
+      keepsValues: false,
+      offersReads: false,
+      answersWrites: false,
+      answersReads: false,
+      applies: [],
+      pace: 0,
+      term: 0,
+    },
+    opensSession: traits.opensCheckedSession ?? traits.opensSession,
+    patience: 1,
+    longestWait: 1,
+    tick: 1,
+    silence: 0,
+    module: null,
+  }
+}

@@ -1,0 +1,102 @@
+import { quantile } from '../../base/laws/index.js'
+import { CheckError } from './check-error.js'
+import { audit } from './host/audit.js'
+import { Host } from './host/host.js'
+import type { Violation } from './host/step.js'
+import { Monitor } from './properties/monitor.js'
+import { Calm, RECOVERY } from './search/liveness-phase.js'
+import { decidesOnce, type Habits, type Subject } from './subject.js'
+
+/** A run without faults. */
+export interface Survey extends Pick<Habits, 'applies' | 'pace' | 'term'> {
+  readonly calm: Calm
+  readonly host: Host
+  readonly monitor: Monitor
+  readonly violation: Violation | null
+  /** The median lengths of the timers that the members set. */
+  readonly waits: readonly number[]
+}
+
+/** No term or index is this high, so a read that returns it has returned a written value. */
+const FIRST_VALUE = 4700
+
+/** Runs a protocol without faults, to learn its times and what it does for clients. With `atStart` no time passes. */
+function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): Survey {
+  const monitor = new Monitor(subject)
+  const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
+  host.start()
+  host.written = firstValue
+  const calm = new Calm(host, false)
+  const applies = (): boolean[] => host.members.map(({ machine }) => machine.count > 0)
+  const serves = (): boolean => host.members.some(({ status }) => status?.serving)
+  const write = (length: number, isDone = (): boolean => false): void =>
+    calm.run(
+      length,
+      () => calm.wrote || isDone(),
+      () => calm.ask('write'),
+    )
+  if (!atStart) {
+    write(30 * subject.patience)
+    // A group that starts slowly gets as long as one that recovers.
+    if (subject.traits.hasLeader && !serves()) {
+      write(RECOVERY * subject.longestWait, serves)
+      write(30 * subject.patience)
+    }
+    calm.run(
+      5 * subject.patience,
+      () => calm.readFresh && !applies().includes(false),
+      () => calm.ask('read'),
+    )
+    for (const envelope of host.envelopes) host.describe(envelope)
+  }
+  const pace = Math.ceil(host.steps.length * Math.min(1, subject.patience / (host.now + 1)))
+  const term = Math.max(...host.members.map(({ status }) => status?.term ?? 0))
+  const waits = host.members.flatMap(({ timers }) => timers.map(({ law }) => quantile(law, 0.5)))
+  return { calm, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
+}
+
+/** The same, for a protocol that must keep the contract. */
+export function auditedSurvey(subject: Subject, atStart: boolean): Survey {
+  const found = audit(subject, audited => survey(audited, atStart))
+  if (found.violation !== null) throw new CheckError(found.violation.message, found.violation.help ?? '')
+  return found
+}
+
+const NOT_A_STORE = 'if the protocol is not a store, export `traits = { keepsLog: false }`'
+const NO_READS =
+  "if reads need not return written values, export `traits = { unclaimed: { linearizable: 'the reason' } }`"
+
+/**
+ * What is required of a protocol. One sign of a store is enough to require all that a store does, so a defect cannot
+ * switch off the property that would find it. `stated` is the trait `keepsLog`, if a user's module exports it.
+ */
+export function habitsOf(subject: Subject, seen: Survey, stated: boolean | undefined): Habits {
+  const { calm, monitor, applies, pace, term } = seen
+  const isOwn = subject.module !== null
+  const keepsValues = monitor.appliesWrites || calm.readFresh || (isOwn && dependsOnValues(subject, seen))
+  const failsClients = calm.readNothing || (!calm.wrote && (calm.rejected || stated === true))
+  const isStore = keepsValues || (isOwn && stated !== false && failsClients && !calm.unsupported.has('write'))
+  const offersReads =
+    !calm.unsupported.has('read') && !decidesOnce(subject) && subject.traits.unclaimed?.['linearizable'] === undefined
+  const answersReads = calm.readFresh || (isStore && offersReads)
+  const lacksReads = calm.wrote && answersReads && !calm.readFresh
+  return {
+    isStore,
+    keepsValues,
+    offersReads,
+    answersWrites: calm.wrote || isStore,
+    answersReads,
+    help: isStore && !keepsValues ? NOT_A_STORE : isOwn && lacksReads ? NO_READS : undefined,
+    applies,
+    pace,
+    term,
+  }
+}
+
+/** A protocol is deterministic. So if the same run with other values ends differently, it has kept a value. */
+function dependsOnValues(subject: Subject, { host }: Survey): boolean {
+  const memory = ({ members }: Host): string =>
+    JSON.stringify(members.map(({ state, storage }) => [subject.protocol.opaque === true || state, storage.stored()]))
+  const other = survey({ ...subject, config: structuredClone(subject.config) }, false, 2 * FIRST_VALUE)
+  return memory(other.host) !== memory(host)
+}

@@ -1,0 +1,106 @@
+import type { Tinypool } from 'tinypool'
+import { ownProtocol, ownProtocolNames } from '../../algorithms/protocols/index.js'
+import { CheckError } from './check-error.js'
+import { watchWorkers } from './host/guard.js'
+import { type Outcome, outcomesOf } from './search/run.js'
+import type { Task, WorkerData } from './search-worker.js'
+import { type Batch, hasFailure, type Resumption, type Work } from './work.js'
+
+export interface TeamOptions {
+  readonly workers: number
+  /** Seconds of a monotonic clock, and the seconds that each search may take. */
+  readonly now: () => number
+  readonly time?: number
+  readonly stop: { readonly requested: boolean }
+  readonly onProgress: (describe: () => string) => void
+}
+
+const turn = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
+
+/** Most bugs are found before a thread has loaded. */
+const BATCHES_ALONE = 2
+
+/** Does the work of checks on the main thread and on worker threads. No result depends on which thread does a run. */
+export class Team {
+  readonly #options: TeamOptions
+  #pool: Tinypool | null = null
+  #isReady = false
+  #batches = 0
+  #began = 0
+
+  constructor(options: TeamOptions) {
+    this.#options = options
+  }
+
+  async finish<T>(work: Work<T>): Promise<T> {
+    const { now, onProgress } = this.#options
+    let pause = work.next()
+    while (!pause.done) {
+      const { batch, begins, describe } = pause.value
+      if (begins) this.#began = now()
+      onProgress(() => describe(now() - this.#began))
+      await turn()
+      const outcomes = batch === undefined ? [] : await this.#run(batch)
+      pause = work.next({ outcomes, end: this.#end() })
+    }
+    return pause.value
+  }
+
+  async close(): Promise<void> {
+    await this.#pool?.destroy()
+    watchWorkers(0)
+  }
+
+  #end(): Resumption['end'] {
+    const { stop, now, time = Infinity } = this.#options
+    return stop.requested ? 'interrupt' : now() - this.#began >= time ? 'time' : null
+  }
+
+  async #run({ target, subject, chunks }: Batch): Promise<Outcome[][]> {
+    const threads = this.#options.workers - 1
+    if (threads > 0 && this.#batches++ === BATCHES_ALONE) await this.#start(threads)
+    const done: (Outcome[] | CheckError)[] = []
+    let next = 0
+    const isLast = (one: Outcome[] | CheckError): boolean => one instanceof CheckError || hasFailure(one)
+    const lane = async (run: (task: Task) => Promise<Outcome[] | null>): Promise<void> => {
+      while (next < chunks.length && (next === 0 || this.#end() === null) && !done.some(isLast)) {
+        const chunk = next++
+        try {
+          // An error would lose its class between threads. The main thread meets it again.
+          const outcomes = await run({ target, recipes: chunks[chunk] })
+          if (!done.slice(0, chunk).some(isLast)) done[chunk] = outcomes ?? outcomesOf(subject, chunks[chunk])
+        } catch (error) {
+          if (!(error instanceof CheckError)) throw error
+          done[chunk] = error
+        }
+      }
+    }
+    // Each worker has a second chunk waiting, because the main thread cannot give it one during its own.
+    const others = Array.from({ length: this.#isReady ? 2 * threads : 0 }, () => lane(task => this.#pool!.run(task)))
+    await Promise.all([...others, lane(() => turn().then(() => null))])
+    const last = done.findIndex(isLast)
+    if (done[last] instanceof CheckError) throw done[last]
+    return (last < 0 ? done : done.slice(0, last + 1)) as Outcome[][]
+  }
+
+  async #start(threads: number): Promise<void> {
+    const { Tinypool } = await import('tinypool')
+    const modules = ownProtocolNames()
+      .map(name => ownProtocol(name)!)
+      .map(({ url, file, digest }) => ({ url, file, digest }))
+    this.#pool = new Tinypool({
+      filename: new URL('./search-worker.js', import.meta.url).href,
+      minThreads: threads,
+      maxThreads: threads,
+      concurrentTasksPerWorker: 2,
+      workerData: { modules, boards: watchWorkers(threads) } satisfies WorkerData,
+    })
+    // If the pool is closed first, or cannot load a module, the main thread does all runs.
+    this.#pool.run(null, { name: 'ready' }).then(
+      () => {
+        this.#isReady = true
+      },
+      () => {},
+    )
+  }
+}

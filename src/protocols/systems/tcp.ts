@@ -1,4 +1,0 @@
-import { MILLISECOND } from '../../units/index.js'
-
-/** Requests without an answer are repeated after Linux's minimum retransmission time-out. */
-export const RETRANSMISSION = 200 * MILLISECOND

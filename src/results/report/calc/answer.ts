@@ -1,0 +1,74 @@
+import { wrap } from '../document/layout.js'
+import { forMarkdown, forTerminal } from '../format/escape.js'
+
+/** An answer of the calculator: facts, tables and remarks for people, and a document for programs. */
+export interface Answer {
+  readonly facts: readonly Fact[]
+  /** The lines of a drawing. They contain no text from the user. */
+  readonly figure?: readonly string[]
+  readonly tables: readonly Table[]
+  readonly notes: readonly string[]
+  /** Plain data. Times are in microseconds; a value that is not finite is null. */
+  readonly document: { readonly [key: string]: unknown }
+}
+
+export type Fact = readonly [label: string, value: string]
+
+export interface Table {
+  readonly title: string
+  /** Printed as a header in text, unless the table is `bare`. */
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+  readonly bare?: boolean
+}
+
+const LABEL = 16
+const WIDTH = 80
+
+/** For a terminal: at most 80 columns wide where possible, and readable without colour. */
+function renderAnswerText({ facts, figure = [], tables, notes }: Answer): string {
+  const blocks = [
+    facts.map(([label, value]) => `${label.padEnd(LABEL)}${forTerminal(value)}`),
+    figure,
+    ...tables.map(tableLines),
+    notes.flatMap(note => wrap(note, WIDTH)),
+  ]
+  return `${blocks
+    .filter(lines => lines.length > 0)
+    .map(lines => lines.join('\n'))
+    .join('\n\n')}\n`
+}
+
+function tableLines({ title, columns, rows, bare = false }: Table): string[] {
+  const cells = (bare ? rows : [columns, ...rows]).map(row => row.map(forTerminal))
+  const widths = columns.map((_, i) => Math.max(...cells.map(row => row[i].length)))
+  const lines = cells.map(row => `  ${row.map((cell, i) => cell.padEnd(widths[i])).join('  ')}`.trimEnd())
+  return [...(title === '' ? [] : [title]), ...lines]
+}
+
+function renderAnswerMarkdown({ facts, figure = [], tables, notes }: Answer): string {
+  const list = facts.map(([label, value]) => `- **${label}**: ${forMarkdown(value)}`)
+  const drawing = figure.length === 0 ? '' : ['```text', ...figure, '```'].join('\n')
+  const blocks = [list.join('\n'), drawing, ...tables.flatMap(markdownTable), ...notes.map(forMarkdown)]
+  return `${blocks.filter(block => block !== '').join('\n\n')}\n`
+}
+
+function markdownTable({ title, columns, rows }: Table): string[] {
+  const row = (cells: readonly string[]) => `| ${cells.map(cell => forMarkdown(cell.trim())).join(' | ')} |`
+  const table = [row(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(row)].join('\n')
+  return title === '' ? [table] : [`${title}:`, table]
+}
+
+/** One document. Numbers that JSON cannot express become null. */
+function renderAnswerJson({ document }: Answer): string {
+  const finite = (_: string, value: unknown) => (typeof value === 'number' && !Number.isFinite(value) ? null : value)
+  return `${JSON.stringify({ version: 1, ...document }, finite, 2)}\n`
+}
+
+export type AnswerFormat = 'text' | 'json' | 'markdown'
+
+const RENDERERS = { text: renderAnswerText, json: renderAnswerJson, markdown: renderAnswerMarkdown }
+
+export function renderAnswer(answer: Answer, format: AnswerFormat): string {
+  return RENDERERS[format](answer)
+}

@@ -1,0 +1,216 @@
+import { formatDuration } from '../../../base/units/index.js'
+import type { Answer, Fact, Table } from './answer.js'
+import { bothForms } from './facts.js'
+import { availabilityFields, calculatedText, plainNumber, shareText, spanText, withNines } from './numbers.js'
+
+/** The state of an error budget. Times are in microseconds, shares are parts of 1. */
+export interface BudgetFacts {
+  readonly allowed: number
+  readonly window: number
+  readonly elapsed: number
+  readonly spent: number
+  readonly remaining: number
+  readonly burn: number
+  readonly exhaustion: number
+  /** True when failures are counted, false when downtime is timed. */
+  readonly counted: boolean
+}
+
+export function budgetAnswer(facts: BudgetFacts): Answer {
+  const { allowed, window, elapsed, spent, remaining, burn, exhaustion, counted } = facts
+  const budget = allowed * window
+  const timed = (share: number) => (counted ? shareText(share) : `${bothForms(share * budget)}, ${shareText(share)}`)
+  return {
+    facts: [
+      ['promise', `${withNines(allowed)} over ${formatDuration(window)}`],
+      ['budget', counted ? `${shareText(allowed)} of the requests` : bothForms(budget)],
+      ['elapsed', `${formatDuration(elapsed)} of ${formatDuration(window)}`],
+      ['spent', timed(spent)],
+      remaining < 0 ? ['overspent', timed(-remaining)] : ['remaining', timed(remaining)],
+      ['burn rate', `${plainNumber(burn)} times what the promise allows`],
+      lasting(facts),
+    ],
+    tables: [],
+    notes: [],
+    document: {
+      form: 'budget',
+      promise: availabilityFields(allowed),
+      window,
+      elapsed,
+      budget: counted ? null : budget,
+      spent,
+      remaining,
+      burn,
+      exhaustion,
+    },
+  }
+}
+
+function lasting({ window, elapsed, spent, burn, exhaustion }: BudgetFacts): Fact {
+  if (spent >= 1) return ['lasts', 'exhausted']
+  if (elapsed + exhaustion < window) return ['lasts', `${bothForms(exhaustion)} more at this rate`]
+  const atEnd = 1 - spent - (burn * (window - elapsed)) / window
+  if (elapsed === window) return ['lasts', 'forever at this rate']
+  return ['lasts', `to the end of the window at this rate, with ${shareText(Math.max(0, atEnd))} left`]
+}
+
+/** Alerts for a budget. Times are in microseconds. */
+export interface AlertFacts {
+  readonly allowed: number
+  readonly window: number
+  readonly alerts: readonly {
+    readonly severity: 'page' | 'ticket'
+    readonly percent: number
+    readonly long: number
+    readonly short: number
+    readonly burn: number
+    /** Time until a total outage fires the alert. */
+    readonly total: number
+    /** Time until the given incident fires it. */
+    readonly fires: number
+    readonly resets: number
+    readonly failures: number
+  }[]
+  /** The burn rate of the given incident. */
+  readonly burn: number | null
+  /** Requests per second. */
+  readonly requests: number | null
+  /** The time after which a single failed request pages; null if it does not. */
+  readonly page: number | null
+}
+
+export function alertAnswer(facts: AlertFacts): Answer {
+  const { allowed, window, alerts, burn, requests } = facts
+  const rows = alerts.map(alert => [
+    alert.severity,
+    `${plainNumber(alert.burn)}x`,
+    shareText(Math.min(1, alert.burn * allowed)),
+    `${formatDuration(alert.long)} and ${formatDuration(alert.short)}`,
+    `${alert.percent}%`,
+    spanText(alert.total),
+  ])
+  const main: Table = {
+    title: 'alert while both windows burn faster than this',
+    columns: ['', 'burn', 'errors', 'windows', 'spent', 'total outage after'],
+    rows,
+  }
+  return {
+    facts: [
+      ['promise', `${withNines(allowed)} over ${formatDuration(window)}`],
+      ...(burn === null ? [] : [burnFact(facts, burn)]),
+      ...(facts.page === null ? [] : [['first page', spanText(facts.page)] as const]),
+    ],
+    tables: [main, ...(burn === null ? [] : [incident(facts, burn)]), ...(requests === null ? [] : [traffic(facts)])],
+    notes: alertNotes(facts),
+    document: {
+      form: 'alert',
+      promise: availabilityFields(allowed),
+      window,
+      burn,
+      firstPage: facts.page,
+      alerts: alerts.map(({ severity, percent, long, short, burn: threshold, total, fires, resets, failures }) => ({
+        severity,
+        budgetSpent: percent / 100,
+        longWindow: long,
+        shortWindow: short,
+        burn: threshold,
+        errorRate: threshold * allowed,
+        totalOutageToldAfter: total,
+        ...(burn === null ? {} : { firesAfter: fires, resetsAfter: resets }),
+        ...(requests === null ? {} : { failuresToFire: failures }),
+      })),
+    },
+  }
+}
+
+function burnFact({ allowed, window }: AlertFacts, burn: number): Fact {
+  const errors = shareText(Math.min(1, burn * allowed))
+  return ['incident', `${plainNumber(burn)}x, errors ${errors}: the budget is gone after ${spanText(window / burn)}`]
+}
+
+function incident({ alerts }: AlertFacts, burn: number): Table {
+  return {
+    title: `an incident that burns at ${plainNumber(burn)}x`,
+    columns: ['', 'burn', 'fires after', 'resets after its end'],
+    rows: alerts.map(({ severity, burn: threshold, fires, resets }) => [
+      severity,
+      `${plainNumber(threshold)}x`,
+      spanText(fires),
+      fires === Infinity ? '' : spanText(resets),
+    ]),
+  }
+}
+
+function traffic({ alerts }: AlertFacts): Table {
+  return {
+    title: 'fires at more failed requests in the long window than',
+    columns: ['', 'burn', 'failures'],
+    rows: alerts.map(({ severity, burn, failures }) => [severity, `${plainNumber(burn)}x`, plainNumber(failures)]),
+  }
+}
+
+function alertNotes({ alerts, requests, allowed }: AlertFacts): string[] {
+  const never = alerts.filter(alert => alert.total === Infinity).map(alert => `${plainNumber(alert.burn)}x`)
+  const early = alerts.filter(alert => alert.burn < 1).map(alert => `${plainNumber(alert.burn)}x`)
+  const single = requests !== null && alerts.some(alert => alert.severity === 'page' && alert.failures < 1)
+  return [
+    'When an alert fires, an incident has spent at least the share of the budget shown for it.',
+    ...(never.length === 0
+      ? []
+      : [
+          `The alert at ${never.join(' and ')} never fires: even a total outage burns at ${plainNumber(1 / allowed)}x.`,
+        ]),
+    ...(early.length === 0
+      ? []
+      : [
+          `The alert at ${early.join(' and ')} also fires while the promise is kept: below 1x the budget lasts longer than its window.`,
+        ]),
+    ...(single ? ['A single failed request pages: there are too few requests for this promise.'] : []),
+  ]
+}
+
+/** The credit that a provider owes. Shares are parts of 1. */
+export interface CreditFacts {
+  readonly name: string
+  readonly unavailability: number
+  readonly credit: number
+  /** The window of the measured availability, in microseconds. */
+  readonly window: number
+  readonly tiers: readonly { readonly above: number; readonly credit: number }[]
+  /** True if a monthly downtime was given without its month, and the length of the month decides the tier. */
+  readonly monthMatters: boolean
+}
+
+export function creditAnswer(facts: CreditFacts): Answer {
+  const { name, unavailability, credit, window, tiers, monthMatters } = facts
+  return {
+    facts: [
+      ['agreement', name],
+      ['availability', `${withNines(unavailability)} over ${formatDuration(window)}`],
+      ['credit', credit === 0 ? 'none' : `${shareText(credit)} of the bill`],
+    ],
+    tables: [
+      {
+        title: '',
+        columns: ['below', 'downtime above', 'credit', ''],
+        rows: tiers.map(tier => [
+          calculatedText(tier.above),
+          bothForms(tier.above * window),
+          shareText(tier.credit),
+          unavailability > tier.above && tier.credit === credit ? 'due' : '',
+        ]),
+      },
+    ],
+    notes: monthMatters
+      ? ['The credit depends on the month. Name it, for example: --calendar gregorian --start 2017-02-01.']
+      : [],
+    document: {
+      form: 'credit',
+      agreement: name,
+      ...availabilityFields(unavailability),
+      window,
+      credit,
+      tiers: tiers.map(tier => ({ unavailabilityAbove: tier.above, credit: tier.credit })),
+    },
+  }
+}

@@ -1,0 +1,105 @@
+import { DETECTED_SHARE, type LossyLink, MOST_BEATS, type TimeoutQuality } from '../../../algorithms/detectors/index.js'
+import { describe } from '../../../base/laws/index.js'
+import { exp, log } from '../../../base/numerics/index.js'
+import { DAY, MINUTE, printDuration, SECOND, YEAR } from '../../../base/units/index.js'
+import { plotLines } from '../compare/curve-text.js'
+import type { Glyphs } from '../document/glyphs.js'
+import { Page } from '../document/page.js'
+import type { Answer, Fact, Table } from './answer.js'
+import { inOneUnit } from './facts.js'
+import { plainNumber, shareText } from './numbers.js'
+
+/** A fixed time-out on a link. Times are in microseconds. */
+export interface DetectorFacts {
+  readonly link: LossyLink
+  readonly target: {
+    readonly detectionWithin: number | null
+    readonly betweenMistakes: number
+    readonly met: boolean
+  } | null
+  /** The setting that was given or found. If the target is not met, it is the nearest one. */
+  readonly setting: TimeoutQuality | null
+  readonly curve: readonly TimeoutQuality[]
+}
+
+/** Longer times between mistakes have no practical meaning, and would flatten the rest of the curve. */
+const RAREST = 1e6 * YEAR
+const VALUE_WIDTH = 64
+
+function timeText(us: number, digits = 4): string {
+  if (us > RAREST * 0.999) return 'over 1e6 y'
+  const [amount, unit] = us >= YEAR ? [us / YEAR, 'y'] : inOneUnit(us).split(' ')
+  return `${Number(Number(amount).toPrecision(digits))} ${unit}`
+}
+
+/** With all digits, as a scenario accepts it. */
+const settingText = (us: number): string => (us >= SECOND && us < 10 * MINUTE ? `${us / SECOND}s` : printDuration(us))
+
+export function detectorAnswer(facts: DetectorFacts, glyphs: Glyphs): Answer {
+  const { link, target, setting, curve } = facts
+  const latency = describe(link.latency)
+  return {
+    facts: [
+      ['latency', latency.length > VALUE_WIDTH ? `${latency.slice(0, VALUE_WIDTH - 3)}...` : latency],
+      ['loss', shareText(link.loss)],
+      ...targetFacts(facts),
+      ...(setting === null ? [] : settingFacts(setting, target?.met === false ? 'nearest' : 'setting')),
+    ],
+    figure: figureOf(curve, glyphs),
+    tables: curve.length === 0 ? [] : [tableOf(curve)],
+    notes: [
+      'A mistake is a false suspicion by one observer of one process. Losses and latencies are independent, and ' +
+        'heartbeats arrive in order. Bursts of loss and pauses of a process cause more mistakes.',
+    ],
+    document: { form: 'detector', latency, loss: link.loss, detectedShare: DETECTED_SHARE, target, setting, curve },
+  }
+}
+
+function targetFacts({ target, setting }: DetectorFacts): Fact[] {
+  if (target === null) return []
+  const { detectionWithin, betweenMistakes, met } = target
+  const speed = detectionWithin === null ? '' : `detect within ${timeText(detectionWithin)}, `
+  const asked: Fact = ['target', `${speed}at most one mistake in ${timeText(betweenMistakes)}`]
+  if (met) return [asked]
+  const why =
+    setting === null ? 'the latency is too long' : `with any period down to 1/${MOST_BEATS} of the detection time`
+  return [asked, ['not reached', why]]
+}
+
+function settingFacts(setting: TimeoutQuality, label: string): Fact[] {
+  const { heartbeat, timeout, meanDetection, detectionWithin, betweenMistakes } = setting
+  const within = `${shareText(DETECTED_SHARE)} within ${timeText(detectionWithin)}`
+  const monthly = betweenMistakes < RAREST ? `, ${plainNumber((30 * DAY) / betweenMistakes)} a month` : ''
+  return [
+    [label, `send every ${settingText(heartbeat)}, wait ${settingText(timeout)}`],
+    ['detection', `mean ${timeText(meanDetection)}, ${within}`],
+    ['mistakes', `one in ${timeText(betweenMistakes, 3)}${monthly}`],
+  ]
+}
+
+function tableOf(curve: readonly TimeoutQuality[]): Table {
+  return {
+    title: `time-outs for a heartbeat every ${settingText(curve[0].heartbeat)}`,
+    columns: ['time-out', 'mean detection', `${shareText(DETECTED_SHARE)} within`, 'one mistake in'],
+    rows: curve.map(point => [
+      settingText(point.timeout),
+      timeText(point.meanDetection),
+      timeText(point.detectionWithin),
+      timeText(point.betweenMistakes, 3),
+    ]),
+  }
+}
+
+function figureOf(curve: readonly TimeoutQuality[], glyphs: Glyphs): string[] {
+  if (curve.length === 0) return []
+  const page = new Page({ glyphs })
+  page.line('mean time between mistakes, on a logarithmic scale')
+  const values = curve.map(point => log(Math.min(RAREST, point.betweenMistakes)))
+  plotLines(page, {
+    points: values.map((value, at) => ({ value, low: value, high: value, at })),
+    axis: { name: 'detection within', labels: curve.map(point => timeText(point.detectionWithin, 3)) },
+    lowestOnTop: false,
+    label: (value, digits) => timeText(exp(value), digits),
+  })
+  return page.toString().trimEnd().split('\n')
+}

@@ -1,0 +1,108 @@
+import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '../../index.js'
+import { counted, duration, durationInterval, grouped } from '../format/numbers.js'
+
+type Row = readonly [label: string, text: string]
+
+/**
+ * The cost of a bug as labelled lines. An empty label continues the row above. Texts may quote a protocol's error or
+ * a name from the scenario, so the caller must escape and wrap them.
+ */
+export function bugCostRows(cost: BugCost): readonly Row[] {
+  if (cost.kind !== 'measured') return rows('cost', whyUnknown(cost))
+  return [
+    ...rows('downtime', downtime(cost)),
+    ...rows('two at once', twoAtOnce(cost)),
+    ...rows('lost writes', lostWrites(cost)),
+    ...rows('based on', basis(cost)),
+  ]
+}
+
+const rows = (label: string, texts: readonly string[]): Row[] => texts.map((text, i) => [i === 0 ? label : '', text])
+const rounded = (x: number, digits = 2): string => grouped(Number(x.toPrecision(digits)))
+const amount = ({ low, value, high }: Estimate): string => `[${[low, value, high].map(x => rounded(x)).join(' ')}]`
+const signed = (us: number): string => `${us < 0 ? '-' : '+'}${duration(Math.abs(us), 2)}`
+
+function yearly(cost: YearlyCost, print: (estimate: Estimate) => string): string {
+  return cost.seen
+    ? `${print(cost.perYear)} a year`
+    : `none seen; at most ${rounded(cost.mostIncidents)} detectable incidents a year`
+}
+
+/** A correct protocol has such costs too, under faults that it does not claim to tolerate. */
+function beside(cost: YearlyCost, correct: YearlyCost | undefined, print: (estimate: Estimate) => string): string[] {
+  if (correct === undefined || !(cost.seen || correct.seen)) return [yearly(cost, print)]
+  return [yearly(cost, print), `without the bug: ${correct.seen ? yearly(correct, print) : 'none seen'}`]
+}
+
+function downtime({ downtime, reference }: MeasuredCost): string[] {
+  const all = yearly(downtime, durationInterval)
+  if (reference === null) return downtime.seen ? [all, 'from all causes, not only the bug'] : [all]
+  if (reference.addedDowntime === null) return [all, 'without the bug: the same in every trial']
+  const { low, value, high } = reference.addedDowntime
+  const verdict = low <= 0 && high >= 0 ? 'no clear effect of the bug' : 'effect of the bug'
+  return [all, `${verdict}: [${[low, value, high].map(signed).join(', ')}]`]
+}
+
+function twoAtOnce({ twoAtOnce, reference }: MeasuredCost): string[] {
+  return twoAtOnce === null ? [] : beside(twoAtOnce, reference?.twoAtOnce, durationInterval)
+}
+
+function lostWrites({ writes, reference }: MeasuredCost): string[] {
+  if (writes === 'no-log') return ['not measured: the protocol applied no writes']
+  if (writes === 'no-writes') return ['not measured: there were no acknowledged writes']
+  const rate = `${rounded(writes.rate, 3)}/s${writes.assumed ? ' (assumed)' : ''}`
+  return [
+    ...beside(writes.lost, reference?.lostWrites, amount),
+    `at ${rate}, from a sample of ${counted(writes.checked, 'write')}`,
+  ]
+}
+
+function basis({ trials, horizon, faults, shortened, scheduled, unseen, unrecovered }: MeasuredCost): string[] {
+  const texts = [`${counted(trials, 'trial')} of ${duration(horizon)} with ${counted(faults, 'fault')}; 95% confidence`]
+  if (shortened) texts.push('trials were shortened to fit the limit of events')
+  if (scheduled) texts.push(`scheduled faults and orders count once every ${duration(horizon)}`)
+  if (unseen.length > 0)
+    texts.push(`never occurred: ${unseen[0]}${unseen.length > 1 ? ` and ${unseen.length - 1} more` : ''}`)
+  if (unrecovered > 0)
+    texts.push(
+      `${counted(unrecovered, 'trial')} ended with the service down and no fault active`,
+      'longer trials may show more downtime a year',
+    )
+  return texts
+}
+
+const conditions = {
+  up: 'the service was up',
+  down: 'the service was down',
+  'two-at-once': 'two members served at once',
+}
+
+function whyUnknown(cost: UnknownCost): string[] {
+  const noLeap =
+    'noLeap' in cost && cost.noLeap !== '' ? ['quiet time of the service cannot be skipped:', cost.noLeap] : []
+  switch (cost.kind) {
+    case 'no-faults':
+      return [
+        'unknown: the scenario has no failures for this service',
+        'give its nodes `mtbf` and `mttr`, or add `faults`',
+      ]
+    case 'unsupported':
+      return [`unknown, because ${cost.reason}`]
+    case 'never-serves':
+      return ['unknown: the service never came up in any trial']
+    case 'few-faults':
+      return [`unknown: ${counted(cost.faults, 'fault')} in ${duration(cost.simulated)} of simulated time`, ...noLeap]
+    case 'error':
+      return [`unknown: the ${cost.of} failed ${place(cost)}`, cost.message]
+    case 'unfinished':
+      return [
+        `unknown: the ${cost.of} reached the limit of events`,
+        `${place(cost)}, while ${conditions[cost.condition]}`,
+        ...noLeap,
+      ]
+  }
+}
+
+function place({ trial, at }: { readonly trial: number; readonly at: number }): string {
+  return at < 0 ? `in the warm-up of trial ${trial}` : `in trial ${trial} after ${duration(at)}`
+}

@@ -1,0 +1,64 @@
+import type { Counterexample, StoryRow } from '../../index.js'
+import { unicode } from '../document/glyphs.js'
+import { padEnd, padStart, wrap } from '../document/layout.js'
+import { COLUMNS, type Page } from '../document/page.js'
+
+/** A longer story shows only its end. The file has all steps. */
+const MOST_ROWS = 200
+/** More lanes would leave no room for the text. */
+const MOST_LANES = 9
+
+const faultMarks: { readonly [kind: string]: string } = {
+  crash: 'X',
+  restart: 'R',
+  pause: 'P',
+  resume: 'R',
+  suspect: '?',
+  'clock-step': 'C',
+}
+
+/** The story as a space-time table: a lane for each member, a row for each step, and what the step changed. */
+export function storyLanes(page: Page, { story, members, sibling }: Counterexample): void {
+  const { paint, glyphs } = page
+  const [dot, rule, right, left] = glyphs === unicode ? '●─→←' : 'o-><'
+  const lanes = members.length > MOST_LANES ? [] : members.map(() => glyphs.lane)
+  const times = timesOf(story)
+  const widths = [Math.max(2, String(story.length).length), Math.max(4, times.at(-1)?.length ?? 0)]
+  const indent = widths[0] + widths[1] + 6
+  const room = COLUMNS - indent - 2 * lanes.length - 3
+  page.gap()
+  for (const m of lanes.keys()) page.text(`${glyphs.lane} `.repeat(m) + members[m], indent, paint.faint)
+  if (story.length > MOST_ROWS) page.text(`… ${story.length - MOST_ROWS} earlier steps`, indent, paint.faint)
+  const drawn = ({ member, from, kind }: StoryRow): string => {
+    const cells = [...lanes.join(' ')]
+    if (lanes.length === 0) return ''
+    if (from >= 0 && from !== member) {
+      cells.fill(rule, 2 * Math.min(from, member) + 1, 2 * Math.max(from, member))
+      cells[2 * member + (from < member ? -1 : 1)] = from < member ? right : left
+    }
+    return cells.with(2 * member, kind in faultMarks ? paint.warn(faultMarks[kind]) : dot).join('')
+  }
+  for (const [i, row] of story.entries()) {
+    const { kind, member, event, effects, broken } = row
+    if (lanes.length > 0) lanes[member] = kind === 'crash' || kind === 'pause' ? glyphs.gone : glyphs.lane
+    if (i < story.length - MOST_ROWS) continue
+    const below = (text: string, style: (text: string) => string): void => {
+      for (const line of wrap(page.safe(text), room - 2))
+        page.line(`${' '.repeat(indent)}${lanes.join(' ')}    ${style(line)}`)
+    }
+    const [first, ...rest] = wrap(page.safe(`${members[member]} ${event}`), room)
+    const mark = broken.length === 0 ? paint.good(glyphs.verdict.pass) : paint.bad(glyphs.verdict.fail)
+    const head = `${sibling?.step === i + 1 ? '*' : ' '} ${padStart(String(i + 1), widths[0])}  ${padStart(times[i], widths[1])}`
+    page.line(`${paint.faint(head)}  ${drawn(row)}${lanes.length === 0 ? '' : ' '} ${padEnd(first, room)} ${mark}`)
+    if (rest.length > 0) below(rest.join(' '), text => text)
+    if (effects.length > 0) below(effects.join(', '), paint.faint)
+    if (broken.length > 0) below(`breaks ${broken.join(' and ')}`, paint.bad)
+  }
+}
+
+/** Times in one unit, with as many decimals as they need, and at most three. */
+function timesOf(story: readonly StoryRow[]): string[] {
+  const [unit, length] = (story.at(-1)?.at ?? 0) >= 1_000_000 ? (['s', 1_000_000] as const) : (['ms', 1000] as const)
+  const decimals = [1, 10, 100].filter(parts => story.some(({ at }) => at % (length / parts) !== 0)).length
+  return story.map(({ at }) => (at / length).toFixed(decimals) + unit)
+}

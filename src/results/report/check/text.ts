@@ -1,0 +1,157 @@
+import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
+import type { Fact } from '../document/fact.js'
+import { headline } from '../document/headline.js'
+import { padEnd } from '../document/layout.js'
+import { LABEL, Page, type TextOptions } from '../document/page.js'
+import { tableLines } from '../document/text-table.js'
+import { counted, grouped } from '../format/numbers.js'
+import { bugCostRows } from './bug-cost.js'
+import { storyLanes } from './lanes.js'
+
+/** The result in one line. */
+export function summaryOf(result: CheckResult | MutantsResult): string {
+  if (result.format === 'nines.mutants/1') {
+    const found = result.mutants.filter(({ outcome }) => outcome === 'found').length
+    return `${found} of ${counted(result.mutants.length, 'mutant')} found`
+  }
+  const { counterexample: found, service } = result
+  if (found !== null) return `${service}: ${found.property}: ${found.message}`
+  const idle = unexercised(result).map(({ name }) => name)
+  const counts = Object.values(result.explored.faults)
+  return [
+    `${service}: no property broke in ${extentOf(result)}`,
+    ...(idle.length > 0 ? [`not exercised: ${idle.join(', ')}`] : []),
+    ...(counts.length > 0 && counts.every(count => count === 0) ? ['no fault occurred'] : []),
+  ].join('; ')
+}
+
+/** The properties that were selected, but that no run could have broken. */
+export const unexercised = ({ properties }: CheckResult): CheckedProperty[] =>
+  properties.filter(({ exercised }) => exercised === false)
+
+function extentOf({ strategy, explored: { runs, steps, states, depth } }: CheckResult): string {
+  if (strategy === 'replay')
+    return runs > 1 ? `the story and ${counted(runs - 1, 'further run')}` : counted(steps, 'step')
+  if (depth !== undefined) return `${counted(states, 'distinct state')}, ${counted(steps, 'step')}, depth ${depth}`
+  return `${counted(runs, 'run')}, ${counted(steps, 'step')}, ${counted(states, 'distinct state')}`
+}
+
+export function renderCheckText(result: CheckResult, options: TextOptions = {}): string {
+  const page = new Page(options)
+  const { strategy, counterexample, mutant } = result
+  const how =
+    strategy === 'replay' ? strategy : `${strategy} search${strategy === 'exhaustive' ? '' : ` · seed ${result.seed}`}`
+  headline(page, result.verdict, result.name, how)
+  page.title(result.service, `${result.protocol} of ${result.members}${mutant === null ? '' : ` · mutant ${mutant}`}`)
+  propertyLines(page, result)
+  if (counterexample !== null) {
+    if (counterexample.story.length > 0) storyLanes(page, counterexample)
+    page.gap()
+    for (const { label, value } of storyFacts(counterexample)) page.field(label, value)
+  }
+  page.gap()
+  for (const [label, text] of result.cost === undefined ? [] : bugCostRows(result.cost)) page.field(label, text)
+  page.gap()
+  for (const { label, value } of exploredFacts(result)) page.field(label, value)
+  for (const note of result.notes) page.field('note', note)
+  if (result.replay !== undefined) page.command('replay', result.replay)
+  if (result.reproduce !== undefined) page.command('reproduce', result.reproduce)
+  return page.toString()
+}
+
+function propertyLines(page: Page, { properties, counterexample }: CheckResult): void {
+  const { paint, glyphs } = page
+  if (counterexample !== null) {
+    page.text(`${glyphs.verdict.fail} ${counterexample.property}`, 2, paint.bad)
+    page.text(counterexample.message, 4)
+    if (counterexample.help !== '') page.text(`help: ${counterexample.help}`, 4)
+    return
+  }
+  for (const { name, outcome, text, exercised } of properties) {
+    if (outcome === 'holds') page.text(`${glyphs.verdict.pass} ${padEnd(name, LABEL - 1)} ${text}`)
+    else
+      page.text(
+        `- ${padEnd(name, LABEL - 1)} not ${exercised === false ? 'exercised' : 'checked'}: ${text}`,
+        2,
+        paint.faint,
+      )
+  }
+}
+
+export function storyFacts(found: Counterexample): Fact[] {
+  const facts: Fact[] = []
+  const { story, members, drift, ending, sibling, foundSteps } = found
+  const length = story.length === 0 ? 'no fault is needed' : counted(story.length, 'step')
+  facts.push({
+    label: 'story',
+    value: foundSteps > story.length && story.length > 0 ? `${length}, shortened from ${grouped(foundSteps)}` : length,
+  })
+  const drifting = drift.flatMap((ppm, m) =>
+    ppm === 0 ? [] : [`${members[m]} ${Math.abs(ppm) / 10_000}% ${ppm > 0 ? 'fast' : 'slow'}`],
+  )
+  if (drifting.length > 0) facts.push({ label: 'clocks', value: drifting.join(' · ') })
+  for (const [m, status] of ending.entries())
+    facts.push({ label: m === 0 ? 'at the end' : '', value: `${members[m]}: ${status}` })
+  if (sibling !== null) facts.push({ label: '* passes if', value: sibling.text })
+  return facts
+}
+
+export function exploredFacts(result: CheckResult): Fact[] {
+  const facts: Fact[] = []
+  const { counterexample, strategy, properties } = result
+  const { runs, faults, scope, symmetric = 0, lastNew } = result.explored
+  const holding = properties
+    .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress')
+    .map(({ name }) => name)
+  if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
+  if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
+  else if (counterexample === null) facts.push({ label: 'played', value: extentOf(result) })
+  else if (runs > 1)
+    facts.push({
+      label: 'found',
+      value: `in further run ${grouped(runs - 1)}; the steps of the file pass`,
+    })
+  if (scope !== undefined)
+    facts.push({
+      label: 'scope',
+      value: Object.entries(scope)
+        .map(([bound, value]) => `${bound}=${value}`)
+        .join(', '),
+    })
+  if (symmetric > 1) facts.push({ label: 'symmetry', value: `${symmetric} members are interchangeable` })
+  if (counterexample !== null || strategy === 'replay' || strategy === 'exhaustive') return facts
+  if (lastNew > 0) facts.push({ label: '', value: `run ${grouped(lastNew)} was the last to reach a new state` })
+  facts.push({
+    label: 'faults',
+    value:
+      Object.entries(faults)
+        .map(([kind, count]) => `${kind}×${grouped(count)}`)
+        .join(', ') || 'none',
+  })
+  return facts
+}
+
+export function renderMutantsText(result: MutantsResult, options: TextOptions): string {
+  const page = new Page(options)
+  const having = (wanted: string) => result.mutants.filter(({ outcome }) => outcome === wanted)
+  headline(page, result.verdict, `${result.name}: ${summaryOf(result)}`, `seed ${result.seed}`)
+  const rows = having('found').map(({ id, runs, steps, property }) => [id, grouped(runs), grouped(steps), property])
+  if (rows.length > 0) tableLines(page, { titles: ['found', 'runs', 'steps', 'breaks'], rows, endsInWords: true })
+  const sections = [
+    ['missed', 'missed', 'this search would not notice these bugs'],
+    ['unused', 'without effect', 'no service uses the broken rule'],
+    ['untried', 'not tried', 'the search was interrupted'],
+  ]
+  for (const [outcome, title, aside] of sections) {
+    if (having(outcome).length > 0) page.title(title, aside)
+    for (const { id, rule, needs, runs } of having(outcome)) {
+      page.text(
+        outcome === 'untried' ? id : `${id} (${outcome === 'unused' ? `needs ${needs}` : counted(runs, 'run')})`,
+      )
+      if (outcome === 'missed' && rule !== id) page.text(rule, 4, page.paint.faint)
+    }
+  }
+  page.gap()
+  if (result.story !== undefined) page.command('one story', result.story)
+  return page.toString()
+}

@@ -1,0 +1,89 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
+
+/** Cuts the text to at most `columns` columns. `mark` shows the cut. */
+export function cut(text: string, columns: number, mark: string): string {
+  if (displayWidth(text) <= columns) return text
+  const room = columns - displayWidth(mark)
+  if (room < 0) return ''
+  let kept = ''
+  let width = 0
+  for (const char of text) {
+    width += displayWidth(char)
+    if (width > room) break
+    kept += char
+  }
+  return kept + mark
+}
+
+/** Pads on the right to `columns` columns. Longer texts stay as they are. */
+export function padEnd(text: string, columns: number): string {
+  return text + ' '.repeat(Math.max(0, columns - displayWidth(text)))
+}
+
+/** Pads on the left to `columns` columns. Longer texts stay as they are. */
+export function padStart(text: string, columns: number): string {
+  return ' '.repeat(Math.max(0, columns - displayWidth(text))) + text
+}
+
+/** Breaks text at spaces into lines of at most `columns` columns. A longer word is broken within. */
+export function wrap(text: string, columns: number): string[] {
+  if (displayWidth(text) <= columns) return [text]
+  const lines: string[] = []
+  let line = ''
+  for (const word of text.split(' ').filter(w => w !== '')) {
+    const joined = line === '' ? word : `${line} ${word}`
+    if (displayWidth(joined) <= columns) {
+      line = joined
+      continue
+    }
+    if (line !== '') lines.push(line)
+    const pieces = breakWord(word, columns)
+    lines.push(...pieces.slice(0, -1))
+    line = pieces[pieces.length - 1]
+  }
+  return line === '' && lines.length > 0 ? lines : [...lines, line]
+}
+
+function breakWord(word: string, columns: number): string[] {
+  const pieces = ['']
+  let width = 0
+  for (const char of word) {
+    width += displayWidth(char)
+    if (width > columns && pieces[pieces.length - 1] !== '') {
+      pieces.push('')
+      width = displayWidth(char)
+    }
+    pieces[pieces.length - 1] += char
+  }
+  return pieces
+}
+
+/**
+ * Breaks a shell command into lines that end with a backslash, so that it can be copied. It is broken only between
+ * words, and not between an option and its value. A word longer than the line stays whole.
+ */
+export function wrapCommand(command: string, columns: number): string[] {
+  const lines: string[] = []
+  let line = ''
+  for (const unit of shellUnits(command)) {
+    const joined = line === '' ? unit : `${line} ${unit}`
+    if (line !== '' && displayWidth(joined) > columns - 2) {
+      lines.push(`${line} \\`)
+      line = unit
+    } else line = joined
+  }
+  return [...lines, line]
+}
+
+/** The words of a command. Spaces within quotes do not separate words, and an option keeps its value. */
+function shellUnits(command: string): string[] {
+  const words = command.match(/(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|[^\s'\\])+/gu) ?? []
+  const units: string[] = []
+  for (const word of words) {
+    const before = units[units.length - 1]
+    if (before?.startsWith('--') && !before.includes(' ') && !word.startsWith('--'))
+      units[units.length - 1] += ` ${word}`
+    else units.push(word)
+  }
+  return units
+}

@@ -1,0 +1,58 @@
+import type { Estimate, ExpectationResult } from '../../index.js'
+import {
+  atLeast,
+  availabilityInterval,
+  counted,
+  durationInterval,
+  grouped,
+  numberInterval,
+  shareInterval,
+  shareText,
+} from './numbers.js'
+
+/** The observed value in the unit of the expectation: `[99.981% 99.984% 99.987%]`. */
+export function observed(e: ExpectationResult): string {
+  const value = e.observed === null ? 'no data' : inUnit(e.observed, e)
+  return e.failedShare ? `${value}; ${shareText(e.failedShare)} failed` : value
+}
+
+function inUnit(value: Estimate, e: ExpectationResult): string {
+  switch (e.unit) {
+    case 'unavailability':
+      if (value.value === 0) return value.high > 0 ? `≥ ${atLeast(value.high)}` : '100%'
+      return availabilityInterval(value, e.threshold)
+    case 'duration':
+      return durationInterval(value)
+    case 'share':
+      return shareInterval(value)
+    case 'nines':
+    case 'count':
+      return numberInterval(value)
+  }
+}
+
+/** Why an expectation did not pass, and how many more trials would decide it. */
+export function shortfall(e: ExpectationResult): string {
+  if (e.verdict === 'pass') return ''
+  if (e.verdict === 'fail') return excess(e)
+  const more = e.moreTrials === null ? '' : `; about ${counted(e.moreTrials, 'more trial')} would decide it`
+  return `inconclusive: ${e.why}${more}`
+}
+
+/** How far an expectation missed its threshold. */
+function excess(e: ExpectationResult): string {
+  if (e.metric === 'two-at-once' && e.op === '<=' && e.threshold === 0) return 'two members served at once'
+  if (e.observed === null || e.threshold === 0) return e.why
+  const ratio = e.observed.value / e.threshold
+  if (e.unit === 'unavailability') return `${factor(ratio)} times the allowed downtime`
+  return e.op.startsWith('<') && e.unit !== 'nines' ? `${factor(ratio)} times what is allowed` : e.why
+}
+
+function factor(ratio: number): string {
+  return ratio >= 10 ? grouped(Math.round(ratio)) : ratio.toPrecision(ratio < 2 ? 3 : 2)
+}
+
+/** Expectations in the order in which they decide the verdict: broken ones first, then inconclusive ones. */
+export function decisive(all: readonly ExpectationResult[]): ExpectationResult[] {
+  return ['fail', 'unknown', 'pass'].flatMap(verdict => all.filter(e => e.verdict === verdict))
+}

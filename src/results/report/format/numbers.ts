@@ -1,0 +1,158 @@
+import {
+  type Calendar,
+  DAY,
+  formatAvailability,
+  formatDuration,
+  HOUR,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  YEAR,
+  yearLength,
+} from '../../../base/units/index.js'
+import type { Estimate } from '../../index.js'
+
+/**
+ * Formats numbers with the digits that their intervals support. Intervals are written `[low estimate high]` in the
+ * order of the printed quantity. So an availability begins with the complement of the unavailability's upper end.
+ */
+
+const MOST_DECIMALS = 15
+
+/**
+ * The uncertainty of an estimate: its distance to the nearer end of the interval, because intervals on a logarithmic
+ * scale are asymmetric. It is at least a hundredth of the interval, for estimates that nearly equal that end.
+ */
+function slack({ low, value, high }: Estimate): number {
+  const sides = [value - low, high - value].filter(side => side > 0)
+  return sides.length === 0 ? 0 : Math.max(Math.min(...sides), (high - low) / 100)
+}
+
+/** The fewest decimals of a percentage that still show the uncertainty. Exact values get three significant digits. */
+function percentDecimals(e: Estimate): number {
+  const open = slack(e) * 100
+  return decimalsAbove(open > 0 ? open : Math.min(e.value, 1 - e.value) * 10, MOST_DECIMALS)
+}
+
+/**
+ * The number of decimals until one unit of the last is at most `open`. The factor of a hundredth absorbs rounding just
+ * below a step.
+ */
+function decimalsAbove(open: number, most: number): number {
+  let decimals = 0
+  for (let step = 1; step > open * 1.01 && open > 0 && decimals < most; step /= 10) decimals++
+  return decimals
+}
+
+/**
+ * The availability for an upper bound of the unavailability, rounded down so that it does not promise more than the
+ * bound.
+ */
+export function atLeast(bound: number): string {
+  const [digits, exponent] = bound.toExponential(1).split('e')
+  const rounded = Number(`${digits}e${exponent}`)
+  const up = Number(`${Math.round(Number(digits) * 10) + 1}e${Number(exponent) - 1}`)
+  return formatAvailability(Math.min(1, rounded < bound ? up : rounded))
+}
+
+/**
+ * The interval `[low estimate high]` of an availability, from the estimate of its unavailability. It gets more decimals
+ * until its ends differ visibly from the threshold `apart`.
+ */
+export function availabilityInterval(u: Estimate, apart?: number): string {
+  const ends = [u.high, u.value, u.low]
+  const same = (d: number): boolean =>
+    apart !== undefined && ends.some(x => x !== apart && formatAvailability(x, d) === formatAvailability(apart, d))
+  let decimals = percentDecimals(u)
+  while (same(decimals) && decimals < MOST_DECIMALS) decimals++
+  const [low, value, high] = ends.map(x => formatAvailability(x, decimals))
+  return u.low === u.high ? value : `[${low} ${value} ${high}]`
+}
+
+const YEAR_STEPS = [YEAR / 100, YEAR / 10, YEAR, 10 * YEAR, 100 * YEAR, 1000 * YEAR]
+const STEPS = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, MINUTE, 10 * MINUTE, HOUR, 10 * HOUR, DAY, 10 * DAY]
+
+/** A duration rounded to the coarsest step within its uncertainty, but not to zero. */
+function durationWithin(us: number, open: number): string {
+  const steps = us >= YEAR ? YEAR_STEPS : STEPS
+  const step = steps.findLast(s => s <= Math.min(open, us)) ?? steps[0]
+  const rounded = Math.round(us / step) * step
+  if (us < YEAR) return duration(rounded, 16)
+  const decimals = step < YEAR / 10 ? 2 : step < YEAR ? 1 : 0
+  return `${grouped((rounded / YEAR).toFixed(decimals))}y`
+}
+
+/** A duration: below a minute one unit with `digits` significant digits, `4.88s`; otherwise two units. */
+export function duration(us: number, digits = 3): string {
+  const rounded = Number(us.toPrecision(digits))
+  if (us === 0 || rounded < 1 || rounded >= MINUTE) return formatDuration(Math.round(us))
+  if (rounded >= SECOND) return `${rounded / SECOND}s`
+  return rounded >= MILLISECOND ? `${rounded / MILLISECOND}ms` : `${rounded}us`
+}
+
+/** The interval `[low, estimate, high]` of a duration in µs. It has commas because each duration may be two words. */
+export function durationInterval(e: Estimate): string {
+  if (e.low === e.high) return duration(e.value)
+  return `[${[e.low, e.value, e.high].map(x => durationWithin(x, slack(e))).join(', ')}]`
+}
+
+/** The estimate of a duration without its interval, with the digits that the interval supports. */
+export function durationValue(e: Estimate): string {
+  return e.low === e.high ? duration(e.value) : durationWithin(e.value, slack(e))
+}
+
+/** `[low estimate high]` of a share between 0 and 1, as percentages. */
+export function shareInterval(e: Estimate): string {
+  const decimals = Math.min(6, percentDecimals(e))
+  const [low, value, high] = [e.low, e.value, e.high].map(x => `${(x * 100).toFixed(decimals)}%`)
+  return e.low === e.high ? value : `[${low} ${value} ${high}]`
+}
+
+/** `[low estimate high]` of a plain number. */
+export function numberInterval(e: Estimate): string {
+  const open = slack(e)
+  const decimals = open === 0 && !Number.isInteger(e.value) ? 2 : decimalsAbove(open, 6)
+  const [low, value, high] = [e.low, e.value, e.high].map(x => grouped(x.toFixed(decimals)))
+  return e.low === e.high ? value : `[${low} ${value} ${high}]`
+}
+
+/** A share as a whole percentage; `<1%` if it is above zero but rounds to zero. */
+export function percent(part: number, whole: number): string {
+  if (whole <= 0 || part <= 0) return '0%'
+  const share = (part / whole) * 100
+  if (share < 0.5) return '<1%'
+  return share > 99.5 && part < whole ? '>99%' : `${Math.round(share)}%`
+}
+
+/** A share as a percentage with two digits. Only a share of 1 is `100%`. */
+export function shareText(share: number): string {
+  const decimals = Math.max(0, 1 - Number((100 * share).toExponential(1).split('e')[1]))
+  if (share > 0.995 && share < 1) return '>99%'
+  return share === 0 ? '0%' : `${(100 * share).toFixed(Math.min(MOST_DECIMALS, decimals))}%`
+}
+
+/** 12345 as `12,345`. */
+export function grouped(n: number | string): string {
+  const [whole, fraction] = String(n).split('.')
+  const groups = whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',')
+  return fraction === undefined ? groups : `${groups}.${fraction}`
+}
+
+/** `1 outage`, `2,000 outages`. */
+export function counted(n: number, noun: string): string {
+  return `${grouped(n)} ${noun}${n === 1 ? '' : 's'}`
+}
+
+/** Three significant digits, for relative figures and for very small numbers. */
+export function scientific(x: number): string {
+  return x.toPrecision(3).replace(/e([+-])/, (_, sign) => (sign === '-' ? 'e-' : 'e'))
+}
+
+/** Simulated time over all trials: whole years if there are any, otherwise a duration. */
+export function simulatedTime(us: number, calendar: string): string {
+  const years = us / yearLength(calendar as Calendar)
+  if (years >= 10) return `${grouped(Math.round(years))} years`
+  if (years < 1) return formatDuration(Math.round(us))
+  const tenths = years.toFixed(1).replace(/\.0$/, '')
+  return `${tenths} year${tenths === '1' ? '' : 's'}`
+}

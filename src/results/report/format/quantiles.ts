@@ -1,0 +1,13 @@
+import type { QuantileTable } from '../../index.js'
+import { duration, grouped } from './numbers.js'
+
+/** With more observations than this, their number is not printed: quantiles are precise enough. */
+const MANY = 1e6
+
+/** A table of durations in one line, with the number of observations. */
+export function quantileText(table: QuantileTable): string {
+  const { count, p50, p90, p99, max } = table
+  if (count === 1) return `${duration(max)} (once)`
+  const all = count > MANY ? '' : ` (${grouped(count)})`
+  return `p50 ${duration(p50)} · p90 ${duration(p90)} · p99 ${duration(p99)} · max ${duration(max)}${all}`
+}

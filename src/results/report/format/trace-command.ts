@@ -1,0 +1,32 @@
+import { operand, shellCommand } from '../../../base/diagnostics/index.js'
+import { printDuration, SECOND } from '../../../base/units/index.js'
+import type { OutageRef, ScenarioSummary } from '../../index.js'
+
+/** The command that prints the timeline of an outage of a service. `service` is null for the only or first service. */
+export function traceCommand(
+  scenario: Pick<ScenarioSummary, 'file' | 'seed' | 'options'>,
+  outage: Pick<OutageRef, 'trial'>,
+  which: 'worst' | number,
+  service: string | null,
+): string {
+  const words = ['nines', 'trace', operand(scenario.file), '--trial', String(outage.trial), '--outage', String(which)]
+  return shellCommand([
+    ...words,
+    ...(service === null ? [] : ['--service', service]),
+    '--seed',
+    scenario.seed,
+    ...scenario.options,
+  ])
+}
+
+/** The command that prints the messages of a service in the seconds around a moment of a trial. */
+export function momentCommand(
+  { file, seed, options, horizon }: ScenarioSummary,
+  { trial, start }: Pick<OutageRef, 'trial' | 'start'>,
+  service: string,
+): string {
+  const second = Math.floor(start / SECOND) * SECOND
+  const [from, to] = [Math.max(0, second - SECOND), Math.min(horizon, second + 2 * SECOND)]
+  const words = ['nines', 'trace', operand(file), '--trial', String(trial), '--service', service, '--seed', seed]
+  return shellCommand([...words, '--from', printDuration(from), '--to', printDuration(to), ...options])
+}

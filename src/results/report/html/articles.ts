@@ -1,0 +1,67 @@
+import type {
+  CheckResult,
+  CompareResult,
+  FaultTreeResult,
+  InfluenceResult,
+  MutantsResult,
+  RunResult,
+  SolveResult,
+  Timeline,
+} from '../../index.js'
+import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js'
+import type { Judged } from '../histories/facts.js'
+import type { Carried } from './carried.js'
+import { checkSections, historySections, mutantsSections } from './check.js'
+import { compareSections, influenceSections } from './compare.js'
+import { runSections } from './run.js'
+import { faultTreeSections, solveSections } from './solve.js'
+
+export type Drawable =
+  | RunResult
+  | SolveResult
+  | FaultTreeResult
+  | CompareResult
+  | InfluenceResult
+  | CheckResult
+  | MutantsResult
+  | Judged
+
+/** A result, and what its page shows beside it. */
+export interface Shown {
+  readonly result: Drawable
+  readonly timelines?: readonly Timeline[]
+  readonly carried?: Carried
+}
+
+export function nameOf(result: Drawable): string {
+  if ('scenario' in result) return result.scenario.name
+  if ('tops' in result) return result.tops.map(({ gate }) => gate).join(', ')
+  return 'name' in result ? result.name : result.file
+}
+
+/** A result as a part of a page. It contains the result as data too. */
+export function articleOf({ result, timelines = [], carried }: Shown, place = 1): Markup {
+  const scenario = carried !== undefined && dataBlock('scenario', carried)
+  return html`<article id="result-${place}">${sectionsOf(result, timelines)}${dataBlock('result', result)}${scenario}</article>`
+}
+
+function sectionsOf(result: Drawable, timelines: readonly Timeline[]): Content {
+  switch (result.format) {
+    case 'nines.run/1':
+      return runSections(result, timelines)
+    case 'nines.solve/1':
+      return solveSections(result)
+    case 'nines.fault-tree/1':
+      return faultTreeSections(result)
+    case 'nines.compare/1':
+      return compareSections(result)
+    case 'nines.influence/1':
+      return influenceSections(result)
+    case 'nines.check/1':
+      return checkSections(result)
+    case 'nines.mutants/1':
+      return mutantsSections(result)
+    case 'nines.history/1':
+      return historySections(result)
+  }
+}

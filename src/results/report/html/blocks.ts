@@ -1,0 +1,107 @@
+import type { Note, Verdict } from '../../index.js'
+import type { Fact } from '../document/fact.js'
+import { type Content, html, type Markup, trusted } from '../drawing/markup.js'
+
+const BADGES = {
+  pass: '✓ Pass',
+  fail: '✗ Fail',
+  unknown: '? Unknown',
+  error: '✗ Error',
+  'not-solved': 'Not solved',
+  skipped: 'Not checked',
+}
+
+export const badge = (verdict: keyof typeof BADGES): Markup =>
+  html`<span class="badge ${verdict}">${BADGES[verdict]}</span>`
+
+/** The top of a report. `answer` is the sentence that a reader came for. */
+export const header = (verdict: Verdict | 'error' | null, name: string, answer: string, description = ''): Markup =>
+  html`<header><h1>${verdict !== null && badge(verdict)} ${name}</h1><p class="answer">${answer}</p>${aside(description)}</header>`
+
+export const aside = (text: string): Content => text !== '' && html`<p class="aside">${text}</p>`
+
+/** A section without content is left out. */
+export function section(title: string, ...content: readonly Content[]): Content {
+  const inner = html`${content}`
+  return inner.text !== '' && html`<section><h2>${title}</h2>${inner}</section>`
+}
+
+export function folded(summary: Content, ...content: readonly Content[]): Content {
+  const inner = html`${content}`
+  return inner.text !== '' && html`<details><summary>${summary}</summary>${inner}</details>`
+}
+
+export interface Cells {
+  readonly titles: readonly string[]
+  readonly rows: readonly (readonly Content[])[]
+}
+
+/** Empty columns are left out. On a phone, the rows of a table with many columns become cards. */
+export function table({ titles, rows }: Cells): Content {
+  const used = [...titles.keys()].filter(c => rows.some(row => row[c] !== ''))
+  const head = used.map(c => (titles[c] === '' ? html`<td></td>` : html`<th scope="col">${titles[c]}</th>`))
+  const body = rows.map(row => html`<tr>${used.map(c => html`<td data-title="${titles[c]}">${row[c]}</td>`)}</tr>`)
+  return (
+    rows.length > 0 &&
+    html`<table class="${used.length > 2 && 'wide'}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
+  )
+}
+
+export function facts(all: readonly Fact[]): Content {
+  const items = all.map(
+    ({ label, value, aside, command }) =>
+      html`${label !== '' && html`<dt>${label}</dt>`}<dd>${value.replaceAll('  ', ' · ')}${aside !== undefined && html` <span class="aside">(${aside})</span>`}${code(command)}</dd>`,
+  )
+  return all.length > 0 && html`<dl>${items}</dl>`
+}
+
+/** A command or a file. */
+export function code(text: string | undefined): Content {
+  const lines = text?.trimEnd().split('\n')
+  return lines !== undefined && html`<pre>${lines.map((line, i) => [i > 0 && trusted('\n'), line])}</pre>`
+}
+
+export const notes = (all: readonly Note[]): Content =>
+  all.map(
+    ({ severity, code, message }) =>
+      html`<p class="note ${severity}"><b>${severity === 'note' ? 'Note' : 'Warning'} ${code}</b> ${message}</p>`,
+  )
+
+/** The last section. Scripts add their buttons to its end. */
+export const method = (reproduce: string | undefined, ...content: readonly Content[]): Content =>
+  section(
+    'Method and assumptions',
+    content,
+    reproduce !== undefined && html`<p>This command reproduces the result:</p>${code(reproduce)}`,
+    html`<div class="tools" data-name="end"></div>`,
+  )
+
+/** Figures side by side where there is room. */
+export function grid(...figures: readonly Content[]): Content {
+  const inner = html`${figures}`
+  return inner.text !== '' && html`<div class="grid">${inner}</div>`
+}
+
+export interface Figure extends Cells {
+  /** A sentence that states the finding. */
+  readonly finding: string
+  /** How to read the chart. */
+  readonly key?: string
+}
+
+/** Positions in a drawing are percentages of its width, so that text keeps its size on any screen without a script. */
+export interface Drawing {
+  readonly height: number
+  readonly shapes: Content
+  /** Whether labels stand to the left of it. */
+  readonly indented?: boolean
+}
+
+/** A chart with its table behind it. Without a drawing the table takes its place. */
+export function figure({ finding, key = '', ...cells }: Figure, drawing: Drawing | null): Markup {
+  if (drawing === null) return html`<figure><figcaption>${finding}</figcaption>${table(cells)}</figure>`
+  const { height, shapes, indented = false } = drawing
+  return html`<figure><figcaption>${finding}</figcaption>${aside(key)}
+    <div class="chart${indented && ' indented'}"><svg role="img" width="100%" height="${height}"><title>${finding}</title>${shapes}</svg></div>
+    ${folded('Table', table(cells))}</figure>`
+}

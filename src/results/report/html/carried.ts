@@ -1,0 +1,29 @@
+import type { RunResult } from '../../index.js'
+
+/** A scenario that a page carries, with everything that reading it needs. */
+export interface Carried {
+  readonly file: string
+  readonly text: string
+  readonly files: readonly CarriedFile[]
+  /** The study that the page reports. */
+  readonly study?: CarriedStudy
+}
+
+export interface CarriedFile {
+  /** As the scenario names it. */
+  readonly path: string
+  /** The file that names it; absent where the path alone is unique. */
+  readonly from?: string
+  readonly file: string
+  readonly text: string
+}
+
+export interface CarriedStudy {
+  readonly seed: string
+  readonly trials: number
+  readonly options: readonly string[]
+}
+
+export function studyOf({ scenario: { seed, options }, trials }: RunResult): CarriedStudy {
+  return { seed, options, trials: trials.done }
+}

@@ -1,0 +1,103 @@
+import type { CheckResult, Counterexample, MutantsResult } from '../../index.js'
+import { bugCostRows } from '../check/bug-cost.js'
+import { exploredFacts, storyFacts, summaryOf } from '../check/text.js'
+import { type Content, html } from '../drawing/markup.js'
+import { offsetText } from '../drawing/time-ticks.js'
+import { counted, grouped } from '../format/numbers.js'
+import { conclusion, factsOf, type Judged, sectionsOf } from '../histories/facts.js'
+import { timelineOfStory } from '../timeline/of-story.js'
+import { aside, badge, code, facts, figure, folded, header, method, section, table } from './blocks.js'
+import { bars } from './row-charts.js'
+import { timelineFigure } from './timeline-figure.js'
+
+const OUTCOMES = { holds: 'pass', broken: 'fail', skipped: 'skipped' } as const
+
+export function checkSections(result: CheckResult): Content {
+  const { counterexample, protocol, members, mutant, strategy, cost } = result
+  const about = `${protocol} of ${members}${mutant === null ? '' : `, with the mutant ${mutant}`}`
+  // A run that breaks a property ends there, so progress was not judged.
+  const judged = result.properties.filter(
+    ({ name, outcome }) => counterexample === null || name !== 'progress' || outcome !== 'holds',
+  )
+  return [
+    header(result.verdict, result.name, summaryOf(result), about),
+    counterexample !== null && storySection(result, counterexample),
+    section(
+      'Properties',
+      table({
+        titles: ['', 'property', 'meaning'],
+        rows: judged.map(({ outcome, name, text }) => [badge(OUTCOMES[outcome]), name, text]),
+      }),
+    ),
+    cost !== undefined &&
+      section('Cost of the bug', facts(bugCostRows(cost).map(([label, value]) => ({ label, value })))),
+    method(
+      result.reproduce,
+      facts([{ label: 'strategy', value: strategy }, ...exploredFacts(result)]),
+      result.notes.map(aside),
+    ),
+  ]
+}
+
+function storySection({ service, replay }: CheckResult, found: Counterexample): Content {
+  const { story, members } = found
+  const rows = story.map(({ at, member, event, effects, broken }, i) => [
+    `${i + 1}`,
+    offsetText(at),
+    `${members[member]} ${event}`,
+    html`${effects.join(', ')} ${broken.length > 0 && html`<b>breaks ${broken.join(' and ')}</b>`}`,
+  ])
+  return section(
+    'The run that fails',
+    aside(found.help),
+    facts(storyFacts(found).map(fact => ({ ...fact, label: fact.label.replace('* ', '') }))),
+    story.length > 0 && timelineFigure(timelineOfStory(service, found)),
+    folded('All steps', table({ titles: ['step', 'time', 'event', 'effects'], rows })),
+    folded('The scenario that replays it', code(found.scenario)),
+    code(replay),
+  )
+}
+
+export function mutantsSections(result: MutantsResult): Content {
+  const found = result.mutants.filter(({ outcome }) => outcome === 'found').sort((a, b) => b.runs - a.runs)
+  const others = result.mutants.filter(({ outcome }) => outcome !== 'found')
+  return [
+    header(result.verdict, result.name, summaryOf(result)),
+    section(
+      'Not found',
+      table({
+        titles: ['mutant', 'outcome', 'bug', 'needs'],
+        rows: others.map(({ id, outcome, rule, needs }) => [id, outcome, rule, needs]),
+      }),
+    ),
+    found.length > 0 &&
+      section(
+        'Found',
+        figure(
+          {
+            finding: `The hardest to find is ${found[0].id}, after ${counted(found[0].runs, 'run')}`,
+            titles: ['mutant', 'runs', 'steps', 'breaks'],
+            rows: found.map(({ id, runs, steps, property }) => [id, grouped(runs), grouped(steps), property]),
+          },
+          bars(found.map(({ id, runs }) => ({ label: id, value: runs, text: grouped(runs) }))),
+        ),
+      ),
+    method(
+      undefined,
+      facts([
+        {
+          label: 'search',
+          value: `seed ${result.seed}, at most ${counted(result.runs, 'run')} for each mutant and service`,
+          command: result.story,
+        },
+      ]),
+    ),
+  ]
+}
+
+export function historySections(judged: Judged): Content {
+  const top = header(judged.verdict, judged.file, conclusion(judged))
+  if (judged.verdict === 'error') return top
+  const parts = judged.failure === null ? [] : sectionsOf(judged.failure)
+  return [top, facts(factsOf(judged)), parts.map(part => section(part.title, table(part)))]
+}

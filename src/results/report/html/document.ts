@@ -1,0 +1,57 @@
+import { sha256 } from '../../../base/numerics/index.js'
+import { version } from '../../index.js'
+import { type Content, dataBlock, html, trusted } from '../drawing/markup.js'
+import { hatch, inPage, paletteStyle } from '../drawing/palette.js'
+import { articleOf, nameOf, type Shown } from './articles.js'
+import { badge } from './blocks.js'
+
+/** The bundles of room `studio`. */
+export interface Assets {
+  readonly style: string
+  readonly script: string
+  /** The script of web workers; null in a light report. */
+  readonly simulator: string | null
+  /** Licences of the libraries in the scripts. */
+  readonly licences: string
+}
+
+const hashOf = (text: string): string =>
+  `'sha256-${btoa(String.fromCharCode(...sha256(new TextEncoder().encode(text))))}'`
+
+/** One file whose content security policy allows its own style and script, and no request. */
+export function pageOf(title: string, body: Content, { style: own, script, simulator, licences }: Assets): string {
+  const style = paletteStyle() + own
+  const policy = [
+    ...["default-src 'none'", "base-uri 'none'", "form-action 'none'", 'img-src data:'],
+    ...[`style-src ${hashOf(style)}`, `script-src ${hashOf(script)}`],
+    ...(simulator === null ? [] : ['worker-src blob:']),
+  ]
+  const lines = [
+    html`<!doctype html><html lang="en"><head><meta charset="utf-8">`,
+    html`<meta http-equiv="Content-Security-Policy" content="${trusted(policy.join('; '))}">`,
+    html`<meta name="viewport" content="width=device-width, initial-scale=1"><meta name="generator" content="nines ${version}">`,
+    html`<title>${title}</title><link rel="icon" href="data:,"><style>${trusted(style)}</style></head>`,
+    html`<body><svg class="defs" aria-hidden="true">${hatch(inPage)}</svg>${body}`,
+    html`${dataBlock('licences', licences)}${simulator !== null && dataBlock('simulator', simulator)}`,
+    html`<script>${trusted(script)}</script></body></html>`,
+  ]
+  return lines.map(({ text }) => `${text}\n`).join('')
+}
+
+/** A report of one or several results. `refused` are files that gave none. */
+export function reportOf(
+  all: readonly Shown[],
+  assets: Assets,
+  refused: readonly { readonly file: string; readonly why: string }[] = [],
+): string {
+  const entries = [
+    ...all.map(
+      ({ result }, i) =>
+        html`<li>${'verdict' in result && badge(result.verdict)} <a href="#result-${i + 1}">${nameOf(result)}</a></li>`,
+    ),
+    ...refused.map(({ file, why }) => html`<li>${badge('error')} ${file}: ${why}</li>`),
+  ]
+  const contents = entries.length > 1 && html`<nav aria-label="Results"><ul class="plain">${entries}</ul></nav>`
+  const title = all.length === 1 ? nameOf(all[0].result) : `${all.length} results`
+  return pageOf(title, html`<main>${contents}${all.map((one, i) => articleOf(one, i + 1))}</main>`, assets)
+}

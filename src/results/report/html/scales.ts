@@ -1,0 +1,75 @@
+import { scaleLinear } from 'd3-scale'
+import { log10 } from '../../../base/numerics/index.js'
+import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
+import { timeTicks } from '../drawing/time-ticks.js'
+import { counted, duration } from '../format/numbers.js'
+
+/** Maps values to percentages. Logarithms are our own, because a report must have the same bytes on every machine. */
+export interface Scale {
+  readonly at: (value: number) => number
+  readonly ticks: readonly { readonly at: number; readonly label: string }[]
+}
+
+/** Every n-th item, so that at most `most` remain. */
+export const thinned = <T>(all: readonly T[], most: number): T[] =>
+  all.filter((_, i) => i % Math.ceil(all.length / most) === 0)
+
+export function linear(values: readonly number[], label: (value: number) => string, reversed = false): Scale {
+  const at = scaleLinear([Math.min(...values), Math.max(...values)], reversed ? [100, 0] : [0, 100]).nice(4)
+  return { at, ticks: thinned(at.ticks(4), 5).map(value => ({ at: at(value), label: label(value) })) }
+}
+
+/** Durations, with zero on the axis. */
+export function durations(values: readonly number[]): Scale {
+  const [low, high] = [1.08 * Math.min(0, ...values), 1.08 * Math.max(1, ...values)]
+  const at = scaleLinear([low, high], [0, 100])
+  return {
+    at,
+    ticks: timeTicks(low, high, 4).map(us => ({ at: at(us), label: (us < 0 ? '−' : '') + duration(Math.abs(us)) })),
+  }
+}
+
+const ROUND_TIMES = [
+  1,
+  10,
+  100,
+  1e3,
+  1e4,
+  1e5,
+  SECOND,
+  10 * SECOND,
+  MINUTE,
+  10 * MINUTE,
+  HOUR,
+  6 * HOUR,
+  DAY,
+  7 * DAY,
+  30 * DAY,
+  YEAR,
+  300 * YEAR,
+]
+
+export function logDurations(values: readonly number[]): Scale {
+  const [least, most] = [Math.min(...values), Math.max(1, ...values)]
+  const ticks = ROUND_TIMES.filter(
+    (_, i) => (ROUND_TIMES[i + 1] ?? Infinity) > least && (ROUND_TIMES[i - 1] ?? 0) <= most,
+  )
+  const scale = scaleLinear([ticks[0], ticks[ticks.length - 1]].map(log10), [0, 100])
+  const at = (us: number): number => scale(log10(Math.max(1, us)))
+  return { at, ticks: thinned(ticks, 6).map(us => ({ at: at(us), label: duration(us) })) }
+}
+
+/** Unavailabilities by their number of nines. Zero lies at the right end. */
+export function ninesScale(values: readonly number[]): Scale {
+  const nines = values.filter(u => u > 0).map(u => -log10(u))
+  const low = Math.max(0, Math.ceil(Math.min(15, ...nines) - 1.05))
+  const high = Math.floor(Math.min(16, Math.max(low, ...nines)) + (nines.length < values.length ? 1.5 : 1.05))
+  const scale = scaleLinear([low, high], [0, 100]).clamp(true)
+  const label = (n: number): string =>
+    high > 6 ? counted(n, 'nine') : (['0%', '90%', '99%'][n] ?? `99.${'9'.repeat(n - 2)}%`)
+  const whole = Array.from({ length: high - low + 1 }, (_, i) => low + i)
+  return {
+    at: u => (u > 0 ? scale(-log10(u)) : 100),
+    ticks: thinned(whole, 4).map(n => ({ at: scale(n), label: label(n) })),
+  }
+}

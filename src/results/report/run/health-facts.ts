@@ -1,0 +1,27 @@
+import type { ServiceResult } from '../../index.js'
+import { counted, duration } from '../format/numbers.js'
+import { quantileText } from '../format/quantiles.js'
+import type { Fact } from './facts.js'
+
+/** How the health checks of a balancer reacted to failures of its members. */
+export function healthFacts({ health }: ServiceResult): Fact[] {
+  if (health === undefined) return []
+  const { check, takenOut, unnoticed, open, lastRequest, spared, sent, falseSuspicions, falseSuspicionTime } = health
+  const facts: Fact[] = []
+  if (takenOut !== null) facts.push({ label: 'taken out', value: `by ${check} after ${quantileText(takenOut)}` })
+  const missed = [
+    ...(unnoticed > 0 ? [`${counted(unnoticed, 'failure')} over before detection`] : []),
+    ...(open > 0 ? [`${counted(open, 'failure')} undetected at the end`] : []),
+  ]
+  if (missed.length > 0) facts.push({ label: 'not taken out', value: missed.join(' · ') })
+  if (lastRequest !== null) {
+    const apart = spared > 0 ? `; none in ${counted(spared, 'failure')}` : ''
+    const aside = `${counted(sent, 'request')} sent to members that were down${apart}`
+    facts.push({ label: 'last request', value: `to a member that was down, after ${quantileText(lastRequest)}`, aside })
+  }
+  if (falseSuspicions > 0) {
+    const value = `${counted(falseSuspicions, 'time')} while the member served, ${duration(falseSuspicionTime)} in all`
+    facts.push({ label: 'wrongly out', value })
+  }
+  return facts
+}

@@ -1,0 +1,46 @@
+import { formatDuration } from '../../../base/units/index.js'
+import type { RunResult, SampledService, SampledTrafficResult } from '../../index.js'
+import { counted, grouped, percent } from '../format/numbers.js'
+import type { Fact } from './facts.js'
+
+/** Number of configurations and changes printed in text. The JSON has all of them. */
+const fewest = 4
+
+const figures = (value: number): string => String(Number(value.toPrecision(3)))
+
+/** How request figures were obtained, where not all requests were simulated. */
+export function sampledFacts({ sampled }: RunResult): Fact[] {
+  if (sampled === undefined) return []
+  return [obtained(sampled), ...sampled.workloads.map(variance), ...sampled.services.flatMap(parts)]
+}
+
+function obtained({ simulated, represented, fine }: SampledTrafficResult): Fact {
+  const value = `sampled: ${counted(simulated, 'request')} simulated, for ${grouped(Math.round(represented))}`
+  return { label: 'method', value: fine ? value : `${value}; changes are less precise than asked` }
+}
+
+function variance({ id, settled, changes, variance: of }: SampledTrafficResult['workloads'][number]): Fact {
+  const failed = `${figures(settled)} failed in settled configurations, ${figures(changes)} with changes`
+  const shares = `variance: trials ${percent(of.trials, 1)}, configurations ${percent(of.settled, 1)}, changes ${percent(of.changes, 1)}`
+  return { label: id, value: failed, aside: shares }
+}
+
+function parts({ id, quiet, measures, classes, changes, configurations, transients }: SampledService): Fact[] {
+  const value = `${counted(measures, 'configuration')} · ${counted(changes, 'change')} in ${grouped(classes)} ${classes === 1 ? 'class' : 'classes'} · settled after ${formatDuration(quiet)} without one`
+  return [
+    { label: id, value },
+    ...configurations.slice(0, fewest).map(({ label, rates, time, share, unsettled, precise }): Fact => {
+      const state = unsettled === '' ? `${percent(share, 1)} fail` : `does not settle: ${unsettled}`
+      const coarse = precise || unsettled !== '' ? '' : ', less precise than asked'
+      return { label: 'settled', value: `${label} at ${load(rates)}, ${percent(time, 1)} of time: ${state}${coarse}` }
+    }),
+    ...transients.slice(0, fewest).map(({ label, rates, changes: many, simulations, each, stayed, cut }): Fact => {
+      const odd = [...(stayed > 0 ? [`${stayed} did not settle again`] : []), ...(cut > 0 ? [`${cut} cut short`] : [])]
+      const told = odd.length === 0 ? '' : ` (${odd.join(', ')})`
+      const value = `${label} at ${load(rates)}, ${grouped(many)} times: ${figures(each)} fail in each, from ${simulations} simulated${told}`
+      return { label: 'change', value }
+    }),
+  ]
+}
+
+const load = (rates: readonly number[]): string => rates.map(rate => `${figures(rate)}/s`).join(' and ')

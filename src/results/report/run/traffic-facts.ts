@@ -1,0 +1,122 @@
+import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
+import { availabilityInterval, counted, duration, grouped, percent } from '../format/numbers.js'
+import { quantileText } from '../format/quantiles.js'
+import type { Fact } from './facts.js'
+
+/** Number of members printed in text. Markdown and JSON have all of them. */
+const fewest = 3
+
+const figures = (value: number): string => String(Number(value.toPrecision(3)))
+
+/** Goodput, and the share of each class of requests that was answered in time. */
+export function goodputFacts({ goodput, classes }: WorkloadResult): Fact[] {
+  const facts: Fact[] = []
+  if (goodput !== undefined) {
+    const { value, low, high } = goodput
+    facts.push({ label: 'goodput', value: `${figures(value)}/s  [${figures(low)} … ${figures(high)}]` })
+  }
+  for (const { id, requests, failed, unavailability: u, latency } of classes ?? []) {
+    const share = u.value === 0 ? 'all in time' : `${availabilityInterval(u)} in time`
+    const count = failed === 0 ? counted(requests, 'request') : `${grouped(failed)} of ${grouped(requests)} failed`
+    const aside = latency === null ? {} : { aside: quantileText(latency) }
+    facts.push({ label: 'class', value: `${id}: ${share} · ${count}`, ...aside })
+  }
+  return facts
+}
+
+/** Requests of one service to another that the caller cancelled. */
+export function callFacts({ cancelled, requests }: CallResult): Fact[] {
+  if (cancelled === 0) return []
+  return [{ label: 'cancelled', value: `${grouped(cancelled)} of ${grouped(requests + cancelled)}` }]
+}
+
+/** A cause and the failed requests that are charged to it. */
+export interface ChargeRow {
+  readonly label: string
+  readonly requests: number
+  /** Share of the failed requests. */
+  readonly share: number
+}
+
+/** The largest first. Causes beyond `shown` are added up, so that the sum stays the number of failed requests. */
+export function chargeRows({ charges = [], failed }: WorkloadResult, shown: number): ChargeRow[] {
+  const rows = charges.map(({ label, requests }) => ({ label, requests, share: requests / failed }))
+  const rest = rows.slice(shown)
+  // A single remaining cause gets a line of its own.
+  if (rest.length < 2) return rows
+  const requests = rest.reduce((sum, row) => sum + row.requests, 0)
+  return [...rows.slice(0, shown), { label: `${rest.length} others`, requests, share: requests / failed }]
+}
+
+/** The attempts, waits and imbalance of a service's balancer. */
+export function trafficFacts({ traffic, preset }: ServiceResult): Fact[] {
+  if (traffic === undefined || traffic.attempts === 0) return []
+  const { attempts, refused, repeated, waits, latency, members } = traffic
+  const failed = members.reduce((all, member) => all + member.failed, 0)
+  const parts = [
+    counted(attempts, 'attempt'),
+    ...(failed > 0 ? [`${grouped(failed)} failed`] : []),
+    ...(refused > 0 ? [`${grouped(refused)} refused`] : []),
+    ...(repeated > 0 ? [`${grouped(repeated)} repeated`] : []),
+  ]
+  const facts: Fact[] = [{ label: 'balancer', value: parts.join(' · ') }]
+  if (latency !== undefined && latency !== null) facts.push({ label: 'answered in', value: quantileText(latency) })
+  if (waits !== null) facts.push({ label: 'waited for', value: quantileText(waits) })
+  // Pods come and go, so their shares of the whole time cannot be compared.
+  if (preset?.name === 'kubernetes') return [...facts, ...keyFacts(traffic)]
+  if (members.length > 1) facts.push(...imbalanceFacts(traffic))
+  facts.push(...keyFacts(traffic))
+  for (const member of slowest(traffic)) {
+    const { id, utilization, latency } = member
+    const quantiles = latency === null ? 'no answer' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
+    facts.push({
+      label: 'slowest',
+      value: `${id}: ${percent(member.attempts, attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`,
+    })
+  }
+  return facts
+}
+
+function imbalanceFacts({ imbalance, members }: TrafficResult): Fact[] {
+  const { attempts, work, interval } = imbalance
+  const range = interval === undefined ? '' : `  [${figures(interval.low)} … ${figures(interval.high)}]`
+  const busiest = foremost(members, ({ utilization }) => utilization)
+  const asked = foremost(members, member => member.attempts)
+  return [
+    { label: 'imbalance', value: `${busiest} works ${figures(work)} times the mean${range}` },
+    { label: 'most attempts', value: `${asked} gets ${figures(attempts)} times the mean` },
+  ]
+}
+
+/** The first member with the highest value. */
+function foremost(members: TrafficResult['members'], of: (member: TrafficResult['members'][number]) => number): string {
+  return members.reduce((most, member) => (of(member) > of(most) ? member : most)).id
+}
+
+/** How often the caches of members had the key of a request. */
+function keyFacts({ members }: TrafficResult): Fact[] {
+  const lookUps = members.reduce((sum, { keys }) => sum + (keys?.lookUps ?? 0), 0)
+  const hits = members.reduce((sum, { keys }) => sum + (keys?.hits ?? 0), 0)
+  if (lookUps === 0) return []
+  const missed = `${grouped(lookUps - hits)} of ${counted(lookUps, 'look-up')} missed`
+  return [{ label: 'keys', value: `${missed}  ${percent(lookUps - hits, lookUps)}` }]
+}
+
+/** The members with the slowest answers in the tail, and those without answers. */
+function slowest({ members }: TrafficResult): TrafficResult['members'] {
+  const tail = ({ latency }: TrafficResult['members'][number]): number => latency?.p99 ?? Number.POSITIVE_INFINITY
+  return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, fewest)
+}
+
+/** Rows of a table of members: name, share of attempts, share of failures, utilisation, quantiles. */
+export function memberRows({ traffic }: ServiceResult): string[][] {
+  if (traffic === undefined || traffic.attempts === 0) return []
+  return traffic.members.map(({ id, attempts, failed, utilization, latency }) => [
+    id,
+    percent(attempts, traffic.attempts),
+    percent(failed, Math.max(1, attempts)),
+    percent(utilization, 1),
+    latency === null ? '' : duration(latency.p50),
+    latency === null ? '' : duration(latency.p99),
+  ])
+}

@@ -1,0 +1,125 @@
+import { counted, duration } from '../format/numbers.js'
+import type { Course } from './layout.js'
+import { sentenceOf } from './sentences.js'
+import { roundOfVote } from './why.js'
+
+/** A turning point of a timeline, from one event to another. */
+export interface Chapter {
+  readonly from: number
+  readonly to: number
+  /** The event that decides it, where that is not the first. */
+  readonly decided?: number
+  readonly title: string
+  readonly text: string
+}
+
+const MOST_CHAPTERS = 12
+
+/** The faults, elections and recoveries within the focus. Of many, those at the ends of the outage are kept. */
+export function chaptersOf(course: Course): Chapter[] {
+  const { events, focus, trial, changes, lanes, round } = course.timeline
+  const isShown = (i: number): boolean => i >= 0 && focus[0] <= events[i].at && events[i].at <= focus[1]
+  const single = (i: number, title = sentenceOf(course, i)): Chapter => ({ from: i, to: i, title, text: '' })
+  // Without a protocol, notes tell what controllers and operators do.
+  const kinds =
+    trial === 0
+      ? ['stop', 'start', 'note', 'broken']
+      : ['fault', 'repair', 'down', 'up', 'suspect', round === '' && 'note']
+  const first = events.findIndex(({ at }) => at >= focus[0])
+  const active = new Set(lanes.flatMap((_, lane) => course.stateAt(lane, first - 1).faults ?? []))
+  const earlier = [...active].map(label => course.lastBefore(first, ({ text }) => text === `${label} strikes`))
+  const serving = changes.filter(
+    ({ event, lane, serving }) => serving && isShown(event) && !course.stateAt(lane, event - 1).serving,
+  )
+  const all = [
+    ...earlier.filter(i => i >= 0).map(i => single(i)),
+    ...serving.map(({ event, lane }) => single(event, `${course.nameOf(lane)} begins to serve`)),
+    ...events.flatMap(({ kind }, i) => (kinds.includes(kind) && isShown(i) ? [single(i)] : [])),
+    ...elections(course).filter(({ from }) => isShown(from)),
+  ].sort((a, b) => (a.decided ?? a.from) - (b.decided ?? b.from))
+  if (all.length <= MOST_CHAPTERS) return all
+  const start = Math.max(
+    1,
+    all.findIndex(({ from }) => events[from].kind === 'down' && events[from].at === course.timeline.origin),
+  )
+  const end = all.findIndex(({ from }, i) => i > start && events[from].kind === 'up' && events[from].lane === 0)
+  const last = end < 0 ? all.length - 1 : end
+  const isKept = (i: number): boolean => (i >= start - 2 && i <= start + 2) || (i > last - 4 && i <= last)
+  const groups: Chapter[][] = []
+  for (const [i, chapter] of all.entries()) {
+    if (i === 0 || isKept(i) || isKept(i - 1)) groups.push([])
+    groups[groups.length - 1].push(chapter)
+  }
+  return groups.map(group =>
+    group.length === 1
+      ? group[0]
+      : { from: group[0].from, to: group[group.length - 1].to, title: `… ${group.length} other changes`, text: '' },
+  )
+}
+
+interface Election {
+  readonly round: number
+  readonly from: number
+  to: number
+  /** The voters of each candidate, itself included. */
+  readonly votes: Map<number, Set<number>>
+  winner: number
+  decided?: number
+}
+
+/** Raft's elections by term. Elections that fail in a row without a split vote get one chapter. */
+function elections(course: Course): Chapter[] {
+  const { votesNeeded } = course.timeline
+  if (votesNeeded === null) return []
+  const byRound = new Map<number | undefined, Election>()
+  for (const [i, { kind, lane, peer = lane, text, cause = i }] of course.events.entries()) {
+    if (kind === 'vote') byRound.get(roundOfVote(course, i))?.votes.get(peer)?.add(lane)
+    const answered = kind === 'receive' ? byRound.get(Number(/^vote t(\d+)/.exec(text)?.[1])) : undefined
+    if (answered !== undefined) answered.to = i
+    if (kind !== 'status') continue
+    const { role, round = 0 } = course.stateAt(lane, i)
+    if (role === 'candidate' && !byRound.has(round))
+      byRound.set(round, { round, from: cause, to: i, votes: new Map(), winner: -1 })
+    const election = byRound.get(round)
+    if (election === undefined || election.winner >= 0) continue
+    if (role === 'candidate') election.votes.set(lane, new Set([lane]))
+    if (role === 'leader') Object.assign(election, { winner: lane, decided: i })
+    election.to = i
+  }
+  const runs: Election[][] = []
+  // Votes are split only if the voters could have elected a leader together.
+  const isFutile = ({ winner, votes, from, to }: Election): boolean => {
+    const voters = [...votes.values()].flatMap(some => [...some])
+    const isApart = (lane: number): boolean =>
+      voters.some(other => course.stateAt(lane, to).cutFrom?.includes(course.nameOf(other)))
+    const isSplit =
+      votes.size > 1 &&
+      voters.length >= votesNeeded &&
+      [...votes.values()].every(({ size }) => size < votesNeeded) &&
+      !voters.some(isApart)
+    return winner < 0 && !(isSplit && course.isDetailed(course.timeOf(from), course.timeOf(to)))
+  }
+  for (const election of byRound.values()) {
+    const run = runs.at(-1)
+    if (run !== undefined && isFutile(run[0]) && isFutile(election)) run.push(election)
+    else runs.push([election])
+  }
+  return runs.map(run => chapterOf(course, run, isFutile(run[0])))
+}
+
+function chapterOf(course: Course, run: readonly Election[], isFutile: boolean): Chapter {
+  const [{ round, from, votes, winner, decided }] = run
+  const { to, round: last } = run[run.length - 1]
+  const needed = `A leader needs ${counted(course.timeline.votesNeeded ?? 0, 'vote')}.`
+  if (isFutile)
+    return { from, to, title: `No winner in ${last === round ? 'term' : `terms ${round} to`} ${last}`, text: needed }
+  const names = (lanes: Iterable<number>): string[] => [...lanes].map(lane => course.nameOf(lane))
+  const tally = [...votes].map(
+    ([lane, voters]) => `${course.nameOf(lane)} gets ${counted(voters.size, 'vote')} (${names(voters).join(', ')}).`,
+  )
+  const counts = course.isDetailed(course.timeOf(from), course.timeOf(to)) ? `${tally.join(' ')} ${needed}` : ''
+  if (winner >= 0) return { from, to, decided, title: `${course.nameOf(winner)} wins term ${round}`, text: counts }
+  const latest = course.lastBefore(to + 1, ({ text }) => text === `candidate, term ${round}`)
+  const race = `${names(votes.keys()).join(' and ')} time out within ${duration(course.timeOf(latest) - course.timeOf(from))} of each other.`
+  return { from, to, title: `Split vote in term ${round}`, text: `${race} ${counts} So all wait for the next timeout.` }
+}

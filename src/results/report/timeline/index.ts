@@ -1,0 +1,13 @@
+/** Pictures and words of a timeline. The same code draws into files and in the browser. */
+export { type Content, html, type Markup } from '../drawing/markup.js'
+export { offsetText } from '../drawing/time-ticks.js'
+export { duration, grouped } from '../format/numbers.js'
+export { Axis } from './axis.js'
+export { type Chapter, chaptersOf } from './chapters.js'
+export { Frame } from './frame.js'
+export { shortened } from './labels.js'
+export { Course } from './layout.js'
+export { renderPerfetto } from './perfetto.js'
+export { cursorLayer, overviewPicture, picture, renderTimelineSvg } from './picture.js'
+export { conditionOf, holdings, recordCommand, sentenceOf, timeText } from './sentences.js'
+export { causesOf, explain } from './why.js'

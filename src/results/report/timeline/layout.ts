@@ -1,0 +1,138 @@
+import type { LaneState, Timeline, TimelineEvent } from '../../index.js'
+import type { Tone } from '../drawing/palette.js'
+
+/** A time in which a lane looks the same. Its ends are indices of events: -1 is the beginning, their number the end. */
+export interface Band {
+  readonly from: number
+  to: number
+  readonly label: string
+  readonly tone: Tone
+}
+
+/** A message between two events. One that is lost on the way has no arrival, and `to` is `from`. */
+export interface Arrow {
+  readonly from: number
+  readonly to: number
+  readonly lane: number
+  readonly peer: number
+  readonly text: string
+  readonly lost: boolean
+}
+
+/** The number of items from the start for which a test holds, if it holds for no later ones. */
+export function countWhile(length: number, holds: (index: number) => boolean): number {
+  let [low, high] = [0, length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (holds(middle)) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+const ELECTING = /candidate|looking|prepar|propos|view-change|recover|elect|promot/
+
+/** A timeline with the indices that drawing and scrubbing need. */
+export class Course {
+  readonly timeline: Timeline
+  readonly events: readonly TimelineEvent[]
+  /** For each lane, its roles; and its faults, suspicions and cuts. */
+  readonly roles: readonly (readonly Band[])[]
+  readonly troubles: readonly (readonly Band[])[]
+  readonly arrows: readonly Arrow[]
+  readonly #states: (LaneState & { readonly event: number })[][]
+
+  constructor(timeline: Timeline) {
+    this.timeline = timeline
+    this.events = timeline.events
+    this.#states = timeline.lanes.map(() => [])
+    for (const change of timeline.changes) {
+      const states = this.#states[change.lane]
+      states.push({ run: 'up', ...states.at(-1), ...change })
+    }
+    this.roles = timeline.lanes.map((_, lane) => this.#bands(lane, state => this.#roleOf(lane, state)))
+    this.troubles = timeline.lanes.map((_, lane) => this.#bands(lane, troubleOf))
+    this.arrows = this.events.flatMap(({ kind, lane, peer, text, cause, fate }, i): Arrow[] => {
+      if (peer === undefined || peer === lane || kind === 'vote') return []
+      if (kind === 'send')
+        return fate === 'lost' || fate === 'cut' ? [{ from: i, to: i, lane, peer, text, lost: true }] : []
+      if (cause === undefined || kind === 'held' || fate === 'cut') return []
+      return [{ from: cause, to: i, lane: peer, peer: lane, text, lost: kind === 'dropped' }]
+    })
+  }
+
+  nameOf(lane: number): string {
+    return this.timeline.lanes[lane].name
+  }
+
+  /** The state of a lane after an event. */
+  stateAt(lane: number, event: number): LaneState {
+    const states = this.#states[lane]
+    return states[Math.max(0, countWhile(states.length, i => states[i].event <= event) - 1)]
+  }
+
+  timeOf(event: number): number {
+    return this.events[event]?.at ?? this.timeline.holds[event < 0 ? 0 : 1]
+  }
+
+  /** The last event of the step that an input begins. */
+  endOfStep(input: number): number {
+    let last = input
+    while (this.events[last + 1]?.cause === input && this.events[last + 1].at === this.events[input].at) last++
+    return last
+  }
+
+  /** Whether an input changes the role or the round of its member. */
+  isDecisive(input: number): boolean {
+    for (let i = this.endOfStep(input); i > input; i--) if (this.events[i].kind === 'status') return true
+    return false
+  }
+
+  /** Whether all messages between two times were recorded. */
+  isDetailed(from: number, to: number): boolean {
+    return this.timeline.detailed.some(stretch => stretch[0] <= from && to <= stretch[1])
+  }
+
+  /** The last event before another that passes a test, or -1. */
+  lastBefore(event: number, passes: (event: TimelineEvent) => boolean): number {
+    let i = event - 1
+    while (i >= 0 && !passes(this.events[i])) i--
+    return i
+  }
+
+  #roleOf(lane: number, { run, role, round, serving }: LaneState): Look {
+    const { kind } = this.timeline.lanes[lane]
+    if (kind === 'clients' || run === 'empty') return { label: '', tone: 'faint' }
+    if (run !== 'up') return { label: run, tone: run === 'down' || run === 'paused' ? 'bad' : 'warn' }
+    if (kind === 'service') return { label: 'available', tone: 'accent' }
+    if (!role) return { label: 'up', tone: 'faint' }
+    const label = `${serving ? '★ ' : ''}${role} · ${this.timeline.round} ${round}`
+    return { label, tone: serving ? 'good' : ELECTING.test(role) || /^lead/.test(role) ? 'warn' : 'faint' }
+  }
+
+  #bands(lane: number, lookOf: (state: LaneState) => Look): Band[] {
+    const bands: Band[] = []
+    for (const state of this.#states[lane]) {
+      const look = lookOf(state)
+      // In a trial, a state that is undone in the same microsecond is not shown.
+      if (
+        this.timeline.trial > 0 &&
+        bands.at(-2)?.label === look.label &&
+        this.timeOf(bands[bands.length - 1].from) === this.timeOf(state.event)
+      )
+        bands.pop()
+      const last = bands.at(-1)
+      const goesOn = last?.label === look.label
+      if (last !== undefined) last.to = goesOn ? this.events.length : state.event
+      if (!goesOn) bands.push({ from: state.event, to: this.events.length, ...look })
+    }
+    return bands.filter(({ label }) => label !== '')
+  }
+}
+
+type Look = Pick<Band, 'label' | 'tone'>
+
+function troubleOf({ faults = [], suspectedBy = [], cutOff }: LaneState): Look {
+  const words = [...(cutOff ? ['cut off'] : []), ...(suspectedBy.length > 0 ? ['suspected'] : []), ...faults]
+  return { label: words.join(' · '), tone: faults.length > 0 ? 'bad' : 'warn' }
+}

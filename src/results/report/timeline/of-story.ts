@@ -1,0 +1,50 @@
+import type { Counterexample, LaneChange, Timeline, TimelineEvent } from '../../index.js'
+
+const KINDS: ReadonlyMap<string, TimelineEvent['kind']> = new Map(
+  Object.entries({
+    ...({ receive: 'receive', timer: 'timer', sync: 'synced', suspect: 'suspect' } as const),
+    ...({ crash: 'stop', pause: 'stop', restart: 'start', resume: 'start' } as const),
+  }),
+)
+
+/** The steps that break a property, as a timeline. */
+export function timelineOfStory(service: string, found: Counterexample): Timeline {
+  const { story, members, property, message, round = 'term' } = found
+  const events: TimelineEvent[] = []
+  const changes: LaneChange[] = members.map((_, lane) => ({ event: -1, lane, run: 'up' }))
+  const places: number[] = []
+  for (const { at, member: lane, kind, from, event, effects, sentIn, status } of story) {
+    const cause = events.length
+    const quoted = /`(.*)`/.exec(event)?.[1] ?? event
+    const text = kind === 'receive' ? quoted : kind === 'timer' ? `${quoted} timer` : event
+    const sender = from >= 0 && { peer: from, ...(sentIn !== undefined && { cause: places[sentIn - 1] ?? -1 }) }
+    places.push(cause)
+    events.push({ at, lane, kind: KINDS.get(kind) ?? 'note', text, ...sender })
+    if (effects.length > 0) events.push({ at, lane, kind: 'status', text: effects.join(', '), cause })
+    if (status !== undefined) changes.push({ event: cause, lane, ...status })
+    if (kind === 'crash') changes.push({ event: cause, lane, run: 'down', role: '', serving: false })
+    else if (/^(pause|resume|restart)$/.test(kind))
+      changes.push({ event: cause, lane, run: kind === 'pause' ? 'paused' : 'up' })
+  }
+  const { at, member: lane, broken } = story[story.length - 1]
+  const text =
+    broken.length > 0 ? `breaks ${property}: ${message}` : `made the last step before ${property} breaks: ${message}`
+  events.push({ at, lane, kind: 'broken', text, cause: places.at(-1) })
+  const whole = [0, at] as const
+  const lanes = members.map(name => ({ name, kind: 'member' as const }))
+  const title = `${service} breaks ${property} in ${story.length} steps`
+  const stretches = { origin: 0, holds: whole, detailed: [whole], focus: whole }
+  return {
+    title,
+    service,
+    trial: 0,
+    round,
+    votesNeeded: null,
+    ...stretches,
+    lanes,
+    hidden: 0,
+    events,
+    changes,
+    command: '',
+  }
+}

@@ -1,0 +1,150 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
+import type { Stretch, Timeline } from '../../index.js'
+import { cut } from '../document/layout.js'
+import { html, type Markup } from '../drawing/markup.js'
+import { hatch, inPage, onPaper, type Palette } from '../drawing/palette.js'
+import { Axis } from './axis.js'
+import { BAND, Frame, LETTER, TOP } from './frame.js'
+import { Labels, shortened } from './labels.js'
+import { type Band, Course, countWhile } from './layout.js'
+import { arrowShapes, eventMarks, legendOf } from './marks.js'
+import { originText } from './sentences.js'
+
+/** The lanes of a view. The number of shapes is bounded by the pixels, however many events there are. */
+export function picture(frame: Frame, colour: Palette = inPage): Markup {
+  const { width, height, left, axis } = frame
+  const { roles, troubles, timeline } = axis.course
+  const labels = new Labels(frame, colour)
+  const lanes = timeline.lanes.map(({ name, kind }, lane) => {
+    const y = frame.y(lane)
+    const above = visible(frame, roles[lane]).map(({ x, length, label, tone }) => {
+      labels.within(label, x + 9, y - 5, length - 10, 'ink', `${tone}-wash`)
+      const fill =
+        length < 3 && tone !== 'faint' ? colour(tone) : tone === 'bad' ? 'url(#hatch)' : colour(`${tone}-wash`)
+      return html`<rect x="${x}" y="${y - BAND}" width="${Math.max(1.5, length - (length > 20 ? 1 : 0))}" height="${BAND}" fill="${fill}"/>`
+    })
+    const below = visible(frame, troubles[lane]).map(({ x, length, label, tone }) => {
+      labels.within(label, x + 7, y + 14, length - 8, tone, 'paper')
+      return html`<rect x="${x}" y="${y}" width="${Math.max(1.5, length)}" height="2.5" fill="${colour(tone)}"/>`
+    })
+    return html`<text y="${y - 4}" font-size="12" font-weight="${kind === 'service' ? 700 : 400}">${shortened(name, Math.floor((left - 4) / 7))}</text>
+      ${above}<path d="M${left} ${y}H${width}" stroke="${colour('rule')}"/>${below}`
+  })
+  const marks = eventMarks(frame, colour, labels)
+  const arrows = arrowShapes(frame, colour, labels)
+  return html`<svg role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-size="11" fill="${colour('ink')}">
+    <title>${timeline.title}</title>${unrecorded(frame, colour)}${ticks(frame, colour, TOP - 4, height)}${lanes}${arrows}${marks}${labels.all}</svg>`
+}
+
+/** The bands of a view. Of those within two pixels only one is kept, and one more if it is a failure. */
+function visible(frame: Frame, bands: readonly Band[]): (Band & { readonly x: number; length: number })[] {
+  const { axis, view } = frame
+  const found: ReturnType<typeof visible> = []
+  let i = countWhile(bands.length, b => axis.of(bands[b].to) <= view[0])
+  for (; i < bands.length && axis.of(bands[i].from) <= view[1]; i++) {
+    const [x, end] = [frame.clamp(frame.x(bands[i].from)), frame.clamp(frame.x(bands[i].to))]
+    const last = found.at(-1)
+    const isSliver = last !== undefined && end - x < 2 && x - last.x - last.length < 1
+    if (isSliver && last.tone === bands[i].tone)
+      found[found.length - 1] = {
+        ...last,
+        length: end - last.x,
+        label: end - frame.x(last.to) < 6 ? last.label : commonPart(last.label, bands[i].label),
+      }
+    else if (isSliver && last.length < 2 && bands[i].tone !== 'bad') last.length = end - last.x
+    else found.push({ ...bands[i], x, length: end - x })
+  }
+  // Narrow bands are widened, so they must lie on top.
+  return found.sort((a, b) => Number(a.length < 3) - Number(b.length < 3))
+}
+
+/** `candidate` for many terms as a candidate. */
+const commonPart = (one: string, other: string): string => (one === other ? one : one.split(' · ')[0])
+
+function ticks(frame: Frame, colour: Palette, top: number, bottom: number): Markup[] {
+  const { axis, view, left, width } = frame
+  let free = 0
+  return axis.ticks(view, Math.max(3, (width - left) / 110)).map(({ at, label }) => {
+    const [x, half] = [frame.scale(at), (displayWidth(label) * LETTER) / 2]
+    const fits = x - half >= free && x + half <= width
+    if (fits) free = x + half + 8
+    return html`<path d="M${x} ${top}V${bottom}" stroke="${colour('rule')}" opacity=".6"/>
+      ${fits && html`<text x="${x}" y="12" text-anchor="middle" fill="${colour('faint')}">${label}</text>`}`
+  })
+}
+
+/** Shades the times without recorded messages, which would otherwise look like silence. */
+function unrecorded(frame: Frame, colour: Palette): Markup[] {
+  const { axis, height } = frame
+  const { detailed, holds, trial, round } = axis.course.timeline
+  if (trial === 0 || (round === '' && axis.course.arrows.length === 0)) return []
+  const edges = [holds[0], ...detailed.flat(), holds[1]].map(time => frame.clamp(frame.scale(axis.positionAt(time))))
+  return edges.flatMap((x, i) => {
+    const length = edges[i + 1] - x
+    if (i % 2 === 1 || length < 2) return []
+    return html`<rect x="${x}" y="${TOP}" width="${length}" height="${height - TOP}" fill="${colour('panel')}"/>
+      ${length > 150 && html`<text x="${x + length / 2}" y="${height - 4}" text-anchor="middle" font-style="italic" fill="${colour('faint')}">messages not recorded</text>`}`
+  })
+}
+
+/** A strip with failures, the density of events, and the view within it. */
+export function overviewPicture(frame: Frame, view: Stretch): Markup {
+  const { axis, left, width, scale } = frame
+  const { roles } = axis.course
+  const row = 24 / roles.length
+  const failures = roles.map((bands, lane) =>
+    visible(frame, bands)
+      .filter(({ tone }) => tone === 'bad')
+      .map(({ x, length }) => html`M${x} ${18 + lane * row}h${Math.max(2, length)}v${0.8 * row}H${x}z`),
+  )
+  const density: string[] = []
+  for (let x = left; x < width; x += 3) {
+    const count = axis.eventFrom(scale.invert(x + 3)) - axis.eventFrom(scale.invert(x))
+    if (count > 0) density.push(`M${x + 1} 43v-${Math.min(24, 3 * (32 - Math.clz32(count)))}`)
+  }
+  const [from, to] = view.map(position => frame.clamp(scale(position)))
+  return html`<svg aria-hidden="true" width="${width}" height="46" font-size="11">
+    <rect x="${left}" y="16" width="${width - left}" height="28" fill="var(--panel)"/>${ticks(frame, inPage, 16, 44)}
+    <path d="${density.join('')}" stroke="var(--faint)" stroke-width="2" opacity=".4"/><path d="${failures}" fill="var(--bad)" opacity=".7"/>
+    <rect x="${from}" y="16" width="${Math.max(2, to - from)}" height="28" rx="2" fill="var(--accent)" fill-opacity=".14" stroke="var(--accent)" stroke-width="1.5"/></svg>`
+}
+
+const MOST_IN_FLIGHT = 60
+
+/** What changes while scrubbing: the cursor, the messages under way, and the chain that led to the selected event. */
+export function cursorLayer(frame: Frame, position: number, chain: readonly number[], veil: boolean): Markup {
+  const { axis, width, height } = frame
+  const { events } = axis.course
+  const x = frame.scale(position)
+  const flying = frame.arrows([position, position]).filter(({ to }) => axis.of(to) > position)
+  const dots = flying.slice(0, MOST_IN_FLIGHT).map(({ from, to, lane, peer }) => {
+    const share = (position - axis.of(from)) / (axis.of(to) - axis.of(from))
+    return html`<circle cx="${x}" cy="${frame.y(lane + share * (peer - lane))}" r="4" fill="var(--accent)"/>`
+  })
+  const links = chain.map((to, i) => {
+    const { cause: from, lane: peer } = events[to]
+    const [cx, cy] = [frame.x(to), frame.y(peer)]
+    const ring = cx === frame.clamp(cx) && html`<circle cx="${cx}" cy="${cy}" r="${i === 0 ? 9 : 5}"/>`
+    if (from === undefined || cx < frame.left || frame.x(from) > width) return ring
+    const [x1, y1, x2, y2] = frame.segment({ from, to, lane: events[from]?.lane ?? peer, peer, text: '', lost: false })
+    return html`<path d="M${x1} ${y1}L${x2} ${y2}"/>${ring}`
+  })
+  return html`<svg aria-hidden="true" width="${width}" height="${height}">
+    ${veil && html`<rect x="${frame.clamp(x)}" y="${TOP}" width="${width}" height="${height}" fill="var(--paper)" opacity=".8"/>`}
+    ${x === frame.clamp(x) && html`<path d="M${x} ${TOP - 5}V${height}" stroke="var(--ink)"/>${dots}`}
+    <g fill="none" stroke="var(--accent)" stroke-width="2.5">${links}</g></svg>`
+}
+
+/** A picture for a document, with its title and legend. */
+export function renderTimelineSvg(timeline: Timeline): string {
+  const axis = new Axis(new Course(timeline))
+  const frame = new Frame(axis, axis.focus, 960)
+  const [width, height] = [frame.width + 32, frame.height + 92]
+  const { text } =
+    html`<svg xmlns="http://www.w3.org/2000/svg" role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12" fill="${onPaper('faint')}">
+    <title>${timeline.title}</title>${hatch(onPaper)}<rect width="${width}" height="${height}" fill="${onPaper('paper')}"/>
+    <text x="16" y="26" font-size="16" font-weight="700" fill="${onPaper('ink')}">${cut(timeline.title, 100, '…')}</text>
+    <text x="16" y="44">${originText(timeline)}</text><g transform="translate(16 58)">${picture(frame, onPaper)}</g>
+    <text x="16" y="${height - 12}">${legendOf(timeline).join('\u2003')}</text></svg>`
+  return `${text}\n`
+}

@@ -1,0 +1,75 @@
+import { formatDuration, MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
+import type { LaneState, Stretch, Timeline } from '../../index.js'
+import { offsetText } from '../drawing/time-ticks.js'
+import { counted, duration } from '../format/numbers.js'
+import { Axis } from './axis.js'
+import type { Course } from './layout.js'
+
+/** An event in one line. */
+export function sentenceOf(course: Course, event: number): string {
+  const { kind, lane, text, peer = lane, fate } = course.events[event]
+  const [name, other] = [course.nameOf(lane), course.nameOf(peer)]
+  const isStory = course.timeline.trial === 0
+  const s = course.timeline.lanes[lane].kind === 'clients' ? '' : 's'
+  switch (kind) {
+    case 'send':
+      return `${name} send${s} “${text}” to ${other}${fate === 'lost' || fate === 'cut' || fate === 'down' ? ' (lost)' : ''}`
+    case 'receive':
+      return `${name} receive${s} “${text}” from ${other}`
+    case 'held':
+      return `“${text}” from ${other} waits for ${name}`
+    case 'dropped':
+      return `“${text}” from ${other} is lost at ${name}`
+    case 'timer':
+      return `${name}: ${text} fires`
+    case 'status':
+      return isStory || text.startsWith('follows') ? `${name}: ${text}` : `${name} is now ${text}`
+    case 'commit':
+    case 'apply':
+      return `${name}: ${text}`
+    case 'fault':
+    case 'repair':
+      return text
+    default:
+      return course.timeline.lanes[lane].kind === 'service' ? text : `${name} ${text}`
+  }
+}
+
+/** What is wrong with a member; empty if nothing is. */
+export function conditionOf({ faults = [], suspectedBy = [], cutFrom = [] }: LaneState): string {
+  const listed = (words: string, names: readonly string[]): string[] =>
+    names.length > 0 ? [`${words} ${names.join(', ')}`] : []
+  return [...faults, ...listed('suspected by', suspectedBy), ...listed('cut off from', cutFrom)].join('; ')
+}
+
+export function originText({ origin, trial }: Timeline): string {
+  if (origin === 0) return `Time 0 is the start of trial ${trial}.`
+  return `Time 0 is ${formatDuration(Math.abs(origin))} ${origin < 0 ? 'before' : 'after'} the start of trial ${trial}.`
+}
+
+/** Which stretches a timeline holds. */
+export function holdings(timeline: Timeline): string {
+  const { holds, detailed, origin, hidden, events, trial } = timeline
+  if (trial === 0) return 'This is the whole run. Messages that never arrive are not drawn.'
+  const time = (at: number): string =>
+    at === origin ? '0' : (at < origin ? '−' : '+') + duration(Math.abs(at - origin))
+  const span = ([from, to]: Stretch): string => `from ${time(from)} to ${time(to)}`
+  const messages = events.some(({ kind }) => kind === 'send')
+    ? `, and messages ${detailed.map(span).join(' and ')}`
+    : ''
+  const others = hidden === 0 ? '' : ` It leaves out ${counted(hidden, 'member')}.`
+  return `${originText(timeline)} This timeline holds ${counted(events.length, 'event')}: faults and states ${span(holds)}${messages}.${others}`
+}
+
+/** The command that records all messages of a stretch. */
+export const recordCommand = ({ command }: Timeline, [from, to]: Stretch): string =>
+  `${command} --from ${printDuration(Math.floor(from))} --to ${printDuration(Math.ceil(to))} --format html -o timeline.html`
+
+/** The time of an event. Far from the origin, fractions of a second matter only between messages. */
+export function timeText(course: Course, event: number): string {
+  if (course.timeline.trial === 0) return `step ${new Axis(course).of(event)}`
+  const at = course.timeOf(event)
+  const offset = at - course.timeline.origin
+  const isExact = Math.abs(offset) < MINUTE || (course.arrows.length > 0 && course.isDetailed(at, at))
+  return offsetText(isExact ? offset : Math.round(offset / SECOND) * SECOND)
+}

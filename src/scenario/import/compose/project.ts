@@ -1,0 +1,104 @@
+import { type Source, say } from '../../../base/diagnostics/index.js'
+import { Rejection } from '../place.js'
+import { isFirstFormat } from '../recognise.js'
+import { type FindFiles, type System, vocabulary } from '../system.js'
+import { at, documentsOf, type Field, itemsAt, merged, skipOthers, textAt } from '../yaml-fields.js'
+
+const known = vocabulary('', 'version name volumes networks secrets configs models x-*')
+
+/** The services of the files, after variables, `include`, `extends` and overrides by later files. */
+export async function servicesOf(system: System, sources: readonly Source[], find: FindFiles): Promise<Field[]> {
+  if (sources.length === 0) return []
+  const variables = variablesIn((await find('.env', sources[0].file))[0]?.text ?? '')
+  const documents = (source: Source): Field[] =>
+    documentsOf(source, text => interpolated(text, variables)).filter(({ kind }) => kind === 'map')
+  const services = new Map<string, Field>()
+  const seen = new Set<string>()
+  for (const source of sources) await add(source)
+  return [...services.values()].filter(({ kind }) => kind !== 'null').map(one => passedThrough(one, variables))
+
+  async function add(source: Source): Promise<void> {
+    if (seen.has(source.file)) return
+    seen.add(source.file)
+    for (const document of documents(source)) {
+      if (at(document, 'services') !== undefined) skipOthers(system, document, 'services include', known)
+      const paths = itemsAt(document, 'include').flatMap(one => (one.kind === 'map' ? itemsAt(one, 'path') : [one]))
+      for (const path of paths) for (const other of await named(path)) await add(other)
+      const own = declared(document)
+      for (const one of own) services.set(one.key, merged(services.get(one.key), await extended(one, own, [])))
+    }
+  }
+
+  async function named({ text, place }: Field): Promise<readonly Source[]> {
+    const found = await find(text, place.source.file)
+    if (found.length === 0) system.omit(place, 'the file that this line names was not found')
+    return found
+  }
+
+  async function extended(service: Field, siblings: readonly Field[], chain: readonly string[]): Promise<Field> {
+    const link = at(service, 'extends')
+    if (link === undefined) return service
+    const id = `${service.place.source.file}\n${service.key}`
+    if (chain.includes(id))
+      throw new Rejection('S271', link.place, say`${service.key} extends itself`, 'remove one `extends`')
+    const file = at(link, 'file')
+    const candidates = file === undefined ? siblings : (await named(file)).flatMap(documents).flatMap(declared)
+    if (candidates.length === 0) return service
+    const name = link.text || textAt(link, 'service')
+    const base = candidates.find(({ key }) => key === name)
+    if (base === undefined)
+      throw new Rejection('S271', link.place, say`there is no service ${name} to extend`, 'check its name and file')
+    return {
+      ...merged(await extended(base, candidates, [...chain, id]), service),
+      key: service.key,
+      place: service.place,
+    }
+  }
+}
+
+/** A variable of a container that has no value takes that of the project's variable with its name. */
+function passedThrough(service: Field, variables: ReadonlyMap<string, string>): Field {
+  const filled = (one: Field): Field =>
+    one.kind === 'null' && variables.has(one.key) ? { ...one, kind: 'text', text: variables.get(one.key)! } : one
+  const inner = service.inner.map(field =>
+    field.key === 'environment' ? { ...field, inner: field.inner.map(filled) } : field,
+  )
+  return { ...service, inner }
+}
+
+function declared(document: Field): Field[] {
+  const services = at(document, 'services')?.inner ?? (isFirstFormat(document) ? document.inner : [])
+  return services.map(service => ({ ...service, inner: service.inner.map(asMap) }))
+}
+
+/** These keys may be lists or maps. Overrides merge them by name in both forms. */
+function asMap(field: Field): Field {
+  if (!/^(environment|depends_on)$/.test(field.key)) return field
+  if (field.kind === 'map') return field
+  const inner = itemsAt(field).map(item => {
+    const [key, ...value] = item.text.split('=')
+    const kind = field.key === 'environment' && value.length === 0 ? 'null' : item.kind
+    return { ...item, kind, key, text: value.join('=') }
+  })
+  return { ...field, kind: 'map', inner }
+}
+
+function variablesIn(text: string): Map<string, string> {
+  const variables = new Map<string, string>()
+  for (const [, name, rest] of text.matchAll(/^[ \t]*(?:export +)?(\w+)[ \t]*=(.*)$/gm)) {
+    const value = /^\s*(["'])(.*?)\1/.exec(rest)?.[2] ?? rest.replace(/\s#.*/, '').trim()
+    variables.set(name, interpolated(value, variables).slice(0, 4096))
+  }
+  return variables
+}
+
+/** Replaces variables. One without a value and without a default stays as it is written. */
+function interpolated(text: string, variables: ReadonlyMap<string, string>): string {
+  const pattern = /\$\$|\$(\w+)|\$\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\}/g
+  return text.replace(pattern, (whole, bare, braced, colon, sign, other) => {
+    const found = variables.get(bare ?? braced)
+    const value = colon === ':' && found === '' ? undefined : found
+    if (sign === '+') return value === undefined ? '' : interpolated(other, variables)
+    return value ?? (sign === '-' ? interpolated(other, variables) : whole)
+  })
+}

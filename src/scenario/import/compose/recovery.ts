@@ -1,0 +1,81 @@
+import { HOUR, MILLISECOND, MINUTE, SECOND } from '../../../base/units/index.js'
+import { type Entry, entry, guess } from '../entry.js'
+import { count, isVariable, oneOf, printTime, read, time } from '../values.js'
+import { at, type Field, itemsAt, textAt } from '../yaml-fields.js'
+
+const lengths: Readonly<Record<string, number>> = { ns: 1e-3, us: 1, ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR }
+
+/** A duration as Go writes it: `1m30s`, `0.5s`. */
+export const duration = time(text => {
+  const parts = [...text.matchAll(/(\d+(?:\.\d*)?|\.\d+)(ns|us|ms|s|m|h)/gy)]
+  if (text === '' || (text !== '0' && parts.map(([part]) => part).join('') !== text)) return Number.NaN
+  return Math.round(parts.reduce((sum, [, number, unit]) => sum + Number(number) * lengths[unit], 0))
+})
+
+/**
+ * How a container fails and returns. The restart policy ends an exit. The health check detects a hang, but only Swarm
+ * replaces an unhealthy container.
+ */
+export function recoveryOf(service: Field, isSwarm: boolean): Entry[] {
+  const restart = restartOf(service, isSwarm)
+  const detect = detectionOf(at(service, 'healthcheck'))
+  const period = at(service, 'healthcheck', 'start_period')
+  const boot = printTime(read(period, duration, 0) || 10 * SECOND)
+  const repair =
+    isSwarm && detect !== null && !restart.guessed
+      ? guess('repair', '30s', 'Swarm stops and replaces it')
+      : guess('repair', '30m', 'an operator restarts it')
+  return [
+    guess('mtbf', '30d', 'time between exits'),
+    restart,
+    guess('boot', boot, period === undefined ? 'from its start until it serves' : 'start_period', period?.place),
+    entry('failures', [
+      entry('hang', [
+        entry('effect', 'pause'),
+        guess('mtbf', '180d', 'time between hangs'),
+        entry('repair', [detect ?? guess('detect', '15m', 'it has no healthcheck'), repair]),
+      ]),
+    ]),
+  ]
+}
+
+function restartOf(service: Field, isSwarm: boolean): Entry {
+  const policy = at(service, 'deploy', 'restart_policy')
+  const after = (delay: number): string => `{ constant: ${printTime(Math.max(delay, MILLISECOND))} }`
+  if (policy !== undefined || isSwarm) {
+    const condition = read(
+      at(policy, 'condition'),
+      oneOf('any', 'on-failure', 'none', 'always', 'unless-stopped', 'no'),
+      'any',
+    )
+    if (condition.startsWith('no')) return guess('mttr', '30m', 'no automatic restart', policy?.place)
+    const delay = read(at(policy, 'delay'), duration, isSwarm ? 5 * SECOND : 100 * MILLISECOND)
+    return { ...entry('mttr', after(delay), policy?.place, `restart: ${condition}`), guessed: hasVariable(policy) }
+  }
+  const restart = at(service, 'restart')
+  if (isVariable(restart?.text ?? '')) return guess('mttr', '30m', '`restart` is a variable', restart?.place)
+  const written = restart && { ...restart, text: restart.text.replace(/:\d+$/, '').replace(/^(false|none|)$/, 'no') }
+  const condition = read(written, oneOf('always', 'unless-stopped', 'on-failure', 'no'), 'no')
+  if (condition === 'no') return guess('mttr', '30m', 'no automatic restart', restart?.place)
+  return entry('mttr', after(100 * MILLISECOND), restart?.place, `restart: ${condition}`)
+}
+
+const hasVariable = (field: Field | undefined): boolean =>
+  itemsAt(field).some(({ key, text }) => key !== 'test' && isVariable(text))
+
+/** Docker starts an interval when a check has ended, and each check of a hung container runs into its time-out. */
+function detectionOf(check: Field | undefined): Entry | null {
+  if (
+    check === undefined ||
+    /^(true|yes|on)$/.test(textAt(check, 'disable')) ||
+    itemsAt(check, 'test')[0]?.text === 'NONE'
+  )
+    return null
+  const interval = read(at(check, 'interval'), duration, 0) || 30 * SECOND
+  const timeout = read(at(check, 'timeout'), duration, 0) || 30 * SECOND
+  const retries = read(at(check, 'retries'), count, 0) || 3
+  const longest = retries * (interval + timeout)
+  const note = `healthcheck: interval ${printTime(interval)}, timeout ${printTime(timeout)}, retries ${retries}`
+  const range = `${printTime(longest - interval)}..${printTime(longest)}`
+  return { ...entry('detect', range, check.place, note), guessed: hasVariable(check) }
+}

@@ -1,0 +1,125 @@
+import type { Source } from '../../../base/diagnostics/index.js'
+import { callsIn, callsInCommand, unreadCalls } from '../addresses.js'
+import { type Entry, entry, guess } from '../entry.js'
+import { type Call, type FindFiles, type System, vocabulary } from '../system.js'
+import { count, oneOf, read, taken, takenIfSet } from '../values.js'
+import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { servicesOf } from './project.js'
+import { duration, recoveryOf } from './recovery.js'
+
+const SWARM_MACHINES = 3
+
+const known = vocabulary(
+  `placement resources rollback_config max_attempts window failure_action monitor max_failure_ratio start_interval env_file
+  external_links stop_grace_period pre_stop post_start cpus mem_limit`,
+  `ports expose volumes* labels logging log_* user working_dir secrets configs cap_* privileged tty stdin_open ulimits
+  sysctls dns* extra_hosts security_opt tmpfs shm_size init platform pull_policy read_only devices develop stop_signal
+  pid* ipc group_add runtime gpus domainname endpoint_mode cpu* mem* oom_* net x-*`,
+)
+
+/** Adds a unit for each service that keeps running. */
+export async function readCompose(system: System, sources: readonly Source[], find: FindFiles): Promise<void> {
+  const services = await servicesOf(system, sources, find)
+  const isSwarm = services.some(
+    one =>
+      at(one, 'deploy', 'placement') ||
+      at(one, 'deploy', 'update_config') ||
+      textAt(one, 'deploy', 'mode') === 'global',
+  )
+  const awaited = services.flatMap(one => itemsAt(one, 'depends_on'))
+  const jobs = awaited.filter(one => textAt(one, 'condition') === 'service_completed_successfully').map(one => one.key)
+  const hasProfile = (service: Field): boolean => itemsAt(service, 'profiles').length > 0
+  const running = services.filter(service => {
+    const leave = (why: string): false => {
+      system.omit(service.place, `service \`${service.key}\` ${why}`)
+      return false
+    }
+    if (jobs.includes(service.key) || textAt(service, 'deploy', 'mode').endsWith('-job')) return leave('runs once')
+    if (hasProfile(service) && !services.every(hasProfile)) return leave('runs only with a profile')
+    return replicasOf(service).value !== '0' || leave('has 0 replicas')
+  })
+  const absent = new Set(services.filter(one => !running.includes(one)).map(({ key }) => key.toLowerCase()))
+  const links = services.flatMap(one => itemsAt(one, 'links')).map(({ text }) => text.split(':'))
+  for (const service of running) {
+    skipUnused(system, service)
+    const { key: name, place } = service
+    const replicas = replicasOf(service)
+    const hosts = [
+      ...[name, `tasks.${name}`, textAt(service, 'hostname'), textAt(service, 'container_name')],
+      ...itemsAt(service, 'networks').flatMap(network => itemsAt(network, 'aliases').map(({ text }) => text)),
+      ...itemsAt(service, 'networks').map(network => textAt(network, 'ipv4_address')),
+      ...links.flatMap(([target, ...alias]) => (target === name ? alias : [])),
+    ]
+    const calls = callsOf(service)
+    for (const { host, place, strength } of calls)
+      if (absent.has(host) && !jobs.includes(host) && strength !== 'mention')
+        system.omit(place, `a service refers to \`${host}\`, which is left out`)
+    system.units.push({
+      section: 'nodes',
+      name,
+      namespace: '',
+      place,
+      replicas: Number(replicas.value),
+      machines: isSwarm ? SWARM_MACHINES : 1,
+      image: textAt(service, 'image') || textAt(service, 'build') || textAt(service, 'build', 'context'),
+      hosts: hosts.map(host => host.toLowerCase()),
+      calls: calls.filter(({ host }) => !absent.has(host)),
+      settings: [...(replicas.place === undefined ? [] : [replicas]), ...recoveryOf(service, isSwarm)],
+      update: updateOf(system, at(service, 'deploy', 'update_config'), Number(replicas.value)),
+    })
+  }
+}
+
+function replicasOf(service: Field): Entry {
+  const mode = at(service, 'deploy', 'mode')
+  if (mode?.text === 'global') return guess('count', SWARM_MACHINES, 'one on each host', mode.place)
+  return taken('count', at(service, 'deploy', 'replicas') ?? at(service, 'scale'), count, 1)
+}
+
+function skipUnused(system: System, service: Field): void {
+  const own = `image build command entrypoint environment hostname container_name networks network_mode links depends_on
+    extends profiles restart scale deploy healthcheck`
+  skipOthers(system, service, own, known)
+  skipOthers(system, at(service, 'deploy'), 'mode replicas restart_policy update_config', known)
+  skipOthers(system, at(service, 'deploy', 'restart_policy'), 'condition delay', known)
+  skipOthers(system, at(service, 'deploy', 'update_config'), 'parallelism delay order', known)
+  skipOthers(system, at(service, 'healthcheck'), 'test interval timeout retries start_period disable', known)
+  const restart = at(service, 'restart')
+  if (restart?.text.startsWith('on-failure:')) system.omit(restart.place, 'the limit on restarts is not modelled')
+}
+
+function callsOf(service: Field): Call[] {
+  const declared = (name: string, field: Field): Call => ({
+    host: name.toLowerCase(),
+    place: field.place,
+    declared: true,
+    soft: textAt(field, 'required') === 'false',
+  })
+  const network = at(service, 'network_mode')
+  return [
+    ...itemsAt(service, 'depends_on').map(one => declared(one.key, one)),
+    ...itemsAt(service, 'links').map(one => declared(one.text.split(':')[0], one)),
+    ...(network !== undefined && /^(service|container):/.test(network.text)
+      ? [declared(network.text.split(':')[1], network)]
+      : []),
+    ...itemsAt(service, 'environment').flatMap(one =>
+      one.kind === 'null' ? unreadCalls(one, 'a variable of the shell') : callsIn(one),
+    ),
+    ...callsInCommand([...itemsAt(service, 'entrypoint'), ...itemsAt(service, 'command')]),
+  ]
+}
+
+function updateOf(system: System, config: Field | undefined, replicas: number): Entry[] | undefined {
+  if (config === undefined) return undefined
+  if (read(at(config, 'order'), oneOf('stop-first', 'start-first'), '') === 'start-first') {
+    system.omit(config.place, 'an update with `order: start-first` is assumed to cause no downtime')
+    return undefined
+  }
+  const atOnce = taken('at-once', at(config, 'parallelism'), count, 1)
+  const isAll = atOnce.value === '0' || Number(atOnce.value) > replicas
+  return [
+    isAll ? entry('at-once', replicas, atOnce.place, 'all') : atOnce,
+    ...takenIfSet('pause', at(config, 'delay'), duration, 0),
+    guess('down', '10s', 'from the stop until it serves'),
+  ]
+}

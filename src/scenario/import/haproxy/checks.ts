@@ -1,0 +1,87 @@
+import { SECOND } from '../../../base/units/index.js'
+import { type Entry, entry, guess } from '../entry.js'
+import type { System } from '../system.js'
+import { count, printTime, read, taken, takenIfSet } from '../values.js'
+import { last, type Part } from './sections.js'
+import { duration, type HaproxyServer, type Options, serversOf } from './servers.js'
+
+/** A server's options, and the backend that checks it. */
+interface Checked {
+  readonly options: Options
+  readonly backend: Part
+}
+
+const INTER = 2 * SECOND
+
+/** The check of a backend. A scenario has one for all servers, so that of the first checked server is used. */
+export function checkOf(
+  system: System,
+  parts: readonly Part[],
+  backend: Part,
+  servers: readonly HaproxyServer[],
+): { readonly check: Entry; readonly standby?: Entry } | null {
+  const all = servers.map(({ options }) => tracked(system, parts, { options, backend }))
+  const first = all.findIndex(({ options }) => options.has('check'))
+  if (first === -1) return null
+  const signature = (one: Checked): string =>
+    timingsOf(one)
+      .map(({ key, value }) => `${key} ${value}`)
+      .join(', ')
+  for (const [i, one] of all.entries()) {
+    const own = one.options.has('check') ? signature(one) : 'no check'
+    if (own === signature(all[first])) continue
+    system.omit(servers[i].place, `\`${servers[i].name}\` has ${own}; it gets the check of \`${servers[first].name}\``)
+  }
+  const timeout = last(all[first].backend, 'timeout check')
+  const spread = parts.flatMap(part => last(part, 'spread-checks') ?? []).at(-1)
+  const settings = [
+    ...timingsOf(all[first]),
+    ...takenIfSet('spread', spread, { ...count, print: percent => `${percent}%` }, 0),
+    ...takenIfSet('timeout', timeout, duration, INTER),
+    ...takenIfSet('connect-timeout', timeout && last(all[first].backend, 'timeout connect'), duration, INTER),
+  ].filter(({ key, value }) => !(key.endsWith('timeout') && value === '0s'))
+  return {
+    check: entry('health-check', [entry('haproxy', settings)], all[first].options.get('check')?.place),
+    standby: servers.length > 1 ? standbyOf(all[first]) : undefined,
+  }
+}
+
+const timingsOf = ({ options }: Checked): Entry[] => [
+  taken('inter', options.get('inter'), duration, INTER),
+  ...['fastinter', 'downinter'].flatMap(key => takenIfSet(key, options.get(key), duration, INTER)),
+  taken('fall', options.get('fall'), count, 3),
+  taken('rise', options.get('rise'), count, 2),
+]
+
+function tracked(system: System, parts: readonly Part[], own: Checked): Checked {
+  const track = own.options.get('track')
+  if (track === undefined) return own
+  const [name, section = own.backend.name] = track.text.split('/').reverse()
+  for (const backend of parts.filter(part => part.name === section)) {
+    const options = serversOf(system, backend).find(server => server.name === name)?.options
+    if (options?.has('check')) return { options, backend }
+  }
+  system.omit(track.place, '`track` names no server with a check')
+  return own
+}
+
+/** Recognises checks that only a primary passes: those of Patroni, whose port is 8008, and of Redis. */
+function standbyOf({ options, backend }: Checked): Entry | undefined {
+  const checks = backend.statements.filter(({ key }) => /^(option httpchk|http-check|tcp-check)$/.test(key))
+  const asks = (pattern: RegExp) => checks.find(({ rest }) => rest.some(word => pattern.test(word)))
+  const isPatroni = options.get('port')?.text === '8008' && asks(/\/[a-z]/) === undefined
+  const role =
+    asks(/^(OPTIONS|GET)?\/(primary|master|leader|read-write)$|role:master/) ??
+    (isPatroni ? last(backend, 'option httpchk') : undefined)
+  if (role === undefined) return undefined
+  const inter = read(options.get('inter'), duration, INTER)
+  const rising = Math.max(0, read(options.get('rise'), count, 2) - 1) * read(options.get('fastinter'), duration, inter)
+  const longest = rising + read(options.get('downinter'), duration, inter)
+  const settings = [
+    guess('heartbeat', '10s', 'of the failover manager'),
+    guess('detector', '{ timeout: 30s }', 'until it replaces a primary'),
+    entry('promotion', `${printTime(rising)}..${printTime(longest)}`, undefined, 'until `rise` checks have passed'),
+  ]
+  const note = 'only a primary seems to pass this check; if all servers do, write `needs: any` instead'
+  return guess('standby', settings, note, role.place)
+}

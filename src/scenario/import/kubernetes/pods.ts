@@ -1,0 +1,154 @@
+import { SECOND } from '../../../base/units/index.js'
+import { atMost, type Entry, entry, guess } from '../entry.js'
+import { type System, vocabulary } from '../system.js'
+import { count, type Form, printTime, read, taken, takenIfSet } from '../values.js'
+import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { selects } from './objects.js'
+
+const GREATEST_THRESHOLD = 1000
+
+export const seconds: Form<number> = {
+  ...count,
+  expected: 'a whole number of seconds',
+  print: value => printTime(value * SECOND),
+}
+
+const known = vocabulary(
+  `topologySpreadConstraints nodeSelector nodeName nodeAffinity podAffinity preferredDuring* priorityClassName resources
+  readinessGates initContainers postStart terminationGracePeriodSeconds activeDeadlineSeconds`,
+  `serviceAccount* automountServiceAccountToken securityContext volume* imagePull* dns* host* subdomain restartPolicy ports
+  schedulerName enableServiceLinks shareProcessNamespace runtimeClassName workingDir terminationMessage* stdin* tty os
+  priority preemptionPolicy resizePolicy httpGet tcpSocket exec grpc`,
+)
+
+/** The keys of a probe, its fields, their forms and their defaults. */
+const probeFields = [
+  ['initial-delay', 'initialDelaySeconds', seconds, 0],
+  ['period', 'periodSeconds', seconds, 10],
+  ['timeout', 'timeoutSeconds', seconds, 1],
+  ['failure-threshold', 'failureThreshold', count, 3],
+  ['success-threshold', 'successThreshold', count, 1],
+] as const
+
+/** The API server replaces 0 by the default. */
+const probeField = (probe: Field, name: string): Field | undefined =>
+  textAt(probe, name) === '0' ? undefined : at(probe, name)
+
+/** In seconds: from the first failed probe to the verdict, and from the start of a container to the earliest verdict. */
+function patienceOf(probe: Field): { readonly running: number; readonly starting: number } {
+  const [delay, period, , failures] = probeFields.map(([, name, form, usual]) =>
+    read(probeField(probe, name), form, usual),
+  )
+  return { running: period * (failures - 1), starting: delay + period * (failures - 1) }
+}
+
+/** Init containers that restart are sidecars, and run as long as the pod. */
+export const containersOf = (pod: Field): Field[] => [
+  ...itemsAt(pod, 'containers'),
+  ...itemsAt(pod, 'initContainers').filter(one => textAt(one, 'restartPolicy') === 'Always'),
+]
+
+/** The settings of a workload that come from the specification of its pods. */
+export function podSettings(system: System, pod: Field): Entry[] {
+  const containers = containersOf(pod)
+  skipOthers(system, pod, 'containers affinity tolerations terminationGracePeriodSeconds', known)
+  for (const container of containers) {
+    skipOthers(
+      system,
+      container,
+      'name image command args env envFrom lifecycle readinessProbe livenessProbe startupProbe',
+      known,
+    )
+    skipOthers(system, at(container, 'lifecycle'), 'preStop', known)
+  }
+  const [readiness, liveness, startup] = ['readinessProbe', 'livenessProbe', 'startupProbe'].map(key =>
+    strictest(system, containers, key),
+  )
+  if (startup !== undefined) {
+    system.omit(
+      startup.place,
+      `\`startupProbe\` is not modelled; it ends a start after ${patienceOf(startup).starting}s`,
+    )
+  }
+  // The guess must not make the liveness probe end every start.
+  const start = liveness === undefined ? 5 : Math.min(5, Math.floor(patienceOf(liveness).starting / 2))
+  return [
+    guess('start', seconds.print(start), 'until a container listens'),
+    guess('failures', '{ exit: { mtbf: 30d } }'),
+    ...preStopOf(containers),
+    taken('termination-grace-period', at(pod, 'terminationGracePeriodSeconds'), seconds, 30),
+    ...tolerationOf(pod),
+    ...(readiness === undefined ? [] : [entry('readiness-probe', probeOf(readiness), readiness.place)]),
+    ...(liveness === undefined ? [] : [entry('liveness-probe', probeOf(liveness).slice(0, -1), liveness.place)]),
+  ]
+}
+
+const probeOf = (probe: Field): Entry[] =>
+  probeFields.map(([key, name, form, usual]) =>
+    atMost(GREATEST_THRESHOLD, taken(key, probeField(probe, name), form, usual)),
+  )
+
+/** A pod of a scenario has one container. It gets the probe that fails first. */
+function strictest(system: System, containers: readonly Field[], key: string): Field | undefined {
+  const probes = containers.flatMap(container => at(container, key) ?? [])
+  for (const probe of probes) skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
+  const [first, ...others] = probes.sort((a, b) => patienceOf(a).running - patienceOf(b).running)
+  for (const { place } of others) system.omit(place, `\`${key}\` of a further container; the strictest one is used`)
+  return first
+}
+
+/** The hooks of all containers run at the same time, so the longest counts. */
+function preStopOf(containers: readonly Field[]): Entry[] {
+  const hooks = containers
+    .flatMap(container => at(container, 'lifecycle', 'preStop') ?? [])
+    .map(hook => {
+      const native = at(hook, 'sleep', 'seconds')
+      if (native !== undefined)
+        return { length: read(native, seconds, 0), entry: taken('pre-stop', native, seconds, 0) }
+      const command = itemsAt(hook, 'exec', 'command')
+        .map(({ text }) => text)
+        .join(' ')
+        .trim()
+      const [, number = '5', unit] = /\bsleep +(\d{1,6}(?:\.\d+)?)(m?)/.exec(command) ?? []
+      const length = Number(number) * (unit === 'm' ? 60 : 1)
+      const value = printTime(Math.round(length * SECOND))
+      const onlySleeps = /^(\S*sh -\w*c )?\S*sleep +[\d.]+[sm]?;?$/.test(command)
+      return {
+        length,
+        entry: onlySleeps
+          ? entry('pre-stop', value, hook.place)
+          : guess('pre-stop', value, 'how long the hook runs', hook.place),
+      }
+    })
+  return hooks
+    .sort((a, b) => b.length - a.length)
+    .slice(0, 1)
+    .map(hook => hook.entry)
+}
+
+function tolerationOf(pod: Field): Entry[] {
+  const toleration = itemsAt(pod, 'tolerations').find(one => {
+    const key = textAt(one, 'key')
+    const matches = key === 'node.kubernetes.io/unreachable' || (key === '' && textAt(one, 'operator') === 'Exists')
+    return matches && /^(NoExecute)?$/.test(textAt(one, 'effect'))
+  })
+  if (toleration === undefined) return []
+  const [limited] = takenIfSet('toleration', at(toleration, 'tolerationSeconds'), seconds, 300)
+  return [limited ?? entry('toleration', '10y', toleration.place, 'no limit')]
+}
+
+/** The rule that keeps the pods of a workload on different nodes. */
+export function antiAffinityOf(system: System, pod: Field, labels: Field | undefined): Field | undefined {
+  const required = 'requiredDuringSchedulingIgnoredDuringExecution'
+  skipOthers(system, at(pod, 'affinity'), 'podAntiAffinity', known)
+  const rules = at(pod, 'affinity', 'podAntiAffinity')
+  skipOthers(system, rules, required, known)
+  const own = itemsAt(rules, required).filter(term => selects(at(term, 'labelSelector'), labels))
+  for (const term of itemsAt(rules, required)) {
+    if (!own.includes(term)) system.omit(term.place, 'anti-affinity to other workloads is not modelled')
+    else if (textAt(term, 'topologyKey') !== 'kubernetes.io/hostname') {
+      system.omit(term.place, 'this `topologyKey` is not modelled; the pods are kept on different nodes')
+    }
+  }
+  return own[0]
+}

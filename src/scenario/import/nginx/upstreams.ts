@@ -1,0 +1,124 @@
+import { methodOf } from '../../../algorithms/balancers/config-files/index.js'
+import { type Source, words } from '../../../base/diagnostics/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import { hostAndPort, isLocal } from '../addresses.js'
+import { type Entry, entry, guess, quoted } from '../entry.js'
+import { Rejection } from '../place.js'
+import { type FindFiles, type Server, type System, vocabulary } from '../system.js'
+import { attempt, count, taken, takenIfSet } from '../values.js'
+import { checkOf } from './checks.js'
+import { addressesOf, duration, isPass, rulesAt } from './passes.js'
+import { inStream, parametersOf, type Statement, statementsOf } from './statements.js'
+
+const isMethod = (key: string): boolean => /^(ip_hash|least_conn|least_time|random|hash|fair)$/.test(key)
+const used =
+  /^(http|stream|server|upstream|location|include|set|map|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
+const known = vocabulary(
+  `health_check_timeout sticky queue slow_start resolve service route state limit_req limit_conn proxy_cache
+  fastcgi_cache *_cache_use_stale mirror auth_request *_by_lua* js_* split_clients`,
+  `user worker_* *_log log_* pid events use multi_accept accept_mutex daemon load_module env default_type types* sendfile*
+  tcp_* keepalive* listen server_* client_* large_client_* proxy_* fastcgi_* uwsgi_* scgi_* grpc_* ssl* gzip* brotli* root
+  alias index try_files return rewrite if break add_* more_* expires etag charset* error_page allow deny auth_basic* zone
+  resolver* *real_ip* ignore_invalid_headers underscores_in_headers chunked_transfer_encoding http2* http3* internal
+  autoindex* stub_status status_zone send_timeout open_file_cache* limit_* geo* sub_filter* *_hash_* *_redirect match
+  reset_timedout_connection ntlm check_* lua_* pcre_jit`,
+)
+
+/** Adds a pool for each `upstream`, and for each other address that requests are passed to. */
+export async function readNginx(system: System, sources: readonly Source[], find: FindFiles): Promise<void> {
+  const all = await statementsOf(system, sources, find)
+  for (const { key, place } of all)
+    if (!used.test(key) && !isPass(key) && !isMethod(key)) system.skip(place, key, known)
+  const http = all.filter(({ key }) => key === 'http').slice(0, 1)
+  for (const [upstream, passes] of upstreamsOf(system, all)) {
+    const { text: name, place } = upstream
+    rejectUnended(upstream)
+    const method = methodIn(system, upstream)
+    const servers = upstream.inner.filter(({ key }) => key === 'server').flatMap(one => serverOf(system, one, method))
+    if (servers.length === 0) {
+      system.omit(place, `upstream \`${name}\` has no servers`)
+      continue
+    }
+    const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
+    const signature = (pass: Statement): string =>
+      Object.values(rulesAt(pass, http))
+        .flat()
+        .map(({ key, value }) => `${key} ${value}`)
+        .join()
+    for (const pass of passes.filter(one => signature(one) !== signature(main))) {
+      system.omit(pass.place, `this location has other retries or time-outs for \`${name}\``)
+    }
+    const rules = rulesAt(main, http)
+    const balancer = [...rules.balancer, ...checkOf(upstream, passes, http)]
+    system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
+  }
+}
+
+/** Each upstream with the directives that pass to it. A plain address counts as an upstream with one server. */
+function upstreamsOf(system: System, all: readonly Statement[]): Map<Statement, Statement[]> {
+  const declared = all.filter(({ key }) => key === 'upstream')
+  const tables = all.filter(({ key }) => /^(map|geo|split_clients)$/.test(key))
+  const passes = new Map<Statement, Statement[]>(declared.map(upstream => [upstream, []]))
+  const plain = new Map<string, Statement>()
+  for (const pass of all.filter(({ key }) => isPass(key))) {
+    for (const address of addressesOf(pass, tables)) {
+      const { host, port } = hostAndPort(address)
+      // Variables in capitals are replaced before nginx starts, so they name one host.
+      if (address === '' || (host.includes('$') && !/\$\{?[A-Z]/.test(address))) {
+        system.omit(pass.place, `the address of \`${pass.key}\` depends on the request`)
+        continue
+      }
+      const named = declared.filter(({ text }) => text.toLowerCase() === host)
+      let upstream: Statement | undefined =
+        named.find(one => inStream(one) === inStream(pass)) ?? named.at(0) ?? plain.get(`${host}:${port}`)
+      if (upstream === undefined) {
+        const server = { ...pass, key: 'server', text: address, rest: [address] }
+        upstream = { ...pass, text: isLocal(host) ? `local-${port}` : host, inner: [server] }
+        plain.set(`${host}:${port}`, upstream)
+      }
+      passes.set(upstream, [...(passes.get(upstream) ?? []), pass])
+    }
+  }
+  return passes
+}
+
+/** A missing `;` makes the next server an argument, and that server would be lost. */
+function rejectUnended({ inner }: Statement): void {
+  for (const { key, rest, place } of inner) {
+    if (!rest.slice(key === 'server' || key === 'zone' ? 1 : 0).includes('server')) continue
+    throw new Rejection('S271', place, words('this directive does not end'), 'add `;` before the next `server`')
+  }
+}
+
+function methodIn(system: System, { inner }: Statement): Entry {
+  const line = inner.findLast(({ key }) => isMethod(key))
+  if (line === undefined) return entry('method', 'round-robin', undefined, 'default')
+  const method = attempt(() => methodOf([line.key, ...line.rest]))
+  if (method !== null) return entry('method', method, line.place)
+  system.omit(line.place, `this method (\`${line.key}\`) is not modelled`)
+  return guess('method', line.key === 'random' ? 'random-two' : 'least-conn', 'a substitute', line.place)
+}
+
+function serverOf(system: System, line: Statement, method: Entry): Server[] {
+  const { text: address, place } = line
+  if (address === '') throw new Rejection('S271', place, words('`server` needs an address'), 'write `server web1:80;`')
+  const { host, port } = hostAndPort(address)
+  const whole = port === '' ? host : `${host}:${port}`
+  const options = parametersOf(line, 1)
+  for (const key of options.keys()) {
+    if (!/^(weight|max_fails|fail_timeout|max_conns|backup|down|drain)$/.test(key)) system.skip(place, key, known)
+  }
+  if (options.has('down') || options.has('drain')) {
+    system.omit(place, `server \`${whole}\` is marked \`${options.has('down') ? 'down' : 'drain'}\``)
+    return []
+  }
+  const settings = [
+    taken('weight', options.get('weight'), count, 1),
+    taken('max-fails', options.get('max_fails'), count, 1),
+    taken('fail-timeout', options.get('fail_timeout'), duration, 10 * SECOND),
+    ...takenIfSet('max-conns', options.get('max_conns'), count, 0),
+    ...(options.has('backup') ? [entry('backup', true)] : []),
+    ...(method.value === 'hash-consistent' ? [entry('address', quoted(whole))] : []),
+  ]
+  return [{ name: host, host, port, place, settings }]
+}

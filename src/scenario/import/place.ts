@@ -1,0 +1,50 @@
+import {
+  lineText,
+  type Phrase,
+  type Problem,
+  problem,
+  type Source,
+  spanIn,
+  words,
+} from '../../base/diagnostics/index.js'
+
+export interface Place {
+  readonly source: Source
+  readonly offset: number
+}
+
+/** The first word of a line. Lines count from 1. */
+export function placeOfLine(source: Source, line: number): Place {
+  const index = Math.min(line, source.lineStarts.length) - 1
+  return { source, offset: source.lineStarts[index] + Math.max(0, lineText(source, index).search(/\S/)) }
+}
+
+/** Ends an import because of a mistake in a file. */
+export class Rejection extends Error {
+  readonly problem: Problem
+
+  constructor(code: string, { source, offset }: Place, message: Phrase, ...help: string[]) {
+    super(code)
+    this.problem = problem(code, 'error', message, { span: spanIn(source, offset, offset + 1), help: help.map(words) })
+  }
+}
+
+/** Line and cause of an error from the parsers of HAProxy's and nginx' files. Other errors are rethrown. */
+export function syntaxErrorIn(error: unknown): { readonly line: number; readonly cause: Phrase } {
+  if (error instanceof RangeError) return { line: 1, cause: words('blocks are nested too deeply') }
+  const found = error instanceof Error ? /^line (\d+): (.*)/s.exec(error.message) : null
+  if (found === null) throw error
+  // That message quotes the rest of the line, which may be a password.
+  const cause = found[2].startsWith('$') ? '`$` in double quotes must begin a variable' : found[2]
+  return { line: Number(found[1]), cause: words(cause) }
+}
+
+/** Rejects a file with the marks of a template language outside comments. */
+export function rejectTemplate(source: Source, marks = /\{\{|\{%|<%|%\{~? /): void {
+  const line = source.lineStarts.findIndex((_, i) => marks.test(lineText(source, i).replace(/(^|\s)#.*/, '')))
+  if (line === -1) return
+  const help = /\.(Values|Release|Chart)\b|\{\{-? *include /.test(source.text)
+    ? 'helm template CHART | nines init --import -'
+    : 'render the template, and import the result'
+  throw new Rejection('S273', placeOfLine(source, line + 1), words('this is a template, not a configuration'), help)
+}

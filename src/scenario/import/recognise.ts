@@ -1,0 +1,45 @@
+import { commentInJson, type Source, words } from '../../base/diagnostics/index.js'
+import { Rejection, rejectTemplate } from './place.js'
+import { at, documentsOf, type Field } from './yaml-fields.js'
+
+export type Recognised =
+  | { readonly kind: 'haproxy' | 'nginx' | 'compose'; readonly source: Source }
+  | { readonly kind: 'kubernetes'; readonly source: Source; readonly documents: readonly Field[] }
+
+const yamlStart = /^\s*(?:---|%YAML|\{\s*["\w]|\[\s*\{|(?:- +)?["']?[\w.-]+["']?[ \t]*:\s)/
+const yamlKey = /^(?:apiVersion|kind|services):/m
+const haproxySection = /^[ \t]*(?:(?:global|defaults)[ \t]*$|(?:defaults|frontend|backend|listen)[ \t]+\S[^;\n]*$)/m
+const nginxBlock = /(?:^|[;{}])[ \t]*(?:(?:http|stream|events|server)\s*|(?:upstream|location)\s[^;{]{1,200})\{(?!\{)/m
+const nginxDirective = /^[ \t]*(?:proxy_\w+|server|include|upstream)\s.*;[ \t]*$/m
+
+/** The kind of a file by its content. YAML is tested first, because a ConfigMap may contain the other kinds. */
+export function recognise(source: Source): Recognised {
+  const comment = commentInJson(source.text)
+  if (comment !== null) throw new Rejection('S271', { source, offset: comment.at }, words(comment.why), 'remove it')
+  const text = source.text.replace(/(^|[ \t])#.*/gm, '')
+  const reject = (message: string, help: string): Rejection =>
+    new Rejection('S270', { source, offset: 0 }, words(message), help)
+  if (yamlStart.test(text) || yamlKey.test(text)) {
+    const documents = documentsOf(source).flatMap(one => (one.kind === 'list' ? one.inner : [one]))
+    const has = (key: string): boolean => documents.some(one => at(one, key) !== undefined)
+    if (has('kind')) return { kind: 'kubernetes', source, documents }
+    if (has('nodes') && has('horizon')) throw reject('this is a scenario already', '`nines run` simulates it')
+    if (has('replicaCount') || has('appVersion')) {
+      throw reject('this is a part of a Helm chart', 'helm template CHART | nines init --import -')
+    }
+    const isCompose = (one: Field): boolean => at(one, 'services')?.kind === 'map' || isFirstFormat(one)
+    if (has('include') || documents.some(isCompose)) return { kind: 'compose', source }
+  } else if (nginxBlock.test(text)) return { kind: 'nginx', source }
+  else if (haproxySection.test(text)) return { kind: 'haproxy', source }
+  else if (nginxDirective.test(text)) return { kind: 'nginx', source }
+  rejectTemplate(source)
+  throw reject(
+    text.trim() === '' ? 'this file is empty' : 'the kind of this file is not recognised',
+    '--import reads files of Kubernetes, Compose, HAProxy and nginx',
+  )
+}
+
+/** The first format of Compose has its services at the top. */
+export const isFirstFormat = (document: Field): boolean =>
+  document.inner.length > 0 &&
+  document.inner.every(one => at(one, 'image')?.kind === 'text' || at(one, 'build') || at(one, 'extends'))

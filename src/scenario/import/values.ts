@@ -1,0 +1,80 @@
+import { say, words } from '../../base/diagnostics/index.js'
+import { printDuration, SECOND } from '../../base/units/index.js'
+import { type Entry, entry, guess } from './entry.js'
+import { type Place, Rejection } from './place.js'
+
+/** A setting as a file has it. */
+export interface Written {
+  readonly key: string
+  readonly text: string
+  readonly place: Place
+}
+
+/** A type of value. */
+export interface Form<T> {
+  readonly expected: string
+  readonly example: string
+  /** Returns null or throws if the text is invalid. */
+  readonly parse: (text: string) => T | null
+  readonly print: (value: T) => string
+}
+
+export const count: Form<number> = {
+  expected: 'a whole number',
+  example: '3',
+  parse: text => (/^\+?\d{1,9}(\.0+)?$/.test(text) ? Number(text) : null),
+  print: String,
+}
+
+/** A duration in the unit that configuration files would use: `90s`, not `1m30s`. */
+export function printTime(us: number): string {
+  if (us % SECOND === 0) return us < 600 * SECOND || !Number.isSafeInteger(us) ? `${us / SECOND}s` : printDuration(us)
+  return us % 1000 === 0 ? `${us / 1000}ms` : `${us}us`
+}
+
+/** A duration whose parser returns microseconds. */
+export const time = (parse: (text: string) => number): Form<number> => ({
+  expected: 'a duration',
+  example: '5s',
+  parse: text => (Number.isSafeInteger(parse(text)) ? parse(text) : null),
+  print: printTime,
+})
+
+export const oneOf = (...choices: string[]): Form<string> => ({
+  expected: `one of ${choices.join(', ')}`,
+  example: choices[0],
+  parse: text => (choices.includes(text) ? text : null),
+  print: String,
+})
+
+/** Whether the text has a placeholder that another program replaces. */
+export const isVariable = (text: string): boolean => /\$[\w{(]|\{\{|#\{|^__\w+__$|^<[\w -]+>$/.test(text)
+
+/** The result of a parser, or null if it throws. */
+export function attempt<T>(parse: () => T): T | null {
+  try {
+    return parse()
+  } catch {
+    return null
+  }
+}
+
+/** The value of a setting; `usual` if it is absent or a variable. */
+export function read<T>(written: Written | undefined, form: Form<T>, usual: T): T {
+  if (written === undefined || isVariable(written.text)) return usual
+  const value = attempt(() => form.parse(written.text))
+  if (value !== null) return value
+  const message = say`${written.key} must be ${words(form.expected)}`
+  throw new Rejection('S272', written.place, message, `write a value such as \`${form.example}\``)
+}
+
+/** A setting as a key of the scenario, with the product's default if it is absent. */
+export function taken<T>(key: string, written: Written | undefined, form: Form<T>, usual: T): Entry {
+  const value = form.print(read(written, form, usual))
+  if (written === undefined) return entry(key, value, undefined, 'default')
+  return isVariable(written.text) ? guess(key, value, 'a variable', written.place) : entry(key, value, written.place)
+}
+
+/** The same, but without an entry for an absent setting. */
+export const takenIfSet = <T>(key: string, written: Written | undefined, form: Form<T>, usual: T): Entry[] =>
+  written === undefined ? [] : [taken(key, written, form, usual)]

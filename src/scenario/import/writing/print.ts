@@ -1,0 +1,124 @@
+import { escapeControls, lineAt, type Source, wrap } from '../../../base/diagnostics/index.js'
+import { type Entry, quoted } from '../entry.js'
+import type { Place } from '../place.js'
+import type { Omission, System } from '../system.js'
+
+export interface Printed {
+  readonly text: string
+  /** For each line, the place that it was taken from. */
+  readonly origins: readonly (Place | undefined)[]
+  /** The number of values to fill in. */
+  readonly guesses: number
+  /** What the scenario lacks, each with its places. */
+  readonly omissions: readonly string[]
+}
+
+const WIDTH = 80
+const COMMENT_COLUMN = 34
+
+/** The scenario as YAML with comments. */
+export function print(entries: readonly Entry[], system: System, sources: readonly Source[]): Printed {
+  const page = new Page(sources)
+  page.comment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
+  page.comment(
+    'Values marked FILL IN are placeholders for what the files do not contain. Replace them before you rely on a result. Other comments name the file and line of a value, or a default of its product.',
+  )
+  for (const entry of entries) {
+    if (typeof entry.value !== 'string') page.add('')
+    page.entry(entry, '', undefined)
+  }
+  const omissions = listed(system.omissions, page)
+  if (omissions.length > 0) {
+    page.add('')
+    page.comment('Not taken over:')
+    for (const omission of omissions) page.comment(`- ${omission}`, '', 2)
+  }
+  if (system.ignored.size > 0) {
+    page.add('')
+    page.comment(`Ignored, because a scenario has no use for them: ${[...system.ignored].join(', ')}.`)
+  }
+  return { text: `${page.lines.join('\n')}\n`, origins: page.origins, guesses: page.guesses, omissions }
+}
+
+const lineOf = ({ source, offset }: Place): number => lineAt(source, offset) + 1
+
+/** One item for each text and file, in the order of lines. */
+function listed(omissions: readonly Omission[], page: Page): string[] {
+  const files = [...new Set(omissions.map(({ place }) => page.nameOf(place.source)))]
+  return files.flatMap(file => {
+    const own = omissions.filter(({ place }) => page.nameOf(place.source) === file)
+    const lines = new Map<string, Set<number>>()
+    for (const { text, place } of own.sort((a, b) => a.place.offset - b.place.offset)) {
+      lines.set(text, (lines.get(text) ?? new Set<number>()).add(lineOf(place)))
+    }
+    return [...lines].map(([text, numbers]) => escapeControls(`${file}:${[...numbers].join(', ')}: ${text}`))
+  })
+}
+
+class Page {
+  readonly lines: string[] = []
+  readonly origins: (Place | undefined)[] = []
+  guesses = 0
+  /** The folder that the paths of all given files begin with. */
+  readonly #folder: string
+
+  constructor(sources: readonly Source[]) {
+    let folder = sources[0].file.replace(/[^/\\]*$/, '')
+    while (!sources.every(({ file }) => file.startsWith(folder))) folder = folder.slice(0, -1).replace(/[^/\\]*$/, '')
+    this.#folder = folder
+  }
+
+  nameOf({ file }: Source): string {
+    return file.startsWith(this.#folder) ? file.slice(this.#folder.length) : file
+  }
+
+  add(line: string, origin?: Place): void {
+    this.lines.push(escapeControls(line))
+    this.origins.push(origin)
+  }
+
+  comment(text: string, indent = '', hanging = 0): void {
+    for (const line of wrap(text, WIDTH - indent.length - 2, hanging)) this.add(`${indent}# ${line}`)
+  }
+
+  entry(entry: Entry, outer: string, inherited: Place | undefined): void {
+    const { key, value, place = inherited } = entry
+    const indent = entry.off && !outer.includes('#') ? `${outer}# ` : outer
+    if (entry.guessed && !indent.includes('#')) this.guesses++
+    const head = `${indent}${key === '-' ? key : `${quoted(key)}:`}`
+    const inline = typeof value === 'string' ? value : flow(value, entry.place, WIDTH - head.length - 1)
+    const line = inline === null ? head : `${head} ${inline}`
+    const comment = this.#commentOf(entry)
+    const commented = [line.padEnd(COMMENT_COLUMN - 1), line]
+      .map(one => `${one} # ${comment}`)
+      .find(one => one.length <= WIDTH)
+    if (comment !== '' && commented !== undefined) this.add(commented, place)
+    else {
+      if (comment !== '') this.comment(comment, indent)
+      const parts = inline?.startsWith('[')
+        ? wrap(line.slice(indent.length), WIDTH - indent.length, 2).map(part => indent + part)
+        : [line]
+      for (const part of parts) this.add(part, place)
+    }
+    if (inline === null && typeof value !== 'string') for (const inner of value) this.entry(inner, `${indent}  `, place)
+  }
+
+  #commentOf({ place, note, guessed }: Entry): string {
+    const origin = place && `${this.nameOf(place.source)}:${lineOf(place)}`
+    const text = origin && note ? `${note} (${origin})` : origin || note || ''
+    return guessed ? `FILL IN${text && ': '}${text}` : text
+  }
+}
+
+/** A map in one line; null if it is too long, or if its keys need comments of their own. */
+function flow(entries: readonly Entry[], place: Place | undefined, room: number): string | null {
+  const isPlain = (one: Entry): boolean =>
+    typeof one.value === 'string' &&
+    one.key !== '-' &&
+    !one.guessed &&
+    (one.note ?? 'default') === 'default' &&
+    (one.place ?? place) === place
+  if (!entries.every(isPlain)) return null
+  const text = `{ ${entries.map(({ key, value }) => `${quoted(key)}: ${value}`).join(', ')} }`
+  return text.length <= room ? text : null
+}

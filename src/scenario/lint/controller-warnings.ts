@@ -1,0 +1,133 @@
+import { listing, type Phrase, say, words } from '../../base/diagnostics/index.js'
+import { type Law, quantile } from '../../base/laws/index.js'
+import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
+import { isAutoscaled } from '../controllers.js'
+import { type Kubernetes, type PodSet, protectedPods, rollingLimits } from '../kubernetes.js'
+import type { Root } from '../language/root.js'
+import { setEntries } from '../resolve/pods.js'
+import type { Scenario } from '../scenario.js'
+import type { Place } from '../text/tree.js'
+
+type Warn = (code: string, place: Place, message: Phrase, help?: Phrase[]) => void
+
+/** Warns of settings of rollouts and of Kubernetes that are known to cause outages. */
+export function controllerDoubts(root: Root, scenario: Scenario, warn: Warn): void {
+  const { kubernetes, services, restarts = [] } = scenario
+  for (const { id, service, preStop, endpointLag } of restarts) {
+    const { namePlace } = root.operations.find(({ name }) => name === id)!
+    if (services[service].balancer !== null) hastyStop(services[service].id, namePlace, preStop, endpointLag, warn)
+  }
+  lateOrders(root, scenario, warn)
+  if (kubernetes === undefined) return
+  missedPods(root, scenario, kubernetes, warn)
+  hastySets(root, scenario, kubernetes, warn)
+  const hasPlan =
+    kubernetes.deleteLostNode !== null || kubernetes.orders.some(({ order }) => order.kind === 'delete-node')
+  for (const [i, { name, namePlace, value }] of setEntries(root).entries()) {
+    const set = kubernetes.sets[i]
+    if (value.meant) continue
+    const replicas = Math.min(set.replicas, set.autoscaler?.min ?? set.replicas)
+    const kept = protectedPods(set, replicas)
+    if (kept >= replicas) {
+      const message = say`the budget of ${name} keeps ${kept} of ${replicas} pods, so a drain never ends`
+      warn('S320', value['disruption-budget']!.place, message, [words('write `max-unavailable: 1`, or add replicas')])
+    }
+    if (set.kind === 'stateful-set' && !hasPlan) {
+      warn('S322', namePlace, say`a pod of ${name} on a lost node is not replaced until the node returns`, [
+        words('say with `delete-lost-node` when a person or a controller deletes such a node'),
+      ])
+    }
+    if (value.autoscaler && !isAutoscaled(scenario, i)) {
+      const message = say`the autoscaler of ${name} has no requests to measure, and does nothing`
+      warn('S323', value.autoscaler.place, message, [words('add a `workload` for its service')])
+    }
+    if (isStuck(scenario, kubernetes, i)) {
+      warn('S324', namePlace, say`a rollout of ${name} never ends, because no node has room for a new pod`, [
+        words('write `max-unavailable: 1`, or add a node'),
+      ])
+    }
+    impatientProbe(set, value.start, namePlace, warn)
+  }
+}
+
+function lateOrders(root: Root, { horizon, restarts = [], kubernetes }: Scenario, warn: Warn): void {
+  const ids = new Set([...restarts, ...(kubernetes?.orders ?? [])].map(({ id }) => id))
+  for (const { name, value } of root.operations) {
+    const late = value.at.find(time => time.value >= horizon)
+    if (late === undefined || !ids.has(name)) continue
+    const message = say`operation ${name} begins at ${formatDuration(late.value)}, after the horizon of ${formatDuration(horizon)}`
+    warn('S307', late.place, message)
+  }
+}
+
+/** Whether a rollout may remove no old pod before a new one runs, and the first pods leave no room for that. */
+function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: number): boolean {
+  const { rolling, replicas, hosts, antiAffinity, id } = sets[i]
+  if (rolling === null || rollingLimits(rolling, replicas).unavailable > 0) return false
+  if (!orders.some(({ order }) => order.kind === 'rollout' && order.set === i)) return false
+  return hosts.every(host => {
+    const pods = nodes.filter(({ pod }) => pod?.home === host && !pod.vacant)
+    return pods.length >= maxPods || (antiAffinity && pods.some(({ group }) => group === id))
+  })
+}
+
+function impatientProbe({ id, liveness }: PodSet, start: Law, place: Place, warn: Warn): void {
+  if (liveness === null) return
+  const patience = liveness.initialDelay + (liveness.failures - 1) * liveness.period
+  const slow = slowTime(start)
+  if (slow <= patience) return
+  const message = say`${id} may need ${formatDuration(slow)} to start, but its liveness probe can kill it after ${formatDuration(patience)}`
+  warn('S325', place, message, [words('raise `initial-delay` of the probe, which also stands for a startup probe')])
+}
+
+/** A fault has no effect on a name that no pod has at its time. */
+function missedPods(root: Root, { faults }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+  const entries = setEntries(root)
+  for (const [f, { id, when, effect }] of faults.entries()) {
+    if (when.kind !== 'at' || !('nodes' in effect)) continue
+    const struck = new Set(effect.nodes)
+    const orders = kubernetes.orders.filter(({ times }) => when.times.some(time => times[0] < time))
+    const set = kubernetes.sets.find(({ kind, slots, replicas }, i) => {
+      if (kind === 'stateful-set' || entries[i].value.meant || slots.every(n => struck.has(n))) return false
+      return slots.slice(endsPods({ ...kubernetes, orders }, i) ? 0 : replicas).some(n => struck.has(n))
+    })
+    if (set === undefined) continue
+    warn('S326', root.faults[f].namePlace, say`fault ${id} names a pod of ${set.id} that may not exist at its time`, [
+      words('name the whole set or a node; `nines trace` shows the names of new pods'),
+    ])
+  }
+}
+
+/** Gives one warning for all sets, because the default of `pre-stop` raises it. */
+function hastySets(root: Root, { services }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+  const { sets, endpointLag } = kubernetes
+  const entries = setEntries(root)
+  const [first, ...others] = [...sets.keys()]
+    .filter(i => !entries[i].value.meant && sets[i].preStop < slowTime(endpointLag) && endsPods(kubernetes, i))
+    .filter(i => services.some(({ pods, redundancy }) => pods?.set === i && redundancy.kind === 'k-of-n'))
+  if (first === undefined) return
+  const alike = others.map(i => sets[i].id)
+  hastyStop(sets[first].id, entries[first].namePlace, sets[first].preStop, endpointLag, warn, alike)
+}
+
+const slowTime = (law: Law): number => Math.min(LONGEST_DURATION, Math.round(quantile(law, 0.99)))
+
+function endsPods({ sets, orders }: Kubernetes, i: number): boolean {
+  return (
+    sets[i].autoscaler !== null ||
+    orders.some(({ order }) => {
+      if (order.kind === 'scale') return order.sizes.some(({ set }) => set === i)
+      return order.kind === 'rollout' ? order.set === i : order.kind === 'drain-nodes'
+    })
+  )
+}
+
+function hastyStop(name: string, place: Place, preStop: number, lag: Law, warn: Warn, alike: string[] = []): void {
+  const slow = slowTime(lag)
+  if (preStop >= slow) return
+  const message = say`${name} stops listening after ${formatDuration(preStop)}, but may get requests for ${formatDuration(slow)}`
+  warn('S321', place, message, [
+    words('make `pre-stop` longer than `endpoint-lag`'),
+    ...(alike.length === 0 ? [] : [say`it is also too short in ${listing(alike, 'and')}`]),
+  ])
+}

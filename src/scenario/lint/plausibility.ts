@@ -1,0 +1,233 @@
+import { detectorFor } from '../../algorithms/detectors/index.js'
+import { traitsFor } from '../../algorithms/protocols/index.js'
+import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.js'
+import { type Law, mean, quantile } from '../../base/laws/index.js'
+import { type Cycle, failuresBy, meanRepair } from '../../base/laws/renewal/index.js'
+import { formatDuration, MINUTE, SECOND } from '../../base/units/index.js'
+import { presetOf } from '../failover-owners.js'
+import type { Nested } from '../language/domains.js'
+import { repairOf } from '../language/failures.js'
+import type { Watch } from '../language/monitor.js'
+import type { Root } from '../language/root.js'
+import type { ServiceEntry } from '../language/services.js'
+import { shortTrials } from '../periods.js'
+import type { Failing } from '../resolve/domains.js'
+import { horizonOf } from '../resolve/warmup.js'
+import type { FailureMode, Scenario, Service } from '../scenario.js'
+import { firstQuorums } from '../service-quorums.js'
+import type { Named } from '../shape/collection.js'
+import { type Reading, report } from '../shape/reading.js'
+import { type Place, spanOf } from '../text/tree.js'
+import { requestExpectations } from '../time-only.js'
+import { beyondBudget } from './beyond-budget.js'
+import { controllerDoubts } from './controller-warnings.js'
+import { impatientChecks } from './impatient-checks.js'
+import { protocolDoubts } from './protocol-warnings.js'
+
+/** With fewer outages an interval is too wide to be useful. */
+const enoughFailures = 30
+
+/** Warns of settings that can run but are probably mistaken. It is called only for scenarios without errors. */
+export function plausibility(root: Root, scenario: Scenario, reading: Reading): void {
+  const warn = (code: string, place: Place, message: Phrase, help: Phrase[] = []) =>
+    report(reading, code, place, message, { help }, 'warning')
+  latencies(root, warn)
+  linkClasses(root, scenario, reading)
+  repairs(root, warn)
+  root.services.forEach((entry, i) => {
+    quorums(entry, scenario.services[i], warn)
+    protocolDoubts(root, scenario, i, slowest(scenario, scenario.services[i].members), reading)
+    const impatient = impatientChecks(scenario, scenario.services[i])
+    if (impatient !== null) warn('S316', entry.namePlace, impatient.message, [impatient.help])
+    const watch = watchOf(entry)
+    if (watch !== null) silences(watch, slowest(scenario, scenario.services[i].members), warn)
+  })
+  root.detectors.forEach(({ value }, i) => {
+    silences(value.watch, slowest(scenario, scenario.detectors[i].members), warn)
+  })
+  beyondBudget(root, scenario, reading)
+  controllerDoubts(root, scenario, warn)
+  lateFaults(root, scenario, warn)
+  shortTrials(root, scenario, reading)
+  fewFailures(root, scenario, warn)
+}
+
+type Warn = (code: string, place: Place, message: Phrase, help?: Phrase[]) => void
+
+function latencies(root: Root, warn: Warn): void {
+  for (const { name, value } of root.network) {
+    const latency = mean(value.latency.value)
+    if (latency < SECOND) continue
+    const meant = latency % MINUTE === 0 && latency < 1000 * MINUTE ? `${latency / MINUTE}ms` : null
+    const help = meant === null ? [] : [say`${`${latency / MINUTE}m`} is minutes; did you mean ${meant}?`]
+    warn('S301', value.latency.place, say`a latency of ${formatDuration(latency)} in ${name} is very long`, help)
+  }
+}
+
+function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
+  const kinds = [...new Set(scenario.domains.map(domain => domain.kind))]
+  const possible = new Set(kinds.flatMap(kind => [`within-${kind}`, `between-${kind}s`]))
+  for (const { name, namePlace } of root.network) {
+    if (name === 'default' || name === 'clients' || possible.has(name)) continue
+    const meant = suggest(name, [...possible])
+    const suggestion =
+      meant === null
+        ? null
+        : { text: say`did you mean ${meant}?`, edits: [{ span: spanOf(namePlace), replacement: meant }] }
+    report(
+      reading,
+      'S308',
+      namePlace,
+      say`link class ${name} is never used, because no domains are of this kind`,
+      { suggestion },
+      'warning',
+    )
+  }
+}
+
+function repairs(root: Root, warn: Warn): void {
+  const check = (what: Phrase, body: Failing) => {
+    const place = body.mttr?.place ?? body.repair?.place
+    if (body.mtbf === null || place === undefined) return
+    const { detect, diagnose, repair, restore } = repairOf(body)
+    const down = mean(detect) + mean(diagnose) + mean(repair) + mean(restore)
+    const up = mean(body.mtbf)
+    if (!(down > up)) return
+    warn(
+      'S302',
+      place,
+      say`the repair of ${what} takes ${formatDuration(down)}, which is longer than its mean up time of ${formatDuration(up)}`,
+    )
+  }
+  const checkAll = (
+    kind: string,
+    entries: readonly Named<Failing & { readonly failures: readonly Named<Failing>[] }>[],
+  ) => {
+    for (const { name, value } of entries) {
+      check(say`${words(kind)} ${name}`, value)
+      for (const failure of value.failures) check(say`${failure.name} of ${words(kind)} ${name}`, failure.value)
+    }
+  }
+  const inside = ({ regions, zones, racks, domains }: Nested) => {
+    for (const [kind, entries] of [
+      ['region', regions],
+      ['zone', zones],
+      ['rack', racks],
+      ['domain', domains],
+    ] as const) {
+      checkAll(kind, entries)
+      for (const { value } of entries) inside(value)
+    }
+  }
+  inside(root)
+  checkAll('node', root.nodes)
+}
+
+function quorums({ name, namePlace, value }: ServiceEntry, service: Service, warn: Warn): void {
+  if (value.protocol !== null && presetOf({ ...service, pods: undefined }) !== null) return
+  // A user's protocol without a leader, such as two-phase commit, may need no majority.
+  if (service.redundancy.kind === 'own' && traitsFor(service.redundancy)?.hasLeader === false) return
+  const n = votersOf(service)
+  const commit = firstQuorums(service)?.commit
+  if (commit !== undefined && commit.kind !== 'majority') return
+  if (n % 2 === 1 || n === 0 || (value.protocol === null && value.needs?.value.kind !== 'majority')) return
+  const message = say`${name} has ${n} ${words(n < service.members.length ? 'voters' : 'members')}, whose majority is ${n / 2 + 1}`
+  const place = value.protocol?.place ?? value.needs?.place ?? namePlace
+  warn('S304', place, message, [say`${n - 1} members tolerate the same number of failures, ${n / 2 - 1}`])
+}
+
+/** Number of members that vote. */
+function votersOf(service: Service): number {
+  const commit = firstQuorums(service)?.commit
+  return commit?.kind === 'majority' ? commit.of.length : service.members.length
+}
+
+function watchOf({ value }: ServiceEntry): Watch | null {
+  const body = value.standby ?? value.protocol?.value ?? null
+  if (body !== null && body.kind !== 'own' && 'detector' in body.settings) return body.settings as unknown as Watch
+  const check = value.balancer?.['health-check'] ?? null
+  return check?.kind === 'heartbeats' ? check.watch : null
+}
+
+function silences({ heartbeat, detector }: Watch, latency: Law, warn: Warn): void {
+  if (detectorFor(detector.value).memory(detector.value) > 0) return
+  const needed = 2 * heartbeat.value + quantile(latency, 0.99)
+  const allowed = horizonOf({ heartbeat: heartbeat.value, detector: detector.value })
+  if (allowed >= needed) return
+  const message = say`a node is suspected after ${formatDuration(allowed)} without a heartbeat, which is less than two intervals and the latency: ${formatDuration(needed)}`
+  warn('S303', detector.place, message, [words('one lost or late heartbeat will count as a crash')])
+}
+
+/** Members in further places are assumed to be like those in the first. */
+const mostPlaces = 12
+
+/** The slowest latency law between any two of these nodes; that of the clients' class for fewer than two nodes. */
+function slowest({ network, nodes, domains }: Scenario, members: readonly number[]): Law {
+  const places = [...new Set(members.map(node => nodes[node].domain))].slice(0, mostPlaces)
+  const used = new Set<number>(members.length < 2 ? [network.clients] : [])
+  for (const a of places) for (const b of places) used.add(classBetween(network, domains, a, b))
+  const laws = [...used].map(i => network.classes[i].latency)
+  return laws.reduce((slow, law) => (mean(law) > mean(slow) ? law : slow))
+}
+
+function classBetween(network: Scenario['network'], domains: Scenario['domains'], a: number, b: number): number {
+  const above = new Set<number>()
+  for (let at = a; at >= 0; at = domains[at].parent) above.add(at)
+  for (let at = b; at >= 0; at = domains[at].parent) if (above.has(at)) return domains[at].linkClass
+  return network.between
+}
+
+function lateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {
+  for (const { name, value } of root.faults) {
+    for (const time of value.at ?? []) {
+      if (time.value < horizon) continue
+      warn(
+        'S307',
+        time.place,
+        say`fault ${name} begins at ${formatDuration(time.value)}, after the horizon of ${formatDuration(horizon)}`,
+      )
+    }
+  }
+}
+
+function fewFailures(root: Root, scenario: Scenario, warn: Warn): void {
+  if (scenario.services.length === 0) return
+  // A scenario that is only about requests may have no failures on purpose.
+  const { expectations } = scenario
+  if (expectations.length > 0 && expectations.length === requestExpectations(scenario).length) return
+  // Scheduled faults happen in every trial, so more trials would add no information.
+  if (!failsByChance(scenario)) return
+  // With a precision the study adds trials until it has seen enough.
+  if (scenario.precision > 0) return
+  const expected = scenario.trials * failuresPerTrial(scenario)
+  if (Math.round(expected) >= enoughFailures) return
+  const message = say`only ${Number(expected.toPrecision(2))} failures are expected in all trials together`
+  warn('S305', root.horizon.place, message, [
+    say`a useful interval needs ${enoughFailures} or more: use a longer ${words('`horizon`')} or more ${words('`trials`')}`,
+  ])
+}
+
+function failsByChance({ nodes, domains, faults }: Scenario): boolean {
+  return [...domains, ...nodes].some(part => part.failures.length > 0) || faults.some(({ when }) => when.kind !== 'at')
+}
+
+function failuresPerTrial({ nodes, domains, faults, horizon, start }: Scenario): number {
+  const within = (cycle: Cycle): number =>
+    start === 'new' ? failuresBy(cycle, horizon) : horizon / (mean(cycle.life) + meanRepair(cycle))
+  // Equal nodes share their failure modes.
+  const known = new Map<FailureMode, number>()
+  let expected = 0
+  for (const part of [...domains, ...nodes.filter(({ pod }) => !pod?.vacant)]) {
+    for (const mode of part.failures) {
+      if (!known.has(mode)) known.set(mode, within({ life: mode.lifetime, repair: Object.values(mode.repair) }))
+      expected += known.get(mode)!
+    }
+  }
+  for (const { when, duration } of faults) {
+    expected +=
+      when.kind === 'at'
+        ? when.times.filter(time => time < horizon).length
+        : within({ life: when.law, repair: [duration] })
+  }
+  return expected
+}

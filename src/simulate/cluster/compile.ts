@@ -1,0 +1,28 @@
+import type { Scenario } from '../../scenario/index.js'
+import { parts } from './parts.js'
+import { withoutBalancers } from './traffic/plan.js'
+import { merged } from './world/merged.js'
+import type { Cause, Channel, Plan } from './world/plan.js'
+
+/**
+ * Compiles a scenario for the simulation. The function is pure. Its time is linear in the number of nodes, members and
+ * fault sources.
+ */
+export function compile(written: Scenario): Plan {
+  const scenario = written.traffic === undefined ? written : withoutBalancers(written)
+  const causes: Cause[] = []
+  const channels: Channel[] = []
+  const firstCause: { [part: string]: number } = {}
+  const firstChannel: { [part: string]: number } = {}
+  const { warmup, horizon } = scenario
+  const base = { scenario, from: warmup, to: warmup + horizon, causes, firstCause, channels, firstChannel }
+  const plan = base as unknown as Plan
+  for (const part of parts.list) {
+    Object.assign(plan, part.plan?.(plan))
+    firstCause[part.name] = causes.length
+    for (const cause of part.causes?.(plan) ?? []) causes.push(cause)
+    firstChannel[part.name] = channels.length
+    for (const channel of part.channels?.(plan) ?? []) channels.push(channel)
+  }
+  return merged<Plan>([plan])
+}

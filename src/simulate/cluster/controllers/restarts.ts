@@ -1,0 +1,63 @@
+import { sample } from '../../../base/random/index.js'
+import type { Restart } from '../../../scenario/index.js'
+import { nodeOf } from '../fleet/placement.js'
+import { disturb, release, stop } from '../supervisors/life.js'
+import { carryOutOrder } from '../traffic/balancer-orders.js'
+import { hasCome, wake } from '../world/alarm.js'
+import type { World } from '../world/world.js'
+import type { Turn } from './state.js'
+
+/** Continues rolling restart `r`. A round that is due during another one follows it. */
+export function continueRestart(world: World, r: number): void {
+  const restart = world.plan.scenario.restarts![r]
+  const { control, restarts } = world.state
+  const state = restarts[r]
+  for (const turn of state.turns) advance(world, restart, world.plan.firstCause.controllers + r, turn)
+  state.turns = state.turns.filter(({ stage }) => stage !== 'done')
+  const isIdle = state.turns.length + state.waiting.length === 0
+  if (isIdle && hasCome(world, control, world.plan.from + (restart.times[state.next] ?? Infinity))) {
+    state.next++
+    for (const member of restart.members) state.waiting.push(member)
+  }
+  for (const member of state.waiting.splice(0, restart.atOnce - state.turns.length)) {
+    const drainAt = world.now + draw(world, restart, 'endpointLag')
+    state.turns.push({ member, stage: 'leaving', until: world.now + restart.preStop, drainAt })
+    wake(world, control)
+  }
+}
+
+function advance(world: World, restart: Restart, cause: number, turn: Turn): void {
+  const { control, nodes } = world.state
+  const n = nodeOf(world, restart.service, turn.member)
+  const tellBalancer = (kind: 'drain' | 'ready'): void => {
+    disturb(world, n, cause)
+    carryOutOrder(world, restart.service, cause, { kind, members: [turn.member] })
+  }
+  const enter = (stage: Turn['stage'], length = 0): void => {
+    turn.stage = stage
+    turn.until = world.now + length
+    wake(world, control)
+  }
+  if (turn.drainAt >= 0 && hasCome(world, control, turn.drainAt)) {
+    turn.drainAt = -1
+    tellBalancer('drain')
+  }
+  if (!hasCome(world, control, turn.until)) return
+  if (turn.stage === 'leaving') {
+    stop(world, n, cause)
+    enter('stopping')
+  } else if (turn.stage === 'stopping' && !nodes[n].running) {
+    enter('down', draw(world, restart, 'down'))
+  } else if (turn.stage === 'down') {
+    release(world, n, cause)
+    enter('starting')
+  } else if (turn.stage === 'starting' && nodes[n].running) {
+    enter('joining', draw(world, restart, 'endpointLag'))
+  } else if (turn.stage === 'joining' && turn.drainAt < 0) {
+    tellBalancer('ready')
+    enter('pausing', restart.pause)
+  } else if (turn.stage === 'pausing') enter('done')
+}
+
+const draw = (world: World, restart: Restart, what: 'endpointLag' | 'down'): number =>
+  Math.round(sample(restart[what], world.streams.of('restart', restart.id, what)))

@@ -1,0 +1,121 @@
+import { type Law, mean } from '../../../../base/laws/index.js'
+import type { DomainIndex, SourceIndex } from '../../world/indices.js'
+import type { Plan } from '../../world/plan.js'
+import type { Source } from '../source.js'
+
+/** Fault sources that age together and stop ageing together. At most one of them is active at a time. */
+export interface Clocks {
+  readonly members: readonly Cycle[]
+  /** Boot time of the node after a fault that stops it. Null for a domain, and for a boot that takes no time. */
+  readonly boot: Law | null
+  /** The node that boots, or -1. */
+  readonly node: number
+  /** Fault sources of earlier groups that stop the ageing of this group while they are active. */
+  readonly strikers: readonly number[]
+  /** For each of `strikers`, the index of its group. */
+  readonly strikerGroups: readonly number[]
+  /**
+   * The earlier group of the node that this source belongs to, or -1. This group does not age while that node is down
+   * for any reason.
+   */
+  readonly host: number
+  /** Length of the past, in microseconds, that influences this group or a group whose ageing it stops. */
+  readonly window: number
+}
+
+/**
+ * Length of the simulated past, in mean repair times. Older repairs are taken to be over. With exponential repairs, a
+ * share of e^-10 is not.
+ */
+const MEMORY = 10
+
+/** Lifetime and repair of a fault source, with their means. */
+export interface Cycle {
+  readonly source: number
+  readonly lifetime: Law
+  readonly steps: readonly Law[]
+  readonly meanLife: number
+  /** The mean of each repair step, and of the boot after them if there is one. */
+  readonly means: readonly number[]
+}
+
+type Draft = Omit<Clocks, 'window' | 'members' | 'strikerGroups'> & { readonly sources: readonly number[] }
+
+/**
+ * Puts every fault source that has an equilibrium into one group. A group comes after the groups that stop its ageing.
+ */
+export function clocksOf(plan: Pick<Plan, 'scenario' | 'sources' | 'domainsOfDomain'>): Clocks[] {
+  const { scenario, sources, domainsOfDomain } = plan
+  const steady = [...sources.keys()].filter(s => hasEquilibrium(sources[s]))
+  const still = steady.filter(s => sources[s].aging === 'while-up')
+  const groups: Draft[] = steady
+    .filter(s => sources[s].aging === 'always')
+    .map(s => ({ sources: [s], boot: null, node: -1, strikers: [], host: -1 }))
+  for (const d of scenario.domains.keys()) {
+    const own = still.filter(s => sources[s].domain === d)
+    if (own.length === 0) continue
+    const strikers = steady.filter(s => !own.includes(s) && takesDown(sources[s], d, domainsOfDomain[d]))
+    groups.push({ sources: own, boot: null, node: -1, strikers, host: -1 })
+  }
+  const stopping = scenario.nodes.map((): number[] => [])
+  for (const s of steady) if (stops(sources[s])) for (const n of sources[s].nodes) stopping[n].push(s)
+  const onNode = scenario.nodes.map((): number[] => [])
+  for (const s of still) if (sources[s].node >= 0) onNode[sources[s].node].push(s)
+  for (const [node, { boot }] of scenario.nodes.entries()) {
+    const crashes = onNode[node].filter(s => stops(sources[s]))
+    const guests = onNode[node].filter(s => !stops(sources[s]))
+    const strikers = stopping[node].filter(s => !crashes.includes(s))
+    const length = mean(boot)
+    const booting = length > 0 && length < Infinity ? boot : null
+    const host = groups.length
+    if (crashes.length > 0 || strikers.length > 0)
+      groups.push({ sources: crashes, boot: booting, node, strikers, host: -1 })
+    const stoppable = groups.length > host ? host : -1
+    for (const s of guests) groups.push({ sources: [s], boot: null, node: -1, strikers: [], host: stoppable })
+  }
+  return withWindows(groups, sources)
+}
+
+/** Whether lifetime and repair of a source have finite means. */
+function hasEquilibrium({ lifetime, repair }: Source): boolean {
+  return lifetime !== null && [lifetime, ...repair.map(step => step.law)].every(law => Number.isFinite(mean(law)))
+}
+
+const stops = ({ effect }: Source): boolean => effect.kind === 'crash' || effect.kind === 'power'
+
+function takesDown({ effect }: Source, domain: DomainIndex, around: readonly number[]): boolean {
+  if (effect.kind === 'network') return effect.domain === domain
+  return effect.kind === 'power' && (effect.domain === domain || around.includes(effect.domain))
+}
+
+function withWindows(groups: readonly Draft[], sources: readonly Source[]): Clocks[] {
+  const groupOf = new Map(groups.flatMap((group, g) => group.sources.map(s => [s, g] as const)))
+  const members = groups.map(({ sources: own, boot }) => own.map(s => cycleOf(s, sources[s], boot)))
+  const windows = groups.map(({ boot, strikers, host }, g) => {
+    if (strikers.length === 0 && host < 0) return 0
+    const downs = members[g].map(({ means }) => means.reduce((sum, length) => sum + length, 0))
+    return MEMORY * Math.max(boot === null ? 0 : mean(boot), ...downs)
+  })
+  const strikerGroups = groups.map(({ strikers }) => strikers.map(s => groupOf.get(s) as number))
+  for (let g = groups.length - 1; g >= 0; g--) {
+    const { host } = groups[g]
+    for (const before of [...strikerGroups[g], ...(host < 0 ? [] : [host])]) {
+      windows[before] = Math.max(windows[before], windows[g])
+    }
+  }
+  return groups.map(({ boot, node, strikers, host }, g) => {
+    return { members: members[g], boot, node, strikers, strikerGroups: strikerGroups[g], host, window: windows[g] }
+  })
+}
+
+function cycleOf(source: SourceIndex, { id, lifetime, repair }: Source, boot: Law | null): Cycle {
+  if (lifetime === null) throw new Error(`${id} has scheduled times and no lifetime`)
+  const steps = repair.map(step => step.law)
+  return {
+    source,
+    lifetime,
+    steps,
+    meanLife: mean(lifetime),
+    means: [...steps, ...(boot === null ? [] : [boot])].map(mean),
+  }
+}

@@ -1,0 +1,28 @@
+import type { Law } from '../../../base/laws/index.js'
+import type { FaultEffect } from '../../../scenario/index.js'
+import type { Phase } from '../../tallies/index.js'
+import type { LinkFault } from '../network/link-faults.js'
+import type { DomainIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
+
+/** A source of faults, which occur at random or on schedule. */
+export interface Source {
+  readonly id: string
+  /** Name in reports, such as `zone a: power`. */
+  readonly label: string
+  /** Time to the next fault, or null for a source with scheduled `times`. */
+  readonly lifetime: Law | null
+  readonly times: readonly number[]
+  /** The steps of a repair in order, each with the phase of an outage that it counts to. */
+  readonly repair: readonly { readonly law: Law; readonly phase: Phase; readonly name: string }[]
+  readonly effect: FaultEffect
+  readonly aging: 'while-up' | 'always'
+  /** The node or domain that the source belongs to, or -1. Such a source ages only while its node or domain is up. */
+  readonly node: NodeIndex
+  readonly domain: DomainIndex
+  /** The nodes that a fault affects, ascending. */
+  readonly nodes: readonly NodeIndex[]
+  /** The services that have a member on these nodes, ascending. */
+  readonly services: readonly ServiceIndex[]
+  /** The effect on messages, or null when there is none. */
+  readonly link: LinkFault | null
+}

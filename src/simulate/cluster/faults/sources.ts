@@ -1,0 +1,138 @@
+import type { Law } from '../../../base/laws/index.js'
+import {
+  type Domain,
+  type FailureMode,
+  type Fault,
+  type FaultEffect,
+  messagesHit,
+  nodesStruck,
+  type Repair,
+  type Scenario,
+  strikesProcess,
+} from '../../../scenario/index.js'
+import type { DomainIndex, NodeIndex } from '../world/indices.js'
+import { linkFaultOf } from './effects.js'
+import type { Source } from './source.js'
+
+const nothing: Law = { kind: 'constant', value: 0 }
+
+type Affected = Pick<Source, 'nodes' | 'services'>
+
+/**
+ * Lists all fault sources of a scenario: the failure modes of domains, nodes and disks, then the faults that the author
+ * wrote.
+ */
+export function sourcesOf(
+  scenario: Scenario,
+  nodesOfDomain: readonly (readonly number[])[],
+  servicesOfNode: readonly (readonly number[])[],
+): Source[] {
+  const affectedBy = (effect: FaultEffect): Affected => affected(scenario, effect, nodesOfDomain, servicesOfNode)
+  const finish = (source: Omit<Source, 'nodes' | 'services' | 'link'>): Source => ({
+    ...source,
+    ...affectedBy(source.effect),
+    link: linkFaultOf(source.effect, { nodes: scenario.nodes.length, nodesOfDomain }),
+  })
+  const sources: Source[] = []
+  for (const [d, domain] of scenario.domains.entries()) {
+    for (const mode of domain.failures) {
+      sources.push(finish({ ...modeSource(domainName(domain), mode, domainEffect(mode, d)), node: -1, domain: d }))
+    }
+  }
+  for (const [n, node] of scenario.nodes.entries()) {
+    for (const mode of node.failures) {
+      sources.push(finish({ ...modeSource(node.id, mode, nodeEffect(mode, n)), node: n, domain: -1 }))
+    }
+    if (node.disk.stallEvery !== null)
+      sources.push(finish(stallSource(node.id, n, node.disk.stallEvery, node.disk.stall)))
+  }
+  for (const fault of scenario.faults) sources.push(finish(authorSource(fault)))
+  return sources
+}
+
+const domainName = (domain: Domain): string => `${domain.kind} ${domain.id}`
+
+function modeSource(
+  part: string,
+  mode: FailureMode,
+  effect: FaultEffect,
+): Omit<Source, 'nodes' | 'services' | 'link' | 'node' | 'domain'> {
+  return {
+    id: `${part}/${mode.name}`,
+    label: `${part}: ${mode.name}`,
+    lifetime: mode.lifetime,
+    times: [],
+    repair: repairSteps(mode.repair),
+    effect,
+    aging: mode.aging,
+  }
+}
+
+/**
+ * The diagnosis by operators counts to the phase `decide`, as a protocol's election does: both choose the reaction to a
+ * detected failure.
+ */
+function repairSteps(repair: Repair): Source['repair'] {
+  return [
+    { law: repair.detect, phase: 'detect', name: 'detect' },
+    { law: repair.diagnose, phase: 'decide', name: 'diagnose' },
+    { law: repair.repair, phase: 'repair', name: 'repair' },
+    { law: repair.restore, phase: 'restore', name: 'restore' },
+  ]
+}
+
+const domainEffect = (mode: FailureMode, domain: DomainIndex): FaultEffect =>
+  mode.effect === 'network' ? { kind: 'network', domain } : { kind: 'power', domain }
+
+function nodeEffect(mode: FailureMode, node: NodeIndex): FaultEffect {
+  if (mode.effect === 'pause' || strikesProcess(mode.effect)) return { kind: mode.effect, nodes: [node] }
+  if (mode.effect === 'slow') return { kind: 'slow', nodes: [node], factor: mode.factor }
+  return { kind: 'crash', nodes: [node] }
+}
+
+function stallSource(id: string, node: NodeIndex, every: Law, stall: Law): Omit<Source, 'nodes' | 'services' | 'link'> {
+  return {
+    id: `${id}/disk/stall`,
+    label: `${id}: disk stall`,
+    lifetime: every,
+    times: [],
+    repair: [{ law: stall, phase: 'repair', name: 'stall' }],
+    effect: { kind: 'disk-stall', nodes: [node] },
+    aging: 'while-up',
+    node,
+    domain: -1,
+  }
+}
+
+function authorSource(fault: Fault): Omit<Source, 'nodes' | 'services' | 'link'> {
+  const duration = fault.effect.kind === 'clock-step' ? nothing : fault.duration
+  return {
+    id: fault.id,
+    label: fault.id,
+    lifetime: fault.when.kind === 'law' ? fault.when.law : null,
+    times: fault.when.kind === 'at' ? fault.when.times : [],
+    repair: [{ law: duration, phase: 'repair', name: 'lasts' }],
+    effect: fault.effect,
+    aging: 'always',
+    node: -1,
+    domain: -1,
+  }
+}
+
+function affected(
+  scenario: Scenario,
+  effect: FaultEffect,
+  nodesOfDomain: readonly (readonly number[])[],
+  servicesOfNode: readonly (readonly number[])[],
+): Affected {
+  const nodes = ascending(nodesStruck(scenario, effect, nodesOfDomain).filter(n => n >= 0))
+  const sets = scenario.kubernetes?.sets.filter(({ hosts }) => hosts.some(n => nodes.includes(n))) ?? []
+  const withPods = sets.length === 0 ? nodes : ascending([...nodes, ...sets.flatMap(({ slots }) => slots)])
+  // Other faults reach a pod through the node that it runs on at that time.
+  const isOfLinks = sets.length > 0 && messagesHit(effect, nodesOfDomain) !== null
+  return { nodes: isOfLinks ? withPods : nodes, services: ascending(withPods.flatMap(n => servicesOfNode[n])) }
+}
+
+function ascending(numbers: readonly number[]): number[] {
+  return [...new Set(numbers)].sort((a, b) => a - b)
+}

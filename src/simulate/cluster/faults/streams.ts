@@ -1,0 +1,16 @@
+import type { Stream } from '../../../base/random/index.js'
+import type { SourceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** The streams of lifetimes and repairs of each source, side by side; null before their first use. */
+    readonly faultStreams: (Stream | null)[]
+  }
+}
+
+export const lifeStream = (world: World, s: SourceIndex): Stream =>
+  (world.tools.faultStreams[2 * s] ??= world.streams.of('fault', world.plan.sources[s].id, 'lifetime'))
+
+export const repairStream = (world: World, s: SourceIndex): Stream =>
+  (world.tools.faultStreams[2 * s + 1] ??= world.streams.of('fault', world.plan.sources[s].id, 'repair'))

@@ -1,0 +1,69 @@
+/** The HorizontalPodAutoscaler. Its metric is the busy share of the pods' concurrency in the last period. */
+import type { Autoscaler } from '../../../scenario/index.js'
+import { memberOn, servicesOn } from '../fleet/placement.js'
+import type { World } from '../world/world.js'
+import { changeSet } from './orders.js'
+import { clusterOf, hostOf, isActive, isLost, isReady, type Pod, type SetState, slotsOf, specOf } from './state.js'
+import { again, isDue } from './waiting.js'
+
+/** One decision may double the replicas, or raise them to this number. That is the rule without `behavior`. */
+const leastLimit = 4
+
+export function autoscale(world: World, set: SetState): void {
+  const { id, autoscaler } = specOf(world, set.index)
+  if (autoscaler === null || !isDue(world, set.decideAt)) return
+  const { now, plan } = world
+  const { period, min, max } = autoscaler
+  const slots = slotsOf(world, set.index)
+  const before = set.busy
+  set.busy = slots.map(pod => busyTime(world, pod))
+  // The cadence has a random phase. Its first, shorter period decides nothing.
+  set.decideAt += now === plan.from ? 1 + Math.floor(world.streams.of('autoscaler', id).unit() * period) : period
+  again(world)
+  const isMeasured = (pod: Pod): boolean => isReady(pod) && !isLost(world, hostOf(world, pod))
+  const shares = slots.flatMap((pod, i) => (isMeasured(pod) ? [(set.busy[i] - before[i]) / period] : []))
+  if (now < plan.from + period || set.replicas === 0) return
+  const pods = { all: slots.filter(isActive).length, silent: slots.filter(isReady).length - shares.length }
+  // A size outside the range is corrected first, and that needs no measurement.
+  const usesLoad = shares.length > 0 && set.replicas >= min && set.replicas <= max
+  const wanted = usesLoad
+    ? stabilise(set, now, autoscaler, recommend(autoscaler, shares, pods, set.replicas))
+    : set.replicas
+  const replicas = Math.max(min, Math.min(max, wanted))
+  if (replicas === set.replicas) return
+  if (world.trace.story) world.trace.record(now, 'story', id, 'managed', { said: `is scaled to ${replicas}` })
+  changeSet(set, plan.firstCause.kubernetes + clusterOf(world).orders.length + set.index, { replicas })
+}
+
+/** Records a recommendation. Returns the highest of the window, as far as one decision may go. */
+function stabilise(set: SetState, now: number, { window: memory }: Autoscaler, wanted: number): number {
+  set.advice = [
+    ...set.advice.filter(({ at, replicas }) => at > now - memory && replicas > wanted),
+    { at: now, replicas: wanted },
+  ]
+  return Math.min(set.advice[0].replicas, Math.max(2 * set.replicas, leastLimit))
+}
+
+/**
+ * Returns the replicas that meet the target. Pods without a measurement damp a change. They
+ * count as idle when the load is high. Those on silent nodes count as busy when it is low.
+ */
+function recommend(
+  { target, tolerance }: Autoscaler,
+  shares: readonly number[],
+  { all, silent }: { readonly all: number; readonly silent: number },
+  current: number,
+): number {
+  const needed = shares.reduce((sum, share) => sum + share, 0) / target
+  if (needed > shares.length) return needed > (1 + tolerance) * all ? Math.ceil(needed) : current
+  const cautious = needed + silent / target
+  return cautious < (1 - tolerance) * (shares.length + silent) ? Math.ceil(cautious) : current
+}
+
+function busyTime(world: World, { node }: Pod): number {
+  return servicesOn(world, node).reduce((sum, s) => {
+    const { meter, working } = world.state.pools[s].members[memberOn(world, s, node)]
+    const open = working.reduce((time, { began }) => time + world.now - Math.max(began, world.plan.from), 0)
+    return sum + (meter.busy + open) / world.plan.scenario.services[s].concurrency
+  }, 0)
+}

@@ -1,0 +1,46 @@
+/** The Service: which pods the balancers know. */
+import { memberOn, servicesOn } from '../fleet/placement.js'
+import { refreshServing } from '../network/serving.js'
+import { disturb, tell } from '../supervisors/life.js'
+import { setEligible } from '../traffic/balancer-events.js'
+import type { World } from '../world/world.js'
+import { clusterOf, isReady, kubeOf, type Pod, slotsOf, specOf } from './state.js'
+import { after, again, isDue } from './waiting.js'
+
+export function updateEndpoints(world: World, set: number): void {
+  const slots = slotsOf(world, set)
+  // Without any ready pod, kube-proxy uses pods that terminate and still pass their probes.
+  const isEmpty = !slots.some(isReady)
+  for (const pod of slots) {
+    const { node, news } = pod
+    const listed = isEmpty ? pod.readyAt >= 0 : isReady(pod)
+    if (listed !== (news.at(-1)?.listed ?? !world.state.nodes[node].unlisted))
+      news.push({ at: arrivalOfNews(world, set), listed })
+    if (news.length === 0 || !isDue(world, news[0].at)) continue
+    const joins = news.shift()!.listed
+    tell(world, node, joins ? 'joins the endpoints' : 'leaves the endpoints')
+    disturb(world, node, pod.cause)
+    setListed(world, pod, joins)
+    again(world)
+  }
+}
+
+/** Balancers receive whole lists. Changes of one moment arrive together, and none overtakes an earlier one. */
+function arrivalOfNews(world: World, set: number): number {
+  const { news } = kubeOf(world).sets[set]
+  if (news.sentAt < world.now) {
+    news.sentAt = world.now
+    news.at = Math.max(news.at, after(world, clusterOf(world).endpointLag, specOf(world, set).slots[0], 'endpoints'))
+  }
+  return news.at
+}
+
+/** Services with a protocol are headless: their clients address the pods by name. */
+export function setListed(world: World, { node }: Pod, listed: boolean): void {
+  world.state.nodes[node].unlisted = !listed
+  refreshServing(world, node)
+  for (const s of servicesOn(world, node)) {
+    const { balancer, redundancy } = world.plan.scenario.services[s]
+    if (balancer !== null && redundancy.kind === 'k-of-n') setEligible(world, s, memberOn(world, s, node), listed)
+  }
+}

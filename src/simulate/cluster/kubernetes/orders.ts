@@ -1,0 +1,76 @@
+/** Orders of operators to Kubernetes. */
+import type { Law } from '../../../base/laws/index.js'
+import { protectedPods } from '../../../scenario/index.js'
+import { release, stop, tell } from '../supervisors/life.js'
+import type { World } from '../world/world.js'
+import { deleteNode } from './node-controller.js'
+import { deletePod } from './pods.js'
+import {
+  clusterOf,
+  type Drain,
+  isActive,
+  isReady,
+  kubeOf,
+  type Pod,
+  podsOn,
+  type SetState,
+  slotsOf,
+  specOf,
+} from './state.js'
+import { after, again, isDue, tickFrom } from './waiting.js'
+
+/** `kubectl drain` repeats a refused eviction at this interval. */
+const evictionRetry = 5_000_000
+
+export function continueOrder(world: World, o: number): void {
+  const { times, order } = clusterOf(world).orders[o]
+  const { orders, sets, hosts } = kubeOf(world)
+  const state = orders[o]
+  const cause = world.plan.firstCause.kubernetes + o
+  const isIdle = state.drains.length + state.waiting.length === 0
+  if (isIdle && isDue(world, world.plan.from + (times[state.next] ?? Infinity))) {
+    state.next++
+    again(world)
+    if (order.kind === 'rollout') changeSet(sets[order.set], cause, { revision: sets[order.set].revision + 1 })
+    else if (order.kind === 'scale')
+      for (const { set, replicas } of order.sizes) changeSet(sets[set], cause, { replicas })
+    else if (order.kind === 'delete-node') for (const n of order.nodes) deleteNode(world, hosts[n], cause)
+    else for (const n of order.nodes) state.waiting.push(n)
+  }
+  if (order.kind !== 'drain-nodes') return
+  for (const node of state.waiting.splice(0, order.atOnce - state.drains.length)) {
+    hosts[node].cordons++
+    tell(world, node, 'is cordoned')
+    state.drains.push({ node, since: world.now, backAt: -1 })
+  }
+  state.drains = state.drains.filter(drain => !continueDrain(world, drain, order.down, cause))
+}
+
+export function changeSet(set: SetState, cause: number, change: Partial<SetState>): void {
+  Object.assign(set, change, { cause, orderedBy: cause })
+}
+
+/** Returns true when the node is back in service. */
+function continueDrain(world: World, drain: Drain, down: Law, cause: number): boolean {
+  const { node, since } = drain
+  if (drain.backAt < 0) {
+    const pods = podsOn(world, node)
+    for (const pod of pods.filter(isActive))
+      if (mayEvict(world, pod) && isDue(world, tickFrom(world.now, since, evictionRetry)))
+        deletePod(world, pod, cause, 'is evicted')
+    if (pods.length + kubeOf(world).hosts[node].terminating.length > 0) return false
+    drain.backAt = after(world, down, node, 'drained')
+    if (drain.backAt > world.now) stop(world, node, cause, 0)
+  }
+  if (!isDue(world, drain.backAt)) return false
+  release(world, node, cause)
+  kubeOf(world).hosts[node].cordons--
+  tell(world, node, 'is uncordoned')
+  again(world)
+  return true
+}
+
+function mayEvict(world: World, pod: Pod): boolean {
+  const others = slotsOf(world, pod.set).filter(other => other !== pod && isReady(other))
+  return others.length >= protectedPods(specOf(world, pod.set), kubeOf(world).sets[pod.set].replicas)
+}

@@ -1,0 +1,195 @@
+import { isAutoscaled, type Kubernetes, type PodSet } from '../../../scenario/index.js'
+import { startUp } from '../services/charges.js'
+import type { Alarm } from '../world/alarm.js'
+import { RECONCILE } from '../world/events.js'
+import type { NodeIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
+import type { World } from '../world/world.js'
+
+declare module '../world/state.js' {
+  interface WorldState {
+    /** Null in a scenario without Kubernetes. */
+    readonly kube: KubeState | null
+  }
+}
+
+/** Times are -1 while they are not set. */
+interface KubeState {
+  readonly alarm: Alarm
+  /** When the nodes and all sets are looked at next, and the set that is being looked at or -1. */
+  lookAt: number
+  focus: number
+  /** A time at which the node controller checks. */
+  phase: number
+  readonly hosts: { [node: number]: Host }
+  /** One for each slot, in the order of the nodes. */
+  readonly pods: Pod[]
+  readonly sets: SetState[]
+  readonly orders: OrderState[]
+  /** By zone, when a node was last tainted. */
+  readonly tainted: { [zone: number]: number | undefined }
+}
+
+export interface Host {
+  readonly node: NodeIndex
+  readonly zone: number
+  /** A time at which it renews its lease. */
+  phase: number
+  /** Set while it is silent: when the node controller notices that. */
+  noticedAt: number
+  cause: number
+  ready: boolean
+  taintedAt: number
+  deleteAt: number
+  /** Set while it is deleted: when its pods are removed. */
+  collectAt: number
+  cordons: number
+  /** Deleted pods that stay Terminating until it returns or is collected. Their slots are free again. */
+  terminating: { readonly set: number; readonly revision: number }[]
+}
+
+export interface Pod {
+  readonly node: NodeIndex
+  readonly set: number
+  exists: boolean
+  revision: number
+  createdAt: number
+  deletedAt: number
+  /** The cause of its deletion, and whether it was sent SIGTERM since. */
+  deletedBy: number
+  signalled: boolean
+  /** What last kept it from serving. */
+  cause: number
+  /** Since when the control plane takes it to be ready. */
+  readyAt: number
+  /** When its container is killed for a failed liveness probe. */
+  killAt: number
+  readonly readiness: Prober
+  readonly liveness: Prober
+  /** Changes of the endpoints that the balancers have not learnt yet, in order. */
+  readonly news: { readonly at: number; readonly listed: boolean }[]
+}
+
+export interface Prober {
+  passes: boolean
+  /** Results in a row that contradict `passes`. */
+  against: number
+  /** Its place in the period, as a share. */
+  phase: number
+  /** The next probe, or the time-out of the current one. Not set while probes cannot change anything. */
+  due: number
+  waits: boolean
+}
+
+export interface SetState {
+  readonly index: number
+  lookAt: number
+  replicas: number
+  revision: number
+  /** What last removed a pod or asked for one, and what last began a rollout or changed the replicas. */
+  cause: number
+  orderedBy: number
+  /** The last change of its endpoints, and when the balancers learn it. */
+  readonly news: { sentAt: number; at: number }
+  /** Of the autoscaler: its next decision, the busy time of each slot at the last, and its recommendations. */
+  decideAt: number
+  busy: number[]
+  advice: { readonly at: number; readonly replicas: number }[]
+}
+
+interface OrderState {
+  /** Index of its next time. */
+  next: number
+  readonly waiting: NodeIndex[]
+  drains: Drain[]
+}
+
+export interface Drain {
+  readonly node: NodeIndex
+  readonly since: number
+  /** Set once the node is empty: when it is back in service. */
+  backAt: number
+}
+
+export function firstKube(plan: Plan): KubeState | null {
+  const { kubernetes, domains } = plan.scenario
+  if (kubernetes === undefined) return null
+  const cause = startUp(plan)
+  const hosts: KubeState['hosts'] = {}
+  for (const node of kubernetes.sets.flatMap(set => set.hosts)) {
+    const zone = plan.domainsOfNode[node].find(d => domains[d].kind === 'zone') ?? -1
+    hosts[node] = { node, zone, phase: 0, cause, cordons: 0, terminating: [], ...healthy }
+  }
+  return {
+    alarm: { kind: RECONCILE, handle: -1, at: 0 },
+    lookAt: 0,
+    focus: -1,
+    phase: 0,
+    hosts,
+    pods: kubernetes.sets.flatMap(({ slots, replicas }, set) =>
+      slots.map((node, i) => firstPod(node, set, i < replicas, cause)),
+    ),
+    sets: kubernetes.sets.map(({ replicas, slots }, index) => ({
+      index,
+      lookAt: 0,
+      replicas,
+      revision: 0,
+      cause,
+      orderedBy: cause,
+      news: { sentAt: -1, at: -1 },
+      decideAt: isAutoscaled(plan.scenario, index) ? plan.from : -1,
+      busy: slots.map(() => 0),
+      advice: [{ at: plan.from, replicas }],
+    })),
+    orders: kubernetes.orders.map(() => ({ next: 0, waiting: [], drains: [] })),
+    tainted: {},
+  }
+}
+
+export const healthy = { noticedAt: -1, ready: true, taintedAt: -1, deleteAt: -1, collectAt: -1 } as const
+
+function firstPod(node: NodeIndex, set: number, exists: boolean, cause: number): Pod {
+  const prober = (): Prober => ({ passes: true, against: 0, phase: 0, due: -1, waits: false })
+  const times = { createdAt: -1, deletedAt: -1, readyAt: exists ? 0 : -1, killAt: -1 }
+  return {
+    node,
+    set,
+    exists,
+    revision: 0,
+    deletedBy: -1,
+    signalled: false,
+    cause,
+    readiness: prober(),
+    liveness: prober(),
+    news: [],
+    ...times,
+  }
+}
+
+export const kubeOf = (world: World): KubeState => world.state.kube!
+export const clusterOf = (world: World): Kubernetes => world.plan.scenario.kubernetes!
+export const specOf = (world: World, set: number): PodSet => clusterOf(world).sets[set]
+
+export function podAt({ state: { kube, nodes } }: World, n: NodeIndex): Pod | undefined {
+  return kube?.pods[n - (nodes.length - kube.pods.length)]
+}
+
+export const slotsOf = (world: World, set: number): Pod[] => specOf(world, set).slots.map(n => podAt(world, n)!)
+export const hostOf = (world: World, pod: Pod): Host | undefined =>
+  kubeOf(world).hosts[world.state.nodes[pod.node].host]
+export const podsOn = (world: World, host: NodeIndex): Pod[] =>
+  kubeOf(world).pods.filter(({ node }) => world.state.nodes[node].host === host)
+
+/** The lost nodes that have a pod of an earlier revision of a set. */
+export const hostsWithOldPods = (world: World, { index, revision }: SetState): Host[] =>
+  Object.values(kubeOf(world).hosts).filter(({ terminating }) =>
+    terminating.some(pod => pod.set === index && pod.revision !== revision),
+  )
+
+/** Whether a pod counts as a replica. One that terminates does not. */
+export const isActive = (pod: Pod): boolean => pod.exists && pod.deletedAt < 0
+export const isReady = (pod: Pod): boolean => isActive(pod) && pod.readyAt >= 0
+
+/** Whether a node is out of touch with the control plane, which stands where the clients do. */
+export const isLost = (world: World, host: Host | undefined): boolean =>
+  host !== undefined && !world.state.nodes[host.node].serving

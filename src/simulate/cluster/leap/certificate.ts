@@ -1,0 +1,153 @@
+import { detectorFor } from '../../../algorithms/detectors/index.js'
+import type { Status } from '../../../algorithms/protocols/index.js'
+import { keepsLog, type Monitor, needsQuorum, type Service } from '../../../scenario/index.js'
+import { isLive, isPaused } from '../fleet/nodes.js'
+import { nodeOf, nodesOf } from '../fleet/placement.js'
+import { isCut, linkFault } from '../network/cuts.js'
+import { linkIndex, linkOf } from '../network/links.js'
+import { monitorOf } from '../processes/peers.js'
+import { hasRefusals } from '../processes/refusals.js'
+import type { PeerState } from '../processes/state.js'
+import { listeningOf } from '../services/listening.js'
+import { statusesOf } from '../services/protocol-service.js'
+import { inQuorum } from '../services/service-quorum.js'
+import { bit, type View, viewOf } from '../services/views.js'
+import { hasOpenRequests } from '../traffic/log-clients.js'
+import type { PairState } from '../watches/state.js'
+import type { NodeIndex, ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import type { Group } from './group.js'
+
+/**
+ * Returns the members of a group whose state will not change until the next fault, as a bit mask (all bits for a
+ * watch). Returns null when this cannot be guaranteed. The check uses the members' statuses, their suspicions and the
+ * actual faults, but not the protocols' own state.
+ */
+export function steadyMembers(world: World, group: Group): number | null {
+  if (group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group)) return null
+  return group.kind === 'watch' ? steadyWatch(world, group) : steadyService(world, group)
+}
+
+/**
+ * Whether a fault adds loss or delay to the group's links. It changes the outcome of heartbeats, so such times are
+ * simulated.
+ */
+export function isDisturbed(world: World, group: Group): boolean {
+  return world.state.networkFaults.some(s => linkFault(world, s).loss < 1 && group.sources.includes(s))
+}
+
+/** Returns all bits when every observer suspects exactly the members that it cannot hear; otherwise null. */
+function steadyWatch(world: World, group: Group): number | null {
+  const { index } = group
+  const watch = world.plan.watches[index]
+  const { pairs } = world.state.watches[index]
+  const { members, observers } = watch
+  for (const [o, observer] of observers.entries()) {
+    if (observer >= 0 && !isLive(world, observer)) continue
+    for (const [m, member] of members.entries()) {
+      if (member === observer) continue
+      const pair = pairs[o * members.length + m]
+      if (!isCorrect(world, group, watch.monitor, pair, member, observer)) return null
+    }
+  }
+  return -1
+}
+
+function isCorrect(
+  world: World,
+  { shortest, spreads, channel }: Group,
+  { detector }: Monitor,
+  belief: PairState | PeerState,
+  member: NodeIndex,
+  observer: NodeIndex,
+): boolean {
+  if (belief.detector === null) return false
+  const heard = isLive(world, member) && !isCut(world, member, observer)
+  if (heard === belief.suspected) return false
+  if (!heard) return true
+  const { memory, settled } = detectorFor(detector)
+  if (belief.handle < 0 || memory(detector) === 0) return belief.handle >= 0
+  const { number } = linkOf(world, linkIndex(world, channel, member, observer), channel, member, observer)
+  return settled(detector, belief.detector, shortest, spreads[number])
+}
+
+function steadyService(world: World, group: Group): number | null {
+  const service = world.plan.scenario.services[group.index]
+  if (keepsLog(service) && hasOpenRequests(world, group.index)) return null
+  const view = viewOf(world, group.index)
+  if (view.live === 0) return 0
+  if (hasRefusals(world, group.index)) return null
+  const statuses = statusesOf(world, group.index, service)
+  const leader = leaderOf(view, statuses)
+  if (leader < 0 || !willRemain(world, service, view, leader)) return null
+  const together = view.peers[leader]
+  if (together !== view.live && !isIsolated(world, group.index, view, together)) return null
+  if (!areInSync(view, statuses, leader)) return null
+  return areDetectorsCorrect(world, group, together) ? together : null
+}
+
+/** Returns the serving member with the highest term, or -1. */
+function leaderOf(view: View, statuses: readonly (Status | null)[]): number {
+  let leader = -1
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
+    if (status === null || !bit(view.live, m) || !status.serving) continue
+    if (leader < 0 || status.term > statuses[leader]!.term) leader = m
+  }
+  return leader
+}
+
+/** Whether the leader will remain. A leader that steps down without contact to a quorum needs one. */
+function willRemain(world: World, service: Service, view: View, leader: number): boolean {
+  if ((listeningOf(service)?.leaderPatience ?? 0) === 0) return true
+  const { quorum } = world.state.services[world.plan.scenario.services.indexOf(service)]
+  return bit(inQuorum(view, service.members.length, quorum), leader)
+}
+
+/**
+ * Whether the members in the mask contain a quorum, can all exchange messages, and have no link to other live members
+ * in either direction. The members outside are simulated message by message. Without quorums both sides may serve, so
+ * such times are simulated.
+ */
+function isIsolated(world: World, s: ServiceIndex, view: View, mask: number): boolean {
+  const service = world.plan.scenario.services[s]
+  const members = nodesOf(world, s)
+  const { quorum } = world.state.services[s]
+  if (!needsQuorum(service) || (inQuorum(view, members.length, quorum) & mask) === 0) return false
+  for (const [a, from] of members.entries()) {
+    if (bit(mask, a) && (view.peers[a] & mask) !== mask) return false
+    if (bit(mask, a) || !bit(view.live, a)) continue
+    for (const [b, to] of members.entries()) {
+      if (bit(mask, b) && !(isCut(world, from, to) && isCut(world, to, from))) return false
+    }
+  }
+  return true
+}
+
+/** Whether all members follow the leader in its term, have its complete log, and have no pending work. */
+function areInSync(view: View, statuses: readonly (Status | null)[], leader: number): boolean {
+  const lead = statuses[leader]!
+  for (let m = 0; m < statuses.length; m++) {
+    const status = statuses[m]
+    if (!bit(view.peers[leader], m)) continue
+    if (status === null || status.pending > 0 || status.leader !== leader || status.term !== lead.term) return false
+    if (status.serving !== (m === leader)) return false
+    if (status.lastIndex !== lead.lastIndex || status.commitIndex !== lead.lastIndex) return false
+  }
+  return true
+}
+
+function areDetectorsCorrect(world: World, group: Group, together: number): boolean {
+  const monitor = monitorOf(world, group.index)
+  if (monitor === null) return true
+  const first = world.plan.firstProcess[group.index]
+  for (const [m, observer] of nodesOf(world, group.index).entries()) {
+    if (!bit(together, m)) continue
+    for (const [other, peer] of world.state.processes[first + m].peers!.entries()) {
+      if (other === m) continue
+      const member = nodeOf(world, group.index, other)
+      if (!isCorrect(world, group, monitor, peer, member, observer)) return false
+    }
+  }
+  return true
+}

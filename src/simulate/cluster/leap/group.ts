@@ -1,0 +1,275 @@
+import { mistakeRate, type Quiet } from '../../../algorithms/protocols/index.js'
+import { firstQuorums, hasLeader, type Monitor, type Scenario, type Service } from '../../../scenario/index.js'
+import type { Source } from '../faults/source.js'
+import {
+  type BeatModel,
+  type BeatWay,
+  type KnownWays,
+  type SilenceCheck,
+  shortest,
+  waysOfBeats,
+} from '../network/beat-model.js'
+import { classBetween } from '../network/links.js'
+import { linksAmong } from '../network/links-among.js'
+import { listeningOf } from '../services/listening.js'
+import { configOf, protocolOf } from '../services/protocols.js'
+import type { Watch } from '../watches/plan.js'
+import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
+import { guardOf, guardOfLinks, usualGuard } from './guard.js'
+import { expectedStepDowns } from './leader-patience.js'
+
+/**
+ * Processes that exchange heartbeats and leap over quiet time together: the members of a service that runs a protocol,
+ * or the nodes of a watch.
+ */
+export interface Group {
+  readonly id: string
+  /** Name in reports. */
+  readonly label: string
+  readonly kind: 'service' | 'watch'
+  /** Index of the service or watch. */
+  readonly index: number
+  /** Channel of its messages. */
+  readonly channel: number
+  /** The nodes of its members, ascending, and the fault sources that affect any of them. */
+  readonly nodes: readonly number[]
+  readonly sources: readonly number[]
+  /** Heartbeat interval in microseconds, and the shortest interval that a receiver's clock can measure. */
+  readonly period: number
+  readonly shortest: number
+  /**
+   * How suspicions without a fault, caused by loss and jitter, are treated. `certain`: they are impossible.
+   * `neglected`: so few are expected in the whole study that they are ignored. `drawn`: the times at which one may
+   * occur are drawn ahead. `simulated`: the group never leaps, for the reason `why`.
+   */
+  readonly treatment: 'certain' | 'neglected' | 'drawn' | 'simulated'
+  readonly why: string
+  /** Expected number of ignored suspicions in a trial. */
+  readonly neglected: number
+  /** For each link class between members, its heartbeat model where outcomes are drawn ahead; otherwise null. */
+  readonly models: readonly (BeatModel | null)[]
+  /**
+   * Number of heartbeat intervals that are simulated between the end of a leap and the next fault or other boundary. So
+   * two leaps never use the same draws, and the heartbeats missed just before the boundary have their exact
+   * distribution.
+   */
+  readonly guard: number
+  /**
+   * For each link class, the maximum difference in delay between two heartbeats that are not grave, in microseconds.
+   */
+  readonly spreads: readonly number[]
+  /** Of a group that stands still as a whole (`freeze.ts`): the quiet time before it does. */
+  readonly settles?: number
+}
+
+/**
+ * Maximum factor by which a study is assumed to extend the number of trials of its scenario. More trials must be
+ * requested by hand.
+ */
+const maxTrialsFactor = 100
+/** Suspicions are ignored when fewer than this number are expected in a whole study. */
+const negligible = 1e-6
+/** The same for the planned trials of a group that cannot draw its suspicions ahead. */
+const negligibleIfFrozen = 0.01
+/** Minimum average number of heartbeat intervals between two requests for a group to leap. */
+const minQuietIntervals = 10
+
+type Compiled = Pick<Plan, 'scenario' | 'domainsOfNode' | 'sources' | 'watches'>
+
+/** Returns the groups of a plan: services that run a protocol, in their order, then watches. */
+export function groupsOf(plan: Compiled): Group[] {
+  const groups: Group[] = []
+  const known: KnownWays = new Map()
+  for (const [s, service] of plan.scenario.services.entries()) {
+    if (service.redundancy.kind !== 'k-of-n') groups.push(ofService(plan, known, s, service))
+  }
+  for (const [w, watch] of plan.watches.entries()) groups.push(ofWatch(plan, known, w, watch))
+  return groups
+}
+
+function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: Service): Group {
+  const { members, id } = service
+  const nodes = [...members].sort((a, b) => a - b)
+  const named = { id, label: id, kind: 'service' as const, index: s, channel: s, nodes }
+  const quiet = protocolOf(service).quiet?.(configOf(service))
+  if (quiet !== undefined) return withRequests(plan, s, frozen(plan, named, quiet))
+  const silenceCheck = silenceCheckOf(service)
+  if (silenceCheck === null) return alwaysSimulated(plan, named, hasLeader(service))
+  const group = finish(plan, known, silenceCheck, members, named)
+  return withLeaderPatience(plan, service, withRequests(plan, s, group))
+}
+
+function frozen(plan: Compiled, named: Named, { period, settles, silences }: Quiet): Group {
+  const { scenario } = plan
+  const links = linksAmong(plan, named.nodes)
+  const rate = silences.reduce((sum, one) => sum + Math.max(0, ...links.map(link => mistakeRate(one, link))), 0)
+  const expected = rate * (scenario.warmup + scenario.horizon)
+  const treated =
+    expected * scenario.trials > negligibleIfFrozen
+      ? withoutModels('simulated', 'lost or late messages may start a failover', 0, scenario)
+      : withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
+  return { ...alwaysSimulated(plan, named, true), ...treated, period, shortest: period, settles }
+}
+
+function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watch): Group {
+  const { members, observers, id, monitor } = watch
+  return finish(plan, known, silenceCheckOfMonitor(monitor), observers, {
+    id: watch.service < 0 ? id : `${id}/health`,
+    label: watch.service < 0 ? id : `health checks of ${id}`,
+    kind: 'watch',
+    index: w,
+    channel: plan.scenario.services.length + w,
+    nodes: [...members].sort((a, b) => a - b),
+  })
+}
+
+/**
+ * Returns how the members of a service detect missing heartbeats: with a failure detector or with an election timer.
+ */
+function silenceCheckOf(service: Service): SilenceCheck | null {
+  const { redundancy } = service
+  if (redundancy.kind === 'k-of-n') throw new Error('a service without a protocol has no heartbeats')
+  if ('monitor' in redundancy) return silenceCheckOfMonitor(redundancy.monitor)
+  const listening = listeningOf(service)
+  return listening === null ? null : { kind: 'timer', least: listening.least, period: listening.period }
+}
+
+/** Returns the group of a protocol that does not declare its timers. Such a group is always simulated. */
+function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): Group {
+  const rest = { ...named, sources: sourcesOn(plan.sources, withCluster(plan, named.nodes)), period: 0, shortest: 0 }
+  const spreads = plan.scenario.network.classes.map(() => 0)
+  return {
+    ...rest,
+    ...withoutModels(
+      'simulated',
+      isLed ? 'its protocol does not declare its timers' : 'it has no leader',
+      0,
+      plan.scenario,
+    ),
+    spreads,
+  }
+}
+
+/**
+ * Accounts for a leader that steps down because replies are missing. This is either rare enough to ignore, or the group
+ * is simulated.
+ */
+function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Service, group: Group): Group {
+  const listening = listeningOf(service)
+  const commit = firstQuorums(service)?.commit
+  if (commit === undefined || listening === null || listening.leaderPatience === 0) return group
+  if (group.treatment === 'simulated') return group
+  const { nodes } = group
+  const drift = Math.max(0, ...nodes.map(n => scenario.nodes[n].clock.drift))
+  const counts = countWays({ scenario, domainsOfNode }, nodes, nodes)
+  const classes = scenario.network.classes.filter((_, c) => counts[c] > 0)
+  const rounds = (scenario.warmup + scenario.horizon) / listening.period
+  const expected = expectedStepDowns(classes, nodes.length, commit, listening, drift, rounds)
+  if (expected === 0) return group
+  if (expected * scenario.trials * maxTrialsFactor > negligible) {
+    const why = 'its leader may step down because replies are lost or late'
+    return { ...group, ...withoutModels('simulated', why, 0, scenario) }
+  }
+  const treatment = group.treatment === 'certain' ? 'neglected' : group.treatment
+  return { ...group, treatment, neglected: group.neglected + expected }
+}
+
+/** Marks a group as simulated when its requests leave no quiet time to leap over. */
+function withRequests({ scenario }: Compiled, s: ServiceIndex, group: Group): Group {
+  if (scenario.workloads.some(({ service, caller }) => service === s && caller !== undefined))
+    return {
+      ...group,
+      ...withoutModels('simulated', 'other services call it at times that are not known in advance', 0, scenario),
+    }
+  const rate = scenario.workloads.reduce(
+    (sum, { service, rate, orders }) => (service === s && orders !== undefined ? sum + rate : sum),
+    0,
+  )
+  if (group.treatment === 'simulated' || 1e6 > rate * minQuietIntervals * group.period) return group
+  return { ...group, ...withoutModels('simulated', 'its requests leave no quiet time between them', 0, scenario) }
+}
+
+const silenceCheckOfMonitor = ({ detector, heartbeat }: Monitor): SilenceCheck => ({
+  kind: 'detector',
+  detector,
+  period: heartbeat,
+})
+
+type Named = Pick<Group, 'id' | 'label' | 'kind' | 'index' | 'channel' | 'nodes'>
+
+function finish(
+  plan: Compiled,
+  known: KnownWays,
+  silenceCheck: SilenceCheck,
+  listeners: readonly number[],
+  named: Named,
+): Group {
+  const { scenario } = plan
+  const drift = Math.max(0, ...named.nodes.map(n => scenario.nodes[n].clock.drift))
+  const { period } = silenceCheck
+  const rest = {
+    ...named,
+    sources: sourcesOn(plan.sources, withCluster(plan, named.nodes)),
+    period,
+    shortest: shortest(period, drift),
+  }
+  const counts = countWays(plan, named.nodes, listeners)
+  const ways = waysOfBeats(scenario.network.classes, counts, silenceCheck, drift, known)
+  const unknown = ways.find(way => way !== null && way.why !== '')
+  const spreads = ways.map(way => way?.spread ?? 0)
+  if (unknown) return { ...rest, ...withoutModels('simulated', unknown.why, 0, scenario), spreads }
+  const expected = expectedSuspicions(ways, counts, (scenario.warmup + scenario.horizon) / silenceCheck.period)
+  if (expected * scenario.trials * maxTrialsFactor <= negligible) {
+    const links = scenario.network.classes.filter((_, c) => counts[c] > 0)
+    const treated = withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
+    return { ...rest, ...treated, guard: guardOfLinks(links, silenceCheck), spreads }
+  }
+  const models = ways.map(way => way?.model ?? null)
+  return {
+    ...rest,
+    treatment: 'drawn',
+    why: '',
+    neglected: 0,
+    models,
+    guard: Math.max(...models.map(guardOf)),
+    spreads,
+  }
+}
+
+/** Counts, for each link class, the links from one of `nodes` to another listener. */
+function countWays(
+  plan: Pick<Plan, 'scenario' | 'domainsOfNode'>,
+  nodes: readonly number[],
+  listeners: readonly number[],
+): number[] {
+  const counts = plan.scenario.network.classes.map(() => 0)
+  for (const to of listeners) for (const from of nodes) if (from !== to) counts[classBetween(plan, from, to)]++
+  return counts
+}
+
+function withoutModels(
+  treatment: 'certain' | 'neglected' | 'simulated',
+  why: string,
+  neglected: number,
+  scenario: Scenario,
+): Pick<Group, 'treatment' | 'why' | 'neglected' | 'models' | 'guard'> {
+  return { treatment, why, neglected, models: scenario.network.classes.map(() => null), guard: usualGuard }
+}
+
+function expectedSuspicions(ways: readonly (BeatWay | null)[], counts: readonly number[], beats: number): number {
+  let expected = 0
+  for (const [c, way] of ways.entries()) expected += counts[c] * (way?.rate ?? 0) * beats
+  return expected
+}
+
+function sourcesOn(sources: readonly Source[], nodes: readonly number[]): number[] {
+  const here = new Set(nodes)
+  return [...sources.keys()].filter(s => sources[s].nodes.some(n => here.has(n)))
+}
+
+/** Through the controllers of Kubernetes, a fault of any of its nodes or pods can affect all others. */
+function withCluster({ scenario }: Compiled, nodes: readonly number[]): readonly number[] {
+  const managed = scenario.kubernetes?.sets.flatMap(({ hosts, slots }) => [...hosts, ...slots]) ?? []
+  return managed.some(n => nodes.includes(n)) ? [...nodes, ...managed] : nodes
+}

@@ -1,0 +1,30 @@
+import { survival } from '../../../base/laws/index.js'
+import type { LinkClass } from '../../../scenario/index.js'
+import { type BeatModel, learns, type SilenceCheck } from '../network/beat-model.js'
+
+/** The guard is the number of whole rounds that are simulated between a leap and its boundary. */
+export const usualGuard = 3
+const unlikely = 1e-6
+
+/**
+ * The guard of a group without false suspicions. One round is enough if its heartbeats and their answers all arrive
+ * before the next. They then replace whatever earlier rounds left, unless a detector remembers intervals.
+ */
+export function guardOfLinks(links: readonly LinkClass[], silenceCheck: SilenceCheck): number {
+  const isPrompt = ({ loss, latency }: LinkClass): boolean =>
+    loss === 0 && survival(latency, silenceCheck.period / 4) <= unlikely
+  return links.every(isPrompt) && !learns(silenceCheck) ? 1 : usualGuard
+}
+
+/**
+ * Returns a number of heartbeats that are missed in a row with a probability of at most one in a million, unless a
+ * suspicion becomes possible earlier.
+ */
+export function guardOf(model: BeatModel | null): number {
+  let guard = usualGuard
+  if (model === null) return guard
+  let run = 1
+  for (let i = 0; i < guard; i++) run *= model.chain.mild
+  for (; run > unlikely && guard < model.margin; guard++) run *= model.chain.mild
+  return guard
+}

@@ -1,0 +1,40 @@
+import type { Input, Plain, Status } from '../../../algorithms/protocols/index.js'
+import { sameQuorum } from '../services/service-quorum.js'
+import { touch } from '../services/touch.js'
+import type { ProcessIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { tellStatus } from './trace-records.js'
+
+declare module '../world/part.js' {
+  interface Hooks {
+    /** Process `p`, which decides itself when it exits, has made a step. */
+    mayExit(world: World, p: ProcessIndex): void
+  }
+}
+
+/** Steps a process with one input, and marks its service when its status changed. */
+export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>): void {
+  const host = world.tools.hosts[p]
+  const { protocol, config, state: process } = host
+  protocol.step(config, process.state as Plain, input, host)
+  const status = protocol.status(config, process.state as Plain)
+  if (world.trace.detail) tellStatus(world, p, process.status, status)
+  if (hasChanged(process.status, status)) touch(world, host.process.service)
+  process.status = status
+  if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)
+}
+
+function hasChanged(before: Status | null, after: Status): boolean {
+  return (
+    before === null ||
+    before.term !== after.term ||
+    before.serving !== after.serving ||
+    before.role !== after.role ||
+    before.step !== after.step ||
+    before.leader !== after.leader ||
+    before.recovering !== after.recovering ||
+    before.leftLeader !== after.leftLeader ||
+    (before.quorum !== after.quorum && !sameQuorum(before.quorum, after.quorum)) ||
+    (before.elects !== after.elects && !sameQuorum(before.elects, after.elects))
+  )
+}

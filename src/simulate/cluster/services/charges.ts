@@ -1,0 +1,45 @@
+import type { Charge, ChargeSets, Phase } from '../../tallies/index.js'
+import type { ServiceIndex, SourceIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
+import type { World } from '../world/world.js'
+
+/**
+ * The condition of a service without its dependencies. `sets` has the causes of an outage and is empty when the service
+ * is up.
+ */
+export interface OwnCondition {
+  readonly up: boolean
+  readonly sets: ChargeSets
+}
+
+/**
+ * Returns the phase of an outage that a fault's repair is in. While a node boots after the fault, the phase is
+ * `restore`. So is that of an operation.
+ */
+export function phaseOf(world: World, s: SourceIndex): Phase {
+  const step = s < world.state.sources.length ? world.state.sources[s].step : -1
+  return step < 0 ? 'restore' : world.plan.sources[s].repair[step].phase
+}
+
+export const chargeFor = (world: World, s: SourceIndex): Charge => ({ cause: s, phase: phaseOf(world, s) })
+
+/** The causes of downtime for which neither a fault nor an operator's order is responsible. */
+export const causes = [
+  { id: 'false-suspicion', label: 'false suspicion' },
+  { id: 'start-up', label: 'start-up' },
+]
+
+/** Returns the cause number of a suspicion without a fault. */
+export const falseSuspicion = (plan: Plan): number => plan.firstCause.services
+/** Returns the cause number of the time before a service first comes up. */
+export const startUp = (plan: Plan): number => plan.firstCause.services + 1
+
+/**
+ * Records that `cause` disturbs a service now. If the service loses its leader within its settling time, the outage is
+ * charged to this cause.
+ */
+export function noteDisturbance(world: World, service: ServiceIndex, cause: number): void {
+  const state = world.state.services[service]
+  state.lastDisturbance = cause
+  state.disturbedAt = world.now
+}

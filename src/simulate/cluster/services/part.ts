@@ -1,0 +1,67 @@
+import { closeLedger } from '../../tallies/index.js'
+import { nodesOf, servicesOn } from '../fleet/placement.js'
+import { assertSame } from '../world/assert-same.js'
+import type { NodeIndex } from '../world/indices.js'
+import type { Part } from '../world/part.js'
+import type { World } from '../world/world.js'
+import { causes, noteDisturbance } from './charges.js'
+import { observeNow, settleServices } from './conditions.js'
+import { servicesOf } from './plan.js'
+import { settleDual } from './split-brain.js'
+import { firstService } from './state.js'
+import { touch } from './touch.js'
+
+/** Tracks whether each service is available, and charges its downtime to causes. */
+export const services: Part = {
+  name: 'services',
+  plan: servicesOf,
+  causes: () => causes,
+  channels: ({ scenario }) => scenario.services.map(({ id }) => ['service', id] as const),
+  state: plan => ({ services: plan.scenario.services.map(service => firstService(plan, service)) }),
+  tools: ({ plan }) => ({ views: [], touched: plan.scenario.services.map(() => false) }),
+  hooks: {
+    start(world) {
+      for (const s of world.plan.scenario.services.keys()) touch(world, s)
+    },
+    measure(world) {
+      for (const service of world.state.services) observeNow(world, service)
+    },
+    settle: settleServices,
+    close(world) {
+      for (const service of world.state.services) {
+        settleDual(world, service, world.plan.to)
+        closeLedger(service.ledger, world.plan.to)
+      }
+    },
+    nodeStarted: touchMembers,
+    machineChanged: touchMembers,
+    servingChanged(world, n) {
+      const change = world.state.nodes[n].serving ? 1 : -1
+      for (const s of servicesOn(world, n)) world.state.services[s].servingMembers += change
+      touchMembers(world, n)
+    },
+    faultChanged(world, source) {
+      for (const s of world.plan.sources[source].services) {
+        noteDisturbance(world, s, source)
+        touch(world, s)
+      }
+    },
+    repairStep(world, source) {
+      for (const s of world.plan.sources[source].services) touch(world, s)
+    },
+  },
+  check(world) {
+    for (const [s, { servingMembers }] of world.state.services.entries()) {
+      const serving = nodesOf(world, s).filter(n => world.state.nodes[n].serving).length
+      assertSame(`the number of members that serve ${world.plan.scenario.services[s].id}`, servingMembers, serving)
+    }
+  },
+}
+
+/**
+ * Marks all services on a node that started or changed. A node that boots while it is cut off does not serve, but the
+ * fault before the boot is no longer a cause.
+ */
+function touchMembers(world: World, n: NodeIndex): void {
+  for (const s of servicesOn(world, n)) touch(world, s)
+}

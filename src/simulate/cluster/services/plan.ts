@@ -1,0 +1,70 @@
+import { traitsFor } from '../../../algorithms/protocols/index.js'
+import { horizonOf, periodBoundaries, type Service } from '../../../scenario/index.js'
+import type { ServiceIndex } from '../world/indices.js'
+import { invert } from '../world/invert.js'
+import type { Plan } from '../world/plan.js'
+import { listeningOf } from './listening.js'
+
+declare module '../world/plan.js' {
+  interface Plan extends Services {}
+}
+
+interface Services {
+  /** The services in an order in which dependencies come first. */
+  readonly serviceOrder: readonly ServiceIndex[]
+  readonly dependents: readonly (readonly ServiceIndex[])[]
+  /** For each service, how long after a disturbance a leaderless time is still charged to it. */
+  readonly settle: readonly number[]
+  /** The boundaries of complete calendar months and years since measuring began. */
+  readonly months: readonly number[]
+  readonly years: readonly number[]
+  /** The boundaries of months and years together, ascending. Downtime is counted for each interval between them. */
+  readonly windows: readonly number[]
+}
+
+export function servicesOf({ scenario }: Plan): Services {
+  const { services } = scenario
+  const months = periodBoundaries(scenario, 'month')
+  const years = periodBoundaries(scenario, 'year')
+  return {
+    serviceOrder: orderOfServices(services),
+    dependents: invert(
+      services.map(s => s.dependsOn.map(d => d.service)),
+      services.length,
+    ),
+    settle: services.map(settleTime),
+    months,
+    years,
+    windows: [...new Set([...months, ...years])].sort((a, b) => a - b),
+  }
+}
+
+/**
+ * Sorts the services so that dependencies come first. A scenario with cyclic dependencies is rejected when it is read.
+ */
+function orderOfServices(services: readonly Service[]): number[] {
+  const order: number[] = []
+  const placed = services.map(() => false)
+  const place = (s: ServiceIndex): void => {
+    if (placed[s]) return
+    placed[s] = true
+    for (const dependency of services[s].dependsOn) place(dependency.service)
+    order.push(s)
+  }
+  for (const s of services.keys()) place(s)
+  return order
+}
+
+/**
+ * Returns ten times the longest silence that a member tolerates. A leaderless time that begins within this span after a
+ * fault began, ended or changed is charged to that fault. An example is a healed partition whose isolated member
+ * returns with a higher term.
+ */
+function settleTime(service: Service): number {
+  const { redundancy } = service
+  if (redundancy.kind === 'k-of-n') return 0
+  if ('monitor' in redundancy) return Math.ceil(10 * horizonOf(redundancy.monitor))
+  // A process with its own timers is assumed to tolerate up to twice its minimum silence.
+  const longest = traitsFor(redundancy)?.patience?.(redundancy.config) ?? 2 * (listeningOf(service)?.least ?? 0)
+  return Math.ceil(10 * longest)
+}

@@ -1,0 +1,99 @@
+import type { Quorum } from '../../../algorithms/quorum/index.js'
+import { firstQuorums, type Service } from '../../../scenario/index.js'
+import { type Charge, type DataTally, openLedger, type ServiceLedger } from '../../tallies/index.js'
+import type { Plan } from '../world/plan.js'
+
+declare module '../world/state.js' {
+  interface WorldState {
+    readonly services: ServiceState[]
+  }
+  interface Tools {
+    /** For each service, whether its condition may have changed during the current event. */
+    readonly touched: boolean[]
+  }
+}
+
+export interface ServiceState {
+  readonly ledger: ServiceLedger
+  /** Number of members that serve. */
+  servingMembers: number
+  up: boolean
+  degraded: boolean
+  /** Whether the service is up without regard to its dependencies. */
+  ownUp: boolean
+  /** The causes of the current outage while no repair is needed. */
+  initiators: readonly number[]
+  /** Term of the leader when the service was last up. */
+  termAtStart: number
+  everUp: boolean
+  /** The member that led last or -1, and the causes that moved the leadership to it. */
+  leader: number
+  movedBy: readonly number[]
+  /** When a leader last handed over to another member, or -1. */
+  handedOverAt: number
+  /** The fault or order that last began, ended or changed on a member, and when. */
+  lastDisturbance: number
+  disturbedAt: number
+  /**
+   * The quorums that commit and elect, as last reported by the processes. Null stands for a majority of all members.
+   */
+  quorum: Quorum | null
+  elects: Quorum | null
+  /** Start of the current failover, or -1. */
+  failoverSince: number
+  failovers: number[]
+  /** The step of the current failover, when it began, and the time spent in each step before. */
+  step: { index: number; since: number; readonly spent: number[] }
+  /** The time in each step, for one of `failovers` after the other. */
+  readonly failoverSteps: number[]
+  /** When the service last lost its leader. */
+  lostAt: number
+  data?: DataTally
+  /** The first and last proposal of the current epoch, and the lengths of past decisions. */
+  proposals: { readonly epoch: number; readonly first: number; readonly last: number }
+  decidedEpoch: number
+  decisions: number[]
+  /**
+   * Microseconds in which two members served at the same time. While they do: since when (or -1), and until when at the
+   * latest.
+   */
+  dual: number
+  dualSince: number
+  dualUntil: number
+  /** When two members first served at once, from the start of measuring. */
+  firstDual?: number
+  charges: readonly (readonly Charge[])[]
+}
+
+export function firstService(plan: Plan, service: Service): ServiceState {
+  const quorums = firstQuorums(service)
+  return {
+    ledger: openLedger(plan.from, { boundaries: plan.windows, keep: plan.scenario.limits.outagesKept }),
+    servingMembers: 0,
+    up: true,
+    degraded: false,
+    ownUp: true,
+    initiators: [],
+    termAtStart: 0,
+    everUp: false,
+    leader: -1,
+    movedBy: [],
+    handedOverAt: -1,
+    lastDisturbance: -1,
+    disturbedAt: 0,
+    quorum: quorums?.commit ?? null,
+    elects: quorums?.elect ?? null,
+    failoverSince: -1,
+    failovers: [],
+    step: { index: 0, since: 0, spent: [] },
+    failoverSteps: [],
+    lostAt: 0,
+    proposals: { epoch: 0, first: 0, last: 0 },
+    decidedEpoch: 0,
+    decisions: [],
+    dual: 0,
+    dualSince: -1,
+    dualUntil: 0,
+    charges: [],
+  }
+}

@@ -1,0 +1,54 @@
+import type { Ending } from '../../../algorithms/balancers/index.js'
+
+/** Codes of answers, as numbers in the event that carries an answer. */
+export const OK = 0
+/** A hard dependency of the service is down. */
+export const DEPENDENCY = 1
+/** The queue is full. The member answers with an error. */
+export const FULL = 2
+/** The answer is the reply of a process, which is the payload. */
+export const OF_PROCESS = 3
+export const REFUSED = 4
+/** The deadline of the request passed before the member began to work on it. */
+export const EXPIRED = 5
+/** A call to another service failed or timed out. The payload describes the failure. */
+export const CALL_FAILED = 6
+export const CALL_LATE = 7
+/** No process listens, so the kernel refuses the connection. */
+export const CLOSED = 8
+/** The process ended while the request was open. */
+export const RESET = 9
+
+/** Names of errors, by code. */
+const errors: readonly string[] = [
+  '',
+  'dependency',
+  'queue-full',
+  '',
+  'refused',
+  'expired',
+  'call',
+  'call',
+  'refused',
+  'reset',
+]
+const statuses: readonly number[] = [200, 503, 503, 0, 0, 504, 502, 504, 0, 0]
+
+export const errorOf = (code: number): string => errors[code]
+
+/** Returns an answer as the balancer sees it. `latency` is in microseconds. */
+export function endingOf(code: number, latency: number): Ending {
+  const outcome = statuses[code] > 0 || code === OF_PROCESS ? 'ok' : code === RESET ? 'reset' : 'refused'
+  return { outcome, status: statuses[code], latency }
+}
+
+/**
+ * Returns the ending of an attempt that its caller cancelled. It is not an error of the server. Proxies log it with
+ * status 499.
+ */
+export const cancelled = (latency: number): Ending => ({ outcome: 'ok', status: 499, latency })
+
+/** Returns the ending of an attempt without an answer, before or after its connection was established. */
+export function silenceOf(connected: boolean, latency: number): Ending {
+  return { outcome: 'timeout', status: connected ? 504 : 0, latency }
+}

@@ -1,0 +1,224 @@
+import type { Ending, LoadReport, Retry } from '../../../algorithms/balancers/index.js'
+import type { Plain, Reply } from '../../../algorithms/protocols/index.js'
+import type { EventView } from '../../kernel/index.js'
+import { answered, attemptOver, wasCancelled } from '../../tallies/index.js'
+import { defer, isPaused } from '../fleet/nodes.js'
+import { nodeOf } from '../fleet/placement.js'
+import { isCut } from '../network/cuts.js'
+import { transmit } from '../network/sending.js'
+import { CANCEL, RESPONSE, RETRY, TIMEOUT } from '../world/events.js'
+import type { RequestIndex, ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, OK, RESET, silenceOf } from './answers.js'
+import { attempt, leave, stopConnecting, tellBalancer, tellPolicy } from './attempts.js'
+import { tellLoad } from './balancer-events.js'
+import { nextOfClient } from './closed-loop.js'
+import { close, counts, finish } from './finishing.js'
+import { errorOfCall } from './joins.js'
+import { type Outcome, onClosed, onReply, onSilence, tellAnswer } from './log-clients.js'
+import { callerOf, isPinned, placeOf } from './place.js'
+import { balancersRetry } from './policy-host.js'
+import { afterAttempt, type Next } from './retrying.js'
+import { routeOf } from './routes.js'
+import type { CallFailure, RequestState } from './state.js'
+import { hasTimer, startTimer, stopTimer } from './timeouts.js'
+
+/** The end of an attempt: an answer, a timeout, or a failed connection. */
+
+/** Handles an answer that reaches the caller. Answers to abandoned attempts are dropped. */
+export function onResponse(world: World, { target: r, a: what, b: serial, payload }: EventView): void {
+  const request = world.state.requests[r]
+  if (request === undefined || request.serial === 0 || (request.serial !== serial && request.ask !== serial)) return
+  // The network may duplicate an answer. The first copy has ended the attempt, and the balancer is about to make
+  // another.
+  if (request.member < 0) return
+  const { pool, host, clients } = routeOf(world, request.workload)
+  if (what !== OK || payload !== null || host === null || request.call !== null || world.state.networkFaults.length > 0)
+    return receive(world, r, request, what, serial, payload as Plain)
+  // The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide.
+  const { member: server, id } = request
+  const { now } = world
+  const latency = now - request.sentAt
+  stopTimer(world, request)
+  if (request.connect >= 0) stopConnecting(world, request)
+  pool.members[server].inFlight--
+  request.member = -1
+  if (counts(world, request)) {
+    if (pool.attempts !== null) attemptOver(pool.attempts, server, true, latency)
+    answered(clients.tally, now - request.started, request.class)
+  }
+  if (host.plain !== null) host.plain.backends[server].inFlight--
+  else tellPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
+  close(world, r, request)
+  if (request.client >= 0) nextOfClient(world, request.workload, request.client)
+}
+
+function receive(
+  world: World,
+  r: RequestIndex,
+  request: RequestState,
+  what: number,
+  serial: number,
+  reply: Plain,
+): void {
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  const caller = callerOf(request)
+  const node = nodeOf(world, s, request.member)
+  if (isCut(world, node, caller)) return
+  if (caller >= 0 && isPaused(world, caller))
+    return defer(world, caller, { kind: RESPONSE, target: r, a: what, b: serial, payload: reply })
+  if (request.ask > 0) {
+    if (what >= CLOSED) return afterAsk(world, r, request, onClosed(world, r, request, what === RESET))
+    if (what === OF_PROCESS) tellAnswer(world, s, node, caller, reply)
+    const outcome =
+      what === OF_PROCESS
+        ? onReply(world, r, request, reply as unknown as Reply)
+        : { kind: 'again', error: errorOf(what) }
+    return afterAsk(world, r, request, outcome as Outcome)
+  }
+  if (what >= CALL_FAILED && what < CLOSED) {
+    request.failure = reply as unknown as CallFailure
+    stopTimer(world, request)
+    return endAttempt(
+      world,
+      s,
+      r,
+      request,
+      endingOf(what, world.now - request.sentAt),
+      errorOfCall(world, request.failure),
+    )
+  }
+  if (reply !== null && reply !== undefined) tellLoad(world, s, request.member, reply as unknown as LoadReport)
+  stopTimer(world, request)
+  endAttempt(world, s, r, request, endingOf(what, world.now - request.sentAt), errorOf(what))
+}
+
+/** Continues a request to a service with a log, which has no balancer to notify. */
+function afterAsk(world: World, r: RequestIndex, request: RequestState, outcome: Outcome): void {
+  if (outcome.kind === 'waits') return
+  stopTimer(world, request)
+  if (outcome.kind === 'done') finish(world, r, request, '')
+  else if (outcome.kind === 'failed') finish(world, r, request, outcome.error)
+  else clientsRetry(world, r, request, outcome.error)
+}
+
+/** Handles the timeout of an attempt. `held` is 1 when a pause of the caller delayed it. */
+export function onTimeout(world: World, r: RequestIndex, held: number, serial: number): void {
+  const request = world.state.requests[r]
+  if (request === undefined || request.serial !== serial || (held === 1 && hasTimer(request))) return
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  request.timeout = -1
+  const caller = callerOf(request)
+  if (caller >= 0 && isPaused(world, caller))
+    return defer(world, caller, { kind: TIMEOUT, target: r, a: 1, b: serial, payload: null })
+  if (request.ask > 0) return clientsRetry(world, r, request, onSilence(world, request))
+  if (request.queued) {
+    delete world.state.pools[s].balancing.waiting[request.id]
+    request.queued = false
+    leave(world, s, request)
+    return clientsRetry(world, r, request, 'queue-timeout')
+  }
+  // The balancer is waiting before its next attempt.
+  if (request.member < 0) {
+    leave(world, s, request)
+    return clientsRetry(world, r, request, 'timeout')
+  }
+  abandon(world, s, r, request)
+  endAttempt(world, s, r, request, silenceOf(request.connected, world.now - request.sentAt), 'timeout')
+}
+
+/** Handles the connect timeout of an attempt. */
+export function onConnect(world: World, r: RequestIndex, serial: number): void {
+  const request = world.state.requests[r]
+  if (request === undefined || request.serial !== serial || request.member < 0) return
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  request.connect = -1
+  stopTimer(world, request)
+  endAttempt(world, s, r, request, silenceOf(false, world.now - request.sentAt), 'connect-timeout')
+}
+
+/** Repeats a failed attempt after the balancer's delay. */
+export function onRetry(world: World, r: RequestIndex, serial: number): void {
+  const request = world.state.requests[r]
+  if (request === undefined || request.serial !== serial) return
+  stopTimer(world, request)
+  attempt(world, routeOf(world, request.workload), r, request)
+}
+
+/** Ends an attempt and notifies the balancer. The balancer or the client retries, or the request is over. */
+function endAttempt(
+  world: World,
+  s: ServiceIndex,
+  r: RequestIndex,
+  request: RequestState,
+  ending: Ending,
+  error: string,
+): void {
+  const { member: server, id } = request
+  const { now } = world
+  world.state.pools[s].members[server].inFlight--
+  request.member = -1
+  stopConnecting(world, request)
+  const { attempts } = world.state.pools[s]
+  const measured = attempts !== null && counts(world, request) ? attempts : null
+  if (measured !== null) attemptOver(measured, server, error === '', ending.latency)
+  if (isPinned(request)) return proceed(world, r, request, nextOf(world, request, error, null), error)
+  const balancer = error === '' ? null : balancersRetry(world, s, request, ending)
+  const next = nextOf(world, request, error, balancer)
+  const again = next.kind === 'balancer-repeats' || (balancer === null && next.kind === 'client-retries')
+  tellBalancer(world, s, { kind: 'ended', server, id, now, ending, again })
+  if (next.kind === 'balancer-repeats') {
+    if (measured !== null) measured.repeated++
+  } else if (balancer !== null) {
+    // After the balancer has abandoned a request, a retry by the client is a different request to it.
+    request.id = 0
+    request.tried.length = 0
+  }
+  proceed(world, r, request, next, error)
+}
+
+const nextOf = (world: World, request: RequestState, error: string, balancer: Retry | null): Next =>
+  afterAttempt({ answered: error === '', late: isLate(world, request), retries: request.retries, balancer })
+
+function proceed(world: World, r: RequestIndex, request: RequestState, next: Next, error: string): void {
+  if (next.kind === 'over') return finish(world, r, request, error)
+  if (next.kind === 'client-retries') request.retries--
+  else if (next.delay > 0) {
+    startTimer(world, routeOf(world, request.workload), r, request)
+    world.sim.schedule(world.now + next.delay, RETRY, r, 0, request.serial)
+    return
+  }
+  attempt(world, routeOf(world, request.workload), r, request)
+}
+
+function clientsRetry(world: World, r: RequestIndex, request: RequestState, error: string): void {
+  proceed(world, r, request, nextOf(world, request, error, null), error)
+}
+
+/** Abandons a request. With `notifyMember`, its member is notified and can stop working on it. */
+export function drop(world: World, r: RequestIndex, request: RequestState, notifyMember: boolean): void {
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  const { member: server, id, ask: asked } = request
+  stopTimer(world, request)
+  stopConnecting(world, request)
+  if (request.queued) delete world.state.pools[s].balancing.waiting[id]
+  if (asked === 0 && server >= 0) {
+    if (notifyMember) abandon(world, s, r, request)
+    world.state.pools[s].members[server].inFlight--
+    const ending = cancelled(world.now - request.sentAt)
+    if (!isPinned(request)) tellBalancer(world, s, { kind: 'ended', server, id, now: world.now, ending, again: false })
+  } else if (asked === 0) leave(world, s, request)
+  if (counts(world, request)) wasCancelled(world.state.workloads[request.workload].tally)
+  close(world, r, request)
+}
+
+/** The caller abandons an attempt. Its member continues to work, unless it is notified. */
+function abandon(world: World, s: ServiceIndex, r: RequestIndex, request: RequestState): void {
+  const { workload, member, serial } = request
+  if (world.plan.scenario.workloads[workload].cancel !== true) return
+  const caller = callerOf(request)
+  const node = nodeOf(world, s, member)
+  transmit(world, s, caller, node, CANCEL, r, placeOf(caller, workload, member), serial)
+}
+
+const isLate = (world: World, { deadline }: RequestState): boolean => deadline >= 0 && world.now >= deadline

@@ -1,0 +1,128 @@
+import type { Happening, Release } from '../../../algorithms/balancers/index.js'
+import { sentUnderChecks, waited } from '../../tallies/index.js'
+import { transmit, transmitOn } from '../network/sending.js'
+import { CONNECT, REQUEST } from '../world/events.js'
+import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { counts, finish } from './finishing.js'
+import { ask } from './log-clients.js'
+import { placeOf } from './place.js'
+import { choose, hostOf, type PolicyHost, servePolicy } from './policy-host.js'
+import { type Route, routeOf, targetOf } from './routes.js'
+import type { RequestState } from './state.js'
+import { taskOf } from './task.js'
+import { hasTimer, startTimer, stopTimer } from './timeouts.js'
+
+/** Attempts of requests: routing by the balancer, waiting and sending. */
+
+export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState): void {
+  request.serial = ++world.state.attempts
+  if (route.host === null) {
+    request.hops = 0
+    request.why = ''
+    startTimer(world, route, r, request)
+    return ask(world, r, request)
+  }
+  if (request.id === 0) request.id = request.serial
+  let server = request.call === null ? -1 : request.call.pinned
+  if (server < 0) {
+    const { plain, picks } = route.host
+    if (plain === null) return balance(world, route, route.host, r, request)
+    server = plain.rule.pick(plain.own, plain.backends, 0, picks)
+    if (server < 0) return refuse(world, route, r, request)
+    plain.backends[server].inFlight++
+  }
+  startTimer(world, route, r, request)
+  send(world, route, r, request, server)
+}
+
+/** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */
+function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
+  const { server, wait } = choose(world, host, request)
+  if (server < 0 && !wait) return refuse(world, route, r, request)
+  if (!hasTimer(request)) startTimer(world, route, r, request)
+  if (wait) {
+    request.queued = true
+    request.sentAt = world.now
+    route.pool.balancing.waiting[request.id] = r
+    return
+  }
+  tellPolicy(world, host, { kind: 'sent', server, id: request.id, now: world.now })
+  send(world, route, r, request, server)
+}
+
+function refuse(world: World, { s, pool }: Route, r: RequestIndex, request: RequestState): void {
+  stopTimer(world, request)
+  leave(world, s, request)
+  if (pool.attempts !== null && counts(world, request)) pool.attempts.refused++
+  finish(world, r, request, 'no-backend')
+}
+
+/** Handles a request that the balancer releases from waiting. It is sent, or routed again. */
+function sendReleased(world: World, host: PolicyHost, { id, server }: Release): void {
+  const { s } = host
+  const { waiting } = world.state.pools[s].balancing
+  const r = waiting[id]
+  const request = world.state.requests[r]
+  delete waiting[id]
+  request.queued = false
+  const { attempts } = world.state.pools[s]
+  if (attempts !== null && counts(world, request)) waited(attempts, world.now - request.sentAt)
+  const route = routeOf(world, request.workload)
+  if (server < 0) balance(world, route, host, r, request)
+  else send(world, route, r, request, server)
+}
+
+function send(world: World, route: Route, r: RequestIndex, request: RequestState, server: MemberIndex): void {
+  const { now } = world
+  const target = targetOf(world, route, server)
+  target.backend.inFlight++
+  request.member = server
+  request.last = server
+  if (route.host?.plain === null) request.tried.push(server)
+  const { attempts, health } = route.pool
+  if (attempts !== null && counts(world, request)) attempts.members[server].sent++
+  if (health !== undefined) sentUnderChecks(health.tally, health.members[server].watch, now)
+  request.sentAt = now
+  request.connected = false
+  const { serial, call } = request
+  const patience = route.service.balancer?.connectTimeout
+  if (patience !== undefined) request.connect = world.sim.schedule(now + patience, CONNECT, r, 0, serial)
+  const task = route.hasTasks ? taskOf(route.workload, route.service, request) : null
+  const at =
+    call === null
+      ? transmitOn(world, target.inbound, REQUEST, r, target.where, serial, task)
+      : transmit(world, route.s, call.node, target.node, REQUEST, r, placeOf(call.node, route.w, server), serial, task)
+  request.lost = at < 0
+}
+
+/** Notifies the balancing policy, and sends the requests that it releases, in its order. */
+export function tellPolicy(world: World, host: PolicyHost, happening: Happening): void {
+  const releases = host.policy.tell(host.config, host.state, happening)
+  for (let i = 0; i < releases.length; i++) sendReleased(world, host, releases[i])
+  if (host.active) servePolicy(world, host)
+}
+
+export function tellBalancer(world: World, s: ServiceIndex, happening: Happening): void {
+  tellPolicy(world, hostOf(world, s), happening)
+}
+
+/** Notifies the balancer that a waiting or rejected request will not return. */
+export function leave(world: World, s: ServiceIndex, request: RequestState): void {
+  tellBalancer(world, s, { kind: 'gone', id: request.id, now: world.now })
+  request.id = 0
+  request.tried.length = 0
+}
+
+export function stopConnecting(world: World, request: RequestState): void {
+  if (request.connect >= 0) world.sim.cancel(request.connect)
+  request.connect = -1
+}
+
+/** Records that a member has accepted the connection of an attempt. */
+export function noteConnected(world: World, r: RequestIndex, serial: number): void {
+  const request = world.state.requests[r]
+  if (request === undefined || request.serial !== serial) return
+  request.connected = true
+  stopConnecting(world, request)
+}

@@ -1,0 +1,171 @@
+import type { Plain } from '../../../algorithms/protocols/index.js'
+import type { Call } from '../../../scenario/index.js'
+import { defer, isPaused } from '../fleet/nodes.js'
+import { nodeOf } from '../fleet/placement.js'
+import { transmit } from '../network/sending.js'
+import { JOINED, RESPONSE } from '../world/events.js'
+import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { CALL_FAILED, CALL_LATE, EXPIRED, OK } from './answers.js'
+import { drop } from './attempt-end.js'
+import { noteLostAnswer } from './charging.js'
+import { callingsOf } from './joins.js'
+import { drawKey } from './keys.js'
+import { callerAt } from './place.js'
+import { beginCall } from './request-start.js'
+import { targetAt } from './routes.js'
+import type { CallFailure, Calling, CallOf, Job, Join } from './state.js'
+import { accept, answer, free, scheduleEnd } from './work.js'
+
+/**
+ * Starts the calls of a job to other services after its own work. The calls of a stage run at the same time, and stages
+ * run in order. A call ends when enough of its requests were answered, or when so many failed that this is impossible.
+ * The end of a call schedules an event for its job, so that no request begins or is cancelled while another one is
+ * ending.
+ */
+export function startCalls(world: World, s: ServiceIndex, member: MemberIndex, job: Job): void {
+  const callings = callingsOf(world)
+  const c = callings.free.pop() ?? callings.all.length
+  callings.all[c] = {
+    serial: ++callings.last,
+    service: s,
+    member,
+    job,
+    stage: -1,
+    joins: [],
+    woken: false,
+    failure: null,
+  }
+  const request = world.state.requests[job.request]
+  if (request.serial === job.serial) request.calling = c
+  nextStage(world, c, callings.all[c])
+}
+
+/** Begins the next stage that makes a call. After the last stage, the calls are complete. */
+function nextStage(world: World, c: number, calling: Calling): void {
+  const { calls } = world.plan.scenario.services[calling.service]
+  const stages = calls?.stages ?? []
+  const deadline = calling.job.task?.onward?.deadline ?? -1
+  while (++calling.stage < stages.length) {
+    if (deadline >= 0 && world.now >= deadline) return end(world, c, calling, EXPIRED)
+    const made = stages[calling.stage].filter(call => isMade(world, call))
+    if (made.length === 0) continue
+    calling.serial = ++callingsOf(world).last
+    calling.joins = made.map(joinOf)
+    for (const [join, call] of made.entries())
+      makeCall(world, calling, call, {
+        calling: c,
+        serial: calling.serial,
+        join,
+        node: nodeOf(world, calling.service, calling.member),
+        pinned: -1,
+      })
+    return
+  }
+  end(world, c, calling, OK)
+}
+
+const isMade = (world: World, { share, workload }: Call): boolean =>
+  share >= 1 || world.tools.draws.shares(workload).unit() < share
+
+const joinOf = ({ workload, needs, requests, optional }: Call): Join => {
+  return { workload, needed: needs, open: requests, optional, over: false, requests: [] }
+}
+
+function makeCall(world: World, { job, joins }: Calling, call: Call, of: CallOf): void {
+  const { key = 0, deadline = -1 } = job.task?.onward ?? {}
+  const { requests } = joins[of.join]
+  for (let i = 0; i < call.requests; i++) {
+    const own = call.ownKeys ? drawKey(world, call.workload) : key
+    requests.push(beginCall(world, call.workload, own, deadline, call.each ? { ...of, pinned: i } : of))
+  }
+}
+
+/** Handles calls that have ended. The stage ends when all its calls have, and their open requests are cancelled. */
+export function onJoined(world: World, c: number, serial: number): void {
+  const calling = callingsOf(world).all[c]
+  if (calling.serial !== serial) return
+  const node = nodeOf(world, calling.service, calling.member)
+  if (isPaused(world, node)) return defer(world, node, { kind: JOINED, target: c, a: 0, b: serial, payload: null })
+  calling.woken = false
+  const { failure } = calling
+  for (const join of calling.joins) if (join.over || failure !== null) cancelRequests(world, calling, join)
+  if (failure !== null) end(world, c, calling, failure.late ? CALL_LATE : CALL_FAILED)
+  else if (calling.joins.every(({ over }) => over)) nextStage(world, c, calling)
+}
+
+/** Cancels the open requests of a call. Members that support cancellation stop their work. Other members continue. */
+function cancelRequests(world: World, { serial }: Calling, { workload, requests }: Join): void {
+  if (world.plan.scenario.workloads[workload].cancel === true) {
+    for (const r of requests) {
+      const request = world.state.requests[r]
+      if (request.serial > 0 && request.call?.serial === serial) drop(world, r, request, true)
+    }
+  }
+  requests.length = 0
+}
+
+/** Completes the calls of a job. It continues with its remaining work, or is answered. */
+function end(world: World, c: number, calling: Calling, what: number): void {
+  const { service: s, job, failure } = calling
+  const { calls } = world.plan.scenario.services[s]
+  const target = targetAt(world, job.where)
+  const { backend } = target
+  close(world, c, calling)
+  const held = calls?.blocking === true ? backend.working.findIndex(one => holdsSlot(one, job.serial)) : -1
+  if (what === OK && calls?.after !== undefined) {
+    const called = { ...job, called: true } as const
+    if (held < 0) accept(world, target, { ...called, handle: -1, began: -1 })
+    else {
+      backend.working[held] = called
+      scheduleEnd(world, target, called)
+    }
+    return
+  }
+  if (held >= 0) free(world, target, held)
+  if (failure === null) answer(world, job.where, job.request, job.serial, what)
+  else answerFailed(world, s, calling, what, failure)
+}
+
+const holdsSlot = (job: Job, serial: number): boolean => job.serial === serial && job.handle < 0
+
+function close(world: World, c: number, calling: Calling): void {
+  calling.serial = 0
+  callingsOf(world).free.push(c)
+}
+
+function answerFailed(
+  world: World,
+  s: ServiceIndex,
+  { member, job }: Calling,
+  what: number,
+  failure: CallFailure,
+): void {
+  const node = nodeOf(world, s, member)
+  const caller = callerAt(job.where)
+  const at = transmit(world, s, node, caller, RESPONSE, job.request, what, job.serial, failure as unknown as Plain)
+  if (at < 0) noteLostAnswer(world, job.request, job.serial)
+}
+
+/** Cancels the calls of an abandoned job whose member was notified. */
+export function cancelCalls(world: World, s: ServiceIndex, member: MemberIndex, serial: number): void {
+  const { all } = callingsOf(world)
+  const c = all.findIndex(
+    one => one.serial > 0 && one.job.serial === serial && one.service === s && one.member === member,
+  )
+  if (c < 0) return
+  for (const join of all[c].joins) cancelRequests(world, all[c], join)
+  close(world, c, all[c])
+}
+
+/** Drops the calls of a crashed node. Members that work on them are not notified. */
+export function loseCalls(world: World, node: NodeIndex): void {
+  for (const [c, calling] of callingsOf(world).all.entries()) {
+    if (calling.serial > 0 && nodeOf(world, calling.service, calling.member) === node) close(world, c, calling)
+  }
+  // Waiting requests are dropped first, so that none of them is sent when another one ends.
+  const { requests } = world.state
+  for (const queued of [true, false])
+    for (const [r, request] of requests.entries())
+      if (request.serial > 0 && request.call?.node === node && request.queued === queued) drop(world, r, request, false)
+}

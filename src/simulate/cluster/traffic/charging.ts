@@ -1,0 +1,123 @@
+import { type Charge, type ChargeSets, chargeRequest, minimalSets } from '../../tallies/index.js'
+import { blockersOf } from '../fleet/nodes.js'
+import { nodeOf, nodesOf } from '../fleet/placement.js'
+import { linkFault } from '../network/cuts.js'
+import { affects } from '../network/link-faults.js'
+import { falseSuspicion } from '../services/charges.js'
+import type { NodeIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
+import type { Cause, Plan } from '../world/plan.js'
+import type { World } from '../world/world.js'
+import { pendingCallOf } from './call-blame.js'
+import { callerOf } from './place.js'
+import type { MemberState, RequestState } from './state.js'
+
+/** Causes of failed requests for which no fault is responsible. Their numbers follow those of all other causes. */
+const requestCauses: readonly Cause[] = [
+  { id: 'load', label: 'load' },
+  { id: 'message-loss', label: 'lost messages' },
+]
+
+/** Returns the cause number of overload. */
+const overload = (plan: Plan): number => plan.causes.length
+/** Returns the cause number of a message that was lost without a fault. */
+const messageLoss = (plan: Plan): number => plan.causes.length + 1
+
+/** Returns the cause of a failed request by its number. */
+export const causeOfRequest = (plan: Plan, cause: number): Cause =>
+  plan.causes[cause] ?? requestCauses[cause - plan.causes.length]
+
+/**
+ * Charges a failed request to the most direct cause. The order is: faults that affect the member it was last sent to;
+ * the causes of an outage of its service or of a dependency; faults of other members, whose work this member had to do;
+ * a lost message; and otherwise overload. If a call to another service made it fail or delayed it, the cause of that
+ * call counts.
+ */
+export function chargeFailure(world: World, request: RequestState, error: string): void {
+  const { tally } = world.state.workloads[request.workload]
+  if (tally.charges === null) return
+  chargeRequest(tally, setsOf(world, request, error))
+}
+
+/** A fault is taken to influence requests for this many client timeouts after its end. */
+const aftermath = 10
+
+export function setsOf(world: World, request: RequestState, error: string): ChargeSets {
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  const service = world.plan.scenario.services[s]
+  const state = world.state.services[s]
+  if (error === 'dependency') {
+    const down = service.dependsOn.find(d => d.kind === 'hard' && !world.state.services[d.service].up)
+    if (down !== undefined) return world.state.services[down.service].charges
+  }
+  if (request.failure !== null && error.startsWith('call-')) return request.failure.sets
+  const caller = callerOf(request)
+  const { members } = world.state.pools[s]
+  const ordered = unionOf(members.map(ordersAgainst))
+  if (error === 'no-backend' && ordered.length > 0) {
+    // One available member would be enough. So each member gives a set of causes that would have to be removed.
+    const perMember = nodesOf(world, s).map((n, m) => [
+      ...faultsAffecting(world, n, caller),
+      ...ordersAgainst(members[m]),
+    ])
+    return minimalSets(perMember.filter(causes => causes.length > 0).flatMap(sharedBy))
+  }
+  // For a service without a balancer, `member` is the last member that the client asked.
+  const last = service.balancer === null ? request.member : request.last
+  const nearest = last < 0 || error === 'no-backend' ? [] : faultsAffecting(world, nodeOf(world, s, last), caller)
+  if (nearest.length > 0) return sharedBy(nearest)
+  // The request was lost with a member that has since recovered.
+  if (last >= 0 && state.lastDisturbance >= 0 && state.disturbedAt >= request.sentAt)
+    return sharedBy([state.lastDisturbance])
+  const awaited = pendingCallOf(world, request)
+  if (awaited !== null) return setsOf(world, awaited, error)
+  if (!state.up && state.charges.length > 0) return state.charges
+  const elsewhere = [...faultsOfMembers(world, s, caller), ...ordered]
+  if (elsewhere.length > 0) return sharedBy(elsewhere)
+  // Queues that filled during a fault remain after it.
+  const { timeout } = world.plan.scenario.workloads[request.workload]
+  if (state.lastDisturbance >= 0 && world.now - state.disturbedAt <= aftermath * timeout)
+    return sharedBy([state.lastDisturbance])
+  if (error === 'no-backend') return sharedBy([falseSuspicion(world.plan)])
+  return sharedBy([request.lost && withoutAnswer.has(error) ? messageLoss(world.plan) : overload(world.plan)])
+}
+
+/** Returns the faults that affect any member. */
+function faultsOfMembers(world: World, s: ServiceIndex, caller: NodeIndex): number[] {
+  return unionOf(nodesOf(world, s).map(n => faultsAffecting(world, n, caller)))
+}
+
+/** Errors of requests that receive no answer. */
+const withoutAnswer: ReadonlySet<string> = new Set(['timeout', 'connect-timeout'])
+
+/** Records that the answer to an attempt was lost. */
+export function noteLostAnswer(world: World, r: RequestIndex, serial: number): void {
+  const request = world.state.requests[r]
+  if (request !== undefined && serial > 0 && (request.ask > 0 ? request.ask : request.serial) === serial)
+    request.lost = true
+}
+
+/** Returns the faults that keep a node from serving, slow it down, or disturb its link to the caller. */
+function faultsAffecting(world: World, n: NodeIndex, caller: NodeIndex): number[] {
+  const onLink = world.state.networkFaults.filter(f => {
+    const fault = linkFault(world, f)
+    return affects(fault, caller, n) || affects(fault, n, caller)
+  })
+  return unionOf([blockersOf(world, n), world.state.nodes[n].slows, onLink])
+}
+
+/** Returns the causes of all lists once each, ascending. Most lists are empty. */
+function unionOf(lists: readonly (readonly number[])[]): number[] {
+  const all: number[] = []
+  for (const list of lists) for (let i = 0; i < list.length; i++) all.push(list[i])
+  return all.length < 2 ? all : [...new Set(all)].sort((a, b) => a - b)
+}
+
+/** Returns a single set, whose causes share the charge equally. */
+function sharedBy(causes: readonly number[]): ChargeSets {
+  return [causes.map((cause): Charge => ({ cause, phase: 'repair' }))]
+}
+
+/** Returns the operators' orders that keep requests away from a member. */
+function ordersAgainst({ drainedBy = -1, weightlessBy = -1 }: MemberState): number[] {
+  return (drainedBy === weightlessBy ? [drainedBy] : [drainedBy, weightlessBy]).filter(cause => cause >= 0)
+}

@@ -1,0 +1,132 @@
+import type { Stream } from '../../../base/random/index.js'
+import type { MemberIndex, NodeIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** The random streams of requests, health checks and probes. */
+    readonly draws: Draws
+  }
+}
+
+/**
+ * The random streams of requests, cached by index. Building a name for every draw took a sixth of the time of a study
+ * with traffic.
+ */
+export class Draws {
+  readonly #world: World
+  readonly #arrivals: Stream[] = []
+  readonly #start: Stream[] = []
+  readonly #keys: Stream[] = []
+  readonly #demands: Stream[] = []
+  readonly #orders: Stream[] = []
+  readonly #phases: Stream[] = []
+  readonly #think: Stream[] = []
+  readonly #classes: Stream[] = []
+  readonly #picks: Stream[] = []
+  readonly #probes: Stream[] = []
+  readonly #shares: Stream[] = []
+  readonly #service: Stream[][] = []
+  readonly #after: Stream[][] = []
+  readonly #miss: Stream[][] = []
+  readonly #checks: Stream[][] = []
+  readonly #checkWork: Stream[][] = []
+
+  constructor(world: World) {
+    this.#world = world
+  }
+
+  /** Returns the stream of times between requests of workload `w`. */
+  arrivals(w: WorkloadIndex): Stream {
+    return (this.#arrivals[w] ??= this.#world.streams.of('workload', this.#id(w), 'arrivals'))
+  }
+
+  /** Returns the stream of the initial phases of clients and regular requests. */
+  start(w: WorkloadIndex): Stream {
+    return (this.#start[w] ??= this.#world.streams.of('workload', this.#id(w), 'start'))
+  }
+
+  /** Returns the stream of the keys of requests. */
+  keys(w: WorkloadIndex): Stream {
+    return (this.#keys[w] ??= this.#world.streams.of('workload', this.#id(w), 'keys'))
+  }
+
+  /** Returns the stream of the service times that requests bring with them. */
+  demands(w: WorkloadIndex): Stream {
+    return (this.#demands[w] ??= this.#world.streams.of('workload', this.#id(w), 'demands'))
+  }
+
+  /** Returns the stream of other service times at node `n`. */
+  service(w: WorkloadIndex, n: NodeIndex): Stream {
+    const ofNode = (this.#service[w] ??= [])
+    return (ofNode[n] ??= this.#world.streams.of('workload', this.#id(w), 'service', this.#world.endpointName(n)))
+  }
+
+  /** Returns the stream of the work at node `n` that follows the calls of a request. */
+  after(w: WorkloadIndex, n: NodeIndex): Stream {
+    const ofNode = (this.#after[w] ??= [])
+    return (ofNode[n] ??= this.#world.streams.of('workload', this.#id(w), 'after', this.#world.endpointName(n)))
+  }
+
+  /** Returns the stream of additional work at node `n` after a cache miss. */
+  miss(w: WorkloadIndex, n: NodeIndex): Stream {
+    const ofNode = (this.#miss[w] ??= [])
+    return (ofNode[n] ??= this.#world.streams.of('workload', this.#id(w), 'miss', this.#world.endpointName(n)))
+  }
+
+  /** Returns the stream that decides whether a call is made. */
+  shares(w: WorkloadIndex): Stream {
+    return (this.#shares[w] ??= this.#world.streams.of('workload', this.#id(w), 'shares'))
+  }
+
+  /** Returns the stream that decides whether requests read or write. */
+  orders(w: WorkloadIndex): Stream {
+    return (this.#orders[w] ??= this.#world.streams.of('workload', this.#id(w), 'orders'))
+  }
+
+  /** Returns the stream of the phases of an arrival rate. */
+  phases(w: WorkloadIndex): Stream {
+    return (this.#phases[w] ??= this.#world.streams.of('workload', this.#id(w), 'phases'))
+  }
+
+  /** Returns the stream of the clients' think times. */
+  think(w: WorkloadIndex): Stream {
+    return (this.#think[w] ??= this.#world.streams.of('workload', this.#id(w), 'think'))
+  }
+
+  /** Returns the stream of the classes of requests. */
+  classes(w: WorkloadIndex): Stream {
+    return (this.#classes[w] ??= this.#world.streams.of('workload', this.#id(w), 'classes'))
+  }
+
+  /** Returns the stream of the times between health checks of member `m` of service `s`. */
+  checks(s: ServiceIndex, m: MemberIndex): Stream {
+    const ofService = (this.#checks[s] ??= [])
+    return (ofService[m] ??= this.#world.streams.of('check', ...this.#member(s, m)))
+  }
+
+  /** Returns the stream of a member's work for health checks. */
+  checkWork(s: ServiceIndex, m: MemberIndex): Stream {
+    const ofService = (this.#checkWork[s] ??= [])
+    return (ofService[m] ??= this.#world.streams.of('check', ...this.#member(s, m), 'work'))
+  }
+
+  /** Returns the stream of the balancing policy of service `s`. */
+  picks(s: ServiceIndex): Stream {
+    return (this.#picks[s] ??= this.#world.streams.of('service', this.#world.plan.scenario.services[s].id, 'picks'))
+  }
+
+  /** Returns the stream that selects the members to probe. */
+  probes(s: ServiceIndex): Stream {
+    return (this.#probes[s] ??= this.#world.streams.of('service', this.#world.plan.scenario.services[s].id, 'probes'))
+  }
+
+  #member(s: ServiceIndex, m: MemberIndex): [service: string, node: string] {
+    const { id, members } = this.#world.plan.scenario.services[s]
+    return [id, this.#world.endpointName(members[m])]
+  }
+
+  #id(w: WorkloadIndex): string {
+    return this.#world.plan.scenario.workloads[w].id
+  }
+}

@@ -1,0 +1,37 @@
+import { answered, failed } from '../../tallies/index.js'
+import type { RequestIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { chargeFailure } from './charging.js'
+import { nextOfClient } from './closed-loop.js'
+import { noteCallOver } from './joins.js'
+import { freeSession } from './log-clients.js'
+import type { RequestState } from './state.js'
+
+/**
+ * Ends a request and counts its outcome. Requests from before measuring, and those without an outcome at its end, are
+ * not counted.
+ */
+export function finish(world: World, r: RequestIndex, request: RequestState, error: string): void {
+  if (counts(world, request)) {
+    const { tally } = world.state.workloads[request.workload]
+    if (error === '') answered(tally, world.now - request.started, request.class)
+    else {
+      failed(tally, error, request.class)
+      chargeFailure(world, request, error)
+    }
+  }
+  if (request.call !== null) noteCallOver(world, request, request.call, error)
+  close(world, r, request)
+  if (request.client >= 0) nextOfClient(world, request.workload, request.client)
+}
+
+export function close(world: World, r: RequestIndex, request: RequestState): void {
+  const workload = world.state.workloads[request.workload]
+  workload.open--
+  if (request.session !== null) freeSession(workload, request)
+  request.serial = 0
+  world.state.freeRequests.push(r)
+}
+
+/** Whether a request is counted in the measurements. */
+export const counts = (world: World, { started }: RequestState): boolean => started >= world.plan.from

@@ -1,0 +1,61 @@
+import type { Plain } from '../../../algorithms/protocols/index.js'
+import type { Service, Workload } from '../../../scenario/index.js'
+import { openBalancer, openHealth, openHealthWatch, openRequests } from '../../tallies/index.js'
+import { firstOfChecks } from './health-checks.js'
+import { newMeter } from './load-meter.js'
+import { policyOf } from './policy-of.js'
+import type { MemberState, PoolState, WorkloadState } from './state.js'
+
+export function firstPool(service: Service): PoolState {
+  const { balancer, members } = service
+  return {
+    balancer: balancer === null ? null : firstOfPolicy(service),
+    balancing: { waiting: {}, handle: -1, due: -1 },
+    attempts: balancer === null ? null : openBalancer(members.length),
+    members: members.map(firstMember),
+    ...firstHealth(service),
+    asks: 0,
+  }
+}
+
+function firstOfPolicy(service: Service): Plain {
+  const { policy, config } = policyOf(service)
+  return policy.init(config) as Plain
+}
+
+function firstHealth(service: Service): Pick<PoolState, 'health'> {
+  if (service.balancer?.check === undefined) return {}
+  const members = service.members.map(() => ({
+    machine: firstOfChecks(service) ?? {},
+    serial: 0,
+    began: -1,
+    connected: false,
+    handle: -1,
+    paused: false,
+    watch: openHealthWatch(),
+  }))
+  return { health: { tally: openHealth(), members } }
+}
+
+function firstMember(): MemberState {
+  return { eligible: true, inFlight: 0, working: [], waiting: [], meter: newMeter(), upSince: -1 }
+}
+
+export function firstWorkload({ classes, arrivals, caller }: Workload): WorkloadState {
+  const tally = openRequests(classes?.length ?? 0, true)
+  // Calls and closed loops have no next arrival that could wake a timeout.
+  const dormantAfter = caller === undefined && arrivals?.kind !== 'clients' ? 0 : Number.MAX_SAFE_INTEGER
+  return {
+    due: 0,
+    next: 0,
+    until: 0,
+    visitors: [],
+    lastVisitor: 0,
+    tally,
+    open: 0,
+    leader: -1,
+    sessions: [],
+    dormant: [],
+    dormantAfter,
+  }
+}

@@ -1,0 +1,58 @@
+import type { LoadReport } from '../../../algorithms/balancers/index.js'
+import type { BalancerTally } from '../../tallies/index.js'
+import type { MemberIndex, ServiceIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
+import type { World } from '../world/world.js'
+import type { Job, LoadMeter, MemberState } from './state.js'
+
+/** Load reports describe the last complete interval of this length, in microseconds. */
+const interval = 1_000_000
+
+export function newMeter(): LoadMeter {
+  return { busy: 0, since: 0, work: 0, done: 0, last: { length: 0, work: 0, done: 0 } }
+}
+
+export function noteStart({ now }: World, { meter }: MemberState): void {
+  if (now - meter.since >= interval) roll(meter, now)
+}
+
+export function noteEnd({ now, plan }: World, { meter }: MemberState, { began }: Job): void {
+  if (now - meter.since >= interval) roll(meter, now)
+  meter.work += now - began
+  meter.done++
+  if (now > plan.from) meter.busy += now - Math.max(began, plan.from)
+}
+
+/** Records the busy time of each member at the end of measuring, including requests that it is working on. */
+export function noteBusy(tally: BalancerTally, members: readonly MemberState[], { from, to }: Plan): void {
+  for (const [m, { meter, working }] of members.entries()) {
+    const open = working.reduce((sum, { began }) => sum + to - Math.max(began, from), 0)
+    tally.members[m].busy = meter.busy + open
+  }
+}
+
+function roll(meter: LoadMeter, now: number): void {
+  meter.last = { length: now - meter.since, work: meter.work, done: meter.done }
+  meter.since = now
+  meter.work = 0
+  meter.done = 0
+}
+
+/**
+ * Returns the load report of a member: its requests in flight, and for the last interval its rate and utilisation. The
+ * latency is an estimate for a request that arrives now, from the mean work and the requests before it.
+ */
+export function reportOf(world: World, s: ServiceIndex, member: MemberIndex): LoadReport {
+  const { concurrency } = world.plan.scenario.services[s]
+  const { meter, working, waiting } = world.state.pools[s].members[member]
+  const { length, work, done } = meter.last.done > 0 ? meter.last : { ...meter, length: world.now - meter.since }
+  const inFlight = working.length + waiting.length
+  const mean = done > 0 ? work / done : 0
+  return {
+    inFlight,
+    latency: mean * (1 + inFlight / concurrency),
+    utilization: length > 0 ? work / (length * concurrency) : 0,
+    rate: length > 0 ? (done * 1e6) / length : 0,
+    errors: 0,
+  }
+}

@@ -1,0 +1,202 @@
+import type { Plain } from '../../../algorithms/protocols/index.js'
+import type { Service } from '../../../scenario/index.js'
+import type { EventView } from '../../kernel/index.js'
+import { hangsOf } from '../faults/effects.js'
+import { defer, isPaused } from '../fleet/nodes.js'
+import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
+import { isCut } from '../network/cuts.js'
+import { transmitOn } from '../network/sending.js'
+import { CANCEL, REQUEST, RESPONSE, SERVED } from '../world/events.js'
+import type { NodeIndex, RequestIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { CLOSED, DEPENDENCY, FULL, OK, REFUSED } from './answers.js'
+import { noteConnected, stopConnecting } from './attempts.js'
+import { cancelCalls, loseCalls, startCalls } from './calls.js'
+import { noteLostAnswer } from './charging.js'
+import { isClosed } from './closed-ports.js'
+import { noteHealth } from './health-checks.js'
+import { noteEnd } from './load-meter.js'
+import { arrivedAt, handOver } from './log-clients.js'
+import type { Order } from './log-orders.js'
+import { emptyCache } from './member-cache.js'
+import { callerAt, memberAt, workloadAt } from './place.js'
+import { type Target, targetAt } from './routes.js'
+import type { Job, Task } from './state.js'
+import { accept, answer, append, free } from './work.js'
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** Objects of finished jobs, which are used again. Their contents have no meaning. */
+    readonly spareJobs: Job[]
+  }
+}
+
+/** Handles an attempt that arrives at its member. */
+export function onRequest(world: World, event: EventView): void {
+  const { target: r, a: where, b: serial } = event
+  const what = event.payload as Order | Task | null
+  const target = targetAt(world, where)
+  const order = what !== null && what.kind !== 'task' ? what : null
+  if ((order !== null || !isUndisturbed(world, target)) && !reaches(world, target, event, order)) return
+  const { backend } = target
+  const { service } = target.route
+  if (backend.waiting.length >= service.queue && backend.working.length >= service.concurrency)
+    return reject(world, target, event, order)
+  const job = world.tools.spareJobs.pop() ?? emptyJob()
+  job.request = r
+  job.serial = serial
+  job.where = where
+  job.order = order
+  job.task = what?.kind === 'task' ? what : null
+  job.demand = job.handle = job.began = -1
+  const request = world.state.requests[r]
+  // The entry of an abandoned attempt may belong to another request by now.
+  if (order === null && request.serial === serial) {
+    request.connected = true
+    if (request.connect >= 0) stopConnecting(world, request)
+    job.demand = request.demand
+    request.demand = -1
+  }
+  accept(world, target, job)
+}
+
+const emptyJob = (): Job => ({
+  request: 0,
+  serial: 0,
+  where: 0,
+  order: null,
+  task: null,
+  demand: -1,
+  handle: -1,
+  began: -1,
+})
+
+/** Whether no fault can keep an attempt from a member. */
+const isUndisturbed = (world: World, { machine }: Target): boolean =>
+  machine.running &&
+  machine.closingBy < 0 &&
+  machine.haltedBy < 0 &&
+  machine.pauses.length === 0 &&
+  world.state.networkFaults.length === 0
+
+/** Returns whether an attempt reaches the process of its member now. Otherwise it is lost, refused or deferred. */
+function reaches(
+  world: World,
+  { route: { s }, node, machine }: Target,
+  event: EventView,
+  order: Order | null,
+): boolean {
+  const { target: r, a: where, b: serial } = event
+  const caller = callerAt(where)
+  const there = machine.running && !isCut(world, caller, node)
+  const waits = there && isPaused(world, node)
+  if (order !== null && !waits) arrivedAt(world, s, caller, node, order, serial)
+  if (isClosed(world, s, node) && !isCut(world, caller, node)) {
+    answer(world, where, r, serial, CLOSED)
+    return false
+  }
+  if (!waits) return there
+  if (order === null && hangsOf(world, node).length > 0) noteConnected(world, r, serial)
+  defer(world, node, { kind: REQUEST, target: r, a: where, b: serial, payload: event.payload as Plain })
+  return false
+}
+
+/** Answers an attempt that finds the queue full. */
+function reject(
+  world: World,
+  { route }: Target,
+  { target: r, a: where, b: serial }: EventView,
+  order: Order | null,
+): void {
+  const refuses = route.service.whenFull === 'refuse'
+  if (!refuses && order === null) noteConnected(world, r, serial)
+  answer(world, where, r, serial, refuses ? REFUSED : FULL)
+}
+
+/** Handles the end of a member's work on a request. */
+export function onServed(world: World, { target: r, a: where, b: serial }: EventView): void {
+  const target = targetAt(world, where)
+  if (target.machine.pauses.length > 0)
+    return defer(world, target.node, { kind: SERVED, target: r, a: where, b: serial, payload: null })
+  const { backend } = target
+  const { s, service } = target.route
+  const done = indexOfWork(backend.working, serial)
+  if (done < 0) return
+  const job = backend.working[done]
+  const isAble = service.dependsOn.length === 0 || hasDependencies(world, service)
+  if (isAble && service.calls !== undefined && job.called === undefined && job.held !== true) {
+    if (service.calls.blocking) backend.working[done] = { ...job, handle: -1 }
+    else free(world, target, done)
+    return startCalls(world, s, target.member, job)
+  }
+  free(world, target, done)
+  if (job.order !== null && isAble) handOver(world, s, job, job.order)
+  else if (!isAble || where !== target.where || target.route.host?.reports === true)
+    answer(world, where, r, serial, isAble ? OK : DEPENDENCY)
+  else if (transmitOn(world, target.outbound, RESPONSE, r, OK, serial, null) < 0) noteLostAnswer(world, r, serial)
+  // Optional fields cannot be reset, so jobs that have them are not used again.
+  if (job.called === undefined && job.held === undefined) append(world.tools.spareJobs, job)
+}
+
+/** Returns the index of the job with this number whose end is scheduled, or -1. */
+function indexOfWork(jobs: readonly Job[], serial: number): number {
+  for (let i = 0; i < jobs.length; i++) if (jobs[i].serial === serial && jobs[i].handle >= 0) return i
+  return -1
+}
+
+function hasDependencies(world: World, { dependsOn }: Service): boolean {
+  for (let i = 0; i < dependsOn.length; i++)
+    if (dependsOn[i].kind === 'hard' && !world.state.services[dependsOn[i].service].up) return false
+  return true
+}
+
+/** Handles the notification that an attempt was abandoned. */
+export function onCancel(world: World, r: RequestIndex, where: number, serial: number): void {
+  const { service: s } = world.plan.scenario.workloads[workloadAt(where)]
+  const member = memberAt(where)
+  const node = nodeOf(world, s, member)
+  if (!world.state.nodes[node].running || isCut(world, callerAt(where), node)) return
+  if (isPaused(world, node)) return defer(world, node, { kind: CANCEL, target: r, a: where, b: serial, payload: null })
+  const backend = world.state.pools[s].members[member]
+  const waits = backend.waiting.findIndex(job => job.serial === serial)
+  if (waits >= 0) backend.waiting.splice(waits, 1)
+  if (world.state.callings !== undefined) cancelCalls(world, s, member, serial)
+  const works = backend.working.findIndex(job => job.serial === serial)
+  if (works < 0) return
+  world.sim.cancel(backend.working[works].handle)
+  free(world, targetAt(world, where), works)
+}
+
+/** Drops all requests at a crashed node. Clients are not notified. */
+export function loseRequests(world: World, node: NodeIndex): void {
+  for (const s of servicesOn(world, node)) {
+    const member = memberOn(world, s, node)
+    const backend = world.state.pools[s].members[member]
+    if (backend === undefined) continue
+    for (const job of backend.working) {
+      world.sim.cancel(job.handle)
+      noteEnd(world, backend, job)
+    }
+    // Setting a length is a slow call in V8, and most crashes find no request.
+    if (backend.working.length > 0) backend.working.length = 0
+    if (backend.waiting.length > 0) backend.waiting.length = 0
+    if (backend.cache !== undefined) backend.cache = emptyCache()
+  }
+  if (world.state.callings !== undefined) loseCalls(world, node)
+}
+
+/** Begins the warm-up of all members on a node that started. */
+export function beginWarmUp(world: World, node: NodeIndex): void {
+  if (world.now === 0) return
+  for (const s of servicesOn(world, node)) {
+    if (world.plan.scenario.services[s].warmUp === undefined) continue
+    world.state.pools[s].members[memberOn(world, s, node)].upSince = world.now
+  }
+}
+
+/** Updates the tallies of health checks when a node began or ceased to serve. */
+export function noteServing(world: World, node: NodeIndex): void {
+  for (const s of servicesOn(world, node)) {
+    if (world.state.pools[s].health !== undefined) noteHealth(world, s, memberOn(world, s, node))
+  }
+}

@@ -1,0 +1,107 @@
+import type { LoadReport } from '../../../algorithms/balancers/index.js'
+import type { Plain } from '../../../algorithms/protocols/index.js'
+import { closeHealth } from '../../tallies/index.js'
+import * as events from '../world/events.js'
+import type { Part } from '../world/part.js'
+import type { World } from '../world/world.js'
+import { onArrival, startWorkloads } from './arrivals.js'
+import { onConnect, onResponse, onRetry, onTimeout } from './attempt-end.js'
+import { onBalancerClock, setEligible } from './balancer-events.js'
+import { onJoined } from './calls.js'
+import { resetRequests } from './closed-ports.js'
+import { checkRequests } from './consistency.js'
+import { Draws } from './draws.js'
+import { recordExposure } from './exposure.js'
+import { firstPool, firstWorkload } from './first-state.js'
+import {
+  checkStarted,
+  noteHealth,
+  onCheckAnswer,
+  onCheckDue,
+  onChecked,
+  onCheckPatience,
+  onCheckWorked,
+  startChecks,
+} from './health-checks.js'
+import { noteBusy } from './load-meter.js'
+import { answerClient, onAsk } from './log-clients.js'
+import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed } from './members.js'
+import { channelsOf, trafficOf } from './plan.js'
+import { startBalancers } from './policy-host.js'
+import { onProbeAnswer, onProbed } from './probes.js'
+
+/** Requests: clients, balancers, the work of members, and calls between services. */
+export const traffic: Part = {
+  name: 'traffic',
+  plan: trafficOf,
+  channels: channelsOf,
+  state: ({ scenario: { services, workloads } }) => ({
+    pools: services.map(firstPool),
+    workloads: workloads.map(firstWorkload),
+    requests: [],
+    freeRequests: [],
+    attempts: 0,
+    ...(services.some(({ calls }) => calls !== undefined) && { callings: { all: [], free: [], last: 0 } }),
+  }),
+  tools: world => ({
+    draws: new Draws(world),
+    exposure: recordExposure(world),
+    routes: Array.from(world.plan.scenario.workloads, () => null),
+    policyHosts: Array.from(world.plan.scenario.services, () => null),
+    spareJobs: [],
+  }),
+  events: {
+    [events.ARRIVAL]: onArrival,
+    [events.REQUEST]: onRequest,
+    [events.SERVED]: onServed,
+    [events.RESPONSE]: onResponse,
+    [events.TIMEOUT]: (world, { target, a, b }) => onTimeout(world, target, a, b),
+    [events.CONNECT]: (world, { target, b }) => onConnect(world, target, b),
+    [events.RETRY]: (world, { target, b }) => onRetry(world, target, b),
+    [events.CANCEL]: (world, { target, a, b }) => onCancel(world, target, a, b),
+    [events.JOINED]: (world, { target, b }) => onJoined(world, target, b),
+    [events.ASK]: (world, { target, b }) => onAsk(world, target, b),
+    [events.BALANCER_CLOCK]: (world, { target }) => onBalancerClock(world, target),
+    [events.PROBED]: (world, { target, a }) => onProbed(world, target, a),
+    [events.PROBE_ANSWER]: (world, { target, a, payload }) => onProbeAnswer(world, target, a, payload as LoadReport),
+    [events.CHECK_DUE]: (world, { target, a }) => onCheckDue(world, target, a),
+    [events.CHECKED]: (world, { target, a, b }) => onChecked(world, target, a, b),
+    [events.CHECK_WORKED]: (world, { target, a, b, payload }) => onCheckWorked(world, target, a, b, payload as Plain),
+    [events.CHECK_ANSWER]: (world, { target, a, b }) => onCheckAnswer(world, target, a, b),
+    [events.CHECK_PATIENCE]: (world, { target, a, b }) => onCheckPatience(world, target, a, b),
+  },
+  hooks: {
+    start(world) {
+      startBalancers(world)
+      startChecks(world)
+      if (world.tools.exposure === null) startWorkloads(world)
+    },
+    measure(world) {
+      for (const [s, { health }] of world.state.pools.entries())
+        for (const m of health?.members.keys() ?? []) noteHealth(world, s, m)
+    },
+    close: closeTallies,
+    nodeHalting: resetRequests,
+    nodeStopped: loseRequests,
+    nodeStarted(world, n) {
+      beginWarmUp(world, n)
+      checkStarted(world, n)
+    },
+    servingChanged: noteServing,
+    memberSuspected: (world, service, member, suspected) => setEligible(world, service, member, !suspected),
+    replied: answerClient,
+    findBoundaries(world, { kind, index }, at) {
+      if (kind === 'watch') return
+      for (const [w, { service, orders }] of world.plan.scenario.workloads.entries())
+        if (service === index && orders !== undefined) at.push(Math.round(world.state.workloads[w].due))
+    },
+  },
+  check: checkRequests,
+}
+
+function closeTallies({ state, plan }: World): void {
+  for (const { health, attempts, members } of state.pools) {
+    if (health !== undefined) for (const { watch } of health.members) closeHealth(health.tally, watch, plan.to)
+    if (attempts !== null) noteBusy(attempts, members, plan)
+  }
+}

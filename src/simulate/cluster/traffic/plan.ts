@@ -1,0 +1,40 @@
+import type { Scenario, Service } from '../../../scenario/index.js'
+import type { Channel, Plan } from '../world/plan.js'
+import { sendsProbes } from './policy-of.js'
+
+declare module '../world/plan.js' {
+  interface Plan extends Traffic {}
+}
+
+interface Traffic {
+  /** For each service, the channel of its balancer's health checks, or -1. */
+  readonly checkChannels: readonly number[]
+  /** For each service, the channel of its balancer's load probes, or -1. */
+  readonly probeChannels: readonly number[]
+  /** The services whose configurations are recorded because traffic is sampled. Empty when requests are simulated. */
+  readonly exposed: readonly number[]
+}
+
+const makesChecks = ({ balancer }: Service): boolean => balancer?.check !== undefined
+
+/** Lists the channels of health checks and load probes, which use their own connections. */
+export const channelsOf = ({ scenario: { services } }: Plan): readonly Channel[] => [
+  ...services.filter(makesChecks).map(({ id }) => ['check', id] as const),
+  ...services.filter(sendsProbes).map(({ id }) => ['probe', id] as const),
+]
+
+export function trafficOf({ scenario, channels }: Plan): Traffic {
+  const { services, workloads, traffic } = scenario
+  let next = channels.length
+  return {
+    checkChannels: services.map(service => (makesChecks(service) ? next++ : -1)),
+    probeChannels: services.map(service => (sendsProbes(service) ? next++ : -1)),
+    exposed: traffic === undefined ? [] : [...new Set(workloads.map(w => w.service))].sort((a, b) => a - b),
+  }
+}
+
+/** Removes the balancers from a scenario whose requests are not simulated. */
+export const withoutBalancers = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  services: scenario.services.map(service => ({ ...service, balancer: null })),
+})

@@ -1,0 +1,177 @@
+import {
+  type Backend,
+  type Balancer,
+  type BalancerState,
+  balancerFor,
+  type Choice,
+  type Ending,
+  type Request,
+  type Retry,
+} from '../../../algorithms/balancers/index.js'
+import type { Stream } from '../../../base/random/index.js'
+import { nodeOf } from '../fleet/placement.js'
+import { transmit } from '../network/sending.js'
+import { tellClient } from '../processes/trace-records.js'
+import { BALANCER_CLOCK, PROBED } from '../world/events.js'
+import type { ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { type Hosted, policyOf } from './policy-of.js'
+import type { RequestState } from './state.js'
+
+/**
+ * The host of a balancing policy: asks it for servers, notifies it of events, and calls it at the times that it asks
+ * for.
+ */
+
+declare module '../world/state.js' {
+  interface Tools {
+    /** The host of each service's policy, or null before its first use. */
+    readonly policyHosts: (PolicyHost | null)[]
+  }
+}
+
+/** A policy with its state and its stream in one world. */
+export interface PolicyHost extends Hosted {
+  readonly s: ServiceIndex
+  readonly state: object
+  readonly picks: Stream
+  /** Whether the policy may ask for calls or probes. */
+  readonly active: boolean
+  /** Null unless the policy is a plain rule that ignores keys. */
+  readonly plain: PlainRule | null
+}
+
+/**
+ * A plain rule with the state of its policy. It needs no description of a request, and only counts attempts. So the
+ * path of a good request uses it directly.
+ */
+interface PlainRule {
+  readonly own: BalancerState
+  readonly backends: readonly (Backend & { inFlight: number })[]
+  readonly rule: Balancer<BalancerState>
+}
+
+export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tools.policyHosts[s] ??= newHost(world, s))
+
+function newHost(world: World, s: ServiceIndex): PolicyHost {
+  const { policy, config, reports } = policyOf(world.plan.scenario.services[s])
+  const state = world.state.pools[s].balancer as object
+  const active = policy.due !== undefined || policy.probes !== undefined
+  return {
+    policy,
+    config,
+    reports,
+    s,
+    state,
+    picks: world.tools.draws.picks(s),
+    active,
+    plain: plainRuleOf(policy.name, state),
+  }
+}
+
+function plainRuleOf(name: string, state: object): PlainRule | null {
+  if (name !== 'round-robin' && name !== 'least-connections' && name !== 'random') return null
+  const { own, backends } = state as Omit<PlainRule, 'rule'>
+  return { rule: balancerFor({ policy: name }), own, backends }
+}
+
+/**
+ * Starts the balancing policies in the middle of an interval. The elapsed share is drawn for each, because balancers
+ * have been running for some time.
+ */
+export function startBalancers(world: World): void {
+  for (const [s, service] of world.plan.scenario.services.entries()) {
+    if (service.balancer === null) continue
+    const { policy, config } = policyOf(service)
+    if (policy.begun === undefined) continue
+    const share = world.streams.of('service', service.id, 'begun').unit()
+    policy.begun(config, world.state.pools[s].balancer as object, share)
+  }
+}
+
+/** Asks the policy for a server. Its answer depends only on what it was notified of. */
+export function choose(world: World, host: PolicyHost, request: RequestState): Choice {
+  const choice = host.policy.pick(host.config, host.state, askOf(world, request), host.picks)
+  if (host.active) servePolicy(world, host)
+  return choice
+}
+
+/** Asks the policy whether it retries a failed attempt. Returns null when it leaves retries to the clients. */
+export function balancersRetry(world: World, s: ServiceIndex, request: RequestState, ending: Ending): Retry | null {
+  const { policy, config, state } = hostOf(world, s)
+  return policy.retry === undefined ? null : policy.retry(config, state, askOf(world, request), ending)
+}
+
+/** Schedules the next call that the policy asks for, and sends its probes. */
+export function servePolicy(world: World, host: PolicyHost): void {
+  scheduleClock(world, host)
+  sendProbes(world, host)
+}
+
+/** Schedules one standing event for the time that the policy asks for. An early event is harmless. */
+function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
+  if (policy.due === undefined) return
+  const { balancing } = world.state.pools[s]
+  const due = policy.due(state)
+  if (due === Number.POSITIVE_INFINITY) return
+  const at = Math.max(Math.ceil(due), world.now + 1)
+  if (balancing.handle >= 0) {
+    if (balancing.due <= at) return
+    world.sim.cancel(balancing.handle)
+  }
+  balancing.due = at
+  balancing.handle = world.scheduleWithin(at, BALANCER_CLOCK, s)
+}
+
+/**
+ * A request as policies see it. The client's address and the path follow from the key. They are computed on demand,
+ * because most policies do not use them.
+ */
+class Ask implements Request {
+  readonly now: number
+  private readonly request: RequestState
+
+  constructor(now: number, request: RequestState) {
+    this.now = now
+    this.request = request
+  }
+
+  get id(): number {
+    return this.request.id
+  }
+
+  get tried(): readonly number[] {
+    return this.request.tried
+  }
+
+  get key(): string {
+    return String(this.request.key)
+  }
+
+  get source(): readonly number[] {
+    return addressOf(this.request.key)
+  }
+
+  get uri(): string {
+    return `/${this.key}`
+  }
+}
+
+const askOf = (world: World, request: RequestState): Request => new Ask(world.now, request)
+
+/** Returns an address in 10.0.0.0/8. A key above 24 bits sets the first byte too. */
+function addressOf(key: number | string): readonly number[] {
+  const number = typeof key === 'number' ? key : 0
+  const high = Math.floor(number / 16777216) % 256
+  return [high === 0 ? 10 : high, Math.floor(number / 65536) % 256, Math.floor(number / 256) % 256, number % 256]
+}
+
+/** Sends the load probes that the policy asks for. */
+function sendProbes(world: World, { policy, config, state, s }: PolicyHost): void {
+  if (policy.probes === undefined) return
+  for (const m of policy.probes(config, state, world.tools.draws.probes(s))) {
+    const node = nodeOf(world, s, m)
+    const arrives = transmit(world, world.plan.probeChannels[s], -1, node, PROBED, s, m, 0)
+    if (world.trace.detail) tellClient(world, s, 'send', -1, node, 'probe', arrives)
+  }
+}

@@ -1,0 +1,50 @@
+import { type BalancerConfig, type Policy, policyNamed } from '../../../algorithms/balancers/index.js'
+import type { BalancerUse, PolicyUse, Service } from '../../../scenario/index.js'
+
+/** A balancing policy with its configuration. The world does not inspect the configuration. */
+export interface Hosted {
+  readonly policy: Policy<object, object>
+  readonly config: object
+  /** Whether the policy uses load reports, which servers send with their answers. */
+  readonly reports: boolean
+}
+
+const known = new WeakMap<BalancerUse, Hosted>()
+
+/**
+ * Returns the balancing policy of a service.
+ *
+ * @throws Error when the service has no balancer
+ */
+export function policyOf({ id, balancer, members }: Service): Hosted {
+  if (balancer === null) throw new Error(`service ${id} has no balancer`)
+  let hosted = known.get(balancer)
+  if (hosted === undefined) {
+    hosted = hostedOf(balancer, members.length)
+    known.set(balancer, hosted)
+  }
+  return hosted
+}
+
+/** Whether the balancer of a service sends load probes. */
+export const sendsProbes = (service: Service): boolean =>
+  service.balancer !== null && policyOf(service).policy.probes !== undefined
+
+function hostedOf({ config: use }: BalancerUse, members: number): Hosted {
+  const { name, config } = 'policy' in use ? plainUse(use, members) : use
+  const described = policyNamed(name)
+  if (described === null) throw new Error(`there is no policy ${name}`)
+  return { policy: described.policy, config, reports: name === 'reported-load' || isWeightedByReports(config) }
+}
+
+/** Converts a simple rule to a policy whose servers have weights and no other settings. */
+function plainUse({ policy, weights }: BalancerConfig, members: number): PolicyUse {
+  const servers = Array.from({ length: members }, (_, m) => ({ name: String(m), weight: weights?.[m] ?? 1 }))
+  return { name: policy, config: { servers } }
+}
+
+/** Whether the policy is gRPC's `weighted_round_robin`, which uses load reports. */
+function isWeightedByReports(config: PolicyUse['config']): boolean {
+  const { policy } = config as { readonly policy?: unknown }
+  return typeof policy === 'object' && policy !== null && 'by' in policy && policy.by === 'weighted_round_robin'
+}

@@ -1,0 +1,116 @@
+import { sample } from '../../../base/random/index.js'
+import { KernelLimitError } from '../../kernel/index.js'
+import type { RequestIndex, WorkloadIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { attempt } from './attempts.js'
+import { drawOrder } from './log-clients.js'
+import { type Route, routeOf } from './routes.js'
+import type { CallOf, RequestState } from './state.js'
+
+/** Maximum number of open requests. A system that exceeds it is hopelessly overloaded. */
+const maxRequests = 1_000_000
+
+/** Draws the service time of a new request and makes its first attempt. */
+export function begin(world: World, route: Route, r: RequestIndex, request: RequestState): void {
+  const { serviceTime, classes } = route.workload
+  const law = classes?.[request.class]?.serviceTime ?? serviceTime
+  // `sample` also draws latencies, and its choice of the law would be mispredicted.
+  request.demand = law.kind === 'exponential' ? law.mean * route.demands.exponential() : sample(law, route.demands)
+  if (route.host === null) drawOrder(world, request)
+  attempt(world, route, r, request)
+}
+
+/**
+ * Creates a request from one service to another and returns its index. The request is abandoned at `deadline`, unless
+ * that is -1.
+ */
+export function beginCall(
+  world: World,
+  w: WorkloadIndex,
+  key: number | string,
+  deadline: number,
+  call: CallOf,
+): number {
+  const route = routeOf(world, w)
+  const r = newRequest(world, route)
+  const request = world.state.requests[r]
+  if (deadline >= 0 && (request.deadline < 0 || deadline < request.deadline)) request.deadline = deadline
+  request.key = key
+  request.call = call
+  begin(world, route, r, request)
+  return r
+}
+
+/**
+ * Opens a request and returns its index. The caller sets its key and calls `begin`. The object of an earlier request is
+ * used again, because V8 allocates each time and handle of a new object separately.
+ */
+export function newRequest(world: World, route: Route): RequestIndex {
+  const { now, state } = world
+  const { deadline, retries } = route.workload
+  const r = state.freeRequests.pop() ?? addEntry(world, route)
+  const request = state.requests[r]
+  route.clients.open++
+  request.workload = route.w
+  request.started = request.sentAt = now
+  request.deadline = deadline === undefined ? -1 : now + deadline
+  request.retries = retries
+  request.class = request.work = request.client = request.calling = -1
+  request.member = request.last = request.timeout = request.connect = -1
+  request.id = request.ask = request.hops = 0
+  request.queued = request.connected = request.lost = request.reads = request.doubtful = false
+  request.session = request.call = request.failure = null
+  request.why = ''
+  // Setting the length would free the storage of the array.
+  while (request.tried.length > 0) request.tried.pop()
+  return r
+}
+
+/**
+ * The first value of times and handles. V8 stores a fraction as a double. A field that began as an integer would change
+ * its layout at the first large value, and all handlers would be compiled again.
+ */
+const unset = -0.5
+
+function addEntry(world: World, { workload }: Route): RequestIndex {
+  const { requests } = world.state
+  if (requests.length >= maxRequests) {
+    const message = `more than ${maxRequests} requests of ${workload.id} are open at the same time`
+    throw new KernelLimitError('max-pending', message, { maxPending: maxRequests, time: world.now })
+  }
+  requests.push({
+    workload: 0,
+    started: unset,
+    key: 0,
+    class: -1,
+    work: -1,
+    client: -1,
+    demand: unset,
+    deadline: unset,
+    retries: 0,
+    serial: 0,
+    id: 0,
+    tried: [],
+    queued: false,
+    connected: false,
+    sentAt: unset,
+    member: -1,
+    last: -1,
+    lost: false,
+    timeout: unset,
+    dormant: -1,
+    expires: unset,
+    sequence: unset,
+    connect: unset,
+    reads: false,
+    session: null,
+    ask: 0,
+    doubtful: false,
+    hops: 0,
+    why: '',
+    call: null,
+    calling: -1,
+    failure: null,
+  })
+  return requests.length - 1
+}

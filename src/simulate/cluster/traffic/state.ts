@@ -1,0 +1,254 @@
+import type { Plain, Session } from '../../../algorithms/protocols/index.js'
+import type { BalancerTally, ChargeSets, RequestTally } from '../../tallies/index.js'
+import type { HealthState } from './check-state.js'
+import type { Order } from './log-orders.js'
+import type { MemberCache } from './member-cache.js'
+
+declare module '../world/state.js' {
+  interface WorldState {
+    /** For each service, the state of its balancer and the requests at its members. */
+    readonly pools: PoolState[]
+    readonly workloads: WorkloadState[]
+    readonly requests: RequestState[]
+    readonly freeRequests: number[]
+    /** Number of attempts so far, from which each attempt gets its own number. */
+    attempts: number
+    /** Calls between services; absent when there are none. */
+    readonly callings?: Callings
+  }
+}
+
+/** The state of a service's balancer and members. */
+export interface PoolState {
+  /** State of the balancing policy. */
+  balancer: Plain
+  readonly balancing: Balancing
+  /** Measured attempts by member, or null without a balancer. */
+  readonly attempts: BalancerTally | null
+  readonly members: MemberState[]
+  /** State of health checks, if the balancer has any. */
+  readonly health?: HealthState
+  /** Number of messages in flight from clients to a service with a log. */
+  asks: number
+}
+
+/** State that the host of a policy keeps. */
+export interface Balancing {
+  /** Requests that wait at the balancer, by the number that the policy uses for them. */
+  readonly waiting: { [id: number]: number }
+  /** Standing event of the next call that the policy asked for, and its time. */
+  handle: number
+  due: number
+}
+
+/** The state of one member. */
+export interface MemberState {
+  /** Whether health checks mark the member as up. */
+  eligible: boolean
+  /** Number of requests that the balancer has sent and that have not ended. */
+  inFlight: number
+  readonly working: Job[]
+  readonly waiting: Job[]
+  readonly meter: LoadMeter
+  /** Start of the warm-up, or -1. */
+  upSince: number
+  /** The cache, if the service has one. */
+  cache?: MemberCache
+  /**
+   * The operators' orders that drained the member or set its weight to 0, or -1. Absent before the first such order.
+   */
+  drainedBy?: number
+  weightlessBy?: number
+}
+
+export interface Job {
+  request: number
+  serial: number
+  /** Caller, workload and member, encoded by `placeOf`. */
+  where: number
+  /** The message for the member's process, or null when there is none. */
+  order: Order | null
+  task: Task | null
+  /** The service time that the request drew, or -1. */
+  demand: number
+  /**
+   * The event that ends the work, and when it began; -1 while the job waits. A job that keeps its slot during its calls
+   * has no event.
+   */
+  handle: number
+  began: number
+  /** Whether the key was in the cache. Absent without a cache. */
+  held?: boolean
+  /** Set after the calls of the job, when only the work after them remains. */
+  readonly called?: true
+}
+
+/** Jobs that are calling other services. The list contains unused entries. */
+export interface Callings {
+  readonly all: Calling[]
+  /** Indices of unused entries. */
+  readonly free: number[]
+  /** Last number given to a stage. */
+  last: number
+}
+
+/** A job that has done its work and waits for its calls to other services. */
+export interface Calling {
+  /** Unique number of the current stage, or 0 when the calls are over. */
+  serial: number
+  readonly service: number
+  readonly member: number
+  readonly job: Job
+  /** Index of the current stage. */
+  stage: number
+  joins: Join[]
+  /** Whether an event that continues the job is already scheduled. */
+  woken: boolean
+  /** The call that made the job fail, or null. */
+  failure: CallFailure | null
+}
+
+/** The requests of one call. */
+export interface Join {
+  /** Workload of the requests. */
+  readonly workload: number
+  /** Number of answers that are still needed, and number of requests that are still open. */
+  needed: number
+  open: number
+  readonly optional: boolean
+  /** Whether the call has succeeded or failed. */
+  over: boolean
+  readonly requests: number[]
+}
+
+/** A failed call: its workload, whether it timed out, and the causes that it is charged to. */
+export interface CallFailure {
+  readonly kind: 'failed-call'
+  readonly workload: number
+  readonly late: boolean
+  readonly sets: ChargeSets
+}
+
+/** The call that a request belongs to. */
+export interface CallOf {
+  readonly calling: number
+  /** Number of the stage, and index of the call within it. */
+  readonly serial: number
+  readonly join: number
+  /** Node of the caller. */
+  readonly node: number
+  /** The fixed member of the request, or -1 when the balancer chooses. */
+  readonly pinned: number
+}
+
+export interface WorkloadState {
+  /** Unrounded time of the next arrival. */
+  due: number
+  /** The current phase and its end. For a file of arrivals: the next line, and the start of the current repetition. */
+  next: number
+  until: number
+  /** Keys of the active visitors, and the number of visitors that have arrived since the start. */
+  readonly visitors: number[]
+  lastVisitor: number
+  readonly tally: RequestTally
+  /** Number of open requests. */
+  open: number
+  /** The member that the clients believe to be the leader; -1 at first. */
+  leader: number
+  /** Free sessions. The one used last is at the end. */
+  readonly sessions: Session[]
+  /** The requests whose timeouts have no event yet. */
+  readonly dormant: number[]
+  /** Timeouts after this time are dormant. It is not before the next arrival. */
+  dormantAfter: number
+}
+
+/** A request. The object is used again for a later request with the same index. */
+export interface RequestState {
+  workload: number
+  started: number
+  key: number | string
+  /** Index of its class, its service time if known in advance, and its client in a closed loop; -1 for none. */
+  class: number
+  work: number
+  client: number
+  /**
+   * The service time of its first job, or -1 when that job exists. It is drawn with the request, so that the request is
+   * equally long behind every balancer. Further attempts draw at their members.
+   */
+  demand: number
+  /** Time at which the caller abandons the request, or -1. */
+  deadline: number
+  retries: number
+  /** Number of the current attempt, or 0 when the request is over. */
+  serial: number
+  /** The balancer's number for the request, or 0 before it was asked, and the members tried under this number. */
+  id: number
+  readonly tried: number[]
+  /** Whether the request waits at the balancer. */
+  queued: boolean
+  /** Whether the connection of the attempt is established. */
+  connected: boolean
+  sentAt: number
+  member: number
+  /** The member that the request was last sent to, or -1, and whether the network lost that message or its answer. */
+  last: number
+  lost: boolean
+  /** Event of the timeout, or -1. */
+  timeout: number
+  /** For a dormant timeout: its index in the workload's list, otherwise -1; its time; its reserved sequence number. */
+  dormant: number
+  expires: number
+  sequence: number
+  /** Event of the connect timeout, or -1. */
+  connect: number
+  /** For a service with a log: whether the request only reads, and the session of a write, once it has one. */
+  reads: boolean
+  session: Session | null
+  /** Whether an earlier attempt of a write got no answer. The write may have been carried out, or may still be. */
+  doubtful: boolean
+  /** Number of the last message to a process, and the number of redirects in a row in the current attempt. */
+  ask: number
+  hops: number
+  /** Reason of the last rejection in the current attempt; empty without one. */
+  why: string
+  /** The call that the request belongs to; null for requests of clients. */
+  call: CallOf | null
+  /** For a request whose member calls other services: the index of these calls or -1, and the call that failed. */
+  calling: number
+  failure: CallFailure | null
+}
+
+/**
+ * The work of a member since measuring began, and in the current and the last interval. Times are microseconds summed
+ * over its slots.
+ */
+export interface LoadMeter {
+  /** Busy time of its slots since measuring began. */
+  busy: number
+  since: number
+  work: number
+  done: number
+  last: { readonly length: number; readonly work: number; readonly done: number }
+}
+
+/** Data that a request carries to its member. */
+export interface Task {
+  readonly kind: 'task'
+  readonly class: number
+  readonly work: number
+  /** Absolute time at which the request is abandoned and the member drops it, or -1. */
+  readonly deadline: number
+  /** Data for calls to other services, if the service makes any. */
+  readonly onward?: Onward
+  /** Key of the request, if the service has a cache. */
+  readonly key?: number | string
+}
+
+/**
+ * Data that a request passes to the calls made for it: its key, and the absolute time at which it is abandoned, or -1.
+ */
+export interface Onward {
+  readonly key: number | string
+  readonly deadline: number
+}

@@ -1,0 +1,110 @@
+import { sample } from '../../../base/random/index.js'
+import { lookedUp } from '../../tallies/index.js'
+import { slowness } from '../faults/slowness.js'
+import { nodeOf } from '../fleet/placement.js'
+import { transmit } from '../network/sending.js'
+import { RESPONSE, SERVED } from '../world/events.js'
+import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
+import { wholeTime } from '../world/whole-time.js'
+import type { World } from '../world/world.js'
+import { CLOSED, EXPIRED } from './answers.js'
+import { noteLostAnswer } from './charging.js'
+import { noteEnd, noteStart, reportOf } from './load-meter.js'
+import { emptyCache, lookUp } from './member-cache.js'
+import { callerAt, memberAt, workloadAt } from './place.js'
+import { type Target, targetAt } from './routes.js'
+import type { Job, MemberState, Task } from './state.js'
+
+/** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
+
+/** Starts a job, or adds it to the queue when all slots are busy. */
+export function accept(world: World, target: Target, job: Job): void {
+  const { backend } = target
+  if (backend.working.length < target.route.service.concurrency) work(world, target, job)
+  else append(backend.waiting, job)
+}
+
+/** Starts a job, unless its deadline has passed. */
+function work(world: World, target: Target, job: Job): void {
+  if (job.task !== null && !takeTask(world, target, job, job.task)) return
+  scheduleEnd(world, target, job)
+  job.began = world.now
+  append(target.backend.working, job)
+  noteStart(world, target.backend)
+}
+
+/** Like `push`, which V8 stops inlining once it has seen both an array that was never used and one with objects. */
+export function append(jobs: Job[], job: Job): void {
+  jobs[jobs.length] = job
+}
+
+/** Prepares the work on a task. Returns false, and answers, when its deadline has passed. */
+function takeTask(world: World, { route, backend }: Target, job: Job, { deadline }: Task): boolean {
+  const isLate = deadline >= 0 && world.now >= deadline
+  if (isLate) answer(world, job.where, job.request, job.serial, EXPIRED)
+  else noteKey(world, route.s, backend, job)
+  return !isLate
+}
+
+/** Looks up the key of a job in the member's cache, which then contains it. */
+function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job): void {
+  const { cache } = world.plan.scenario.services[s]
+  const key = job.task?.key
+  if (cache === undefined || key === undefined || job.called === true) return
+  job.held = lookUp((backend.cache ??= emptyCache()), key, cache.entries)
+  const { attempts } = world.state.pools[s]
+  if (attempts !== null && world.now >= world.plan.from) lookedUp(attempts, memberAt(job.where), job.held)
+}
+
+/** Schedules the end of a job whose work begins now. */
+export function scheduleEnd(world: World, target: Target, job: Job): void {
+  const isAsDrawn = target.nominal && job.task === null && job.demand >= 0 && target.machine.slows.length === 0
+  const length = isAsDrawn ? job.demand : lengthOf(world, target, job)
+  const { sim } = world
+  job.handle = sim.schedule(wholeTime(sim.now + length), SERVED, job.request, job.where, job.serial)
+}
+
+/** Returns the time that a job takes at this member, with slowness and warm-up. */
+function lengthOf(world: World, { route, member, node, backend }: Target, job: Job): number {
+  const { warmUp } = route.service
+  const { speed } = world.plan.scenario.nodes[node]
+  const length = (demandOf(world, route.s, member, job) * slowness(world, node)) / speed
+  if (warmUp === undefined) return length
+  const age = backend.upSince < 0 ? warmUp.window : world.now - backend.upSince
+  return age >= warmUp.window ? length : length * (warmUp.factor - ((warmUp.factor - 1) * age) / warmUp.window)
+}
+
+/** Returns the time that a job takes at a node of speed 1. */
+function demandOf(world: World, s: ServiceIndex, member: MemberIndex, job: Job): number {
+  const { where, task, called, held, demand } = job
+  const { work: ofMembers, calls, cache } = world.plan.scenario.services[s]
+  const node = nodeOf(world, s, member)
+  const w = workloadAt(where)
+  if (called === true && calls?.after !== undefined) return sample(calls.after, world.tools.draws.after(w, node))
+  const missed = cache === undefined || held !== false ? 0 : sample(cache.miss, world.tools.draws.miss(w, node))
+  if (task !== null && task.work >= 0) return missed + task.work
+  if (demand >= 0 && !ofMembers?.[member]) return missed + demand
+  const { serviceTime, classes } = world.plan.scenario.workloads[w]
+  const law = ofMembers?.[member] ?? classes?.[task?.class ?? -1]?.serviceTime ?? serviceTime
+  return missed + sample(law, world.tools.draws.service(w, node))
+}
+
+/** Frees the slot of a job and starts the next one. */
+export function free(world: World, target: Target, place: number): void {
+  const { backend } = target
+  const { working, waiting } = backend
+  const job = working[place]
+  for (let i = place + 1; i < working.length; i++) working[i - 1] = working[i]
+  working.pop()
+  noteEnd(world, backend, job)
+  // The next job may belong to another workload. `work` uses only the service and the member of its target.
+  while (waiting.length > 0 && working.length < target.route.service.concurrency) work(world, target, waiting.shift()!)
+}
+
+/** Sends the answer of a member. It includes a load report if the balancer uses one. */
+export function answer(world: World, where: number, r: RequestIndex, serial: number, what: number): void {
+  const { route, member, node } = targetAt(world, where)
+  const report = route.host?.reports === true && what < CLOSED ? reportOf(world, route.s, member) : null
+  const at = transmit(world, route.s, node, callerAt(where), RESPONSE, r, what, serial, report)
+  if (at < 0) noteLostAnswer(world, r, serial)
+}

@@ -1,0 +1,123 @@
+import { KernelLimitError, NO_TRACE, Simulation, type Trace } from '../kernel/index.js'
+import {
+  summariseComponent,
+  summariseDetection,
+  summariseLedger,
+  summariseRequests,
+  type TrialSummary,
+} from '../tallies/index.js'
+import { checkNow } from './leap/leap.js'
+import { parts } from './parts.js'
+import { END, FAULTS_FIRST, LAST, MEASURE } from './world/events.js'
+import { mergedForTrial } from './world/merged.js'
+import type { Plan } from './world/plan.js'
+import type { WorldState } from './world/state.js'
+import { World, type WorldSnapshot } from './world/world.js'
+
+/** Creates the world of trial `trial` at time 0. All nodes are running and no fault is active. */
+export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace = NO_TRACE): World {
+  const sim = new Simulation({ maxEvents: plan.scenario.limits.eventsPerTrial })
+  const state = mergedForTrial<WorldState>([{ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))])
+  const world = new World(parts, plan, seed, sim, state, trace)
+  world.hooks.start?.(world)
+  sim.schedule(plan.from, MEASURE, 0, 0, 0, null, FAULTS_FIRST)
+  sim.schedule(plan.to, END, 0, 0, 0, null, LAST)
+  world.settle()
+  return world
+}
+
+export function restoreWorld(plan: Plan, seed: string, snapshot: WorldSnapshot, trace: Trace = NO_TRACE): World {
+  const state = structuredClone(snapshot.state)
+  const world = new World(parts, plan, seed, Simulation.restore(snapshot.kernel), state, trace)
+  world.streams.restore(snapshot.streams)
+  return world
+}
+
+/**
+ * Restores a world from the snapshot `before`, which a `LeapWatcher` received before a leap of group `g`. After
+ * `leapsUntil` this world simulates every message that the leap skipped.
+ */
+export function worldBeside(plan: Plan, seed: string, before: WorldSnapshot, g: number, leapsUntil: number): World {
+  const world = restoreWorld(plan, seed, before)
+  world.tools.leapsUntil = leapsUntil
+  checkNow(world, g)
+  return world
+}
+
+/**
+ * Runs trial `trial` (trials count from 1) to its end. The result depends only on the arguments.
+ *
+ * @throws KernelLimitError when the trial needs more events than the scenario allows
+ */
+export function runTrial(plan: Plan, seed: string, trial: number): TrialSummary {
+  const steps = trialInSteps(plan, seed, trial)
+  let step = steps.next()
+  while (!step.done) step = steps.next()
+  return step.value
+}
+
+/**
+ * Runs a trial and yields its world after every `events` events, so that the caller can inspect it.
+ *
+ * @throws KernelLimitError when the trial needs more events than the scenario allows
+ */
+export function* trialInSteps(
+  plan: Plan,
+  seed: string,
+  trial: number,
+  events?: number,
+): Generator<World, TrialSummary> {
+  try {
+    const world = startWorld(plan, seed, trial)
+    while (world.run(plan.to, events) === 'events') yield world
+    return summarise(world)
+  } catch (error) {
+    if (!(error instanceof KernelLimitError)) throw error
+    throw new KernelLimitError(error.limit, `trial ${trial}: ${error.message}`, { ...error.fields, trial })
+  }
+}
+
+/** Closes all open ledgers and tallies at the end of the measured time. */
+export function endMeasuring(world: World): void {
+  if (world.state.stage === 'closed') return
+  world.hooks.close?.(world)
+  world.state.stage = 'closed'
+}
+
+/** Ends measuring and returns the summary of the trial. */
+export function summarise(world: World): TrialSummary {
+  endMeasuring(world)
+  const { plan, state, sim } = world
+  return {
+    format: 'nines.trial/1',
+    trial: state.trial,
+    measured: plan.scenario.horizon,
+    events: sim.dispatched,
+    fingerprint: sim.fingerprint(),
+    services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
+      const { attempts, health } = state.pools[s]
+      // After a leading spread, V8 would give each summary a hidden class of its own.
+      return Object.assign(summariseLedger(ledger), {
+        failovers,
+        ...(failoverSteps.length > 0 && { failoverSteps }),
+        ...(data !== undefined && { failoverData: data }),
+        decisions,
+        dual,
+        ...(firstDual !== undefined && { firstDual }),
+        ...(attempts !== null && { attempts }),
+        ...(health !== undefined && { health: health.tally }),
+      })
+    }),
+    nodes: state.nodeLedgers.map(summariseComponent),
+    domains: state.domainLedgers.map(summariseComponent),
+    detectors: plan.scenario.detectors.map((_, w) =>
+      summariseDetection(state.watches[w].tally, pairsOf(plan.watches[w].members.length)),
+    ),
+    workloads: state.workloads.map(({ tally }) => summariseRequests(tally)),
+    groups: state.groups.map(({ leapt, leaps }) => ({ leapt, leaps })),
+    ...(world.tools.exposure !== null && { exposures: world.tools.exposure.exposures }),
+  }
+}
+
+/** Number of ordered pairs of different members. */
+const pairsOf = (members: number): number => members * (members - 1)

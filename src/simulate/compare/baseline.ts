@@ -1,0 +1,87 @@
+import { type Baseline, version } from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { Evidence } from './evidence.js'
+import { LatencyEvidence } from './failed-requests.js'
+import { hasFailed, withFailed } from './latencies.js'
+import { failuresOf, textOf } from './measures.js'
+import { estimatorOf } from './observing.js'
+import { CannotCompare } from './request.js'
+import type { Contender, Side } from './variant-run.js'
+
+/** The trials of a finished comparison, so that those of a later one can be paired with them. */
+export function baselineOf(contenders: readonly Contender[], seed: string): Baseline {
+  const variants = contenders.map(({ name, scenario, text, measures, evidence }) => {
+    const metrics = measures.map(measure => {
+      const { digest, exact, error, kinds, observations } = evidence(measure)
+      return {
+        metric: textOf(measure),
+        digest,
+        exact,
+        error,
+        kinds: [...kinds],
+        observations: observations.map(one => [...one]),
+      }
+    })
+    return { name, horizon: scenario.horizon, text, metrics }
+  })
+  const trials = variants[0].metrics[0].observations.length
+  return { format: 'nines.baseline/1', version, name: contenders[0].scenario.name, seed, trials, variants }
+}
+
+/**
+ * The baseline of each variant: the one with its name, or the only one.
+ *
+ * @throws CannotCompare for the baseline of another study
+ */
+export function earlierVariants(
+  { file, baseline }: { readonly file: string; readonly baseline: Baseline },
+  contenders: readonly Contender[],
+  measures: readonly Measure[],
+  seed: string,
+): Side[] {
+  const foreign = (why: string) =>
+    new CannotCompare(`the baseline \`${file}\` ${why}`, 'write a new one with --save-baseline')
+  const { name } = contenders[0].scenario
+  if (baseline.name !== name) throw foreign(`belongs to the scenario \`${baseline.name}\`, not to \`${name}\``)
+  if (baseline.seed !== seed) throw foreign(`has the seed \`${baseline.seed}\`, not \`${seed}\``)
+  return contenders.map(contender => {
+    const old = baseline.variants.find(one => baseline.variants.length === 1 || one.name === contender.name)
+    if (old === undefined) throw foreign(`has no variant \`${contender.name}\``)
+    if (old.horizon !== contender.scenario.horizon) throw foreign('has another horizon')
+    const storedOf = (measure: Measure) => old.metrics.find(({ metric }) => metric === textOf(measure))
+    const absent = measures.find(measure => storedOf(measure) === undefined)
+    if (absent !== undefined) throw foreign(`has no \`${textOf(absent)}\``)
+    const restored = contender.measures.flatMap((measure): [string, Evidence][] => {
+      const stored = storedOf(measure)
+      if (stored === undefined) return []
+      if (measure.metric === 'latency')
+        return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
+      // A formula counts only against another formula. Both sides have trials otherwise.
+      const exact = contender.evidence(measure).exact === null ? null : stored.exact
+      return [[stored.metric, filled(new Evidence(estimatorOf(measure), exact, stored.digest), stored)]]
+    })
+    const known = new Map(restored)
+    return {
+      name: 'baseline',
+      measures: contender.measures.filter(measure => known.has(textOf(measure))),
+      evidence: measure => known.get(textOf(measure))!,
+    }
+  })
+}
+
+type Stored = Baseline['variants'][number]['metrics'][number]
+
+const filled = <E extends Evidence>(evidence: E, { error, kinds, observations }: Stored): E =>
+  Object.assign(evidence, { error, kinds, observations })
+
+/** Earlier versions stored only the answers. The failed requests come from their own metric, if that was stored too. */
+function latencyOf(measure: Measure, stored: Stored, failed: Stored | undefined): LatencyEvidence {
+  const failures = new Evidence(estimatorOf(failuresOf(measure.subject)), null, stored.digest)
+  const observations = stored.observations.map((trial, t) =>
+    hasFailed(trial) ? trial : [...withFailed(trial, failed?.observations[t]?.[0] ?? 0)],
+  )
+  filled(failures, failed ?? { ...stored, error: 0, kinds: [], observations: observations.map(() => [0, 1]) })
+  const evidence = new LatencyEvidence(estimatorOf(measure), stored.digest, measure.quantile, failures)
+  evidence.complete = failed !== undefined
+  return filled(evidence, { ...stored, observations })
+}

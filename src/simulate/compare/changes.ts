@@ -1,0 +1,102 @@
+import type { BalancerUse, Fault, Operation, Scenario, Service, Workload } from '../../scenario/index.js'
+
+/**
+ * What variants change, part by part. The parts are compared as JSON. They name services and nodes by their ids, because
+ * a further node shifts the indices of all later ones.
+ */
+
+export const differ = (scenarios: readonly Scenario[], part: (scenario: Scenario) => unknown): boolean =>
+  new Set(scenarios.map(scenario => JSON.stringify(part(scenario)))).size > 1
+
+/** The indices of the services that a service leads to. */
+type Edges = (service: Service, scenario: Scenario) => readonly number[]
+
+const needed: Edges = ({ dependsOn }) => dependsOn.flatMap(({ service, kind }) => (kind === 'hard' ? [service] : []))
+
+export const called: Edges = ({ calls }, { workloads }) =>
+  calls?.stages.flat().map(call => workloads[call.workload].service) ?? []
+
+export const used: Edges = (service, scenario) => [
+  ...service.dependsOn.map(one => one.service),
+  ...called(service, scenario),
+]
+
+/** A service, followed by all that it leads to; empty if there is none with this id. */
+export function reached(scenario: Scenario, id: string, edges: Edges): Service[] {
+  const found = new Set(scenario.services.filter(service => service.id === id))
+  for (const service of found) for (const s of edges(service, scenario)) found.add(scenario.services[s])
+  return [...found]
+}
+
+/** Whether a service depends on another or calls it, also through further ones. */
+export const uses = (scenario: Scenario, user: string, id: string): boolean =>
+  user !== id && reached(scenario, user, used).some(service => service.id === id)
+
+/** What the availability of a service follows from. Balancers, requests and calls do not affect it. */
+export function systemOf(scenario: Scenario, id: string, edges = needed): unknown {
+  const { nodes, domains, kubernetes, restarts = [], network } = scenario
+  const around = (d: number): unknown[] =>
+    d < 0 ? [] : [domains[d].id, domains[d].failures, ...around(domains[d].parent)]
+  return reached(scenario, id, edges).map(service => {
+    const { redundancy, members, pods } = service
+    const own = <T extends { readonly service: number }>(all: readonly T[]): T[] =>
+      all.filter(one => scenario.services[one.service] === service)
+    const machines = [...members, ...(pods === undefined ? [] : kubernetes!.sets[pods.set].hosts)]
+    // A service that only counts its members is up however slow they and their links are.
+    const onlyCounts = redundancy.kind === 'k-of-n' && pods === undefined
+    return [
+      [service.id, redundancy, service.replacement, pods && kubernetes, onlyCounts || network],
+      machines.map(n => ({ ...nodes[n], ...(onlyCounts && { speed: 1 }), domain: around(nodes[n].domain) })),
+      faultsOf(scenario, machines, fault => !(onlyCounts && onlyDegrades(fault))),
+      own(restarts).map(restart => ({ ...restart, service: 0 })),
+      own(scenario.operations ?? []).flatMap(one => (isForBalancer(one) ? [] : [[one.times, one.order]])),
+    ]
+  })
+}
+
+const onlyDegrades = ({ effect }: Fault): boolean => ['slow', 'loss', 'delay'].includes(effect.kind)
+const isForBalancer = ({ order }: Operation): boolean =>
+  ['drain', 'maintenance', 'ready', 'weight'].includes(order.kind)
+
+/** The chosen faults that may strike these nodes. */
+function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChosen: (fault: Fault) => boolean): unknown {
+  const ids = (list: readonly number[]): string[] => list.filter(n => among.includes(n)).map(n => nodes[n].id)
+  return faults.filter(isChosen).flatMap(({ when, duration, effect }): unknown[] => {
+    if ('from' in effect) return [[when, duration, { ...effect, from: ids(effect.from), to: ids(effect.to) }]]
+    if ('groups' in effect) return [[when, duration, effect.groups.map(ids)]]
+    if (!('nodes' in effect) || effect.nodes.length === 0) return [[when, duration, effect]]
+    return ids(effect.nodes).length === 0 ? [] : [[when, duration, { ...effect, nodes: ids(effect.nodes) }]]
+  })
+}
+
+/** A list with an entry for each member must not make variants differ that only have more members. */
+const distinct = (values: readonly unknown[]): string[] =>
+  [...new Set(values.map(one => JSON.stringify(one)))].sort((a, b) => (a < b ? -1 : 1))
+
+/** The services that the requests of a workload pass. */
+export const pathOf = (scenario: Scenario, { service }: Workload): Service[] =>
+  reached(scenario, scenario.services[service].id, called)
+
+/** The policy, its options and the health checks of a service. */
+export function balancerOf({ balancer }: Service): unknown {
+  return balancer && { ...balancer, config: policyOf(balancer.config) }
+}
+
+function policyOf(config: BalancerUse['config']): unknown {
+  if ('policy' in config) return [config.policy, distinct(config.weights ?? [1])]
+  const servers = distinct(config.config.servers.map(server => ({ ...server, name: '', zone: '' })))
+  return [config.name, { ...config.config, servers }]
+}
+
+/** The other settings of a service that only requests show: queues, speeds, calls, time-outs, retries, the load. */
+export function requestSettings(scenario: Scenario, service: Service): unknown {
+  const { services, workloads, nodes, operations = [], network } = scenario
+  const { concurrency, queue, whenFull, cache, warmUp, calls, work, members } = service
+  const stages = calls?.stages.map(stage => stage.map(call => ({ ...call, workload: workloads[call.workload].id })))
+  return [
+    [concurrency, queue, whenFull, cache, warmUp, { ...calls, stages }, work, members.map(n => nodes[n].speed)],
+    [network.classes, faultsOf(scenario, members, onlyDegrades)],
+    workloads.filter(one => services[one.service] === service).map(one => ({ ...one, service: 0, caller: 0 })),
+    operations.filter(one => services[one.service] === service && isForBalancer(one)).map(o => [o.times, o.order]),
+  ]
+}

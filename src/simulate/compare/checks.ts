@@ -1,0 +1,56 @@
+import { type ExpectationResult, judge, type Note } from '../../results/index.js'
+import type { DifferenceExpectation } from '../../scenario/index.js'
+import { metricNamed, patchesOf, readDifference } from '../../scenario/variants/index.js'
+import type { Duel } from './ranking.js'
+import { CannotCompare, type Inquiry } from './request.js'
+import { BASE, type Variant, variantNamed } from './variants.js'
+
+/** An expectation on a difference, with the indices of the variants that it names. */
+export interface Check {
+  readonly expectation: DifferenceExpectation
+  readonly named: readonly number[]
+}
+
+/** The expectations of the files and of `--expect`. Those of a file that concern another comparison get a note. */
+export function checksOf(
+  inquiry: Inquiry,
+  variants: readonly Variant[],
+  hasBaseline: boolean,
+): { readonly checks: Check[]; readonly notes: Note[] } {
+  const { files, request } = inquiry
+  const written = new Map(variants.flatMap(({ scenario }) => scenario.differences ?? []).map(one => [one.text, one]))
+  const patches = [BASE, ...files.flatMap(({ original }) => patchesOf(original).map(({ name }) => name))]
+  const whyNot = ({ variants: names }: DifferenceExpectation): string | null => {
+    if (names.length < 2 && !hasBaseline && request.reference === undefined) return 'it needs --baseline or --reference'
+    const absent = names.find(name => patches.includes(name) && !variants.some(variant => variant.name === name))
+    return absent === undefined ? null : `${absent} is not one of these variants`
+  }
+  const notes = [...written.values()].flatMap((one): Note[] => {
+    const why = whyNot(one)
+    return why === null ? [] : [{ code: 'R431', severity: 'note', message: `\`${one.text}\` was not checked: ${why}` }]
+  })
+  const typed = (request.expect ?? []).map(text =>
+    inquiry.read(`--expect ${text}`, (source, problems) => readDifference(source, variants[0].scenario, problems)),
+  )
+  if (typed.length > 0 && variants.length === 1 && !hasBaseline)
+    throw new CannotCompare('--expect needs a second variant or --baseline')
+  const checks = [...[...written.values()].filter(one => whyNot(one) === null), ...typed].map(expectation => ({
+    expectation,
+    named: expectation.variants.map(name => variantNamed(variants, name)),
+  }))
+  return { checks, notes }
+}
+
+/** The verdict on one difference. */
+export function judgeDifference(
+  expectation: DifferenceExpectation,
+  pair: string,
+  duel: Duel | null,
+): ExpectationResult {
+  const { unit } = metricNamed(expectation.metric)
+  const name = expectation.name === expectation.text ? pair : `${expectation.name}: ${pair}`
+  const context = { unit, trials: duel?.gap.trials ?? 0, why: 'too little was seen to bound it', moreTrials: null }
+  // `asWritten` would take the difference for an unavailability.
+  const { asWritten: _, ...result } = judge({ ...expectation, name }, duel?.estimate ?? null, context)
+  return result
+}

@@ -1,0 +1,166 @@
+import { sum } from '../../base/numerics/index.js'
+import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
+import type { CompareResult, Estimate, TrialRow } from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { Batches, eventsOfPiece, measured, rowsOf } from '../study/index.js'
+import type { TrialSummary } from '../tallies/index.js'
+import type { Design } from './design.js'
+import { trialsToSee } from './evidence.js'
+import { failuresOf, needsRequests } from './measures.js'
+import { LEVEL, levelOfOne } from './ranking.js'
+import type { Execution } from './request.js'
+import { type Ending, resultOf } from './result.js'
+import { deciding, standingOf } from './selection-state.js'
+import { Tally } from './tally.js'
+
+export interface CompareExecution extends Execution {
+  /** Whether the time is over. With this function there is no other default limit. */
+  readonly isLate?: () => boolean
+  /** Called with the rows of each trial, in any order. */
+  readonly onRows?: (rows: readonly TrialRow[]) => void
+  /** Whether the result stores the events of each variant's worst outage. */
+  readonly timelines?: boolean
+}
+
+/** By default the trials of a variant end after this much work, which takes some seconds. */
+const EVENTS_OF_VARIANT = 25_000_000
+/** The observations of all trials are kept in memory. */
+const MOST_TRIALS = 1_000_000
+
+/** The default maximum of trials for a variant. It rests on events, so that it is the same on every machine. */
+export function affordableTrials({ rules }: Design, eventsPerTrial: number): number {
+  const trials = Number((EVENTS_OF_VARIANT / (eventsPerTrial + eventsOfPiece)).toPrecision(1))
+  return Math.min(MOST_TRIALS, Math.max(FIRST_LOOK, rules.enough, trials))
+}
+
+/** The variants that need trials from the start. */
+export function unsolved({ contenders, stored, earlier, by, checks }: Design): number[] {
+  const asked = [by, ...checks.map(({ expectation }) => expectation)]
+  return [...contenders.keys()].filter(v => {
+    const { measures, evidence } = contenders[v]
+    const old = earlier === null ? [] : asked.map(earlier[v].evidence)
+    return stored.save !== undefined || [...measures.map(evidence), ...old].some(({ exact }) => exact === null)
+  })
+}
+
+/**
+ * Simulates variants until the question is settled or a limit is reached. The trials are added to the design.
+ *
+ * @throws KernelLimitError when a trial exceeds the scenario's limit of events
+ */
+export async function compare(design: Design, execution: CompareExecution): Promise<CompareResult> {
+  const run = new Run(design, execution)
+  try {
+    const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
+    return resultOf(deciding(design), run.tallies, ending, execution.timelines === true)
+  } finally {
+    await run.batches.close()
+  }
+}
+
+/** A quantile of all requests is a higher one of the answers. How much higher is as uncertain as the failed share. */
+function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null): Estimate | null {
+  const failed = seen(failuresOf(latency.subject))
+  if (failed === null) return null
+  const [low, value, high] = [failed.low, failed.value, failed.high].map(share => {
+    const quantile = latency.quantile / (1 - share)
+    return quantile < 1 || latency.quantile === 1 ? seen({ ...latency, quantile: Math.min(1, quantile) }) : null
+  })
+  // Where the quantile reaches the failed requests, the interval has no upper end anyway.
+  return value === null ? low : { ...value, low: (low ?? value).low, high: (high ?? value).high }
+}
+
+class Run {
+  readonly batches: Batches
+  readonly tallies = new Map<number, Tally>()
+  readonly #design: Design
+  readonly #execution: CompareExecution
+  readonly #stop: { readonly requested: boolean }
+  /** Trials that wait for the second pass of sampled traffic. */
+  readonly #unweighted: TrialSummary[][] = []
+
+  constructor(design: Design, execution: CompareExecution) {
+    this.#design = design
+    this.#execution = execution
+    this.#stop = execution.stop ?? { requested: false }
+    const scenarios = design.contenders.map(({ simulated }) => simulated)
+    this.batches = new Batches(scenarios, { ...execution, seed: design.seed })
+  }
+
+  async fixed(asked: number): Promise<Ending> {
+    const variants = unsolved(this.#design)
+    if (variants.length === 0) return { stopped: 'decided', cutAt: null }
+    const trials = await this.#extend(variants, asked)
+    for (const v of variants) if (this.#unweighted[v] !== undefined) await this.#addRequests(v)
+    const whole = variants.every(v => this.tallies.get(v)?.trials === asked)
+    return { stopped: !whole && this.#stop.requested ? 'interrupted' : 'count', cutAt: trials < asked ? trials : null }
+  }
+
+  async untilSettled(): Promise<Ending> {
+    const design = this.#design
+    const { maxTrials = this.#execution.isLate === undefined ? null : MOST_TRIALS } = design.inquiry.request
+    let most = maxTrials
+    let trials = 0
+    for (let wanted = unsolved(design); wanted.length > 0; ) {
+      if (trials > 0 && this.#isStopped())
+        return { stopped: this.#stop.requested ? 'interrupted' : 'limit', cutAt: trials }
+      if (trials === most) return { stopped: 'limit', cutAt: maxTrials }
+      const until = Math.min(nextLook(trials), most ?? Infinity)
+      trials = await this.#extend(wanted, until)
+      const tallies = [...this.tallies.values()]
+      most ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
+      const { open, unjudged, unseen } = standingOf(deciding(design))
+      // With a smallest difference the needs of the guard do not depend on the trials.
+      const hopeless =
+        maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > most
+      if (hopeless && unjudged.length === 0 && trials === until) return { stopped: 'limit', cutAt: null }
+      wanted = [...new Set([...open, ...unjudged])]
+      if (wanted.length === 0 && trials < until) return { stopped: 'decided', cutAt: trials }
+    }
+    // Without the clock, the default limit might end the same comparison earlier.
+    return { stopped: 'decided', cutAt: this.#execution.isLate === undefined || trials === 0 ? null : trials }
+  }
+
+  readonly #isStopped = (): boolean => this.#stop.requested || this.#execution.isLate?.() === true
+
+  #extend(variants: readonly number[], until: number): Promise<number> {
+    const { contenders, rules } = this.#design
+    const have = new Map(variants.map(v => [v, this.tallies.get(v)?.trials ?? 0]))
+    const names = variants.map(v => contenders[v].name).join(', ')
+    const open = rules.sequential
+      ? `${variants.length} of ${contenders.length} open: ${names}`
+      : `${variants.length} variants`
+    const sink = (v: number, trials: readonly TrialSummary[]): void => {
+      if (this.batches.plans.of(v).plan.exposed.length === 0) this.#count(v, trials)
+      else for (const trial of trials) (this.#unweighted[v] ??= [])[trial.trial - 1] = trial
+      this.#execution.onProgress?.(() => `trial ${trials[0].trial}${rules.sequential ? '' : ` of ${until}`}, ${open}`)
+    }
+    return this.batches.extend(have, until, sink, this.#isStopped)
+  }
+
+  #count(v: number, trials: readonly TrialSummary[]): void {
+    const { contenders, availability } = this.#design
+    const tally = this.tallies.get(v) ?? new Tally(contenders[v], this.batches.plans.of(v).plan, availability?.subject)
+    this.tallies.set(v, tally)
+    for (const trial of trials) {
+      tally.add(trial)
+      this.#execution.onRows?.(rowsOf(contenders[v].name, contenders[v].simulated, trial))
+    }
+  }
+
+  /** The samples of two variants are not paired. So the whole interval of each counts as an error of the difference. */
+  async #addRequests(v: number): Promise<void> {
+    const { contenders, rules } = this.#design
+    this.#execution.onProgress?.(() => `sampling the requests of ${contenders[v].name}`)
+    const study = await this.batches.withRequests(v, this.#unweighted[v], this.#stop)
+    if (study === null) return
+    this.#count(v, study.trials)
+    const level = levelOfOne(LEVEL, contenders.length, study.trials.length, rules)
+    const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
+    for (const measure of contenders[v].measures.filter(needsRequests)) {
+      const found = measure.metric === 'latency' ? amongAll(measure, seen) : seen(measure)
+      if (found !== null)
+        contenders[v].evidence(measure).error = Math.max(found.high - found.value, found.value - found.low)
+    }
+  }
+}

@@ -1,0 +1,152 @@
+import { suggest } from '../../base/diagnostics/index.js'
+import type { Note } from '../../results/index.js'
+import type { Measure, Scenario, Workload } from '../../scenario/index.js'
+import { metricNamed, readAmount, readMeasure } from '../../scenario/variants/index.js'
+import { balancerOf, differ, pathOf, reached, requestSettings, systemOf, used, uses } from './changes.js'
+import { availabilityOf, failuresOf, textOf } from './measures.js'
+import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
+
+/** The metric that decides. */
+export interface Choice {
+  readonly by: Measure
+  /** Where `by` is a latency by default: the failed requests, which may decide instead. */
+  readonly otherwise: Measure | null
+  readonly notes: readonly Note[]
+}
+
+/**
+ * When requests decide without `--by`. `balancers`: if the variants differ in a balancer, or two of them in nothing but
+ * what requests show. `nothing-else`: if all of them differ in nothing else.
+ */
+type ByRequests = 'balancers' | 'nothing-else' | 'never'
+
+const DEFAULT_QUANTILE = 0.99
+
+/**
+ * The metric of `--by`, or else one that can see what the variants change.
+ *
+ * @throws CannotCompare
+ */
+export function decidingMeasure(inquiry: Inquiry, scenarios: readonly Scenario[], byRequests: ByRequests): Choice {
+  const { request } = inquiry
+  const { by, service } = request
+  const [first] = scenarios
+  const ids = first.services.map(({ id }) => id)
+  if (service !== undefined && !ids.includes(service)) {
+    const meant = suggest(service, ids)
+    throw new CannotCompare(`there is no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
+  }
+  if (by !== undefined)
+    return just(inquiry.read(`--by ${by}`, (source, problems) => readMeasure(source, first, problems)))
+  const written = [...first.expectations, ...(first.differences ?? [])]
+  const promised = service === undefined ? outermost(first, written) : written.find(one => one.subject === service)
+  const services = service === undefined ? topServices(scenarios) : [service]
+  if (promised === undefined && services.length === 0)
+    throw new CannotCompare('the scenario has no service and no expectation', 'name a metric with --by')
+  const usual = promised ?? availabilityOf(services[0])
+  const plain =
+    promised === undefined && services.length > 1
+      ? just(usual, `nothing depends on ${services.length} of the services`, '--service')
+      : just(usual)
+  if (byRequests === 'never' || request.timeOnly || usual.metric === 'imbalance') return plain
+  const system = (scenario: Scenario): string =>
+    JSON.stringify(promised === undefined ? systemOf(scenario, usual.subject) : ids.map(id => systemOf(scenario, id)))
+  const alike = groupsOf(scenarios, system)
+  if (byRequests === 'nothing-else' && alike.length > 1) return plain
+  const workloads = affectedWorkloads(scenarios, alike, service)
+  const isCall = first.workloads.some(({ id, caller }) => id === usual.subject && caller !== undefined)
+  if (ofWorkload(usual) && (isCall || workloads.includes(usual.subject))) return plain
+  return (workloads.length > 0 && ofRequests(workloads, written, usual, request)) || plain
+}
+
+function just(by: Measure, why?: string, option = '--by'): Choice {
+  const notes = why === undefined ? [] : [note(`${why}; ${textOf(by)} decides, and ${option} chooses another`)]
+  return { by, otherwise: null, notes }
+}
+
+const note = (message: string): Note => ({ code: 'R439', severity: 'note', message })
+
+function groupsOf(scenarios: readonly Scenario[], keyOf: (scenario: Scenario) => string): Scenario[][] {
+  const groups = new Map<string, Scenario[]>()
+  for (const scenario of scenarios) {
+    const key = keyOf(scenario)
+    groups.set(key, [...(groups.get(key) ?? []), scenario])
+  }
+  return [...groups.values()]
+}
+
+/** The first expectation, unless a later one has the same metric for a service that uses its subject. */
+function outermost(scenario: Scenario, [first, ...rest]: readonly Measure[]): Measure | undefined {
+  const isAbove = (next: Measure, chosen: Measure): boolean =>
+    next.metric === chosen.metric && !ofWorkload(next) && uses(scenario, next.subject, chosen.subject)
+  return rest.reduce((chosen, next) => (isAbove(next, chosen) ? next : chosen), first)
+}
+
+const ofWorkload = ({ metric }: Measure): boolean => metricNamed(metric).subjects.includes('workload')
+
+/** The services that nothing depends on. First are those that the variants change, then those that use most others. */
+export function topServices(scenarios: readonly Scenario[]): string[] {
+  const ids = scenarios[0].services.map(({ id }) => id)
+  const common = ids.filter(id => scenarios.every(({ services }) => services.some(one => one.id === id)))
+  const below = new Set(
+    scenarios.flatMap(scenario => common.flatMap(id => reached(scenario, id, used).slice(1)).map(one => one.id)),
+  )
+  const top = common.filter(id => !below.has(id))
+  if (top.length < 2) return top.length === 1 ? top : [...common, ...ids].slice(0, 1)
+  return top
+    .map(id => ({
+      id,
+      changed: Number(differ(scenarios, scenario => systemOf(scenario, id, used))),
+      size: reached(scenarios[0], id, used).length,
+    }))
+    .sort((a, b) => b.changed - a.changed || b.size - a.size)
+    .map(({ id }) => id)
+}
+
+/**
+ * The workloads of clients that the variants treat differently, the outermost and largest first.
+ *
+ * @param alike groups of variants that the usual metric cannot tell apart
+ */
+function affectedWorkloads(scenarios: readonly Scenario[], alike: readonly Scenario[][], service?: string): string[] {
+  const [first] = scenarios
+  const own = (scenario: Scenario, id: string) => scenario.workloads.find(one => one.id === id)
+  const isAffected = ({ id }: Workload): boolean => {
+    const path = (scenario: Scenario) => pathOf(scenario, own(scenario, id)!)
+    // Availability does not depend on a service that is only called, but requests do.
+    const rest = (scenario: Scenario) =>
+      path(scenario).map((one, i) => [requestSettings(scenario, one), i > 0 && systemOf(scenario, one.id)])
+    // A service with a replicated log has no balancer that could be chosen.
+    const balanced = scenarios.filter(scenario => path(scenario)[0].balancer !== null)
+    return differ(balanced, scenario => path(scenario).map(balancerOf)) || alike.some(group => differ(group, rest))
+  }
+  const size = (workload: Workload): number => reached(first, first.services[workload.service].id, used).length
+  return first.workloads
+    .filter(({ id, caller }) => caller === undefined && scenarios.every(scenario => own(scenario, id) !== undefined))
+    .filter(one => (service === undefined || pathOf(first, one).some(({ id }) => id === service)) && isAffected(one))
+    .sort((a, b) => size(b) - size(a) || b.rate - a.rate)
+    .map(({ id }) => id)
+}
+
+/** A metric of one of these workloads; null if `--target` or `--matters` would get another meaning. */
+function ofRequests(
+  workloads: readonly string[],
+  written: readonly Measure[],
+  usual: Measure,
+  { target, matters }: CompareRequest,
+): Choice | null {
+  const why = 'the variants treat requests differently'
+  const promised = written.find(one => ofWorkload(one) && workloads.includes(one.subject))
+  const failures = failuresOf(promised?.subject ?? workloads[0])
+  const amounts = [target, matters].filter(text => text !== undefined)
+  if (amounts.length > 0) {
+    const isShare = (text: string): boolean => readAmount(metricNamed(failures.metric), text).ok
+    return usual.metric === 'availability' && amounts.every(isShare) ? just(failures, why) : null
+  }
+  if (promised !== undefined) return just(promised, why)
+  const by = { metric: 'latency', subject: failures.subject, quantile: DEFAULT_QUANTILE }
+  const notes = [
+    note(`${why}; the p99 and the failed requests of ${by.subject} decide, and --by chooses another metric`),
+  ]
+  return { by, otherwise: failures, notes }
+}

@@ -1,0 +1,198 @@
+import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
+import { monthLength, type Parsed, parseDuration, yearLength } from '../../base/units/index.js'
+import type { Baseline, ComparedAxis, CompareResult, Note } from '../../results/index.js'
+import type { Measure, Scenario } from '../../scenario/index.js'
+import { isHigherBetter, metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import { earlierVariants } from './baseline.js'
+import { type Check, checksOf } from './checks.js'
+import { decidingMeasure, topServices } from './default-metric.js'
+import { availabilityOf, failuresBeside, needsRequests, requireMeasure, TOTAL_COST, textOf } from './measures.js'
+import type { Rules } from './ranking.js'
+import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
+import { type Contender, contenderOf, type Side } from './variant-run.js'
+import { type Variant, variantNamed, variantsOf } from './variants.js'
+
+/** A comparison that has been checked and is ready to run. What formulas can answer is answered. */
+export interface Design {
+  readonly inquiry: Inquiry
+  readonly simulate: boolean
+  readonly question: CompareResult['question']
+  readonly contenders: readonly Contender[]
+  readonly axes: readonly ComparedAxis[]
+  readonly seed: string
+  readonly by: Measure
+  /** The failed requests, if they may decide instead of `by`; otherwise null. */
+  readonly otherwise: Measure | null
+  /** Availability of the main service; null unless all variants have that service. */
+  readonly availability: Measure | null
+  readonly checks: readonly Check[]
+  readonly rules: Rules
+  /** Index of the reference that the user chose, or null. */
+  readonly reference: number | null
+  /** The target in the unit of the metric, or null. */
+  readonly target: number | null
+  /** The number of trials if it is fixed, or null. */
+  readonly trials: number | null
+  /** The baseline of each variant, or null. */
+  readonly earlier: readonly Side[] | null
+  readonly stored: Stored
+  readonly notes: readonly Note[]
+}
+
+/** Trials that are read or written. */
+interface Stored {
+  readonly against?: { readonly file: string; readonly baseline: Baseline }
+  /** The file that will be written. */
+  readonly save?: string
+  /** Whether the output has a row for each trial, so that formulas are not enough. */
+  readonly rows?: boolean
+}
+
+/** @throws CannotCompare */
+export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
+  const { variants, axes } = variantsOf(inquiry)
+  const [{ scenario: first }] = variants
+  const question = questionOf(inquiry.request, variants.length, axes, stored)
+  const request = { ...inquiry.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
+  const scenarios = variants.map(({ scenario }) => scenario)
+  // A baseline has only the metrics that were asked for, so later variants must not change the choice.
+  const choice = decidingMeasure(inquiry, scenarios, (stored.against ?? stored.save) ? 'never' : 'balancers')
+  const { by, otherwise } = choice
+  const { checks, notes } = checksOf(inquiry, variants, stored.against !== undefined)
+  const asked = [by, ...checks.map(({ expectation }) => expectation)]
+  for (const { name, scenario } of variants) for (const measure of asked) requireMeasure(name, scenario, measure)
+  const isCommon = (measure: Measure): boolean => variants.every(v => whyUnmeasured(v.scenario, measure) === null)
+  const main = request.service ?? mainService(scenarios, by)
+  const availability = main !== undefined && isCommon(availabilityOf(main)) ? availabilityOf(main) : null
+  const further = [
+    TOTAL_COST,
+    ...failuresBeside(by, first),
+    ...(availability === null ? [] : [availability]),
+    ...(stored.save ? worthSaving(first, request) : []),
+  ]
+  const measures = [...asked, ...further.filter(isCommon)]
+  const contenders = variants.map(variant => contenderOf(variant, measures, request))
+  const old = stored.against?.baseline
+  const trials = request.trials ?? fixedTrials(question, contenders, stored, request)
+  const seed = request.seed ?? old?.seed ?? first.seed
+  const rules = {
+    sign: isHigherBetter(by.metric) ? -1 : 1,
+    matters: request.matters === undefined ? mattersByCost(contenders, by) : readMatters(request.matters, by, first),
+    sequential: trials === null,
+    enough: first.trials,
+  }
+  return {
+    ...{ inquiry, question, contenders, axes, seed, by, otherwise, availability, checks, rules, trials, stored },
+    simulate: request.simulate === true && request.trials === undefined,
+    reference: request.reference === undefined ? null : variantNamed(variants, request.reference),
+    target:
+      request.target === undefined
+        ? null
+        : accepted('--target', by, readThreshold(metricNamed(by.metric), request.target)),
+    earlier: stored.against === undefined ? null : earlierVariants(stored.against, contenders, asked, seed),
+    notes: [...choice.notes, ...notes, ...costNotes(variants, question)],
+  }
+}
+
+/** The service that the metric concerns, or else the first that an expectation names, or else the outermost. */
+function mainService(scenarios: readonly Scenario[], by: Measure): string | undefined {
+  const [{ services, workloads, expectations }] = scenarios
+  const load =
+    needsRequests(by) && by.metric !== 'imbalance' ? workloads.find(({ id }) => id === by.subject) : undefined
+  if (load !== undefined) return services[load.service].id
+  const named = [by, ...expectations].find(({ subject }) => services.some(({ id }) => id === subject))
+  return named?.subject ?? topServices(scenarios)[0]
+}
+
+function questionOf(
+  { target, reference }: CompareRequest,
+  variants: number,
+  axes: readonly ComparedAxis[],
+  { against, save }: Stored,
+): Design['question'] {
+  if (against !== undefined && (target ?? reference) !== undefined)
+    throw new CannotCompare('--baseline cannot be combined with --target or --reference')
+  if (target !== undefined) return 'target'
+  if (against !== undefined || (save !== undefined && variants === 1)) return 'baseline'
+  if (variants === 1) {
+    const help = 'give a second file, or --vary nodes.db.count=3,5, or write `variants:` in the file'
+    throw new CannotCompare('there is only one variant', help)
+  }
+  if (axes.every(({ numbers }) => numbers === null)) return 'ranking'
+  if (axes.length <= 2) return 'curve'
+  const names = axes.map(({ name }) => name).join(', ')
+  throw new CannotCompare(
+    `a grid has two inputs, and here are ${axes.length}: ${names}`,
+    'vary fewer, or use --what-matters',
+  )
+}
+
+/** Later comparisons with a baseline may ask for other metrics than this one does. */
+function worthSaving({ services, expectations, differences = [] }: Scenario, { timeOnly }: CompareRequest): Measure[] {
+  const usual = services.flatMap(({ id }) =>
+    ['availability', 'downtime', 'outages'].map(metric => ({ ...availabilityOf(id), metric })),
+  )
+  return [...usual, ...expectations, ...differences].filter(measure => !(timeOnly && needsRequests(measure)))
+}
+
+function fixedTrials(
+  question: Design['question'],
+  contenders: readonly Contender[],
+  { against, save }: Stored,
+  { maxTrials = Infinity }: CompareRequest,
+): number | null {
+  // The second pass of sampled traffic needs all trials.
+  const sampled = contenders.some(({ simulated }) => simulated.traffic !== undefined)
+  if (question !== 'curve' && (against ?? save) === undefined && !sampled) return null
+  return Math.min(maxTrials, against?.baseline.trials ?? Math.max(FIRST_LOOK, contenders[0].scenario.trials))
+}
+
+function accepted(option: string, by: Measure, parsed: Parsed<number>): number {
+  if (parsed.ok) return parsed.value
+  const example = parsed.suggestion ?? metricNamed(by.metric).example.split(' ').at(-1)
+  throw new CannotCompare(`${option} must fit \`${textOf(by)}\`: ${parsed.reason}`, `write a value such as ${example}`)
+}
+
+/** A difference of availability may also be written as downtime: `2m`, `2m/month` or `1h/year`. */
+function readMatters(text: string, by: Measure, { calendar }: Scenario): number {
+  const [, amount, period] = /^(.*?)(?:\s*(?:\/|a |per )\s*(month|year|y))?$/s.exec(text)!
+  const downtime = parseDuration(amount)
+  const yearly = period === undefined ? by.metric === 'downtime' : period !== 'month'
+  const unit = by.metric === 'downtime' ? yearLength(calendar) : 1
+  const value =
+    downtime.ok && (by.metric === 'availability' || by.metric === 'downtime')
+      ? downtime.value * (unit / (yearly ? yearLength : monthLength)(calendar))
+      : accepted('--matters', by, readAmount(metricNamed(by.metric), text))
+  if (value > 0) return value
+  throw new CannotCompare('--matters must be above zero', 'leave it out to look for any difference')
+}
+
+/** Running costs that differ by less than this share count as equal. */
+const SAME_COST = 0.01
+
+/** The downtime that costs as much as the smallest step between running costs; null if prices do not say. */
+function mattersByCost(contenders: readonly Contender[], { metric, subject }: Measure): number | null {
+  const [{ scenario }] = contenders
+  const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
+  if (priced === undefined || (metric !== 'availability' && metric !== 'downtime')) return null
+  const costs = contenders.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
+  const steps = costs.slice(1).map((cost, i) => cost - costs[i])
+  // Between variants of equal cost any difference matters.
+  if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
+  return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? yearLength(scenario.calendar) : 1)
+}
+
+function costNotes(variants: readonly Variant[], question: Design['question']): Note[] {
+  const currencies = new Set(variants.flatMap(({ scenario }) => scenario.costs?.currency ?? []))
+  if (currencies.size > 1)
+    throw new CannotCompare(`the variants have different currencies: ${[...currencies].join(', ')}`)
+  const unpriced = variants.find(({ scenario }) => scenario.costs === undefined)
+  if (unpriced === undefined || (currencies.size === 0 && question !== 'target')) return []
+  const instead =
+    question === 'target'
+      ? 'the cheapest variant is the one with the fewest nodes, and then the smallest margin'
+      : 'costs are left out'
+  const message = `${currencies.size === 0 ? 'the scenario' : unpriced.name} has no \`costs\`, so ${instead}`
+  return [{ code: 'R435', severity: 'note', message }]
+}

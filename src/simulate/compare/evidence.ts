@@ -1,0 +1,183 @@
+import { normalQuantile, sum } from '../../base/numerics/index.js'
+import { halfWidth, type Linearised, type Observation } from '../../base/statistics/decisions/index.js'
+import { type Spread, spreadOf } from '../../base/statistics/index.js'
+import type { Estimate } from '../../results/index.js'
+import { enoughOutages } from '../study/index.js'
+import type { Estimator } from './observing.js'
+import type { OutageEffect, Shown } from './outage-effects.js'
+
+/** What is known about one metric of one variant. */
+export class Evidence {
+  /** The value by formula, or null. */
+  readonly exact: number | null
+  /** Equal for variants that describe the same system. */
+  readonly digest: string
+  /** In order of trials. */
+  observations: Observation[] = []
+  /** Finds the faults behind the metric, whose effects may depend on what was seen. */
+  effects: (shown?: Shown) => readonly OutageEffect[] = () => []
+  /** Half-width for the error of sampled traffic, which all trials share. */
+  error = 0
+  readonly #estimator: Estimator
+  readonly #known = new Map<number, Linearised | null>()
+  #kinds: { readonly trials: number; readonly found: readonly OutageEffect[] } | null = null
+
+  constructor(estimator: Estimator, exact: number | null, digest: string) {
+    this.#estimator = estimator
+    this.exact = exact
+    this.digest = digest
+  }
+
+  get trials(): number {
+    return this.observations.length
+  }
+
+  get kinds(): readonly OutageEffect[] {
+    const { trials, observations } = this
+    if (this.#kinds?.trials !== trials) {
+      const value = this.after(trials)?.value
+      this.#kinds = { trials, found: this.effects(value === undefined ? undefined : { value, observations }) }
+    }
+    return this.#kinds.found
+  }
+
+  set kinds(found: readonly OutageEffect[]) {
+    this.effects = () => found
+    this.#kinds = null
+  }
+
+  /** The estimate from the first trials; null if they show too little. */
+  after(trials: number): Linearised | null {
+    if (trials < 2) return null
+    if (!this.#known.has(trials)) this.#known.set(trials, this.#estimator(this.observations.slice(0, trials)))
+    return this.#known.get(trials) ?? null
+  }
+}
+
+/** The metric of one variant minus that of another. */
+export interface Gap extends Spread {
+  readonly value: number
+  /** Third cumulant divided by the variance: the rate at which the variance grows with the value. */
+  readonly skew: number
+  /** The larger of the two values. */
+  readonly size: number
+  /** 0 if the difference is exact. */
+  readonly trials: number
+  /** Whether trials of both were used. Otherwise a formula stands for one or both. */
+  readonly paired: boolean
+  /** Whether the variants were equal in every trial. */
+  readonly equal: boolean
+  readonly resolution: number
+  /** Kinds of outages with their effects on the difference. */
+  readonly kinds: readonly OutageEffect[]
+  readonly pairing: number | null
+}
+
+/** Formulas that add the same terms in another order differ by less than this share. */
+const ROUNDING = 1e-12
+
+/** Null if too little was seen. If one variant has both a formula and trials, the sharper of the two is used. */
+export function gapBetween(a: Evidence, b: Evidence): Gap | null {
+  if (a.exact !== null && b.exact !== null) return exactGap(a.exact, b.exact)
+  const paired = gapAfter(a, b, Math.min(a.trials, b.trials), true)
+  if (paired?.equal && a.digest === b.digest) return exactGap(paired.size, paired.size)
+  if (a.exact === null && b.exact === null) return paired
+  const mixed = gapAfter(a, b, a.exact === null ? a.trials : b.trials, false)
+  const width = (gap: Gap): number => intervalOf(gap, 0.95).high - intervalOf(gap, 0.95).low
+  return mixed === null || (paired !== null && width(paired) < width(mixed)) ? paired : mixed
+}
+
+function exactGap(a: number, b: number): Gap {
+  const size = Math.max(a, b)
+  const value = Math.abs(a - b) <= ROUNDING * size ? 0 : a - b
+  const certain = { variance: 0, dof: 1, skew: 0, resolution: 0, kinds: [], pairing: null }
+  return { value, size, trials: 0, paired: false, equal: value === 0, ...certain }
+}
+
+/** The difference by the first trials. Unless they are `paired`, a variant with a formula counts as that constant. */
+export function gapAfter(a: Evidence, b: Evidence, trials: number, paired: boolean): Gap | null {
+  const [x, y] = [a, b].map(side => {
+    if (!paired && side.exact !== null) return { value: side.exact, influences: [], grain: 0, resolution: 0, kinds: [] }
+    const found = side.after(trials)
+    return found === null ? null : { ...found, resolution: found.resolution + side.error, kinds: side.kinds }
+  })
+  if (x === null || y === null) return null
+  const influences = Array.from({ length: trials }, (_, i) => (x.influences[i] ?? 0) - (y.influences[i] ?? 0))
+  const { variance, dof } = spreadOf(influences)
+  const apart = paired ? spreadOf(x.influences).variance + spreadOf(y.influences).variance : 0
+  // Variants may differ only in trials that have not occurred yet. So the variance allows for one more event.
+  const grain = Math.max(x.grain, y.grain)
+  return {
+    value: x.value - y.value,
+    size: Math.max(x.value, y.value),
+    variance: variance + grain * grain,
+    dof,
+    skew: variance === 0 ? 0 : sum(influences.map(z => z * z * z)) / variance,
+    trials,
+    paired,
+    equal: x.value === y.value && variance === 0,
+    resolution: x.resolution + y.resolution,
+    kinds: netEffects(x.kinds, y.kinds),
+    pairing: paired && variance > ROUNDING * apart ? apart / variance : null,
+  }
+}
+
+/** Outages of a kind with rates this close occur in both variants, or in neither. */
+const SAME_RATE = 0.1
+
+/** A fault without a formula may harm one variant and spare the other, so its effects do not cancel. */
+const areTwins = (a: OutageEffect, b: OutageEffect): boolean =>
+  a.label === b.label &&
+  a.atMost !== true &&
+  b.atMost !== true &&
+  a.cutOff === b.cutOff &&
+  Math.abs(a.perTrial - b.perTrial) <= SAME_RATE * a.perTrial
+
+function netEffects(a: readonly OutageEffect[], b: readonly OutageEffect[]): OutageEffect[] {
+  const rest = b.map(kind => ({ ...kind, effect: -kind.effect }))
+  const own = a.map(kind => {
+    const twin = rest.findIndex(other => areTwins(kind, other))
+    return twin < 0 ? kind : { ...kind, effect: kind.effect + rest.splice(twin, 1)[0].effect }
+  })
+  return [...own, ...rest]
+}
+
+/** The number of trials in which a kind of outage is not rare. */
+export const trialsToSee = ({ perTrial, cutOff }: OutageEffect): number =>
+  cutOff === true ? Number.MAX_SAFE_INTEGER : Math.ceil(enoughOutages / perTrial)
+
+/** The fault that these trials lack and that widens an interval most, if it does so more than chance does. */
+export function largestLacking(all: readonly Evidence[]): OutageEffect | null {
+  const lacking = all.flatMap(evidence => {
+    const gap = evidence.exact === null ? gapBetween(evidence, ZERO) : null
+    if (gap === null) return []
+    return gap.kinds.filter(kind => trialsToSee(kind) > gap.trials && Math.abs(kind.effect) > halfWidth(gap, 0.95))
+  })
+  return lacking.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
+}
+
+/** The interval of a difference. Outages that are too rare for the trials widen it by their effect. */
+export function intervalOf(gap: Gap, level: number): Estimate {
+  const { value, trials } = gap
+  if (trials === 0) return { value, low: value, high: value, level, method: 'exact' }
+  const [half, z] = [halfWidth(gap, level), normalQuantile((1 + level) / 2)]
+  // Trials with too little downtime also show too little variance. The far end uses the variance that it implies.
+  const [down, up] = [-gap.skew, gap.skew].map(skew => {
+    const shift = (z * z * Math.max(0, skew)) / 2
+    return shift + Math.sqrt(half * half + shift * shift) + gap.resolution
+  })
+  const rare = gap.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
+  const [below, above] = [sum(rare.filter(effect => effect < 0)), sum(rare.filter(effect => effect > 0))]
+  const method = `${gap.paired ? 'paired ' : ''}jackknife, ${trials} trials`
+  return { value, low: value - down + below, high: value + up + above, level, method }
+}
+
+const ZERO = new Evidence(() => null, 0, '')
+
+/** The interval of the metric itself; null if too little was seen. */
+export function estimateOf(evidence: Evidence, level: number): Estimate | null {
+  const gap = gapBetween(evidence, ZERO)
+  if (gap === null) return null
+  const found = intervalOf(gap, level)
+  return { ...found, low: Math.max(0, found.low) }
+}

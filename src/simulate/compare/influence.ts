@@ -1,0 +1,227 @@
+import type { Problem } from '../../base/diagnostics/index.js'
+import { SeedTree } from '../../base/random/index.js'
+import { type Observation, sobolIndices } from '../../base/statistics/decisions/index.js'
+import { INFINITE_LATENCY, type InfluenceResult, type Note, version } from '../../results/index.js'
+import type { Measure, Scenario } from '../../scenario/index.js'
+import { type Input, readVariant, scaledInputs, uncertainInputs } from '../../scenario/variants/index.js'
+import { formulaFor, Model } from '../../solve/model/index.js'
+import { Batches, eventsOfPiece, turn } from '../study/index.js'
+import { readVaried, within } from './axes.js'
+import { decidingMeasure } from './default-metric.js'
+import { trialsToSee } from './evidence.js'
+import { capped } from './latencies.js'
+import { described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
+import { estimatorOf, observerOf } from './observing.js'
+import { outageEffects } from './outage-effects.js'
+import { LEVEL } from './ranking.js'
+import { CannotCompare, type Execution, type Inquiry } from './request.js'
+
+const MOST_INPUTS = 50
+const FACTOR = 2
+const POINTS = { solved: 300, simulated: 100 }
+const FEWEST_POINTS = 20
+/** All simulated scenarios are in memory at once. */
+const MOST_SIMULATED = 20_000
+/** By default the trials of one evaluation have about this many events. */
+const EVENTS_OF_EVALUATION = 50_000
+
+/** Two independent values of the metric for each point. */
+interface Evaluated {
+  readonly values: readonly (readonly [number, number])[]
+  readonly trials: number
+  readonly notes: readonly Note[]
+}
+
+interface Sample {
+  readonly by: Measure
+  readonly seed: string
+  readonly count: number
+  /** Number of successive points that form a row. */
+  readonly width: number
+  scenarioAt(point: number): Scenario
+}
+
+/**
+ * Sobol indices of the inputs of the first file. Null if it was stopped.
+ *
+ * @param factor range of the inputs that have none
+ * @throws CannotCompare
+ */
+export async function whatMatters(
+  inquiry: Inquiry,
+  factor: number | undefined,
+  execution: Execution,
+): Promise<InfluenceResult | null> {
+  const [{ scenario, original }] = inquiry.files
+  const inputs = inputsOf(inquiry, factor)
+  const ends = inputs.flatMap(({ name, at }) =>
+    [0, 1].flatMap(share => readVariant(original, { name, changes: at(share) }, [])?.scenario ?? []),
+  )
+  const { by, otherwise, notes } = decidingMeasure(inquiry, [scenario, ...ends], 'nothing-else')
+  // Failed requests come first. Where none fails, the latency is left.
+  const failed = otherwise && (await influenceOn(otherwise, inquiry, inputs, factor, execution))
+  const found =
+    otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, inquiry, inputs, factor, execution)
+  return found && { ...found, notes: [...found.notes, ...notes] }
+}
+
+async function influenceOn(
+  by: Measure,
+  inquiry: Inquiry,
+  inputs: readonly Input[],
+  factor: number | undefined,
+  execution: Execution,
+  simulate = inquiry.request.simulate,
+): Promise<InfluenceResult | null> {
+  const { request } = inquiry
+  const [{ file, scenario, original }] = inquiry.files
+  requireMeasure(file, scenario, by)
+  const solvable = !simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
+  const { seed = scenario.seed, points = solvable ? POINTS.solved : POINTS.simulated } = request
+  if (points < FEWEST_POINTS) throw new CannotCompare(`--what-matters needs at least ${FEWEST_POINTS} --points`)
+  const sample = sampleOf(inquiry, inputs, { by, seed }, points)
+  const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, inquiry, execution))
+  if (found === 'no-formula') return influenceOn(by, inquiry, inputs, factor, execution, true)
+  if (found === null) return null
+  const rows = Array.from({ length: points }, (_, row) => {
+    const [a, b, ...mixed] = found.values.slice(row * sample.width, (row + 1) * sample.width)
+    return { a, b, mixed }
+  })
+  const { mean, variance, noise, inputs: indices } = sobolIndices(rows, LEVEL)
+  const options = ['--what-matters', ...(factor === undefined ? [] : ['--factor', `${factor}`])]
+  return {
+    format: 'nines.influence/1',
+    ...{ version, name: scenario.name, seed, by: described(by, scenario), points, trials: found.trials, mean },
+    fromInputs: Math.sqrt(variance),
+    fromTrials: Math.sqrt((noise * found.trials) / 2 / scenario.trials),
+    studyTrials: scenario.trials,
+    inputs: inputs
+      .map(({ name, range }, i) => ({ name, range, ...indices[i] }))
+      .sort((a, b) => b.total.value - a.total.value),
+    notes: found.notes,
+    text: original.text,
+    reproduce: inquiry.command({ seed }, [...options, ...protocolOptions([scenario])]),
+  }
+}
+
+function inputsOf(inquiry: Inquiry, factor: number | undefined): Input[] {
+  const { tree } = inquiry.files[0].original
+  const typed = readVaried(inquiry).map((together): Input => {
+    const [{ key, values, range }] = together
+    if (range === null)
+      throw new CannotCompare(`--what-matters needs a range for \`${key}\``, 'write one such as 5m..2h')
+    const at = within(together, inquiry)
+    return { name: key, range: values[0].text, at: share => at(share).changes }
+  })
+  const written = uncertainInputs(tree)
+  const scaled = factor !== undefined || typed.length + written.length === 0 ? scaledInputs(tree, factor ?? FACTOR) : []
+  const isTyped = ({ name }: Input): boolean => typed.some(input => `.${name}.`.includes(`.${input.name}.`))
+  const inputs = [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
+  if (inputs.length > 0 && inputs.length <= MOST_INPUTS) return inputs
+  const help = 'mark the inputs in the file, as in `mtbf: { uncertain: 40d..90d }`'
+  throw new CannotCompare(`--what-matters supports 1 to ${MOST_INPUTS} inputs, and here are ${inputs.length}`, help)
+}
+
+function sampleOf(
+  inquiry: Inquiry,
+  inputs: readonly Input[],
+  study: Pick<Sample, 'by' | 'seed'>,
+  rows: number,
+): Sample {
+  const seeds = new SeedTree(study.seed).branch('inputs')
+  const width = inputs.length + 2
+  const scenarioAt = (point: number): Scenario => {
+    const [row, column] = [Math.floor(point / width), point % width]
+    const changes = inputs.flatMap(({ name, at }, i) => {
+      const side = column === 1 || column === i + 2 ? 'b' : 'a'
+      return at(seeds.stream(name, `${row}`, side).unit())
+    })
+    const problems: Problem[] = []
+    const read = readVariant(inquiry.files[0].original, { name: `point ${row + 1}`, changes }, problems)
+    if (read !== null) return read.scenario
+    inquiry.problems.push(...problems.filter(({ severity }) => severity === 'error'))
+    throw new CannotCompare(
+      'the ranges of the inputs contain a scenario with errors',
+      'use narrower ranges or a smaller --factor',
+    )
+  }
+  return { ...study, count: rows * width, width, scenarioAt }
+}
+
+/** Ends with `no-formula` at the first point that has none. */
+async function solveAll(
+  { by, count, scenarioAt }: Sample,
+  { stop, onProgress }: Execution,
+): Promise<Evaluated | 'no-formula' | null> {
+  const values: [number, number][] = []
+  let exact = true
+  while (values.length < count) {
+    if (stop?.requested) return null
+    const found = formulaFor(new Model(scenarioAt(values.length)), by)
+    if (found === null) return 'no-formula'
+    exact &&= found.exact
+    values.push([found.value, found.value])
+    onProgress?.(() => `${values.length} of ${count} scenarios solved`)
+    await turn()
+  }
+  const message =
+    'the formulas give long-run values, with failovers to first order and no false suspicions; --simulate includes the rest'
+  return { values, trials: 0, notes: exact ? [] : [{ code: 'R425', severity: 'note', message }] }
+}
+
+/** The points of a row share their trials, and different rows have different ones. */
+async function simulateAll(sample: Sample, { request }: Inquiry, execution: Execution): Promise<Evaluated | null> {
+  const { by, seed, count, width } = sample
+  if (count > MOST_SIMULATED)
+    throw new CannotCompare(
+      `this would simulate ${count} scenarios; the maximum is ${MOST_SIMULATED}`,
+      'use fewer --points',
+    )
+  const scenarios = Array.from({ length: count }, (_, point) => toSimulate(sample.scenarioAt(point), [by], request))
+  if (scenarios[0].traffic !== undefined)
+    throw new CannotCompare(
+      '--what-matters does not support sampled traffic',
+      'use --traffic full with a short horizon',
+    )
+  const batches = new Batches(scenarios, { ...execution, seed })
+  try {
+    const half = Math.ceil((request.trials ?? EVENTS_OF_EVALUATION / (batches.eventsPerTrial(0) + eventsOfPiece)) / 2)
+    function* ranges() {
+      for (let variant = 0; variant < count && !execution.stop?.requested; variant++)
+        yield { variant, first: Math.floor(variant / width) * 2 * half + 1, count: 2 * half }
+    }
+    const values: [number, number][] = []
+    const estimator = estimatorOf(by)
+    let infinite = false
+    // An infinite latency has no variance.
+    const finite = (trials: readonly Observation[]) => {
+      const found = estimator(trials)
+      if (by.metric !== 'latency' || found?.value !== INFINITE_LATENCY) return found
+      infinite = true
+      return estimator(capped(trials, by.quantile))
+    }
+    await batches.run(ranges(), count * 2 * half, (point, trials) => {
+      const observations = trials.map(observerOf(batches.plans.of(point).plan, by))
+      const [x, y] = [observations.slice(0, half), observations.slice(half)].map(finite)
+      if (x === null || y === null)
+        throw new CannotCompare(
+          `${2 * half} trials show too little for \`${textOf(by)}\``,
+          'raise --trials or the horizon',
+        )
+      values[point] = [x.value, y.value]
+      execution.onProgress?.(() => `${values.length} of ${count} scenarios simulated`)
+    })
+    if (values.length < count) return null
+    const [main] = outageEffects(batches.plans.of(0).plan, by).sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))
+    const rare = main !== undefined && trialsToSee(main) > (count / width) * 2 * half
+    const message = `outages by "${main?.label}" are too rare for these trials; raise --trials or the horizon`
+    const notes: Note[] = rare ? [{ code: 'R432', severity: 'warning', message }] : []
+    if (infinite) {
+      const message = `so many requests fail at some points that ${textOf(by)} is infinite, and the slowest answer stands for it; --by can name request-availability`
+      notes.push({ code: 'R438', severity: 'warning', message })
+    }
+    return { values, trials: 2 * half, notes }
+  } finally {
+    await batches.close()
+  }
+}

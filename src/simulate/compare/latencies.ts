@@ -1,0 +1,52 @@
+import { sum } from '../../base/numerics/index.js'
+import type { Linearised, Observation } from '../../base/statistics/decisions/index.js'
+import { INFINITE_LATENCY } from '../../results/index.js'
+
+/** In a comparison a failed request is slower than any answered one. So a latency may be infinite. */
+
+/** What a trial says about a latency: the observation of its answers, then the failed requests as one more pair. */
+export const withFailed = (answered: Observation, failed: number): Observation => [
+  ...answered,
+  INFINITE_LATENCY,
+  failed,
+]
+
+/** Baselines before version 0.8.0 have only the answers. */
+export const hasFailed = (trial: Observation): boolean => trial.at(-2) === INFINITE_LATENCY
+
+type Estimator = (trials: readonly Observation[]) => Linearised | null
+
+const INFINITE: Linearised = { value: INFINITE_LATENCY, influences: [], grain: 0, resolution: 0 }
+
+/** The latencies of all trials in ascending order, with their counts. */
+export function pooled(trials: readonly Observation[]): [number, number][] {
+  const counts = new Map<number, number>()
+  for (const trial of trials)
+    for (let i = 0; i < trial.length; i += 2) counts.set(trial[i], (counts.get(trial[i]) ?? 0) + trial[i + 1])
+  return [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => a - b)
+}
+
+export function quantileOf(sorted: readonly [number, number][], p: number): number {
+  let left = p * sum(sorted.map(([, count]) => count))
+  return (sorted.find(([, count]) => (left -= count) <= 0) ?? sorted[sorted.length - 1])[0]
+}
+
+/** The trials with every failed request as slow as the slowest answer. Their quantile function has a finite slope. */
+export function capped(trials: readonly Observation[], quantile: number): Observation[] {
+  if (quantile === 1) return trials.map(trial => trial.with(-1, 0))
+  const slowest = pooled(trials).findLast(([value]) => value < INFINITE_LATENCY)?.[0] ?? 0
+  return trials.map(trial => trial.with(-2, slowest))
+}
+
+/** Extends the estimator of a quantile, or of the mean of maxima, to observations with failed requests. */
+export function countingFailed(estimator: Estimator, quantile: number): Estimator {
+  return trials => {
+    if (quantile === 1)
+      return trials.some(trial => trial.at(-1)! > 0) ? INFINITE : estimator(trials.map(trial => trial.slice(0, -2)))
+    const found = estimator(capped(trials, quantile))
+    return found !== null && quantileOf(pooled(trials), quantile) === INFINITE_LATENCY ? INFINITE : found
+  }
+}
+
+/** The middle of a histogram's bucket differs from the values in it by at most this share. */
+export const HALF_BUCKET = 1 / 256

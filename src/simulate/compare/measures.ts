@@ -1,0 +1,62 @@
+import { monthLength } from '../../base/units/index.js'
+import type { ComparedMetric } from '../../results/index.js'
+import { keepsLog, type Measure, type Scenario, scalesWithLoad, timeOnly, unsampled } from '../../scenario/index.js'
+import { metricNamed, whyUnmeasured } from '../../scenario/variants/index.js'
+import { vary } from '../study/index.js'
+import { CannotCompare, type CompareRequest } from './request.js'
+
+export const TOTAL_COST: Measure = { metric: 'cost', subject: '', quantile: 0 }
+
+export const availabilityOf = (subject: string): Measure => ({ metric: 'availability', subject, quantile: 0 })
+
+export const failuresOf = (subject: string): Measure => ({ metric: 'request-availability', subject, quantile: 0 })
+
+/** The failed requests that belong to a metric: those in a latency, and those that an idle service turns away. */
+export function failuresBeside({ metric, subject }: Measure, { services, workloads }: Scenario): Measure[] {
+  if (metric === 'latency') return [failuresOf(subject)]
+  const load = workloads.find(({ service, caller }) => caller === undefined && services[service].id === subject)
+  return metric === 'imbalance' && load !== undefined ? [failuresOf(load.id)] : []
+}
+
+/** As in an expectation: `latency(users, p99)`. */
+export function textOf({ metric, subject, quantile }: Measure): string {
+  if (subject === '') return metric
+  const argument = quantile === 0 ? '' : quantile === 1 ? ', max' : `, p${Number((100 * quantile).toPrecision(12))}`
+  return `${metric}(${subject}${argument})`
+}
+
+export function described(measure: Measure, { calendar }: Scenario): ComparedMetric {
+  const { metric } = measure
+  return { text: textOf(measure), metric, unit: metricNamed(metric).unit, month: monthLength(calendar) }
+}
+
+export function requireMeasure(name: string, scenario: Scenario, measure: Measure): void {
+  const why = whyUnmeasured(scenario, measure)
+  if (why === null) return
+  const help = 'all variants need the same metric with the same subject; --by chooses another'
+  throw new CannotCompare(`\`${name}\` has no \`${textOf(measure)}\`: ${why}`, help)
+}
+
+export const needsRequests = ({ metric }: Measure): boolean =>
+  metric === 'imbalance' || metricNamed(metric).subjects.includes('workload')
+
+/** The scenario as it is simulated. Requests are left out unless they can affect one of the measures. */
+export function toSimulate(written: Scenario, measures: readonly Measure[], request: CompareRequest): Scenario {
+  const asked = measures.find(needsRequests)
+  if (asked !== undefined && request.timeOnly)
+    throw new CannotCompare(`--time-only cannot measure \`${textOf(asked)}\``)
+  if (scalesWithLoad(written) && request.timeOnly)
+    throw new CannotCompare('--time-only leaves out the requests that an autoscaler needs')
+  const [refused] = request.traffic === 'sampled' ? unsampled(written) : []
+  if (refused !== undefined) throw new CannotCompare(`--traffic sampled does not support ${refused.of}: ${refused.why}`)
+  const { scenario } = vary(written, { fidelity: request.fidelity, traffic: request.traffic })
+  const loadsLog = scenario.workloads.some(({ service }) => keepsLog(scenario.services[service]))
+  if (asked !== undefined || scalesWithLoad(written) || (loadsLog && !request.timeOnly)) return scenario
+  const { traffic: _, ...rest } = scenario
+  return timeOnly({ ...rest, expectations: scenario.expectations.filter(e => !needsRequests(e)) })
+}
+
+/** The options that load the user's protocols of these scenarios. */
+export function protocolOptions(scenarios: readonly Scenario[]): readonly string[] {
+  return vary({ ...scenarios[0], services: scenarios.flatMap(({ services }) => services) }, {}).options
+}

@@ -1,0 +1,182 @@
+import { INFINITE_LATENCY, type Note, notesOnComparing, version } from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import type { Design } from './design.js'
+import { largestLacking, trialsToSee } from './evidence.js'
+import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
+import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
+import { duel, LEVEL } from './ranking.js'
+import type { Standing } from './selection-state.js'
+import { unfinishedOf } from './unfinished.js'
+import type { Side } from './variant-run.js'
+
+const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
+const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
+
+const MOST_NAMED = 5
+
+const some = (names: readonly string[]): string =>
+  names.slice(0, MOST_NAMED).join(', ') + (names.length > MOST_NAMED ? ' and others' : '')
+
+/**
+ * @param best the winner, if there is one
+ * @param blind the variants whose trials show too little for the metric
+ */
+export function notesOf(
+  design: Design,
+  standing: Standing,
+  best: number | undefined,
+  blind: readonly string[],
+): Note[] {
+  const { uncertain } = design.contenders[0].scenario
+  return [
+    ...onTrials(design, standing, blind),
+    ...onDowntime(design, standing, best),
+    ...onFailures(design),
+    ...onMetric(design, standing),
+    ...onBaseline(design),
+    ...design.notes,
+    ...notesOnComparing({ uncertain }),
+  ]
+}
+
+function* onTrials(
+  { contenders, by, rules, question, checks }: Design,
+  standing: Standing,
+  blind: readonly string[],
+): Generator<Note> {
+  const more = rules.sequential ? '--max-trials' : '--trials'
+  const { open, unjudged } = standing
+  const behind = (variants: readonly number[], measure: Measure) =>
+    variants.map(v => contenders[v].evidence(measure.metric === 'latency' ? failuresOf(measure.subject) : measure))
+  const unseen =
+    standing.unseen ??
+    largestLacking([
+      ...(question === 'target' ? behind(open, by) : []),
+      ...checks.flatMap(({ expectation }) => behind(unjudged, expectation)),
+    ])
+  if (unseen?.cutOff === true) {
+    yield warning(
+      'R415',
+      `"${unseen.label}" could decide, and the horizon cuts it off; use a longer horizon, or \`start: steady\` if it repeats`,
+    )
+  } else if (unseen !== null) {
+    const need = `ten of them need ${trialsToSee(unseen)} trials`
+    yield warning(
+      'R432',
+      `${unseen.atMost === true ? 'the fault' : 'outages by'} "${unseen.label}" could decide, and ${need}; raise ${more}, the horizon or --matters`,
+    )
+  } else if (blind.length > 0) {
+    yield warning(
+      'R433',
+      `the trials of ${some(blind)} show too little for ${textOf(by)}; raise ${more} or the horizon`,
+    )
+  } else if (open.length > 0) {
+    yield note(
+      'R433',
+      `still open when the trials ended: ${some(open.map(v => contenders[v].name))}; ${more} allows more`,
+    )
+  }
+  if (contenders.some(({ scenario }) => scenario.horizon !== contenders[0].scenario.horizon))
+    yield warning('R436', 'the variants have different horizons, so they share only a part of their faults')
+}
+
+function* onMetric(design: Design, { duels }: Standing): Generator<Note> {
+  const { contenders, by, earlier } = design
+  const metric = textOf(by)
+  if (by.quantile === 1 || ['longest-outage', 'two-at-once', 'imbalance'].includes(by.metric))
+    yield note('R434', `${metric} is taken in each trial, and averaged over trials`)
+  const isSame = (v: number): boolean => duels[v]?.gap.equal === true && contenders[v].scenario.workloads.length > 0
+  const unseen =
+    earlier === null
+      ? new Set(contenders.map(({ evidence }) => evidence(by).digest)).size < contenders.length
+      : contenders.some(
+          ({ text }, v) => isSame(v) && !design.stored.against!.baseline.variants.some(old => old.text === text),
+        )
+  if (unseen && !needsRequests(by))
+    yield note(
+      'R437',
+      `some variants differ at most in balancers and requests, which do not affect ${metric}; --by can name a metric of a workload`,
+    )
+}
+
+/** Requests without an answer, where they affect a metric that was asked for. */
+function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Note> {
+  const waiting = contenders.flatMap(one => {
+    const share = unfinishedOf(one, by)
+    return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
+  })
+  if (waiting.length > 0)
+    yield warning(
+      'R438',
+      `${textOf(by)} leaves out requests that still waited when the trials ended: ${some(waiting)}; use a longer horizon or a shorter timeout`,
+    )
+  const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => metric === 'latency')
+  for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
+    const sides = [...contenders, ...(earlier ?? [])]
+    const names = sides.flatMap(({ name, evidence }) =>
+      boundsOf(evidence(measure), LEVEL)?.high === INFINITE_LATENCY ? [name] : [],
+    )
+    const limit =
+      measure.quantile === 1
+        ? 'a request fails'
+        : `over ${Number((100 * (1 - measure.quantile)).toPrecision(9))}% of requests fail`
+    const found = `${textOf(measure)} is infinite where ${limit}`
+    const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
+    if (contenders.every(({ evidence }) => isInfinite(evidence(measure))))
+      yield warning('R438', `${found}, as in every variant; ${instead}`)
+    else if (names.length > 0) yield note('R438', `${found}; that is so, or may be, for ${some([...new Set(names)])}`)
+    if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
+      yield warning(
+        'R438',
+        `the baseline has ${textOf(measure)} only for answered requests, so it may seem faster than it was; write a new one with --save-baseline`,
+      )
+  }
+}
+
+/** Metrics that count the time in which a service is down, or the requests that it fails. */
+const COUNTS_DOWNTIME = ['availability', 'nines', 'downtime', 'request-availability', 'latency', 'goodput']
+
+/**
+ * Other metrics can improve because a service is down: one long outage is fewer outages than two short ones, and a
+ * service that is down is not degraded. So the winner is held against the variants that it beats.
+ */
+function* onDowntime(design: Design, standing: Standing, best: number | undefined): Generator<Note> {
+  const { contenders, by, rules, availability, earlier, question } = design
+  const [{ scenario }] = contenders
+  const isPriced = by.metric === 'cost' && outagePrices(scenario).length > 0
+  if (by.metric === 'cost' && scenario.workloads.length > 0)
+    yield note(
+      'R437',
+      'cost has no price for requests that fail while a service is up; --by can name a metric of a workload',
+    )
+  if (COUNTS_DOWNTIME.includes(by.metric) || isPriced) return
+  const wins = (v: number): boolean =>
+    question === 'target' ? standing.meets[v] === 'fail' : !standing.tied.includes(v)
+  const pairs = contenders.flatMap((variant, v): [Side, Side][] => {
+    if (earlier !== null) return standing.duels[v]?.finding === 'better' ? [[variant, earlier[v]]] : []
+    return best === undefined || v === best || !wins(v) ? [] : [[contenders[best], variant]]
+  })
+  for (const measure of [...(availability === null ? [] : [availability]), ...failuresBeside(by, scenario)]) {
+    const found = pairs.find(
+      sides =>
+        sides.every(({ measures }) => measures.some(one => textOf(one) === textOf(measure))) &&
+        duel(sides[0].evidence(measure), sides[1].evidence(measure), pairs.length, { ...rules, sign: 1 })?.finding ===
+          'worse',
+    )
+    if (found === undefined) continue
+    yield warning(
+      'R442',
+      `${found[0].name} beats ${found[1].name} by ${textOf(by)}, but is worse by ${textOf(measure)}`,
+    )
+    return
+  }
+}
+
+function* onBaseline({ stored: { against }, checks }: Design): Generator<Note> {
+  if (against === undefined) return
+  const old = against.baseline.version
+  if (old !== version) yield note('R436', `the baseline was written by nines ${old}, whose random draws may differ`)
+  if (checks.length === 0)
+    yield note('R431', 'there is no expectation on the difference, so no change can fail; add one with --expect')
+}

@@ -1,0 +1,135 @@
+import { log, sum } from '../../base/numerics/index.js'
+import {
+  type Linearised,
+  type Observation,
+  pooledQuantile,
+  pooledRatio,
+} from '../../base/statistics/decisions/index.js'
+import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
+import { nines, SECOND, yearLength } from '../../base/units/index.js'
+import type { Measure, MetricName } from '../../scenario/index.js'
+import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
+import type { Plan } from '../cluster/index.js'
+import { byPeriod, objectiveOf, subjectOf } from '../study/index.js'
+import type { ServiceSummary, TrialSummary } from '../tallies/index.js'
+import { countingFailed, HALF_BUCKET, withFailed } from './latencies.js'
+
+/** Reduces a trial to what it says about one metric. */
+export type Observer = (trial: TrialSummary) => Observation
+/** Null if too little was seen. */
+export type Estimator = (trials: readonly Observation[]) => Linearised | null
+
+interface Subject {
+  readonly plan: Plan
+  readonly kind: string
+  readonly place: number
+  /** Length of a trial in years. */
+  readonly years: number
+}
+
+const ofService =
+  (observe: (service: ServiceSummary, years: number) => Observation) =>
+  ({ place, years }: Subject): Observer =>
+  trial =>
+    observe(trial.services[place], years)
+
+const begun = ({ outages, downAtStart }: ServiceSummary): number => outages - (downAtStart ? 1 : 0)
+const eachOnce = (values: readonly number[]): Observation => values.flatMap(value => [value, 1])
+const buckets = (histogram: Histogram): Observation =>
+  bucketsOf(histogram).flatMap(({ value, count }) => [value, count])
+
+/** One observer for each metric. A metric without an entry does not compile. */
+const observers: { readonly [M in MetricName]: (subject: Subject) => Observer } = {
+  availability: downShare,
+  nines: downShare,
+  downtime: ofService((s, years) => [s.downtime, years, s.outages]),
+  outages: ofService((s, years) => [begun(s), years]),
+  'longest-outage': ofService(s => [s.longest?.length ?? 0, 1, Math.min(1, s.outages)]),
+  'mean-outage': ofService(s => [s.downtime, s.outages - s.censored, s.outages]),
+  'mean-up': ofService(s => [s.measured - s.downtime, begun(s), begun(s)]),
+  'outage-length': ofService(s => [...eachOnce(s.records.map(({ length }) => length)), ...buckets(s.dropped)]),
+  failover: ofService(s => eachOnce(s.failovers)),
+  'two-at-once': ofService(s => [s.dual, 1, Math.min(1, s.dual)]),
+  'time-to-decide': ofService(s => eachOnce(s.decisions)),
+  degraded: ofService(s => [s.degraded, s.measured, Math.min(1, s.degraded)]),
+  imbalance: ofService(({ attempts }) => {
+    const busy = attempts?.members.map(member => member.busy) ?? []
+    return [busy.length * busy.reduce((a, b) => Math.max(a, b), 0), sum(busy)]
+  }),
+  'months-broken': subject => brokenShare(subject, 'months'),
+  'years-broken': subject => brokenShare(subject, 'years'),
+  'request-availability':
+    ({ place }) =>
+    ({ workloads }) => [workloads[place].failed, workloads[place].requests],
+  goodput:
+    ({ place }) =>
+    ({ workloads, measured }) => [workloads[place].requests - workloads[place].failed, measured / SECOND],
+  latency:
+    ({ place }) =>
+    trial =>
+      buckets(trial.workloads[place].latency),
+  detection:
+    ({ place }) =>
+    trial =>
+      buckets(trial.detectors[place].detection),
+  'false-suspicions':
+    ({ place, years }) =>
+    trial => [trial.detectors[place].falseSuspicions, years],
+}
+
+export function observerOf(plan: Plan, measure: Measure): Observer {
+  if (measure.metric === 'cost') return totalCost(plan)
+  const { horizon, calendar } = plan.scenario
+  const subject = { plan, ...subjectOf(plan.scenario, measure), years: horizon / yearLength(calendar) }
+  const observe = observers[measure.metric as MetricName](subject)
+  const reduce: Observer = measure.quantile < 1 ? observe : trial => maximumOf(observe(trial))
+  if (measure.metric !== 'latency') return reduce
+  return trial => withFailed(reduce(trial), trial.workloads[subject.place].failed)
+}
+
+/** The maximum of a study grows with its trials and has no interval. That of a trial has a mean. */
+function maximumOf(values: Observation): Observation {
+  const most = values.reduce((a, b, i) => (i % 2 === 0 ? Math.max(a, b) : a), 0)
+  return [most, 1, Math.min(1, most)]
+}
+
+function downShare({ kind, place }: Subject): Observer {
+  return trial => {
+    const part = (kind === 'service' ? trial.services : kind === 'node' ? trial.nodes : trial.domains)[place]
+    return [part.downtime, part.measured, 'outages' in part ? part.outages : part.failures]
+  }
+}
+
+function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Observer {
+  const [objective, ends, add] = [objectiveOf(plan.scenario, place) ?? 1, plan[period], byPeriod(plan, period)]
+  return trial => {
+    const downtimes = add(trial.services[place].windows)
+    return [downtimes.filter((downtime, p) => downtime > objective * (ends[p + 1] - ends[p])).length, downtimes.length]
+  }
+}
+
+/** The cost of outages as a ratio, followed by the running cost, which is the same in every trial. */
+function totalCost({ scenario }: Plan): Observer {
+  const [prices, running] = [outagePrices(scenario), runningCost(new Model(scenario))?.running ?? 0]
+  return ({ services, measured }) => {
+    const lost = sum(prices.map(({ s, price }) => price * services[s].downtime))
+    return [lost, measured, sum(prices.map(({ s }) => services[s].outages)), running]
+  }
+}
+
+export function estimatorOf({ metric, quantile }: Measure): Estimator {
+  const estimator: Estimator = trials => {
+    const found = quantile > 0 && quantile < 1 ? pooledQuantile(trials, quantile) : pooledRatio(trials)
+    if (found === null) return null
+    if (metric === 'latency' || metric === 'detection') return { ...found, resolution: found.value * HALF_BUCKET }
+    if (metric === 'cost') return { ...found, value: found.value + trials[0][3] }
+    return metric === 'nines' ? inNines(found) : found
+  }
+  return metric === 'latency' ? countingFailed(estimator, quantile) : estimator
+}
+
+function inNines({ value, influences, grain }: Linearised): Linearised | null {
+  if (value === 0) return null
+  const slope = 1 / (value * log(10))
+  return { value: nines(value), influences: influences.map(z => -z * slope), grain: grain * slope, resolution: 0 }
+}

@@ -1,0 +1,106 @@
+import { log10, sum } from '../../base/numerics/index.js'
+import type { Observation } from '../../base/statistics/decisions/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import type { Plan } from '../cluster/index.js'
+import { type Exposure, exposureOf, isRare, type Missed, reachOf, weightOf } from '../study/index.js'
+
+/** A kind of outage or another fault, by the rates in the scenario. */
+export interface OutageEffect {
+  readonly label: string
+  /** Expected number in a trial. */
+  readonly perTrial: number
+  /** About what it adds to the metric. Trials without such an outage are wrong by this much. */
+  readonly effect: number
+  /** True if no formula knows the effect, so that it is anywhere from nothing to this. */
+  readonly atMost?: boolean | undefined
+  /** True for the part of a fault that the horizon cuts off. No number of trials shows it. */
+  readonly cutOff?: boolean | undefined
+}
+
+/** The trials of a variant so far, and the metric by them. */
+export interface Shown {
+  readonly value: number
+  readonly observations: readonly Observation[]
+}
+
+/** The faults that affect a metric. Their effect on a quantile follows from the values seen, and is absent without. */
+export function outageEffects(plan: Plan, measure: Measure, shown?: Shown): OutageEffect[] {
+  const { scenario } = plan
+  if (measure.metric === 'cost') {
+    return outagePrices(scenario).flatMap(({ s, price }) => {
+      const kinds = outageEffects(plan, { ...measure, metric: 'availability', subject: scenario.services[s].id })
+      return kinds.map(kind => ({ ...kind, effect: kind.effect * price }))
+    })
+  }
+  const exposure = exposureOf(plan, measure)
+  const { form, quantile, missed } = exposure
+  // A latency counts failed requests, and so follows the faults behind their share.
+  if (measure.metric === 'latency' && quantile < 1) return []
+  if (form.kind === 'values' && quantile < 1) return shown === undefined ? [] : onQuantile(exposure, shown)
+  return missed.flatMap(cause => {
+    const amount = amountOf(exposure, cause, measure.metric === 'nines')
+    const effect = shown === undefined ? amount : Math.sign(amount) * Math.min(Math.abs(amount), limitOf(cause, shown))
+    // A mean may move either way, because a fault without a formula may give one long outage or many short ones.
+    const isTwoSided =
+      form.kind === 'sum' ? form.eitherWay === true : form.kind === 'mean' && form.of === 'outage' && !cause.exact
+    return (isTwoSided ? [effect, -effect] : [effect]).flatMap(one => entryOf(cause, one))
+  })
+
+  /** A cause that trials show often enough in part can at most have caused all that they measured. */
+  function limitOf(cause: Missed, { value, observations }: Shown): number {
+    if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
+    if (measure.metric === 'nines') return log10(1 + cause.growth)
+    return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
+  }
+}
+
+function entryOf({ label, perTrial, exact, cutOff }: Missed, effect: number): OutageEffect[] {
+  if (!Number.isFinite(effect) || effect === 0 || !(cutOff || perTrial > 0)) return []
+  return [{ label, perTrial, effect, ...(!exact && { atMost: true }), ...(cutOff && { cutOff }) }]
+}
+
+/** Without the only kind a logarithm or a mean would be infinite. */
+const rest = (part: number, all: number): number => Math.max(0.01, 1 - part / all)
+
+function amountOf({ form, target, missed }: Exposure, cause: Missed, inNines: boolean): number {
+  const { share, rate, events, exact } = cause
+  const all = { share: sum(missed.map(one => one.share)), rate: sum(missed.map(one => one.rate * one.events)) }
+  if (inNines) return log10(rest(share, all.share))
+  switch (form.kind) {
+    case 'sum':
+      return form.adds(cause, target)
+    case 'mean':
+      if (form.of === 'up') return (1 - 1 / rest(rate * events, all.rate)) / all.rate
+      return (all.share - (all.share - share) / rest(rate * events, all.rate)) / all.rate
+    case 'values': {
+      // The maximum is taken in each trial.
+      const { horizon } = target.scenario
+      return exact && form.share === undefined
+        ? share * horizon
+        : Math.min(1, rate * horizon + share) * form.largest(cause, target)
+    }
+  }
+}
+
+/** The faults that trials lack move a quantile together. Each gets its share of that. */
+function onQuantile(exposure: Exposure, { value, observations }: Shown): OutageEffect[] {
+  const trials = observations.length
+  const lacking = exposure.missed.filter(cause => cause.cutOff || isRare(cause, trials))
+  if (lacking.length === 0) return []
+  const sorted = observations
+    .flatMap(trial => trial.flatMap((length, i) => (i % 2 === 0 ? [[length, trial[i + 1]]] : [])))
+    .sort(([a], [b]) => a - b)
+  const count = sum(sorted.map(([, times]) => times))
+  const at = (p: number) => {
+    let left = p * count
+    const [found] = sorted.find(([, times]) => (left -= times) <= 0) ?? sorted[sorted.length - 1]
+    return { low: found, high: found }
+  }
+  const seen = { value, low: value, high: value, trials, counted: true, events: () => count / trials, at }
+  const { low, high } = reachOf(exposure, lacking, seen)
+  const weights = lacking.map(cause => weightOf(exposure, cause))
+  return lacking.flatMap((cause, i) =>
+    [low, high].flatMap(end => entryOf({ ...cause, exact: false }, ((end - value) * weights[i]) / sum(weights))),
+  )
+}

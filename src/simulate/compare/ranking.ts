@@ -1,0 +1,132 @@
+import {
+  FIRST_LOOK,
+  halfWidth,
+  kimNelsonMargin,
+  shareOfError,
+  zoneFreeMargin,
+} from '../../base/statistics/decisions/index.js'
+import { type Difference, type Estimate, INFINITE_LATENCY } from '../../results/index.js'
+import { type Evidence, type Gap, gapAfter, gapBetween, intervalOf, trialsToSee } from './evidence.js'
+import { failedShareOf, isInfinite, openDifference, outagesBehind } from './failed-requests.js'
+import type { OutageEffect } from './outage-effects.js'
+
+export const LEVEL = 0.95
+
+/** How variants are ranked. */
+export interface Rules {
+  /** 1 if lower values are better, otherwise -1. */
+  readonly sign: number
+  /** The smallest difference that matters, or null. */
+  readonly matters: number | null
+  /** Whether the number of trials depends on what they show. */
+  readonly sequential: boolean
+  /** Variants that were equal in this many trials get no further ones. */
+  readonly enough: number
+}
+
+/** The level of one of several intervals that must hold together, at every look of a sequential study. */
+export function levelOfOne(level: number, intervals: number, trials: number, { sequential }: Rules): number {
+  return 1 - ((1 - level) * (sequential ? shareOfError(trials) : 1)) / intervals
+}
+
+/** One variant against another. */
+export interface Duel {
+  readonly gap: Gap
+  readonly estimate: Estimate
+  /** `unknown` where infinite latencies leave it open. */
+  readonly finding: Difference['finding']
+  /** The rarest kind of outage that could decide, if the trials are too few for it. */
+  readonly unseen: OutageEffect | null
+  /** Whether further trials would not change what is reported. */
+  readonly settled: boolean
+}
+
+/** Without a smallest difference that matters, the guard takes this share of the metric until a larger one is found. */
+const GUARDED = 0.05
+/** Without a smallest difference that matters, trials end when any difference must be below this share of the metric. */
+const NEGLIGIBLE = 0.001
+
+/** @param intervals the number of intervals that must hold together */
+export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, level = LEVEL): Duel | null {
+  const seen = gapBetween(a, b)
+  if (seen === null) return null
+  const gap = seen.trials === 0 ? seen : { ...seen, kinds: [...seen.kinds, ...outagesBehind(a, b)] }
+  // Where only one has a formula, the sharper of two intervals was chosen.
+  const own = levelOfOne(
+    level,
+    (a.exact === null) === (b.exact === null) ? intervals : 2 * intervals,
+    gap.trials,
+    rules,
+  )
+  const open = gap.trials === 0 ? null : openDifference(a, b, own)
+  if (open !== null) {
+    const { low, high } = open.estimate
+    const finding = low > 0 ? 'worse' : high < 0 ? 'better' : 'unknown'
+    const estimate = { ...open.estimate, level }
+    return {
+      gap: { ...gap, pairing: null },
+      estimate,
+      finding,
+      unseen: finding === 'unknown' ? open.unseen : null,
+      settled: finding !== 'unknown' || open.hopeless,
+    }
+  }
+  const estimate = { ...intervalOf(gap, own), level }
+  const noise = halfWidth(gap, own)
+  const found = estimate.low > 0 || estimate.high < 0
+  // The interval has the most that these can do. So they cannot undo a finding. Between variants that were equal in
+  // every trial they matter only if they exceed one event.
+  const isCovered = ({ atMost, cutOff, effect }: OutageEffect): boolean =>
+    (atMost === true || cutOff === true) && (found || (rules.matters === null && gap.equal && Math.abs(effect) < noise))
+  const rarest = rarestAbove(
+    { ...gap, kinds: gap.kinds.filter(kind => !isCovered(kind)) },
+    rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size),
+  )
+  const unseen = rarest !== null && trialsToSee(rarest) > gap.trials ? rarest : null
+  const small = Math.max(-estimate.low, estimate.high) <= (rules.matters ?? NEGLIGIBLE * gap.size)
+  const tied = gap.equal && gap.trials > 0 ? gap.trials >= rules.enough : small || noise < gap.resolution
+  const finding = !found ? 'none' : rules.sign * gap.value > 0 ? 'worse' : 'better'
+  return { gap, estimate, finding, unseen, settled: unseen === null && (found || tied) }
+}
+
+/** The rarest kind of outage that could move the difference by more than half of the one that matters. */
+function rarestAbove({ kinds }: Gap, matters: number): OutageEffect | null {
+  return (
+    kinds.filter(({ effect }) => Math.abs(effect) > matters / 2).sort((a, b) => trialsToSee(b) - trialsToSee(a))[0] ??
+    null
+  )
+}
+
+/** All pairs count, because the trials decide which variant is the best. */
+export const pairsAmong = (variants: number): number => Math.max(1, (variants * (variants - 1)) / 2)
+
+/** The best variant so far. One that was dropped must catch up on its trials before it can lead. */
+export function leaderOf(all: readonly Evidence[], { sign }: Rules): number {
+  const most = Math.max(...all.map(({ exact, trials }) => (exact === null ? trials : 0)))
+  const current = [...all.keys()].filter(v => all[v].exact !== null || (all[v].trials === most && all[v].after(most)))
+  const beats = (v: number, other: number): boolean =>
+    isInfinite(all[v]) && isInfinite(all[other])
+      ? failedShareOf(all[v]) < failedShareOf(all[other])
+      : sign * (gapBetween(all[v], all[other])?.value ?? 0) < 0
+  return current.reduce((leader, v) => (beats(v, leader) ? v : leader), current[0] ?? 0)
+}
+
+/** Whether the selection of the best needs no further trials of a variant. */
+export function isDropped(variant: Evidence, leader: Evidence, variants: number, rules: Rules): boolean {
+  const found = duel(variant, leader, pairsAmong(variants), rules)
+  if (found === null || found.unseen !== null) return false
+  const { gap, settled, finding } = found
+  const { trials, paired } = gap
+  if (trials === 0) return true
+  if (Math.max(-found.estimate.low, found.estimate.high) === INFINITE_LATENCY) return settled
+  const behind = rules.sign * gap.value
+  const race = { variants, error: 1 - LEVEL, trials, variance: trials * gap.variance }
+  const { matters } = rules
+  if (matters === null) return settled && (finding === 'none' || !rules.sequential || behind >= zoneFreeMargin(race))
+  if (!rules.sequential && settled) return true
+  const rarest = rarestAbove(gap, matters)
+  const stage = Math.min(trials, Math.max(FIRST_LOOK, rarest === null ? 0 : trialsToSee(rarest)))
+  // The procedure assumes normal differences. Downtime has heavier tails, which a first stage tends to miss.
+  const variance = Math.max(race.variance, stage * (gapAfter(variant, leader, stage, paired)?.variance ?? 0))
+  return behind >= kimNelsonMargin({ ...race, variance }, matters, Math.min(stage - 1, gap.dof))
+}

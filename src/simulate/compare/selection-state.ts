@@ -1,0 +1,123 @@
+import { type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
+import { judgeDifference } from './checks.js'
+import type { Design } from './design.js'
+import { trialsToSee } from './evidence.js'
+import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
+import type { OutageEffect } from './outage-effects.js'
+import { type Duel, duel, isDropped, LEVEL, leaderOf, levelOfOne, pairsAmong } from './ranking.js'
+import type { Side } from './variant-run.js'
+
+/** What the trials so far say about the question. Variants are given by index. */
+export interface Standing {
+  readonly leader: number
+  /** Each variant against its reference; null for the reference itself, and if too little was seen. */
+  readonly duels: readonly ((Duel & { readonly to: string }) | null)[]
+  /** Verdict of each variant on the target; empty without one. */
+  readonly meets: readonly Verdict[]
+  /** Variants that were not found worse than the leader. */
+  readonly tied: readonly number[]
+  /** Variants about which the question is not settled. */
+  readonly open: readonly number[]
+  /** The rarest kind of outage that prevents a ranking, or null. */
+  readonly unseen: OutageEffect | null
+  /** Whether latencies that may be infinite prevent a ranking. */
+  readonly unranked: boolean
+  readonly expectations: readonly ExpectationResult[]
+  /** Variants in expectations that have no verdict yet. */
+  readonly unjudged: readonly number[]
+}
+
+/**
+ * The design with the metric that decides by the trials so far. A latency that was chosen by default gives way to the failed
+ * requests if it is infinite in the fastest variants, or if one of the fastest is found to fail more of them than another.
+ */
+export function deciding(design: Design): Design {
+  const { contenders, by, otherwise, rules } = design
+  if (otherwise === null) return design
+  const [latencies, failures] = [by, otherwise].map(measure => contenders.map(({ evidence }) => evidence(measure)))
+  const [fastest, safest] = [latencies, failures].map(all => leaderOf(all, rules))
+  const finding = (all: typeof latencies, v: number, other: number) =>
+    v === other ? 'none' : duel(all[v], all[other], pairsAmong(all.length), rules)?.finding
+  const misleads = [...contenders.keys()].some(v => {
+    const slower = finding(latencies, v, fastest)
+    return slower === 'unknown' || (slower !== 'worse' && finding(failures, v, safest) === 'worse')
+  })
+  return misleads || isInfinite(latencies[fastest]) ? { ...design, by: otherwise } : design
+}
+
+/** A pure function of the trials so far. So a comparison that is resumed, or stopped by the clock, can be repeated. */
+export function standingOf(design: Design): Standing {
+  const { contenders, by, rules, question, earlier, reference } = design
+  const all = contenders.map(({ evidence }) => evidence(by))
+  const leader = leaderOf(all, rules)
+  const referenceOf = (v: number): Side => earlier?.[v] ?? contenders[reference ?? leader]
+  const intervals = earlier === null ? pairsAmong(all.length) : all.length
+  const duels = contenders.map((contender, v) => {
+    const other = referenceOf(v)
+    const found = other === contender ? null : duel(all[v], other.evidence(by), intervals, rules)
+    return found === null ? null : { ...found, to: other.name }
+  })
+  const common = {
+    leader,
+    duels,
+    meets: [],
+    tied: [],
+    open: [],
+    unseen: null,
+    unranked: false,
+    ...judged(design, referenceOf),
+  }
+  if (question === 'target') return { ...common, ...againstTarget(design) }
+  if (question !== 'ranking') return common
+  const rivals = [...all.keys()].filter(v => v !== leader && !isDropped(all[v], all[leader], all.length, rules))
+  const unsettled = reference === null ? [] : [...all.keys()].filter(v => v !== reference && !duels[v]?.settled)
+  const open = [...rivals.flatMap(v => [v, leader]), ...unsettled.flatMap(v => [v, reference ?? v])]
+  const toLeader = reference === null ? duels : all.map(one => duel(one, all[leader], intervals, rules))
+  const tied = [...all.keys()].filter(v => v !== leader && toLeader[v]?.finding !== 'worse')
+  const [unseen = null] = [...duels, ...toLeader]
+    .flatMap(one => one?.unseen ?? [])
+    .sort((a, b) => trialsToSee(b) - trialsToSee(a))
+  const unranked = isInfinite(all[leader]) || tied.some(v => toLeader[v]?.finding === 'unknown')
+  return { ...common, tied, open: [...all.keys()].filter(v => open.includes(v)), unseen, unranked }
+}
+
+function judged(
+  { checks, contenders, rules }: Design,
+  referenceOf: (v: number) => Side,
+): Pick<Standing, 'expectations' | 'unjudged'> {
+  const all = checks.flatMap(({ expectation, named }) => {
+    const chosen = named.length > 0 ? [named[0]] : [...contenders.keys()].filter(v => referenceOf(v) !== contenders[v])
+    return chosen.map(v => {
+      const sides = [contenders[v], named.length > 1 ? contenders[named[1]] : referenceOf(v)]
+      const [a, b] = sides.map(side => side.evidence(expectation))
+      const found = duel(a, b, chosen.length, rules, expectation.level)
+      // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
+      const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
+      const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
+      const result = judgeDifference(expectation, `${sides[0].name} minus ${sides[1].name}`, known)
+      return { sides, result, hopeless: found?.finding === 'unknown' && found.settled }
+    })
+  })
+  const unknown = new Set(all.flatMap(one => (one.result.verdict === 'unknown' && !one.hopeless ? one.sides : [])))
+  const unjudged = [...contenders.keys()].filter(v => unknown.has(contenders[v]))
+  return { expectations: all.map(({ result }) => result), unjudged }
+}
+
+/** Without prices, the number of nodes stands for the cost. */
+export const priceOf = ({ contenders }: Design, v: number): number =>
+  contenders[v].cost?.running ?? contenders[v].scenario.nodes.length
+
+/** Only variants that might be cheaper than one that meets the target need a verdict. */
+function againstTarget(design: Design): Pick<Standing, 'meets' | 'open'> {
+  const { contenders, by, rules, target } = design
+  const meets = contenders.map(({ evidence }): Verdict => {
+    const found = boundsOf(evidence(by), levelOfOne(LEVEL, contenders.length, evidence(by).trials, rules))
+    if (found === null) return 'unknown'
+    const [low, high] = [found.low, found.high].map(end => rules.sign * (end - target!) <= 0)
+    return low && high ? 'pass' : low || high ? 'unknown' : 'fail'
+  })
+  const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
+  const mayWin = (v: number): boolean =>
+    priceOf(design, v) < least || (priceOf(design, v) === least && !contenders[v].cost)
+  return { meets, open: [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v)) }
+}

@@ -1,0 +1,53 @@
+import type { ComparedVariant } from '../../results/index.js'
+import type { Plan } from '../cluster/index.js'
+import { addWindows, byPeriod, worstOutageIn } from '../study/index.js'
+import type { TrialSummary } from '../tallies/index.js'
+import type { Evidence } from './evidence.js'
+import { type Observer, observerOf } from './observing.js'
+import { outageEffects } from './outage-effects.js'
+import type { Contender } from './variant-run.js'
+
+/** Adds the trials of one variant to its evidence, and keeps what its result needs. The trials themselves are dropped. */
+export class Tally {
+  events = 0
+  trials = 0
+  readonly #plan: Plan
+  readonly #observers: readonly (readonly [Evidence, Observer])[]
+  /** Index of the main service, or -1. */
+  readonly #main: number
+  readonly #windows: number[] = []
+  readonly #early = new Map<number, TrialSummary>()
+  #worst = { trial: 0, start: 0, length: 0 }
+
+  constructor({ measures, evidence }: Contender, plan: Plan, service: string | undefined) {
+    this.#plan = plan
+    this.#main = plan.scenario.services.findIndex(({ id }) => id === service)
+    this.#observers = measures.map(measure => [evidence(measure), observerOf(plan, measure)])
+    for (const measure of measures) evidence(measure).effects = shown => outageEffects(plan, measure, shown)
+  }
+
+  /** Trials may arrive in any order. They are counted by number, so that no sum depends on the threads. */
+  add(trial: TrialSummary): void {
+    this.#early.set(trial.trial, trial)
+    for (let next = this.#early.get(this.trials + 1); next !== undefined; next = this.#early.get(this.trials + 1)) {
+      this.#early.delete(++this.trials)
+      this.events += next.events
+      for (const [evidence, observe] of this.#observers) evidence.observations.push(observe(next))
+      if (this.#main < 0) continue
+      const { windows, longest } = next.services[this.#main]
+      addWindows(this.#windows, windows)
+      if (longest !== null && longest.length > this.#worst.length)
+        this.#worst = { trial: next.trial, start: longest.start, length: longest.length }
+    }
+  }
+
+  downtimeByMonth(): number[] {
+    return this.#main < 0 ? [] : byPeriod(this.#plan, 'months')(this.#windows)
+  }
+
+  /** Runs the trial with the longest outage again. */
+  worstOutage({ simulated }: Contender, seed: string): Pick<ComparedVariant, 'worstOutage'> {
+    if (this.#worst.trial === 0) return {}
+    return worstOutageIn(simulated, { ...this.#worst, seed, service: simulated.services[this.#main].id })
+  }
+}

@@ -1,0 +1,50 @@
+import type { RunningCost } from '../../results/index.js'
+import { type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
+import { formulaFor, Model, runningCost } from '../../solve/model/index.js'
+import { Evidence } from './evidence.js'
+import { LatencyEvidence } from './failed-requests.js'
+import { failuresOf, textOf, toSimulate } from './measures.js'
+import { estimatorOf } from './observing.js'
+import type { CompareRequest } from './request.js'
+import type { Variant } from './variants.js'
+
+/** A variant, or its baseline, with what is known about its metrics. */
+export interface Side {
+  readonly name: string
+  readonly measures: readonly Measure[]
+  evidence(measure: Measure): Evidence
+}
+
+export interface Contender extends Variant, Side {
+  /** The scenario as it is simulated. */
+  readonly simulated: Scenario
+  /** Null unless all variants have prices. */
+  readonly cost: RunningCost | null
+}
+
+export function contenderOf(variant: Variant, wanted: readonly Measure[], request: CompareRequest): Contender {
+  // A latency needs the evidence of its failed requests, which therefore comes first.
+  const failures = wanted.flatMap(({ metric, subject }) => (metric === 'latency' ? [failuresOf(subject)] : []))
+  const measures = [...new Map([...failures, ...wanted].map(measure => [textOf(measure), measure])).values()]
+  const simulated = toSimulate(variant.scenario, measures, request)
+  const model = new Model(variant.scenario)
+  const evidence = new Map<string, Evidence>()
+  for (const measure of measures) {
+    const formula = request.simulate || request.trials !== undefined ? null : formulaFor(model, measure)
+    const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
+    const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
+    evidence.set(
+      textOf(measure),
+      measure.metric === 'latency'
+        ? new LatencyEvidence(estimator, digest, measure.quantile, failed!)
+        : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
+    )
+  }
+  const cost = evidence.has('cost') ? runningCost(model) : null
+  return { ...variant, simulated, measures, cost, evidence: measure => evidence.get(textOf(measure))! }
+}
+
+/** A digest without the keys that describe the study. */
+function systemDigest(scenario: Scenario): string {
+  return scenarioDigest({ ...scenario, name: '', seed: '', trials: 0, precision: 0, expectations: [], differences: [] })
+}

@@ -1,0 +1,51 @@
+import type { Effects, Plain, Protocol } from '../../../algorithms/protocols/index.js'
+import type { WriteBook } from './write-book.js'
+
+export type Hosted = Protocol<Plain, Plain, Plain>
+
+/** Wraps a protocol, so that its members use the state machines of the current book and report their replies to it. */
+export function observed(protocol: Hosted, book: () => WriteBook): Hosted {
+  const members = new WeakMap<object, number>()
+  // Steps are never nested, so one object serves all of them. Its functions need no `this`, so a mutant can copy them.
+  let host: Effects<Plain>
+  let stepped: object
+  const member = (): number => members.get(stepped)!
+  const out: Effects<Plain> = {
+    send: (to, message) => host.send(to, message),
+    after: (name, law) => host.after(name, law),
+    again: name => host.again(name),
+    every: (name, period) => host.every(name, period),
+    cancel: name => host.cancel(name),
+    persist: (token, writes) => host.persist(token, writes),
+    note: (what, value) => host.note(what, value),
+    draw: (purpose, law) => host.draw(purpose, law),
+    readClock: () => host.readClock(),
+    clock: () => host.clock(),
+    read: query => host.read(query),
+    capture: () => book().capture(member()),
+    restore: (_, captured) => book().restore(member(), captured),
+    apply(_, command) {
+      book().apply(member(), command)
+      return null
+    },
+    reply(id, result) {
+      book().reply(id, result)
+      host.reply(id, result)
+    },
+  }
+  const changed: Pick<Hosted, 'init' | 'step'> = {
+    init(config, self, stored) {
+      const state = protocol.init(config, self, stored)
+      members.set(state as object, self)
+      book().restore(self, null)
+      return state
+    },
+    step(config, state, input, effects) {
+      host = effects
+      stepped = state as object
+      protocol.step(config, state, input, out)
+    },
+  }
+  // The other functions may be methods of a class, which a copy would lack.
+  return Object.setPrototypeOf(changed, protocol)
+}

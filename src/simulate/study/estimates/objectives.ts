@@ -1,0 +1,39 @@
+import { mean } from '../../../base/laws/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+
+/**
+ * The services to which a requested precision applies. These are the subjects of expectations, and the targets of
+ * workloads in expectations; without expectations the first service.
+ */
+export function watchedServices({ services, workloads, expectations }: Scenario): number[] {
+  const found = expectations.flatMap(({ subject }) => [
+    ...services.flatMap(({ id }, s) => (id === subject ? [s] : [])),
+    ...workloads.flatMap(({ id, service }) => (id === subject ? [service] : [])),
+  ])
+  if (found.length === 0) return services.length === 0 ? [] : [0]
+  return [...new Set(found)]
+}
+
+/** The smallest unavailability that an expectation allows for a service; null if it has no such expectation. */
+export function objectiveOf(scenario: Scenario, s: number): number | null {
+  const { id } = scenario.services[s]
+  const promised = scenario.expectations
+    .filter(e => e.metric === 'availability' && e.subject === id && e.op.startsWith('>'))
+    .map(e => e.threshold)
+  return promised.length === 0 ? null : Math.min(...promised)
+}
+
+/**
+ * The length to assume for an outage if none occurred: the longest mean repair of anything that can take down a member,
+ * with the boot after it. Outages of a redundant service are overlaps of repairs, so this is conservative.
+ */
+export function meanOutageOf(plan: Plan, s: number): number | undefined {
+  const lengths = plan.sources
+    .filter(source => source.services.includes(s))
+    .map(source => source.repair.reduce((sum, step) => sum + mean(step.law), 0))
+  const boots = plan.scenario.services[s].members.map(n => mean(plan.scenario.nodes[n].boot))
+  const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
+  const longest = greatest(lengths) + greatest(boots)
+  return longest > 0 && Number.isFinite(longest) ? longest : undefined
+}

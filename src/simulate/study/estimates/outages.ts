@@ -1,0 +1,111 @@
+import {
+  bucketsOf,
+  type Lengths,
+  lengthQuantile,
+  lengthTable,
+  logInterval,
+  ratioInterval,
+  type Share,
+  spreadOf,
+} from '../../../base/statistics/index.js'
+import type { Estimate, QuantileTable } from '../../../results/index.js'
+import type { ServiceSummary } from '../../tallies/index.js'
+import { inGroups } from './groups.js'
+import { exactly, manyTrials } from './trials.js'
+
+/**
+ * Appends the lengths of the outages that began during measuring. Those still open at the end are censored: leaving
+ * them out would leave out the long ones.
+ */
+function lengthsOf(summary: ServiceSummary, lengths: Lengths[]): Lengths[] {
+  const { records, downAtStart, outages } = summary
+  for (const { start, length, censored } of records) {
+    if (!(downAtStart && start === 0)) lengths.push({ length, count: 1, ended: !censored })
+  }
+  if (records.length === outages) return lengths
+  for (const { value, count } of bucketsOf(summary.dropped)) lengths.push({ length: value, count, ended: true })
+  if (summary.censored > 0 && !records.some(record => record.censored) && !(downAtStart && outages === 1)) {
+    lengths.push({ length: summary.censoredDowntime, count: 1, ended: false })
+  }
+  return lengths
+}
+
+/** A quantile of the length of an outage. */
+export function outageLength(summaries: readonly ServiceSummary[], p: number, level: number): Estimate | null {
+  const lengths = summaries.map(summary => lengthsOf(summary, []))
+  if (p < 1) return lengthQuantile(inGroups(lengths), p, level)
+  const all = lengths.flat()
+  if (all.length === 0) return null
+  const longest = all.reduce((most, { length }) => Math.max(most, length), 0)
+  return exactly(longest, level, `largest of ${all.reduce((sum, { count }) => sum + count, 0)}`)
+}
+
+/** The mean and the distribution of the lengths of outages, with those still open at the end as censored values. */
+export function outageLengths(
+  summaries: readonly ServiceSummary[],
+  level: number,
+): { readonly mean: Estimate | null; readonly table: QuantileTable | null } {
+  const found = meanOf(summaries)
+  return { mean: intervalOf(found, level), table: lengthTable([found.lengths], found.mean ?? 0) }
+}
+
+/**
+ * Mean length of an outage: downtime divided by the number of outages. An outage that was cut off by the end or the
+ * start of measuring counts as a part, because only a part of it is downtime. The missing part is (1 + c²)/2 of a mean
+ * length, with the coefficient of variation c: the mean of the excess variable of renewal theory (Tijms 2003, section
+ * 2.1).
+ */
+export function meanOutage(summaries: readonly ServiceSummary[], level: number): Estimate | null {
+  return intervalOf(meanOf(summaries), level)
+}
+
+function intervalOf({ mean, shares, lengths }: MeanLength, level: number): Estimate | null {
+  if (mean === null) return null
+  if (shares.length >= manyTrials) return ratioInterval(shares, level)
+  const ended = lengths.filter(length => length.ended)
+  const count = ended.reduce((sum, one) => sum + one.count, 0)
+  if (count < 2) return null
+  const all = ended.reduce((sum, one) => sum + one.count * one.length, 0)
+  const spread = spreadOf(
+    ended.map(({ length }) => length / all - 1 / count),
+    ended.map(one => one.count),
+  )
+  return logInterval(mean, spread, level, `t on the log of the mean, ${count} outages`)
+}
+
+interface MeanLength {
+  /** Null if no outage ended. */
+  readonly mean: number | null
+  /** Downtime and number of outages, by trial. */
+  readonly shares: readonly Share[]
+  readonly lengths: readonly Lengths[]
+}
+
+function meanOf(summaries: readonly ServiceSummary[]): MeanLength {
+  const lengths: Lengths[] = []
+  for (const summary of summaries) lengthsOf(summary, lengths)
+  const part = missingPart(lengths)
+  const shares = summaries.map(s => ({ numerator: s.downtime, denominator: countOf(s, part) }))
+  const count = shares.reduce((sum, s) => sum + s.denominator, 0)
+  const downtime = shares.reduce((sum, s) => sum + s.numerator, 0)
+  return { mean: lengths.some(({ ended }) => ended) && count > 0 ? downtime / count : null, shares, lengths }
+}
+
+/** The number of outages. One that was cut off counts as its average observed share. */
+function countOf({ outages, downAtStart, censored }: ServiceSummary, part: number): number {
+  return outages - (downAtStart ? 1 - part : 0) - censored * part
+}
+
+/**
+ * The average share of an outage that is missing when the end cuts it off: (1 + c²)/2 of the lengths that ended. With
+ * too few of them it is 1, as for exponential lengths.
+ */
+function missingPart(lengths: readonly Lengths[]): number {
+  const ended = lengths.filter(length => length.ended)
+  const total = (pick: (one: Lengths) => number): number => ended.reduce((sum, one) => sum + one.count * pick(one), 0)
+  const count = total(() => 1)
+  const mean = total(({ length }) => length) / count
+  return count < FEW ? 1 : total(({ length }) => (length / mean) * (length / mean)) / count / 2
+}
+
+const FEW = 10

@@ -1,0 +1,52 @@
+import {
+  bucketAround,
+  countUpTo,
+  emptyHistogram,
+  type Histogram,
+  histogramQuantile,
+  lengthQuantile,
+  mergeHistogram,
+  quantileRanks,
+} from '../../../base/statistics/index.js'
+import type { Estimate } from '../../../results/index.js'
+import { inGroups } from './groups.js'
+import { exactly } from './trials.js'
+
+/** A quantile of the values in all trials, in order. The maximum has no interval. */
+export function quantileOf(trials: readonly (readonly number[])[], p: number, level: number): Estimate | null {
+  const count = trials.reduce((sum, values) => sum + values.length, 0)
+  if (count === 0) return null
+  if (p >= 1) {
+    const largest = trials.reduce((most, values) => values.reduce((a, b) => Math.max(a, b), most), 0)
+    return exactly(largest, level, `largest of ${count}`)
+  }
+  const ended = trials.map(values => values.map(length => ({ length, count: 1, ended: true })))
+  return lengthQuantile(inGroups(ended), p, level)
+}
+
+/**
+ * A quantile of the values in histograms of the trials, between two values that occurred. Null if fewer than two trials
+ * have values, or if there are too few for a bound.
+ */
+export function histogramEstimate(histograms: readonly Histogram[], p: number, level: number): Estimate | null {
+  const merged = mergedHistogram(histograms)
+  const { count } = merged
+  if (count === 0) return null
+  const value = histogramQuantile(merged, p)
+  if (p >= 1) return exactly(value, level, `largest of ${count}`)
+  const seen = histograms.filter(h => h.count > 0)
+  if (seen.length < 2) return null
+  const share = countUpTo(merged, value) / count
+  const influences = seen.map(h => (countUpTo(h, value) - share * h.count) / count)
+  const { low, high } = quantileRanks(p, count, influences, level)
+  if (high > count) return null
+  const at = (rank: number) => bucketAround(merged, histogramQuantile(merged, rank / count))
+  const method = `ranks ${low} and ${high} of ${count} in ${seen.length} trials`
+  return { value, low: low < 1 ? 0 : at(low).low, high: at(high).high, level, method }
+}
+
+export function mergedHistogram(histograms: readonly Histogram[]): Histogram {
+  const merged = emptyHistogram()
+  for (const histogram of histograms) mergeHistogram(merged, histogram)
+  return merged
+}

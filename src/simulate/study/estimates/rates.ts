@@ -1,0 +1,48 @@
+import { poissonRateBound, poissonRateInterval, ratioInterval } from '../../../base/statistics/index.js'
+import type { Estimate } from '../../../results/index.js'
+import { manyTrials } from './trials.js'
+
+/** Events that occur in bursts. */
+export interface Together {
+  /** Expected number of such events in all trials, by the rates in the scenario. */
+  readonly expected: number
+  /** Number of events in the largest burst. */
+  readonly size: number
+}
+
+/**
+ * Events per year, from their number in each trial. With few trials their variance says little: two trials with one
+ * event each would give an interval of zero width. Events are then assumed to be a Poisson process, and bursts one of
+ * fewer events. Without events the result is a bound.
+ */
+export function perYear(
+  counts: readonly number[],
+  measured: number,
+  year: number,
+  level: number,
+  together: Together = { expected: 0, size: 1 },
+): Estimate {
+  const exposure = (counts.length * measured) / year
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  if (total === 0) {
+    const high = poissonRateBound(0, exposure, level)
+    return { value: 0, low: 0, high, level, method: 'exact Poisson bound, none seen' }
+  }
+  if (counts.length < manyTrials) return poisson(total, exposure, level, together)
+  const shares = counts.map(count => ({ numerator: count, denominator: measured / year }))
+  return ratioInterval(shares, level) ?? poisson(total, exposure, level, together)
+}
+
+function poisson(total: number, exposure: number, level: number, { expected, size }: Together): Estimate {
+  const bursts = Math.round(Math.min(total, expected) / size)
+  if (size <= 1 || bursts === 0) return poissonRateInterval(total, exposure, level)
+  const alone = poissonRateInterval(Math.max(0, Math.round(total - bursts * size)), exposure, level)
+  const { low, high } = poissonRateInterval(bursts, exposure, level)
+  return {
+    value: total / exposure,
+    low: alone.low + size * low,
+    high: alone.high + size * high,
+    level,
+    method: `Garwood, ${total} events, of them ${bursts} times ${Number(size.toPrecision(2))} at once`,
+  }
+}

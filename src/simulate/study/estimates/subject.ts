@@ -1,0 +1,18 @@
+import { type Measure, metrics, type Scenario, type SubjectKind } from '../../../scenario/index.js'
+
+/** The subject of an expectation: its kind, and its index among those of that kind. */
+export interface Subject {
+  readonly kind: SubjectKind
+  readonly place: number
+}
+
+/** Finds the subject of an expectation. A node, a service and a workload may have the same name; the metric decides. */
+export function subjectOf(scenario: Scenario, { metric, subject }: Measure): Subject {
+  const { services, nodes, domains, workloads, detectors } = scenario
+  const parts = { service: services, node: nodes, domain: domains, workload: workloads, detector: detectors }
+  for (const kind of metrics.find(({ name }) => name === metric)!.subjects) {
+    const place = parts[kind].findIndex(({ id }) => id === subject)
+    if (place >= 0) return { kind, place }
+  }
+  throw new Error(`no ${metric} of ${subject}`)
+}

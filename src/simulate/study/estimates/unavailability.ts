@@ -1,0 +1,44 @@
+import { cyclesOf, type TrialDowntime, unavailabilityInterval } from '../../../base/statistics/index.js'
+import type { Estimate } from '../../../results/index.js'
+import type { ComponentSummary, ServiceSummary } from '../../tallies/index.js'
+import { manyTrials } from './trials.js'
+
+/** The data for an unavailability. Records are used only with few trials. */
+export type Downtimes = Pick<ServiceSummary, 'measured' | 'downtime' | 'outages' | 'records'>
+
+function downtimes(summaries: readonly (Downtimes | ComponentSummary)[]): TrialDowntime[] {
+  return summaries.map(summary => ({
+    downtime: summary.downtime,
+    measured: summary.measured,
+    outages: 'outages' in summary ? summary.outages : summary.failures,
+  }))
+}
+
+/** Time unavailability of a service. `meanOutage` is assumed if no outage occurred. */
+export function serviceUnavailability(
+  summaries: readonly Downtimes[],
+  meanOutage: number | undefined,
+  level: number,
+): Estimate {
+  const trials = downtimes(summaries)
+  if (summaries.length >= manyTrials) return unavailabilityInterval({ trials, meanOutage }, level)
+  const whole = summaries.every(s => s.records.length === s.outages)
+  const cycles = whole ? summaries.flatMap(s => cyclesOf(s.records, s.measured)) : undefined
+  return unavailabilityInterval({ trials, cycles, meanOutage }, level)
+}
+
+/**
+ * Time unavailability of a node or domain. There are no records of its single outages. So with fewer than ten trials
+ * the interval is wider than necessary, and with one trial it assumes exponential up and down times.
+ */
+export function componentUnavailability(summaries: readonly ComponentSummary[], level: number): Estimate {
+  return unavailabilityInterval({ trials: downtimes(summaries) }, level)
+}
+
+/** Share of time in which a service is up but degraded. */
+export function degradedShare(summaries: readonly ServiceSummary[], level: number): Estimate {
+  return unavailabilityInterval(
+    { trials: summaries.map(s => ({ downtime: s.degraded, measured: s.measured, outages: s.degraded > 0 ? 1 : 0 })) },
+    level,
+  )
+}

@@ -1,0 +1,111 @@
+import {
+  type Cycle,
+  cyclesOf,
+  type Lengths,
+  lengthMean,
+  ratioInterval,
+  type Share,
+} from '../../../base/statistics/index.js'
+import type { Estimate } from '../../../results/index.js'
+import type { ServiceSummary } from '../../tallies/index.js'
+import { inGroups } from './groups.js'
+import { manyTrials } from './trials.js'
+
+/**
+ * How up times of new parts differ from those in the long run. With one source of failures, every up time follows the
+ * same law (`renewal`). With several, outages reach the long-run rate only at `from`, in microseconds after measuring
+ * begins (`settles`).
+ */
+export type Youth = { readonly kind: 'renewal' } | { readonly kind: 'settles'; readonly from: number }
+
+/**
+ * Up time divided by the number of outages that ended it. Up times cut off by the end of measuring are censored and
+ * count.
+ */
+export function meanUp(summaries: readonly ServiceSummary[], level: number, youth: Youth | null): Estimate | null {
+  return perOutage(summaries, level, youth, upTimes)
+}
+
+/** Measured time divided by the number of outages that began in it. */
+export function meanBetweenStarts(
+  summaries: readonly ServiceSummary[],
+  level: number,
+  youth: Youth | null,
+): Estimate | null {
+  return perOutage(summaries, level, youth, wholeCycles)
+}
+
+/** Which times are divided by outages, and which of them were complete. */
+interface Times {
+  readonly of: (cycle: Cycle) => number
+  readonly ended: (cycle: Cycle, last: boolean) => boolean
+}
+
+const upTimes: Times = { of: ({ up }) => up, ended: ({ down }) => down > 0 }
+const wholeCycles: Times = { of: ({ up, down }) => up + down, ended: (_, last) => !last }
+
+function perOutage(
+  summaries: readonly ServiceSummary[],
+  level: number,
+  youth: Youth | null,
+  times: Times,
+): Estimate | null {
+  const from = youth?.kind === 'settles' ? youth.from : 0
+  const ofTrials: Share[] = []
+  for (const { records, outages, measured } of summaries) {
+    // Records are dropped only if there are many outages. The first lives hardly matter then.
+    if (records.length !== outages)
+      return ratioInterval(
+        summaries.map(summary => wholeShare(summary, times)),
+        level,
+      )
+    ofTrials.push(shareOf(cyclesFrom(records, measured, from), times))
+  }
+  if (youth?.kind === 'renewal') {
+    const cycles = summaries.map(({ records, measured }) => cyclesOf(records, measured))
+    return lengthMean(inGroups(cycles.map(all => lengthsUp(all, times))), level)
+  }
+  // Shortly after `from` the rate still oscillates, so the remaining time must be long enough to average over it.
+  if (from > 0 && summaries.some(({ measured }) => from * 1.5 > measured)) return null
+  if (summaries.length >= manyTrials) return ratioInterval(ofTrials, level)
+  const groups = inGroups(summaries.map(({ records, measured }) => cyclesFrom(records, measured, from)))
+  return ratioInterval(
+    groups.map(cycles => shareOf(cycles, times)),
+    level,
+    'groups of outages',
+  )
+}
+
+function wholeShare({ measured, downtime, outages, downAtStart }: ServiceSummary, times: Times): Share {
+  return {
+    numerator: times.of({ up: measured - downtime, down: downtime }),
+    denominator: outages - (downAtStart ? 1 : 0),
+  }
+}
+
+/** Each up time with the outage that follows it. The last one is censored. */
+function lengthsUp(cycles: readonly Cycle[], times: Times): Lengths[] {
+  const last = cycles.length - 1
+  return cycles.map((cycle, i) => ({ length: times.of(cycle), count: 1, ended: times.ended(cycle, i === last) }))
+}
+
+function cyclesFrom(records: ServiceSummary['records'], measured: number, from: number): Cycle[] {
+  if (from === 0) return cyclesOf(records, measured)
+  const later = records
+    .filter(({ start, length }) => start + length > from)
+    .map(({ start, length }) => ({ start: Math.max(0, start - from), length: start + length - Math.max(start, from) }))
+  // `from` has a fraction, so rounding may move the end of the last outage beyond that of the trial.
+  const last = later.at(-1)
+  return cyclesOf(later, Math.max(measured - from, last === undefined ? 0 : last.start + last.length))
+}
+
+/** No up time ended with an outage that was open at the start, nor with the end of measuring. */
+function shareOf(cycles: readonly Cycle[], times: Times): Share {
+  let numerator = 0
+  let denominator = 0
+  for (const cycle of cycles) {
+    numerator += times.of(cycle)
+    if (cycle.up > 0 && cycle.down > 0) denominator++
+  }
+  return { numerator, denominator }
+}

@@ -1,0 +1,28 @@
+/** Studies of a scenario: run and evaluate its trials, forecast them, and trace an outage. */
+
+export { type BugCostOptions, bugCost } from './bug-cost/index.js'
+export { objectiveOf } from './estimates/objectives.js'
+export { subjectOf } from './estimates/subject.js'
+export { forecast } from './forecast.js'
+export { addWindows, byPeriod } from './result/by-period.js'
+export { rowsOf } from './result/trial-rows.js'
+export { Batches, type BatchOptions } from './run/batches.js'
+export type { TrialStore } from './run/trial-store.js'
+export { turn } from './run/trials.js'
+export { type TrafficMode, type Variation, variationIn, vary } from './run/variation.js'
+export { VersionCount } from './run/version-count.js'
+export { eventsOfPiece } from './run/worker-pool.js'
+export { type Downtimes, type Progress, runStudy, type StudyOptions } from './study.js'
+export {
+  outagesOfTrial,
+  recordTimeline,
+  type TimelineOptions,
+  type TrialOutages,
+  worstTimelines,
+} from './trace/timeline/record.js'
+export { type TraceOptions, traceOutage, worstOutageIn } from './trace/trace-outage.js'
+export { type TrialOptions, traceTrial, traceTrialInTurns } from './trace/trace-trial.js'
+export { traceWindow, type WindowOptions } from './trace/trace-window.js'
+export { type Exposure, enoughOutages, exposureOf, isRare, type Missed, reachOf, weightOf } from './unseen/index.js'
+export { measured } from './verdicts/metric-values.js'
+export { unfinishedShare } from './verdicts/unfinished.js'

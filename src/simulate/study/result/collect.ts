@@ -1,0 +1,140 @@
+import { histogramTable } from '../../../base/statistics/index.js'
+import {
+  type ComponentResult,
+  type DetectionResult,
+  type Estimate,
+  type ExpectationResult,
+  operand,
+  type RunResult,
+  shellCommand,
+  version,
+  worst,
+} from '../../../results/index.js'
+import { machinesOf, type Scenario, type Workload } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { fingerprintOf } from '../../kernel/index.js'
+import type { TrialSummary } from '../../tallies/index.js'
+import * as estimates from '../estimates/index.js'
+import { fidelityOf } from '../run/fidelity.js'
+import type { Study } from '../run/study-trials.js'
+import type { Varied } from '../run/variation.js'
+import { sampledResult, type TrafficSample } from '../sampled/index.js'
+import { callResult, workloadResult } from '../verdicts/traffic-result.js'
+import { domainUnavailabilities, nodeUnavailabilities } from '../verdicts/unavailability.js'
+import { verdictOn } from '../verdicts/verdicts.js'
+import { notesOf } from './notes.js'
+import { summaryOf } from './scenario-summary.js'
+import { serviceResult } from './service-result.js'
+
+/** The options of a study, and how it ended. */
+export interface Circumstances extends Omit<Varied, 'scenario'> {
+  readonly seed: string
+  readonly asked: number
+  readonly stopped: RunResult['trials']['stopped']
+  /** 0 if the number of trials was fixed. */
+  readonly precision: number
+  readonly file: string
+}
+
+const level = 0.95
+
+/** Merges the trials of a study, in order of their numbers, into its result, and checks the expectations. */
+export function collect(
+  plan: Plan,
+  trials: readonly TrialSummary[],
+  how: Circumstances,
+  sampled?: { readonly scenario: Scenario; readonly sample: TrafficSample },
+): RunResult {
+  const study: Study = { plan, trials, ...(sampled !== undefined && { sample: sampled.sample }) }
+  const { scenario } = plan
+  const seen = trials.length > 0
+  const judged = scenario.expectations.map(expectation => verdictOn(study, expectation))
+  const expectations = judged.map(({ result }) => result)
+  const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
+    scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
+  const missed = how.stopped === 'precision' ? 0 : how.precision
+  const ofNodes = seen ? nodeUnavailabilities(study, level) : []
+  const ofDomains = seen ? domainUnavailabilities(study, level) : []
+  const nodeFailures = failuresOf(trials, 'nodes')
+  const domainFailures = failuresOf(trials, 'domains')
+  const workloads = seen
+    ? ofWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level))
+    : []
+  const calls = seen ? ofWorkloads(({ caller }) => caller !== undefined).map(w => callResult(study, w, level)) : []
+  const withFailed = (e: ExpectationResult): ExpectationResult => {
+    const load = e.metric === 'latency' ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
+    return load === undefined ? e : { ...e, failedShare: load.unavailability.value }
+  }
+  return {
+    format: 'nines.run/1',
+    version,
+    scenario: summaryOf(sampled?.scenario ?? scenario, how),
+    trials: {
+      asked: how.asked,
+      done: trials.length,
+      incomplete: how.stopped === 'interrupted',
+      stopped: how.stopped,
+    },
+    fidelity: fidelityOf(study, how.timeOnly),
+    verdict: verdictOf(expectations),
+    expectations: expectations.map(withFailed),
+    services: seen ? scenario.services.map((_, s) => serviceResult(study, s, level)) : [],
+    nodes: seen
+      ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, ofNodes[n], nodeFailures[n]))
+      : [],
+    domains: seen
+      ? scenario.domains.map(({ id, kind }, d) => component(id, kind, ofDomains[d], domainFailures[d]))
+      : [],
+    detectors: seen ? scenario.detectors.map((_, d) => detection(study, d)) : [],
+    workloads,
+    ...(sampled !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
+    ...(calls.length > 0 && { calls }),
+    notes: seen ? notesOf(study, level, { leftOut: how.leftOut, precision: missed, judged }) : [],
+    events: trials.reduce((sum, t) => sum + t.events, 0),
+    fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),
+    reproduce: reproduce(how, trials.length),
+  }
+}
+
+/** The worst verdict; `pass` without expectations. */
+function verdictOf(expectations: readonly ExpectationResult[]): RunResult['verdict'] {
+  return worst(expectations.map(e => e.verdict))
+}
+
+function component(id: string, kind: string, unavailability: Estimate, failures: number): ComponentResult {
+  return { id, kind, unavailability, failures }
+}
+
+/** The failures of each node or domain in all trials. A packed trial is read once. */
+function failuresOf(trials: readonly TrialSummary[], of: 'nodes' | 'domains'): number[] {
+  const sums: number[] = []
+  for (const { [of]: parts } of trials) {
+    for (let i = 0; i < parts.length; i++) sums[i] = (sums[i] ?? 0) + parts[i].failures
+  }
+  return sums
+}
+
+function detection({ plan, trials }: Study, d: number): DetectionResult {
+  const summaries = trials.map(t => t.detectors[d])
+  const total = (pick: (s: (typeof summaries)[number]) => number): number =>
+    summaries.reduce((sum, s) => sum + pick(s), 0)
+  return {
+    id: plan.scenario.detectors[d].id,
+    detection: histogramTable(estimates.mergedHistogram(summaries.map(s => s.detection))),
+    undetected: total(s => s.undetected),
+    falseSuspicions: total(s => s.falseSuspicions),
+    falseSuspicionTime: total(s => s.falseSuspicionTime),
+    pairs: summaries[0].pairs,
+  }
+}
+
+/** The command that reproduces a study. For an interrupted study it asks for the number of completed trials. */
+function reproduce({ file, seed, asked, stopped, precision, options }: Circumstances, done: number): string {
+  const trials = stopped === 'interrupted' && done > 0 ? done : asked
+  const words = ['nines', 'run', operand(file), '--seed', seed, '--trials', String(trials)]
+  if (precision > 0 && stopped !== 'interrupted') words.push('--precision', `${percent(precision)}%`)
+  return shellCommand([...words, ...options])
+}
+
+/** 0.05 as `5`, without the rounding error of 100 * 0.07. */
+const percent = (share: number): string => String(Number((share * 100).toPrecision(12)))

@@ -1,0 +1,128 @@
+import { formatDuration } from '../../../base/units/index.js'
+import { type Note, notesOnComparing } from '../../../results/index.js'
+import { controllersOf, type Scenario, type Service } from '../../../scenario/index.js'
+import type { ServiceSummary } from '../../tallies/index.js'
+import * as estimates from '../estimates/index.js'
+import { fidelityNotes } from '../run/fidelity.js'
+import { summariesOf } from '../run/packed-trials.js'
+import type { Study } from '../run/study-trials.js'
+import type { Varied } from '../run/variation.js'
+import { sampleNotes } from '../sampled/index.js'
+import { heavyTails } from '../verdicts/heavy-tails.js'
+import { youthOf } from '../verdicts/initial-transient.js'
+import { precisionNotes } from '../verdicts/precision.js'
+import type { Judged } from '../verdicts/verdicts.js'
+import { unseenNotes } from './unseen-notes.js'
+
+/** With fewer outages an interval is wide, and its own width uncertain. */
+const fewOutages = 30
+
+export interface NotesContext extends Pick<Varied, 'leftOut'> {
+  /** The requested precision if it was not reached, otherwise 0. */
+  readonly precision: number
+  readonly judged: readonly Judged[]
+}
+
+/** Notes that concern the reliability of the figures, in the order of the services. */
+export function notesOf(study: Study, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
+  const { scenario } = study.plan
+  return [
+    ...heavyTails(study),
+    ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),
+    ...withoutOutage(study),
+    ...unseenNotes(study, judged, level),
+    ...roughBounds(study),
+    ...precisionNotes(study, precision),
+    ...freshStart(study, level),
+    ...levelNote(scenario, level),
+    ...fidelityNotes(study.plan, study.trials.length),
+    ...leftOutNote(leftOut),
+    ...notesOnComparing(scenario),
+    ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
+  ]
+}
+
+function roughBounds({ plan }: Study): Note[] {
+  const [why] = controllersOf(plan.scenario)
+  if (why === undefined || plan.sources.every(({ lifetime }) => lifetime === null)) return []
+  return [note('R441', `bounds on outages too rare to be seen are rough, because ${why}`)]
+}
+
+function serviceNotes(study: Study, service: Service, s: number): Note[] {
+  const summaries = summariesOf(study.trials, s)
+  const outages = summaries.reduce((sum, t) => sum + t.outages, 0)
+  const dual = summaries.reduce((sum, t) => sum + t.dual, 0)
+  const notes: Note[] = []
+  if (outages > 0 && outages < fewOutages && !isRepeatable(summaries)) {
+    const seen = outages === 1 ? '1 outage was' : `${outages} outages were`
+    notes.push(warning('R403', `${service.id}: only ${seen} seen; the interval is wide and imprecise`))
+  }
+  if (dual > 0) {
+    notes.push(
+      warning('R404', `${service.id}: two members served at once for ${formatDuration(dual)} in all trials together`),
+    )
+  }
+  return notes
+}
+
+/** Trials whose downtimes differ by less than this share repeat a schedule. */
+const sameDowntime = 0.1
+
+/** Scheduled outages are the same in every trial, so a few of them are enough. */
+function isRepeatable(summaries: readonly ServiceSummary[]): boolean {
+  const [first] = summaries
+  const isSame = ({ outages, downtime }: ServiceSummary): boolean =>
+    outages === first.outages && Math.abs(downtime - first.downtime) <= sameDowntime * first.downtime
+  return summaries.length > 2 && summaries.every(isSame)
+}
+
+/** One note for all services whose unavailability has only a bound. */
+function withoutOutage({ plan, trials }: Study): Note[] {
+  const quiet = plan.scenario.services.filter((_, s) => trials.every(t => t.services[s].outages === 0))
+  if (quiet.length === 0) return []
+  const names = quiet.map(service => service.id).join(', ')
+  const basis = 'the bound assumes exponential up times, and an outage as long as the longest mean repair'
+  return [note('R402', `no outage was seen of ${names}: ${basis}`)]
+}
+
+/** Ageing parts make the first years differ from the long run. */
+function freshStart({ plan, trials }: Study, level: number): Note[] {
+  const { start, nodes, domains, services } = plan.scenario
+  const aging = [...nodes, ...domains].some(part => part.failures.some(mode => mode.lifetime.kind !== 'exponential'))
+  const untold = services.filter((_, s) => {
+    const youth = youthOf(plan, s)
+    if (youth === null) return false
+    const summaries = summariesOf(trials, s)
+    return summaries.some(t => t.outages > 0) && estimates.meanUp(summaries, level, youth) === null
+  })
+  if (start !== 'new' || (!aging && untold.length === 0)) return []
+  const short = `; trials are too short for the mean up time of ${untold.map(({ id }) => id).join(', ')}`
+  return [
+    note(
+      'R405',
+      `all parts start new and some do not fail exponentially, so the first years differ from the long run (see start: steady)${untold.length === 0 ? '' : short}`,
+    ),
+  ]
+}
+
+function levelNote(scenario: Scenario, level: number): Note[] {
+  const other = scenario.expectations.filter(e => e.level !== level)
+  if (other.length === 0) return []
+  return [
+    note(
+      'R406',
+      `expectations with a level of their own are judged at that level; all other intervals are at ${100 * level} %`,
+    ),
+  ]
+}
+
+function leftOutNote({ workloads, checks }: Varied['leftOut']): Note[] {
+  const parts = [
+    ...(workloads.length === 0 ? [] : [`requests of ${workloads.join(', ')}`]),
+    ...(checks.length === 0 ? [] : [`health checks of ${checks.join(', ')}`]),
+  ]
+  return parts.length === 0 ? [] : [note('R409', `time availability only, without ${parts.join(' and ')}`)]
+}
+
+const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
+const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })

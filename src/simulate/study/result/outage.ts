@@ -1,0 +1,19 @@
+import type { CauseShare, PhaseTimes } from '../../../results/index.js'
+import type { Plan } from '../../cluster/index.js'
+import type { OutageRecord, Phase } from '../../tallies/index.js'
+
+/** The phases of one outage. */
+export function phasesOfOutage(record: OutageRecord): PhaseTimes {
+  const times: Record<Phase, number> = { detect: 0, decide: 0, restore: 0, repair: 0 }
+  for (const charge of record.charges) times[charge.phase] += charge.downtime
+  return times
+}
+
+/** The causes of one outage, largest share first. */
+export function causesOfOutage(plan: Plan, record: OutageRecord): CauseShare[] {
+  const byCause = new Map<number, number>()
+  for (const { cause, downtime } of record.charges) byCause.set(cause, (byCause.get(cause) ?? 0) + downtime)
+  return [...byCause]
+    .sort((a, b) => b[1] - a[1] || a[0] - b[0])
+    .map(([cause, downtime]) => ({ ...plan.causes[cause], downtime, outages: 1 }))
+}

@@ -1,0 +1,11 @@
+import type { ScenarioSummary } from '../../../results/index.js'
+import { type Scenario, scenarioDigest } from '../../../scenario/index.js'
+
+/** The scenario's part of a result. The digest changes with anything that can change the result. */
+export function summaryOf(
+  scenario: Scenario,
+  { seed, file, options }: Pick<ScenarioSummary, 'seed' | 'file' | 'options'>,
+): ScenarioSummary {
+  const { name, description, horizon, start, calendar } = scenario
+  return { name, description, file, digest: scenarioDigest(scenario), seed, horizon, start, calendar, options }
+}

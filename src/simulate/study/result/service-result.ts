@@ -1,0 +1,161 @@
+import { quantileTable } from '../../../base/statistics/index.js'
+import { monthLength } from '../../../base/units/index.js'
+import type {
+  BudgetUse,
+  CauseShare,
+  Estimate,
+  OutageDetail,
+  OutageRef,
+  OutageSummary,
+  PeriodsBroken,
+  PhaseTimes,
+  ServiceResult,
+} from '../../../results/index.js'
+import { kindOf } from '../../../scenario/index.js'
+import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
+import * as estimates from '../estimates/index.js'
+import { objectiveOf } from '../estimates/objectives.js'
+import { summariesOf } from '../run/packed-trials.js'
+import { joined, type Study } from '../run/study-trials.js'
+import { youthOf } from '../verdicts/initial-transient.js'
+import { trafficOf } from '../verdicts/traffic-result.js'
+import { degradedShare, unavailability } from '../verdicts/unavailability.js'
+import { addWindows, byPeriod } from './by-period.js'
+import { failoverFields } from './failover-result.js'
+import { healthOf } from './health-result.js'
+import { causesOfOutage, phasesOfOutage } from './outage.js'
+
+/** The figures of one service over all trials. */
+export function serviceResult(study: Study, s: number, level: number): ServiceResult {
+  const { scenario } = study.plan
+  const summaries = summariesOf(study.trials, s)
+  const u = unavailability(study, s, level)
+  const objective = objectiveOf(scenario, s)
+  const traffic = trafficOf(study, s, level)
+  const health = healthOf(study, s)
+  const soft = scenario.services[s].dependsOn.some(d => d.kind === 'soft')
+  return {
+    id: scenario.services[s].id,
+    kind: kindOf(scenario.services[s]),
+    unavailability: u,
+    degraded: soft ? degradedShare(study, s, level) : null,
+    outages: outagesOf(study, s, summaries, level),
+    phases: phasesOf(summaries),
+    downtime: total(summaries, t => t.downtime),
+    measured: total(summaries, t => t.measured),
+    causes: causesOf(study, summaries),
+    budget: objective === null ? null : budgetOf(objective, u, monthLength(scenario.calendar)),
+    months: objective === null ? null : brokenOf(study, summaries, 'months', objective, level),
+    ...(objective !== null && { years: brokenOf(study, summaries, 'years', objective, level) }),
+    downtimeByMonth: byPeriod(
+      study.plan,
+      'months',
+    )(summaries.reduce<number[]>((sums, t) => addWindows(sums, t.windows), [])),
+    failover: quantileTable(joined(summaries, t => t.failovers)),
+    ...failoverFields(study.plan, s, summaries),
+    decision: quantileTable(joined(summaries, t => t.decisions)),
+    dual: total(summaries, t => t.dual),
+    ...worstDualOf(study, s),
+    ...(traffic !== undefined && { traffic }),
+    ...(health !== undefined && { health }),
+  }
+}
+
+function worstDualOf({ plan: { scenario }, trials }: Study, s: number): Pick<ServiceResult, 'worstDual'> {
+  const { id } = scenario.services[s]
+  if (!scenario.expectations.some(({ metric, subject }) => metric === 'two-at-once' && subject === id)) return {}
+  const { trial, services } = trials.reduce((worst, t) => (t.services[s].dual > worst.services[s].dual ? t : worst))
+  const start = services[s].firstDual
+  return start === undefined ? {} : { worstDual: { trial, start } }
+}
+
+const total = (summaries: readonly ServiceSummary[], pick: (s: ServiceSummary) => number): number =>
+  summaries.reduce((sum, s) => sum + pick(s), 0)
+
+function outagesOf(study: Study, s: number, summaries: readonly ServiceSummary[], level: number): OutageSummary {
+  const youth = youthOf(study.plan, s)
+  const { mean, table } = estimates.outageLengths(summaries, level)
+  return {
+    count: total(summaries, t => t.outages),
+    censored: total(summaries, t => t.censored),
+    meanUp: estimates.meanUp(summaries, level, youth),
+    meanOutage: mean,
+    meanBetweenStarts: estimates.meanBetweenStarts(summaries, level, youth),
+    lengths: table,
+    longest: longestOf(study, summaries),
+    worst: worstOf(study, summaries),
+  }
+}
+
+function longestOf({ trials }: Study, summaries: readonly ServiceSummary[]): OutageRef | null {
+  let longest: OutageRef | null = null
+  for (let t = 0; t < trials.length; t++) {
+    const found = summaries[t].longest
+    if (found !== null && (longest === null || found.length > longest.length)) {
+      longest = { trial: trials[t].trial, start: found.start, length: found.length }
+    }
+  }
+  return longest
+}
+
+const worstShown = 5
+
+/** The longest outages of all trials. Equally long ones are in order of time. */
+function worstOf({ plan, trials }: Study, summaries: readonly ServiceSummary[]): OutageDetail[] {
+  const worst: { readonly trial: number; readonly record: OutageRecord }[] = []
+  const isShort = (length: number): boolean =>
+    worst.length === worstShown && length <= worst[worstShown - 1].record.length
+  for (let t = 0; t < trials.length; t++) {
+    if (isShort(summaries[t].longest?.length ?? 0)) continue
+    for (const record of summaries[t].records) {
+      if (isShort(record.length)) continue
+      const shorter = worst.findIndex(other => other.record.length < record.length)
+      const place = shorter < 0 ? worst.length : shorter
+      worst.splice(place, 0, { trial: trials[t].trial, record })
+      worst.length = Math.min(worst.length, worstShown)
+    }
+  }
+  return worst.map(({ trial, record }) => ({
+    trial,
+    start: record.start,
+    length: record.length,
+    censored: record.censored,
+    phases: phasesOfOutage(record),
+    causes: causesOfOutage(plan, record),
+  }))
+}
+
+function phasesOf(summaries: readonly ServiceSummary[]): PhaseTimes {
+  const times = { detect: 0, decide: 0, restore: 0, repair: 0 }
+  for (const { charges } of summaries) for (const { phase, downtime } of charges) times[phase] += downtime
+  return times
+}
+
+function causesOf({ plan }: Study, summaries: readonly ServiceSummary[]): CauseShare[] {
+  const byCause = new Map<number, { downtime: number; outages: number }>()
+  for (const { causes } of summaries) {
+    for (const { cause, downtime, led } of causes) {
+      const known = byCause.get(cause) ?? { downtime: 0, outages: 0 }
+      byCause.set(cause, { downtime: known.downtime + downtime, outages: known.outages + led })
+    }
+  }
+  return [...byCause]
+    .sort(([a, x], [b, y]) => y.downtime - x.downtime || a - b)
+    .map(([cause, share]) => ({ ...plan.causes[cause], ...share }))
+}
+
+function budgetOf(objective: number, u: Estimate, month: number): BudgetUse {
+  const expected = { ...u, value: u.value * month, low: u.low * month, high: u.high * month }
+  return { objective, window: 'month', windowLength: month, allowed: objective * month, expected }
+}
+
+function brokenOf(
+  { plan }: Study,
+  summaries: readonly ServiceSummary[],
+  period: 'months' | 'years',
+  objective: number,
+  level: number,
+): PeriodsBroken | null {
+  const found = estimates.periodsBroken(summaries, plan.windows, plan[period], objective, level)
+  return found === null ? null : { total: found.total, broken: found.broken, objective, share: found.share }
+}

@@ -1,0 +1,79 @@
+import { DAY, formatDuration, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
+import type { Note } from '../../../results/index.js'
+import { controllersOf, type Scenario } from '../../../scenario/index.js'
+import { grouped } from '../run/event-limit.js'
+import type { Study } from '../run/study-trials.js'
+import { exposureOf, type Missed } from '../unseen/index.js'
+import { measured } from '../verdicts/metric-values.js'
+import { type Judged, largestOf } from '../verdicts/verdicts.js'
+
+/** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
+export function unseenNotes(study: Study, judged: readonly Judged[], level: number): Note[] {
+  const { scenario } = study.plan
+  const ofVerdicts = judged.flatMap(({ result, open }): Note[] => {
+    if (open === null) return []
+    if (open.cutOff) return [warning('R415', `${result.text}: undecided because ${cutOff(scenario, open)}`)]
+    const remedy = moreOf(study, result.moreTrials)
+    return [warning('R413', `${result.text}: undecided because of ${expected(study, open)}; ${remedy}`)]
+  })
+  const named = new Set(judged.flatMap(({ open }) => (open?.cutOff ? [open.label] : [])))
+  return [...ofVerdicts, ...worseInLongRun(study, level, named)]
+}
+
+/** The long run is named if it raises the upper end of an unavailability by this factor. */
+const worse = 1.1
+
+/** One line for each fault, with the services that it takes down. */
+function worseInLongRun(study: Study, level: number, named: ReadonlySet<string>): Note[] {
+  const { scenario } = study.plan
+  const found = new Map<string, { readonly cause: Missed; readonly services: string[] }>()
+  for (const { id } of scenario.services) {
+    const asked = { metric: 'availability', subject: id, quantile: 0, level }
+    const exposure = exposureOf(study.plan, asked)
+    const causes = exposure.missed.filter(cause => cause.cutOff)
+    if (causes.length === 0) continue
+    const [short, long] = [false, true].map(longRun => measured({ ...study, longRun }, asked)!.high)
+    const cause = largestOf(exposure, causes)
+    if (long <= worse * short || named.has(cause.label)) continue
+    if (!found.has(cause.label)) found.set(cause.label, { cause, services: [] })
+    found.get(cause.label)!.services.push(id)
+  }
+  return [...found.values()].map(({ cause, services }) =>
+    warning('R415', `${services.join(', ')}: the long run may be worse, because ${cutOff(scenario, cause)}`),
+  )
+}
+
+function cutOff(scenario: Scenario, { label, growth }: Missed): string {
+  const horizon = formatDuration(scenario.horizon)
+  if (scenario.faults.some(({ id, when }) => id === label && when.kind === 'at'))
+    return `${label} is not over when a trial of ${horizon} ends; use a longer horizon`
+  const percent = Math.floor(100 / (1 + growth))
+  const shown = percent === 0 ? `have under 1% of ${label}` : `have only ${percent}% of ${label}`
+  const remedy = controllersOf(scenario).length === 0 ? 'use `start: steady`, or a' : 'use a'
+  return `trials of ${horizon} that start new ${shown}; ${remedy} horizon of many periods`
+}
+
+/** `zone a: power (0.8 outages expected in these trials)`. */
+function expected({ trials }: Study, { label, perTrial, exact }: Missed): string {
+  const count = perTrial * trials.length
+  const many = count < 0.01 ? 'fewer than 0.01' : String(Number(count.toPrecision(2)))
+  return `${label} (${many} ${exact ? 'outages ' : ''}expected in these trials)`
+}
+
+function moreOf({ plan, trials }: Study, more: number | null): string {
+  if (more === null) return 'no practical number of trials would decide it'
+  const horizon = (plan.scenario.horizon * (trials.length + more)) / trials.length
+  const longer = horizon < Number.MAX_SAFE_INTEGER ? `, or a horizon of ${roughDuration(horizon)}` : ''
+  return `about ${grouped(rough(more))} more trials would decide it${longer}`
+}
+
+/** Two digits are enough for such a suggestion. */
+const rough = (value: number): number => Number(value.toPrecision(2))
+
+/** Whole units, rounded up, as a scenario would have them. */
+function roughDuration(time: number): string {
+  const unit = [YEAR, DAY, HOUR, MINUTE].find(length => time >= 2 * length) ?? SECOND
+  return formatDuration(Math.ceil(time / unit) * unit)
+}
+
+const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })

@@ -1,0 +1,109 @@
+import type { Scenario } from '../../../scenario/index.js'
+import type { TrialSummary } from '../../tallies/index.js'
+import { beginStudy } from './pace.js'
+import { Plans } from './plans.js'
+import { secondPass } from './second-pass.js'
+import type { Study } from './study-trials.js'
+import type { TrialStore } from './trial-store.js'
+import { localRunner, type TrialRange } from './trials.js'
+import type { VersionCount } from './version-count.js'
+import { eventsOfPiece, rangeSize, shortRanges, Team } from './worker-pool.js'
+
+export interface BatchOptions {
+  readonly seed: string
+  readonly workers: number
+  readonly store?: TrialStore
+  /** Counts every trial that reaches a sink. */
+  readonly versions?: VersionCount
+  readonly onTurn?: () => void
+}
+
+/** With more variants the ranges become shorter, so that a batch takes at most a few seconds. */
+const RANGES_IN_BATCH = 30
+
+type Range = Omit<TrialRange, 'seed'>
+type Sink = (variant: number, trials: readonly TrialSummary[]) => void
+
+/** Runs trials of several scenarios with one seed on one team of threads. */
+export class Batches {
+  readonly plans: Plans
+  readonly #options: BatchOptions
+  readonly #team: Team
+  #events: number | null = null
+  #announced = 0
+
+  constructor(scenarios: readonly Scenario[], options: BatchOptions) {
+    this.plans = new Plans(scenarios)
+    this.#options = options
+    const here = localRunner({ plans: this.plans, stop: { requested: false }, onTurn: options.onTurn })
+    this.#team = new Team(here, scenarios, options.workers, options.store)
+  }
+
+  /**
+   * Brings variants to the same number of trials, batch by batch. A batch has the same trials of all of them.
+   *
+   * @param have the number of trials that each variant has
+   * @param isStopped asked before every batch
+   * @returns the number of trials that all have now
+   */
+  async extend(
+    have: ReadonlyMap<number, number>,
+    until: number,
+    sink: Sink,
+    isStopped: () => boolean,
+  ): Promise<number> {
+    const [variant] = have.keys()
+    const size = rangeSize((this.eventsPerTrial(variant) + eventsOfPiece) * Math.ceil(have.size / RANGES_IN_BATCH), 1)
+    const ahead = Math.max(...have.values())
+    let reached = Math.min(...have.values())
+    function* ranges(): Generator<Range> {
+      // A variance needs two trials.
+      while (reached < until && (reached < 2 || reached <= ahead || !isStopped())) {
+        const from = reached
+        reached = Math.min(until, from + size)
+        for (const [variant, done] of have) {
+          const first = Math.max(from, done) + 1
+          if (first <= reached) yield { variant, first, count: reached - first + 1 }
+        }
+      }
+    }
+    await this.run(ranges(), have.size * (until - reached), sink)
+    return reached
+  }
+
+  /** Runs ranges with about this many trials in all. They reach the sink in any order. */
+  async run(ranges: Iterator<Range>, trials: number, sink: Sink): Promise<void> {
+    this.#announced += trials
+    this.#team.expect(this.#announced, this.#announced * this.eventsPerTrial(0))
+    let taken = 0
+    const left = (): number => shortRanges(trials - taken, this.eventsPerTrial(0))
+    await this.#team.share(async runner => {
+      const { done, value: range } = ranges.next()
+      if (done) return false
+      taken += range.count
+      const made = await runner.run({ ...range, seed: this.#options.seed })
+      this.#options.versions?.add(made)
+      sink(range.variant, made)
+      return true
+    }, left)
+  }
+
+  /** An estimate from the variant that is asked for first. */
+  eventsPerTrial(variant: number): number {
+    this.#events ??= beginStudy(this.plans.of(variant).plan, this.#options.seed, this.#options.onTurn).events
+    return this.#events
+  }
+
+  /** Adds the requests of sampled traffic to all trials of a variant; null if it was stopped. */
+  withRequests(
+    variant: number,
+    trials: readonly TrialSummary[],
+    stop: { readonly requested: boolean },
+  ): Promise<Study | null> {
+    return secondPass({ team: this.#team, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
+  }
+
+  close(): Promise<void> {
+    return this.#team.close()
+  }
+}

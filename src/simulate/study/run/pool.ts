@@ -1,0 +1,63 @@
+import type { Tinypool } from 'tinypool'
+import { ownProtocol } from '../../../algorithms/protocols/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import { KernelLimitError } from '../../kernel/index.js'
+import type { Done } from '../sampled/index.js'
+import { PackedTrials } from './packed-trials.js'
+import type { TrialRunner } from './trials.js'
+import type { Answer, WorkerData } from './worker.js'
+
+/** The modules that a worker must load before it can simulate a scenario with the user's own protocols. */
+function modulesOf(scenarios: readonly Scenario[]): WorkerData['modules'] {
+  const services = scenarios.flatMap(scenario => scenario.services)
+  const names = new Set(services.flatMap(({ redundancy }) => (redundancy.kind === 'own' ? [redundancy.name] : [])))
+  return [...names].map(name => {
+    const own = ownProtocol(name)
+    if (own === undefined) throw new Error(`no protocol ${name} was loaded`)
+    const { url, file, digest } = own
+    return { url, file, digest }
+  })
+}
+
+/** Worker threads, each of which runs one task at a time and can hold the next. */
+export interface Pool extends TrialRunner {
+  readonly threads: number
+  /** Resolves when the first worker has loaded the simulator. */
+  readonly ready: Promise<void>
+  close(): Promise<void>
+}
+
+/**
+ * Starts worker threads. It does not matter which thread runs a trial, because a trial is a pure function of scenario,
+ * seed and number.
+ */
+export function startPool(scenarios: readonly Scenario[], workers: number): Pool {
+  const started = start(scenarios, workers)
+  const received = new PackedTrials()
+  return {
+    threads: workers,
+    ready: started.then(async pool => {
+      await pool.run(null, { name: 'ready' })
+    }),
+    async run(range) {
+      const answer = (await (await started).run(range)) as Answer
+      if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
+      return 'trials' in answer ? answer.trials : received.receive(answer)
+    },
+    sample: async (variant, seed, task) =>
+      (await (await started).run([variant, seed, task], { name: 'sample' })) as Done<typeof task>,
+    close: async () => (await started).destroy(),
+  }
+}
+
+async function start(scenarios: readonly Scenario[], workers: number): Promise<Tinypool> {
+  // Loaded here because a study on one thread does not need it.
+  const { Tinypool } = await import('tinypool')
+  return new Tinypool({
+    filename: new URL('./worker.js', import.meta.url).href,
+    minThreads: workers,
+    maxThreads: workers,
+    concurrentTasksPerWorker: 2,
+    workerData: { scenarios, modules: modulesOf(scenarios) } satisfies WorkerData,
+  })
+}

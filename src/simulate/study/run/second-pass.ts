@@ -1,0 +1,51 @@
+import type { TrialSummary } from '../../tallies/index.js'
+import { type Done, sampleTraffic, type Work, weighTrials } from '../sampled/index.js'
+import type { Plans } from './plans.js'
+import type { Study } from './study-trials.js'
+import type { Team } from './worker-pool.js'
+
+/** A task of sampled traffic takes about as long as this many events. */
+const eventsInTask = 100_000
+
+interface Pass {
+  readonly team: Team
+  readonly plans: Plans
+  readonly variant: number
+  readonly seed: string
+  readonly stop: { readonly requested: boolean }
+}
+
+class Stopped extends Error {}
+
+/** Adds sampled requests to trials that ran without them. Null if it was stopped: a part of a sample cannot be weighted. */
+export async function secondPass(
+  pass: Pass,
+  trials: readonly TrialSummary[],
+): Promise<Required<Pick<Study, 'plan' | 'trials' | 'sample'>> | null> {
+  const ground = pass.plans.of(pass.variant)
+  try {
+    const sample = await sampleTraffic(ground, pass.seed, trials, workOf(pass))
+    return { plan: ground.plan, trials: weighTrials(ground, trials, sample), sample }
+  } catch (error) {
+    if (error instanceof Stopped) return null
+    throw error
+  }
+}
+
+/** Runs tasks on the threads of a team. The results keep the order of the tasks. */
+function workOf({ team, variant, seed, stop }: Pass): Work {
+  return async tasks => {
+    const done: Done<(typeof tasks)[number]>[] = []
+    let next = 0
+    team.expect(tasks.length, tasks.length * eventsInTask)
+    const left = (): number => tasks.length - next
+    await team.share(async runner => {
+      if (next >= tasks.length) return false
+      if (stop.requested) throw new Stopped()
+      const place = next++
+      done[place] = await runner.sample(variant, seed, tasks[place])
+      return true
+    }, left)
+    return done
+  }
+}

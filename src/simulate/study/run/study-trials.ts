@@ -1,0 +1,24 @@
+import type { Plan } from '../../cluster/index.js'
+import type { TrialSummary } from '../../tallies/index.js'
+import type { TrafficSample } from '../sampled/index.js'
+
+/** The trials of a study so far, in order, and their plan. */
+export interface Study {
+  readonly plan: Plan
+  readonly trials: readonly TrialSummary[]
+  /** The measurements of requests, if not all requests were simulated. */
+  readonly sample?: TrafficSample
+  /** True to use only what was observed, without the failure rates in the scenario. */
+  readonly seenOnly?: boolean
+  /** Faults count as rare as if there were this many trials. */
+  readonly asIf?: number
+  /** True to allow also for what the horizon cuts off. */
+  readonly longRun?: boolean
+}
+
+/** The numbers of all trials in one list. V8's `flatMap` takes several times as long. */
+export function joined<T>(trials: readonly T[], numbersOf: (trial: T) => readonly number[]): number[] {
+  const all: number[] = []
+  for (const trial of trials) for (const value of numbersOf(trial)) all.push(value)
+  return all
+}

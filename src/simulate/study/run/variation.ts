@@ -1,0 +1,83 @@
+import { ownProtocol } from '../../../algorithms/protocols/index.js'
+import { operand } from '../../../results/index.js'
+import { type Scenario, sampledTraffic, timeOnly, unsampled } from '../../../scenario/index.js'
+
+/** Options that are not in the scenario and change the simulation. */
+export interface Variation {
+  /** By default that of the scenario. */
+  readonly fidelity?: Scenario['fidelity']
+  /** Whether every request is simulated, or only a sample. */
+  readonly traffic?: TrafficMode
+  /** Leaves out requests, which do not change the state of any service. */
+  readonly timeOnly?: boolean
+}
+
+export type TrafficMode = 'full' | 'sampled'
+
+export interface Varied {
+  readonly scenario: Scenario
+  /** The command-line options that make this variation of the file's scenario. */
+  readonly options: readonly string[]
+  readonly timeOnly: boolean
+  /** Ids of the workloads without requests, and of the services without health checks. */
+  readonly leftOut: { readonly workloads: readonly string[]; readonly checks: readonly string[] }
+}
+
+/** The modules of the scenario's own protocols. */
+function modulesOf({ services }: Scenario): string[] {
+  const names = services.flatMap(({ redundancy }) => (redundancy.kind === 'own' ? [redundancy.name] : []))
+  return [...new Set(names)].flatMap(name => ['--protocol', operand(ownProtocol(name)?.file ?? name)])
+}
+
+/**
+ * Applies the options to the scenario.
+ *
+ * @throws RangeError when traffic is to be left out of a scenario with expectations about requests, or cannot be
+ * sampled
+ */
+export function vary(scenario: Scenario, asked: Variation): Varied {
+  const fidelity = asked.fidelity ?? scenario.fidelity
+  const other = fidelity !== scenario.fidelity
+  const { timeOnly: quiet = false } = asked
+  const clients = scenario.workloads.filter(({ caller }) => caller === undefined)
+  const mode = scenario.traffic === undefined ? 'full' : 'sampled'
+  const traffic = asked.traffic ?? mode
+  const varied = withTraffic(other ? { ...scenario, fidelity } : scenario, traffic)
+  const checked = scenario.services.filter(
+    ({ balancer }) => balancer !== null && (balancer.monitor !== null || balancer.check !== undefined),
+  )
+  return {
+    scenario: quiet ? timeOnly(varied) : varied,
+    options: [
+      ...modulesOf(scenario),
+      ...(other ? ['--fidelity', fidelity] : []),
+      ...(traffic !== mode ? ['--traffic', traffic] : []),
+      ...(quiet ? ['--time-only'] : []),
+    ],
+    timeOnly: quiet,
+    leftOut: {
+      workloads: quiet ? clients.map(({ id }) => id) : [],
+      checks: quiet ? checked.map(({ id }) => id) : [],
+    },
+  }
+}
+
+function withTraffic(scenario: Scenario, mode: TrafficMode): Scenario {
+  const { traffic, ...rest } = scenario
+  if (mode === 'full') return traffic === undefined ? scenario : rest
+  if (traffic !== undefined) return scenario
+  const [refused] = unsampled(scenario)
+  if (refused !== undefined) throw new RangeError(`requests of ${refused.of} cannot be sampled: ${refused.why}`)
+  return { ...scenario, traffic: sampledTraffic(scenario) }
+}
+
+/** The variation that the options of a result stand for. */
+export function variationIn(options: readonly string[]): Variation {
+  const chosen = <T extends string>(flag: string, values: readonly T[]): T | undefined =>
+    values.find(value => options.some((word, i) => word === flag && options[i + 1] === value))
+  return {
+    fidelity: chosen('--fidelity', ['leap', 'full']),
+    traffic: chosen('--traffic', ['full', 'sampled']),
+    timeOnly: options.includes('--time-only'),
+  }
+}

@@ -1,0 +1,59 @@
+import { workerData } from 'node:worker_threads'
+import { adoptProtocol, readOwnProtocol } from '../../../algorithms/protocols/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
+import type { TrialSummary } from '../../tallies/index.js'
+import { type Done, perform, type SampledTask } from '../sampled/index.js'
+import { stepsOf } from './pace.js'
+import { PackedTrials, type Parcel } from './packed-trials.js'
+import { Plans } from './plans.js'
+import type { TrialRange } from './trials.js'
+
+/** The data that a worker thread starts with. */
+export interface WorkerData {
+  readonly scenarios: readonly Scenario[]
+  readonly modules: readonly { readonly url: string; readonly file: string; readonly digest: string }[]
+}
+
+const { scenarios, modules } = (workerData as [unknown, WorkerData])[1]
+for (const source of modules) {
+  const own = readOwnProtocol(await import(source.url), source)
+  if (typeof own === 'string') throw new Error(`${source.file}: ${own}`)
+  adoptProtocol(own)
+}
+
+const plans = new Plans(scenarios)
+const packing = new PackedTrials()
+
+/** The answer of a worker. An error would lose its class between threads, so its data is sent. */
+export type Answer =
+  | { readonly trials: TrialSummary[] }
+  | Parcel
+  | { readonly limit: KernelLimit; readonly message: string; readonly fields: Record<string, number | string> }
+
+/** Runs a range of trials on a worker thread. The scenarios are part of the thread's data, after the pool's own. */
+export default function runRange({ variant, seed, first, count, packed }: TrialRange): Answer {
+  const run = (trial: number): TrialSummary => {
+    const steps = stepsOf(plans.of(variant).plan, seed, trial)
+    let step = steps.next()
+    while (!step.done) step = steps.next()
+    return step.value
+  }
+  try {
+    const trials = Array.from({ length: count }, (_, i) => run(first + i))
+    return packed === true ? packing.parcel(trials) : { trials }
+  } catch (error) {
+    if (!(error instanceof KernelLimitError)) throw error
+    return { limit: error.limit, message: error.message, fields: { ...error.fields } }
+  }
+}
+
+/** Answers once the simulator is loaded. */
+export function ready(): void {
+  plans.of(0)
+}
+
+/** Runs a task of sampled traffic. */
+export function sample<T extends SampledTask>([variant, seed, task]: readonly [number, string, T]): Done<T> {
+  return perform(plans.of(variant), seed, task)
+}

@@ -1,0 +1,113 @@
+import type { LaneChange, LaneState, Moment, Stretch, Timeline, TimelineEvent } from '../../../../results/index.js'
+import type { Plan } from '../../../cluster/index.js'
+import { Moments } from '../sequence-events.js'
+import { linesOfRecord } from '../trace-text.js'
+import type { Lanes } from './lanes.js'
+import type { Entry, Recording } from './recorder.js'
+
+interface Setting {
+  readonly plan: Plan
+  readonly lanes: Lanes
+  readonly round: string
+  /** Whether the note `vote` names a candidate. */
+  readonly votes: boolean
+  readonly detailed: readonly Stretch[]
+}
+
+/** Kinds of events that begin a step of a member. */
+const INPUTS: ReadonlySet<string> = new Set(['receive', 'held', 'dropped', 'timer', 'synced'])
+
+/** Turns a recording into events with their causes, and changes of state. */
+export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<Timeline, 'events' | 'changes'> {
+  const { plan, lanes, round, detailed } = setting
+  // A service may have the name of a node, so only members and clients are named here.
+  const named = lanes.all.map(({ name, kind }) =>
+    kind === 'service' ? { id: ' ', kind: 'member' as const, first: null } : { id: name, kind, first: null },
+  )
+  const reader = new Moments(plan, named, round, 0)
+  // All are read first, because an arrival fills in the fate of its message.
+  const moments = entries.map(entry => momentOf(entry, reader, plan))
+  for (const i of flickersIn(entries)) moments[i] = null
+  const events: TimelineEvent[] = []
+  const states = new Map(first)
+  const changes: LaneChange[] = [...first].map(([lane, state]) => ({ event: -1, lane, ...state }))
+  const places = new Map<Entry | null | undefined, number>()
+  const sent = new Map<number | null, number>()
+  const inputs = new Map<number, number>()
+  const stretchAt = (time: number): number => detailed.findIndex(([from, to]) => from <= time && time <= to)
+  const causeOf = (entry: Entry, moment: Moment, at: number): number | undefined => {
+    if ('from' in moment) {
+      const send = sent.get(moment.message)
+      return send !== undefined && stretchAt(events[send].at) === stretchAt(at) ? send : undefined
+    }
+    if (INPUTS.has(moment.kind)) return places.get(entry.wrote)
+    if (moment.kind === 'fault') return undefined
+    const input = inputs.get(entry.lane)
+    return input !== undefined && events[input].at === at ? input : places.get(entry.first)
+  }
+  for (const [i, entry] of entries.entries()) {
+    const [moment, next] = [moments[i], entries[i + 1]]
+    const { lane, record } = entry
+    const isIdle = moment?.kind === 'timer' && (next?.lane !== lane || next.record.time !== record.time)
+    if (moment !== null && !isIdle) {
+      const at = record.time - plan.from
+      const cause = causeOf(entry, moment, at)
+      places.set(entry, events.length)
+      if (moment.kind === 'send') sent.set(moment.message, events.length)
+      if (INPUTS.has(moment.kind)) inputs.set(lane, events.length)
+      events.push({ at, lane, ...contentOf(entry, moment, setting), ...(cause !== undefined && { cause }) })
+    }
+    for (const [of, state] of entry.states ?? []) {
+      const change = differenceOf(states.get(of)!, state)
+      states.set(of, state)
+      if (change !== null)
+        changes.push({
+          event:
+            events.at(-1)?.at === record.time - plan.from
+              ? Math.max(events.length - 1, changes[changes.length - 1].event)
+              : events.length,
+          lane: of,
+          ...change,
+        })
+    }
+  }
+  return { events, changes: changes.filter(({ event }) => event < events.length) }
+}
+
+/** Changes of a service that are undone in the same microsecond. The study does not count them either. */
+function flickersIn(entries: readonly Entry[]): number[] {
+  const latest = new Map<number, number>()
+  return entries.flatMap(({ record: { what, time }, lane }, i) => {
+    if (what !== 'up' && what !== 'down') return []
+    const before = latest.get(lane)
+    const isUndone = before !== undefined && entries[before].record.time === time
+    if (isUndone) latest.delete(lane)
+    else latest.set(lane, i)
+    return isUndone ? [before, i] : []
+  })
+}
+
+function momentOf({ record, lane }: Entry, reader: Moments, plan: Plan): Moment | null {
+  const { what, fields, source, time: at } = record
+  if ((what === 'suspect' || what === 'trust') && fields['service'] === undefined)
+    return { kind: what, at, lane, text: `is marked as ${what === 'trust' ? 'up' : 'down'} by the balancer` }
+  if (what === 'managed' && lane === 0) return { kind: 'note', at, lane, text: `${source} ${fields['said']}` }
+  const moment = reader.one(record)
+  const [line] = moment?.kind === 'note' && 'value' in fields ? linesOfRecord(plan, record) : []
+  if (line === undefined) return moment
+  return { kind: line.kind === 'suspect' || line.kind === 'trust' ? line.kind : 'note', at, lane, text: line.text }
+}
+
+function contentOf({ record }: Entry, moment: Moment, { lanes, votes }: Setting): Omit<TimelineEvent, 'at' | 'lane'> {
+  const { kind, text } = moment
+  if (moment.kind === 'send') return { kind, text, peer: moment.to, fate: moment.fate }
+  if ('from' in moment) return { kind, text, peer: moment.from, ...(moment.why !== null && { fate: moment.why }) }
+  if (!votes || record.what !== 'vote') return { kind, text }
+  const peer = lanes.ofMember(Number(record.fields['value']))
+  return { kind: 'vote', text: `votes for ${lanes.all[peer].name}`, peer }
+}
+
+function differenceOf(before: LaneState, after: LaneState): Partial<LaneState> | null {
+  const changed = Object.entries(after).filter(([key, value]) => `${before[key as keyof LaneState]}` !== `${value}`)
+  return changed.length === 0 ? null : Object.fromEntries(changed)
+}

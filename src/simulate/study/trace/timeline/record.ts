@@ -1,0 +1,177 @@
+import { moreThanHalf } from '../../../../algorithms/quorum/index.js'
+import { formatDuration, SECOND } from '../../../../base/units/index.js'
+import {
+  type OutageRef,
+  operand,
+  type RunResult,
+  type Stretch,
+  shellCommand,
+  type Timeline,
+} from '../../../../results/index.js'
+import { leadService, roundOf, type Scenario } from '../../../../scenario/index.js'
+import { compile, type Plan, startWorld, summarise, type World } from '../../../cluster/index.js'
+import { Trace } from '../../../kernel/index.js'
+import { variationIn, vary } from '../../run/variation.js'
+import { concerning, serviceIn } from '../trace-outage.js'
+import type { TrialOptions } from '../trace-trial.js'
+import { eventsOf } from './events.js'
+import { Lanes } from './lanes.js'
+import { type Detail, Recorder } from './recorder.js'
+
+export interface TimelineOptions extends TrialOptions {
+  /** The file as given on the command line. */
+  readonly file: string
+  /** By default the main service. */
+  readonly service?: string
+  /** Microseconds from the start of measuring. */
+  readonly from: number
+  readonly to: number
+  /** Whether the stretch is an outage. Messages are then recorded only around its two ends. */
+  readonly outage?: boolean
+}
+
+/** Maximum numbers of records. Those of an outage keep a report small. */
+const MOST = { stretch: 200_000, outage: 5_000, atEnd: 1_500, beside: 600 }
+
+/** Records a stretch of a trial for pictures, with up to a month of faults and roles around it. */
+export function recordTimeline(written: Scenario, options: TimelineOptions): Timeline {
+  const { scenario, options: words } = vary(written, options)
+  const { trial, seed = scenario.seed, outage = false } = options
+  const plan = compile(scenario)
+  const s = serviceIn(scenario, options.service)
+  const service = scenario.services[s]
+  const [from, to] = [options.from, options.to].map(time => within(plan, plan.from + time))
+  const margin = outage ? Math.max(Math.round((to - from) / 10), SECOND / 4) : 0
+  const focus: Stretch = [within(plan, from - margin), within(plan, to + margin)]
+  const details = outage ? aroundEnds(plan.settle[s], [from, to], focus) : [{ from, to, left: MOST.stretch }]
+  const lanes = new Lanes(plan, s, () => {
+    const world = startWorld(plan, seed, trial)
+    world.run(from)
+    return world
+  })
+  const recorder = new Recorder(plan, seed, trial, s, lanes, details)
+  const recording = recorder.record(focus, outage ? MOST.outage : MOST.stretch)
+  const shown = ([a, b]: Stretch): Stretch => [a - plan.from, Math.min(b, recording.holds[1]) - plan.from]
+  const detailed = joined(details.map(({ from, to }) => shown([from, to])))
+  const round = roundOf(service)
+  const { events, changes } = eventsOf(recording, {
+    plan,
+    lanes,
+    round,
+    detailed,
+    votes: service.redundancy.kind !== 'own',
+  })
+  const clients = lanes.all.length - 1
+  const count = events.some(({ lane, peer }) => lane === clients || peer === clients) ? clients + 1 : clients
+  const what = outage
+    ? `is down for ${to === plan.to ? 'at least ' : ''}${formatDuration(to - from)}`
+    : `during ${formatDuration(to - from)}`
+  const command = ['nines', 'trace', operand(options.file), '--trial', `${trial}`, '--service', service.id]
+  return {
+    title: `${service.id} ${what} in trial ${trial}`,
+    service: service.id,
+    trial,
+    round,
+    votesNeeded: events.some(({ text }) => text.startsWith('request-vote t')) ? votesNeeded(recorder.world, s) : null,
+    origin: from - plan.from,
+    holds: shown(recording.holds),
+    detailed,
+    focus: shown(focus),
+    lanes: lanes.all.slice(0, count),
+    hidden: lanes.hidden,
+    events,
+    changes: changes.filter(({ lane }) => lane < count),
+    command: shellCommand([...command, '--seed', seed, ...words]),
+  }
+}
+
+const within = (plan: Plan, time: number): number => Math.max(0, Math.min(plan.to, time))
+
+/** Each part has its own limit, so that busy clients before an outage cannot use up the records of its election. */
+function aroundEnds(settle: number, [from, to]: Stretch, focus: Stretch): Detail[] {
+  // About the longest timeout of the protocol.
+  const wait = settle > 0 ? Math.ceil(settle / 10) : 5 * SECOND
+  const middle = Math.max(from, to - SECOND / 10)
+  const early = Math.min(middle, from + 10 * wait)
+  return [
+    { from: Math.max(focus[0], from - wait), to: from - 1, left: MOST.beside },
+    { from, to: early - 1, left: MOST.atEnd },
+    { from: Math.max(early, to - 2 * wait), to: middle - 1, left: MOST.atEnd },
+    { from: middle, to, left: MOST.atEnd },
+    { from: to + 1, to: Math.min(focus[1], to + wait), left: MOST.beside },
+  ]
+}
+
+function joined(stretches: readonly Stretch[]): Stretch[] {
+  const all: [number, number][] = []
+  for (const [from, to] of stretches) {
+    const last = all.at(-1)
+    if (to < from) continue
+    if (last?.[1] === from - 1) last[1] = to
+    else all.push([from, to])
+  }
+  return all
+}
+
+/** Known only for Raft with fixed members. In ZAB a member changes its vote, and Sentinel has two quorums. */
+function votesNeeded({ plan, state }: World, s: number): number | null {
+  const { members, redundancy } = plan.scenario.services[s]
+  if (
+    (redundancy.kind !== 'raft' && redundancy.kind !== 'etcd') ||
+    plan.scenario.operations?.some(({ service }) => service === s)
+  )
+    return null
+  const quorum = state.services[s].elects ?? { kind: 'majority', of: members }
+  return quorum.kind === 'majority' ? moreThanHalf(quorum.of.length) : quorum.kind === 'count' ? quorum.needed : null
+}
+
+/** Each timeline runs a trial again. These limits keep that short beside the study. */
+const REPORT = { timelines: 4, events: 500_000 }
+
+/** The longest outage of each service of a result, the main service first. */
+export function worstTimelines(scenario: Scenario, result: RunResult): Timeline[] {
+  const variation = variationIn(result.scenario.options)
+  const { seed, file } = result.scenario
+  const lead = scenario.services[leadService(scenario)]?.id
+  const affordable = Math.floor((REPORT.events * result.trials.done) / Math.max(1, result.events))
+  return result.services
+    .flatMap(({ id: service, outages: { longest } }) => (longest === null ? [] : [{ service, ...longest }]))
+    .sort((a, b) => Number(b.service === lead) - Number(a.service === lead))
+    .slice(0, Math.max(1, Math.min(REPORT.timelines, affordable)))
+    .map(({ service, trial, start: from, length }) =>
+      recordTimeline(scenario, { ...variation, seed, file, service, trial, from, to: from + length, outage: true }),
+    )
+}
+
+export interface TrialOutages {
+  readonly downtime: number
+  readonly outages: number
+  readonly events: number
+  readonly horizon: number
+  /** The times of each fault that concerns the service, by its label. */
+  readonly strikes: ReadonlyMap<string, readonly number[]>
+  /** Those that the limit `outages-kept` keeps. */
+  readonly records: readonly Omit<OutageRef, 'trial'>[]
+}
+
+/** @param most number of events after which the trial is cut short */
+export function outagesOfTrial(
+  written: Scenario,
+  options: Omit<TimelineOptions, 'from' | 'to'>,
+  most?: number,
+): TrialOutages {
+  const { scenario } = vary(written, options)
+  const [plan, s] = [compile(scenario), serviceIn(scenario, options.service)]
+  const matters = concerning(plan, s)
+  const strikes = new Map(plan.sources.map(({ label }): [string, number[]] => [label, []]))
+  const trace = new Trace('story', record => {
+    if (record.what === 'fault' && matters(record)) strikes.get(record.source)?.push(record.time - plan.from)
+  })
+  const world = startWorld(plan, options.seed ?? scenario.seed, options.trial, trace)
+  if (world.run(plan.to, most) === 'events') {
+    if (world.now <= plan.from) throw new RangeError('The warm-up alone takes too many events for a replay.')
+    return outagesOfTrial({ ...written, horizon: world.now - plan.from }, options)
+  }
+  const { services, events } = summarise(world)
+  return { ...services[s], strikes, events, horizon: scenario.horizon }
+}

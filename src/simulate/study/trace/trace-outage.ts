@@ -1,0 +1,188 @@
+import {
+  type OutageRef,
+  type OutageStory,
+  operand,
+  shellCommand,
+  type TraceLine,
+  type WorstOutage,
+} from '../../../results/index.js'
+import { leadService, type Scenario } from '../../../scenario/index.js'
+import { compile, type Plan, restoreWorld, startWorld, summarise } from '../../cluster/index.js'
+import { Trace, type TraceRecord } from '../../kernel/index.js'
+import type { OutageRecord } from '../../tallies/index.js'
+import { causesOfOutage, phasesOfOutage } from '../result/outage.js'
+import { summaryOf } from '../result/scenario-summary.js'
+import { vary } from '../run/variation.js'
+import { type Checkpoint, nearest, runWithCheckpoints } from './checkpoints.js'
+import { linesOfRecord } from './trace-text.js'
+import type { TrialOptions } from './trace-trial.js'
+
+export interface TraceOptions extends TrialOptions {
+  /** The longest outage, or a number in order of start, from 1. */
+  readonly outage: 'worst' | number
+  /** The service to trace; by default the main service. */
+  readonly service?: string
+  /** The file as given on the command line. */
+  readonly file: string
+}
+
+const mostLines = 400
+
+/**
+ * Traces one outage. The trial runs once for its snapshots. Then the nearest one before the outage and its faults is
+ * restored, and runs on with the trace enabled. Null if the trial has no such outage.
+ *
+ * @throws Error if the scenario has no such service
+ */
+export function traceOutage(written: Scenario, options: TraceOptions): OutageStory | null {
+  const { scenario, options: words } = vary(written, options)
+  const plan = compile(scenario)
+  const seed = options.seed ?? scenario.seed
+  const s = serviceIn(scenario, options.service)
+  const { world, checkpoints } = runWithCheckpoints(plan, seed, options.trial)
+  const { outages, records } = summarise(world).services[s]
+  const found = find(records, options.outage)
+  if (found === null) return null
+  const { record, place } = found
+  const began = plan.from + record.start
+  const from = began - lead(plan, s)
+  const heard: TraceRecord[] = []
+  const trace = new Trace('story', r => heard.push(r))
+  const again =
+    checkpoints.length === 0
+      ? startWorld(plan, seed, options.trial, trace)
+      : restoreWorld(plan, seed, earlyEnough(checkpoints, from).snapshot, trace)
+  again.run(began + record.length)
+  const lines = heard.filter(concerning(plan, s)).flatMap(r => linesOfRecord(plan, r))
+  const shown = withoutRepeats(withoutPast(lines, from, began))
+  const kept = trim(shown, began)
+  return {
+    format: 'nines.trace/1',
+    scenario: summaryOf(scenario, { seed, file: options.file, options: words }),
+    trial: options.trial,
+    service: scenario.services[s].id,
+    outage: place,
+    outages,
+    start: record.start,
+    length: record.length,
+    censored: record.censored,
+    phases: phasesOfOutage(record),
+    causes: causesOfOutage(plan, record),
+    lines: kept.map(line => ({ ...line, at: line.at - plan.from })),
+    omitted: shown.length - kept.length,
+    reproduce: shellCommand([...command(options, seed, scenario.services[s].id), ...words]),
+  }
+}
+
+/** The timeline of the longest outage in a trial, as a field of a result. It is left out if it does not recur. */
+export function worstOutageIn(
+  scenario: Scenario,
+  { seed, service, trial, start, length }: { readonly seed: string; readonly service: string } & OutageRef,
+): { readonly worstOutage?: WorstOutage } {
+  const story = traceOutage(scenario, { seed, service, trial, outage: 'worst', file: '' })
+  // Another version may have simulated the stored trial, to other events.
+  if (story?.start !== start || story.length !== length) return {}
+  const { lines, omitted } = story
+  return { worstOutage: { service, trial, start, length, lines, omitted } }
+}
+
+function find(
+  records: readonly OutageRecord[],
+  which: 'worst' | number,
+): { record: OutageRecord; place: number } | null {
+  if (records.length === 0) return null
+  if (which !== 'worst')
+    return which <= records.length && which >= 1 ? { record: records[which - 1], place: which } : null
+  let worst = 0
+  for (const [i, record] of records.entries()) if (record.length > records[worst].length) worst = i
+  return { record: records[worst], place: worst + 1 }
+}
+
+/** How long before the outage its timeline begins: long enough to show a protocol before the disturbance. */
+function lead(plan: Plan, s: number): number {
+  return Math.max(plan.settle[s], 1_000_000)
+}
+
+/**
+ * The last checkpoint before everything that the timeline shows: the events from `from` on, and the beginning of every
+ * fault that is active then. It must be strictly earlier, because some events at the checkpoint's own time have already
+ * run.
+ */
+function earlyEnough(checkpoints: readonly Checkpoint[], from: number): Checkpoint {
+  const { sources } = nearest(checkpoints, from - 1).snapshot.state
+  const oldest = sources.reduce((time, { step, since }) => (step < 0 ? time : Math.min(time, since)), from)
+  return nearest(checkpoints, oldest - 1)
+}
+
+/**
+ * Of the events before the outage, keeps only those of faults that were active when it began: the fault itself, the
+ * nodes that it stopped, and its repair so far.
+ */
+function withoutPast(lines: readonly TraceLine[], from: number, began: number): TraceLine[] {
+  const open = new Map<string, number>()
+  for (const [i, line] of lines.entries()) {
+    if (line.at > began) break
+    if (line.text === 'strikes') open.set(line.subject, i)
+    else if (line.text === 'is over') open.delete(line.subject)
+  }
+  const struck = new Set([...open.values()].map(i => lines[i].at))
+  const matters = (line: TraceLine, i: number): boolean =>
+    i >= (open.get(line.subject) ?? Number.POSITIVE_INFINITY) || (line.text === 'stops' && struck.has(line.at))
+  return lines.filter((line, i) => line.at >= from || matters(line, i))
+}
+
+/** Joins repeated lines of the same subject without others in between, and counts them. */
+function withoutRepeats(lines: readonly TraceLine[]): TraceLine[] {
+  const told: { line: TraceLine; times: number }[] = []
+  for (const line of lines) {
+    const last = told.at(-1)
+    if (last?.line.subject === line.subject && last.line.text === line.text) last.times++
+    else told.push({ line, times: 1 })
+  }
+  return told.map(({ line, times }) => (times === 1 ? line : { ...line, text: `${line.text} (${times} times)` }))
+}
+
+/** Tests whether a record concerns a service. Events of other services, and of nodes that it does not need, do not. */
+export function concerning(plan: Plan, s: number): (record: TraceRecord) => boolean {
+  const { services, nodes } = plan.scenario
+  const involved = new Set<number>()
+  const add = (service: number): void => {
+    if (involved.has(service)) return
+    involved.add(service)
+    for (const d of services[service].dependsOn) add(d.service)
+  }
+  add(s)
+  const sources = new Map(plan.sources.toReversed().map(one => [one.label, one]))
+  const places = new Map(nodes.map(({ id }, n) => [id, n]))
+  const hosts = new Set(
+    [...involved].flatMap(one => plan.scenario.kubernetes?.sets[services[one].pods?.set ?? -1]?.hosts ?? []),
+  )
+  return record => {
+    const source = sources.get(record.source)
+    if (source !== undefined) return source.services.some(service => involved.has(service))
+    // The processes of several services may run on a node.
+    const service = services.findIndex(one => one.id === (record.fields['service'] ?? record.source))
+    if (service >= 0) return involved.has(service)
+    const node = places.get(record.source) ?? -1
+    return node < 0 || hosts.has(node) || plan.servicesOfNode[node].some(one => involved.has(one))
+  }
+}
+
+/** Keeps the lines nearest to the outage's beginning if there are too many. */
+function trim(lines: readonly TraceLine[], began: number): TraceLine[] {
+  if (lines.length <= mostLines) return [...lines]
+  const before = lines.filter(line => line.at < began).slice(-mostLines / 4)
+  return [...before, ...lines.filter(line => line.at >= began).slice(0, mostLines - before.length)]
+}
+
+function command({ file, trial, outage }: TraceOptions, seed: string, service: string): string[] {
+  const words = ['nines', 'trace', operand(file), '--trial', String(trial)]
+  return [...words, '--outage', String(outage), '--service', service, '--seed', seed]
+}
+
+/** The index of a service; without an id, that of the main service. */
+export function serviceIn(scenario: Scenario, id: string | undefined): number {
+  const s = id === undefined ? leadService(scenario) : scenario.services.findIndex(service => service.id === id)
+  if (scenario.services[s] === undefined) throw new Error(`no service ${id ?? ''}`)
+  return s
+}

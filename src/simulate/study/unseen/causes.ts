@@ -1,0 +1,234 @@
+import { coefficientOfVariation } from '../../../base/laws/index.js'
+import { type Cycle, failuresBy, longRepair, meanRepair } from '../../../base/laws/renewal/index.js'
+import {
+  askedBy,
+  atLeast,
+  type Chance,
+  chanceOf,
+  lateLife,
+  neededBy,
+  type OutageKind,
+  type OutageKinds,
+} from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+import type { Harm, Strike } from './harm.js'
+import { type Harms, harms } from './harms.js'
+import {
+  type Cause,
+  enoughOutages,
+  longRunKindsOf,
+  type Missed,
+  missedOf,
+  outageKindsOf,
+  remembered,
+} from './missed.js'
+import { calledBy, takesDown } from './of-requests.js'
+import { peaksOn } from './peaks.js'
+
+type Source = Plan['sources'][number]
+
+const never: Chance = { rate: 0, share: 0 }
+
+/** A source of faults with a rate, or with times that trials do not reach. */
+interface Timed {
+  readonly source: Source
+  readonly cycle: Cycle
+  readonly trials: Chance
+  readonly longRun: Chance
+  /** Occurrences that end in a trial. */
+  readonly ended: number
+  /** Equal for sources of one kind, such as the crashes of equal nodes. */
+  readonly kind: string
+}
+
+const timings = remembered<Timed[]>()
+
+function timedOf(plan: Plan): Timed[] {
+  const { scenario, sources } = plan
+  const { horizon, start } = scenario
+  return timings(plan, '', () => {
+    const numbers = new Map<object, string>()
+    const textOf = (law: object): string => {
+      if (!numbers.has(law)) numbers.set(law, JSON.stringify(law))
+      return numbers.get(law)!
+    }
+    const known = new Map<string, Pick<Timed, 'trials' | 'longRun' | 'ended'>>()
+    return sources.flatMap((source): Timed[] => {
+      const { lifetime, times, effect, node, domain, id } = source
+      const repair = source.repair.map(({ law }) => law)
+      const life = lifetime ?? lateLife(times, repair[0], horizon)
+      if (life === null) return []
+      const cycle = { life, repair }
+      const owner = node >= 0 ? 'node' : domain >= 0 ? 'domain' : `fault ${id}`
+      const kind = [owner, effect.kind, 'factor' in effect && effect.factor, ...[life, ...repair].map(textOf)].join()
+      if (!known.has(kind)) {
+        const trials = lifetime === null ? never : chanceOf(scenario, cycle, 'trials')
+        const early = Math.max(0, horizon - meanRepair(cycle))
+        const ended = lifetime === null ? 0 : start === 'new' ? failuresBy(cycle, early) : trials.rate * early
+        known.set(kind, { trials, longRun: chanceOf(scenario, cycle, 'long run'), ended })
+      }
+      return [{ source, cycle, kind, ...known.get(kind)! }]
+    })
+  })
+}
+
+/** Trials show the whole length of outages if their mean length is this near that of the long run. */
+const WHOLE = 0.9
+
+/** Outages by formula. */
+function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): Missed[] {
+  const { horizon } = plan.scenario
+  const differs = timedOf(plan).some(
+    ({ trials, longRun }) => trials.rate !== longRun.rate || trials.share !== longRun.share,
+  )
+  const short = choose(outageKindsOf(plan))
+  const long = differs ? choose(longRunKindsOf(plan)) : short
+  // A failover without a formula is assumed to last as long as a protocol may take to settle.
+  const settle = plan.settle.reduce((a, b) => Math.max(a, b), 0)
+  const chance = (kind: OutageKind | undefined): Chance =>
+    kind === undefined
+      ? never
+      : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * settle : 0) }
+  const unmatched = [...short]
+  const pairs = long.map(kind => {
+    const twin = unmatched.findIndex(({ label }) => label === kind.label)
+    return [twin < 0 ? undefined : unmatched.splice(twin, 1)[0], kind] as const
+  })
+  return [...pairs, ...unmatched.map(kind => [kind, kind] as const)].flatMap(([inTrials, inLongRun]) => {
+    const { label, parts, longest, failover } = inTrials ?? inLongRun
+    const [trials, longRun] = [chance(inTrials), chance(inLongRun)]
+    const begun = trials.rate * horizon
+    const ended = trials.share * longRun.rate >= WHOLE * longRun.share * trials.rate ? begun : 0
+    const assumed = failover ? settle : 0
+    const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
+    return missedOf({ label, parts, events: 1, exact: true, ...figures })
+  })
+}
+
+/** A fault whose lives vary less is in every trial or in none, like a scheduled one. */
+const REGULAR = 0.3
+
+/** The faults that can do one kind of harm to any of these services or groups of detectors. Equal ones are joined. */
+function harming(plan: Plan, harm: keyof Harms, places: readonly number[], skip?: (strike: Strike) => boolean): Pool[] {
+  const pools = new Map<string, Pool>()
+  const poolOf = (timed: Timed): Pool | null => {
+    const { source, cycle } = timed
+    const rule = harms[source.effect.kind][harm]
+    if (rule === null) return null
+    const strikes = places.map(place => ({ plan, effect: source.effect, source, length: meanRepair(cycle), place }))
+    if (skip !== undefined && strikes.some(skip)) return null
+    const found = strikes.map(rule)
+    const done = found.reduce(together, null)
+    if (done === null) return null
+    const key = `${timed.kind} ${JSON.stringify(found)}`
+    if (!pools.has(key)) pools.set(key, { timed, harm: done, sources: [] })
+    return pools.get(key)!
+  }
+  // Equal nodes of the same services and detectors do equal harm, so a fleet is evaluated once.
+  const groups = plan.scenario.detectors.map(({ members }) => new Set(members))
+  const watching = (node: number): string => groups.map(members => members.has(node)).join()
+  const known = new Map<string, Pool | null>()
+  for (const timed of timedOf(plan)) {
+    const { node, services, id } = timed.source
+    const key = node >= 0 ? `${timed.kind} ${services.join()} ${watching(node)}` : id
+    if (!known.has(key)) known.set(key, poolOf(timed))
+    known.get(key)?.sources.push(timed.source)
+  }
+  return [...pools.values()]
+}
+
+/** Equal faults with equal harm. */
+interface Pool {
+  readonly timed: Timed
+  readonly harm: Harm
+  readonly sources: Source[]
+}
+
+function together(a: Harm | null, b: Harm | null): Harm | null {
+  if (a === null || b === null) return a ?? b
+  const [chance, part] = [Math.min(1, a.chance + b.chance), Math.min(1, a.part + b.part)]
+  return { chance, part, after: a.after + b.after, events: a.events + b.events }
+}
+
+function causeOf({ scenario }: Plan, { timed, harm, sources }: Pool): Cause {
+  const count = harm.ofLeader === true ? 1 : sources.length
+  const harmful = ({ rate, share }: Chance): Chance => ({
+    rate: count * rate * harm.chance,
+    share: rate === 0 ? 0 : Math.min(1, count * (share * harm.part + rate * harm.after)),
+  })
+  const trials = harmful(timed.trials)
+  const { cycle, source } = timed
+  const isRegular = timed.ended > 0.999 && harm.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR
+  const seen = (occurrences: number): number => (isRegular ? Math.max(enoughOutages, occurrences) : occurrences)
+  const owner = source.node >= 0 ? scenario.nodes[source.node].group : scenario.domains[source.domain]?.kind
+  return {
+    label: sources.length === 1 ? source.label : `${owner}${source.label.slice(source.label.lastIndexOf(': '))}`,
+    trials,
+    longRun: harmful(timed.longRun),
+    begun: seen(trials.rate * scenario.horizon),
+    ended: seen(count * timed.ended * harm.chance),
+    events: Math.max(1, harm.events / harm.chance),
+    longest: harm.longest ?? longRepair(cycle) + harm.after / harm.chance,
+    exact: false,
+    parts: [],
+    assumed: 0,
+  }
+}
+
+/** Faults that are each seen often may meet too seldom, and overload what is left only then. */
+function overlaps({ scenario }: Plan, pools: readonly Pool[]): Missed[] {
+  const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
+  if (atLeast(1, groups).share > 0.5) return []
+  return ['two', 'three'].flatMap((word, i) => {
+    const trials = atLeast(i + 2, groups)
+    const longest = trials.rate > 0 ? trials.share / trials.rate : 0
+    const figures = { trials, longRun: trials, begun: trials.rate * scenario.horizon, ended: 0, longest }
+    return missedOf({ label: `${word} faults at once`, events: 1, exact: false, parts: [], assumed: 0, ...figures })
+  })
+}
+
+const lists = remembered<readonly Missed[]>()
+
+const listed =
+  (name: string, compute: (plan: Plan, place: number) => Missed[]) =>
+  (plan: Plan, place: number): readonly Missed[] =>
+    lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
+
+const bounded = (plan: Plan, pools: readonly Pool[]): Missed[] => pools.flatMap(pool => missedOf(causeOf(plan, pool)))
+const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
+
+/** The causes behind each kind of subject, by its index. The largest share of time is first. */
+export const causes = {
+  node: listed('node', (plan, n) => ofFormulas(plan, kinds => kinds.ofNode(n))),
+  domain: listed('domain', (plan, d) => ofFormulas(plan, kinds => kinds.ofDomain(d))),
+  /** Outages of a service and its hard dependencies. */
+  outages: listed('outages', (plan, s) => [
+    ...ofFormulas(plan, kinds => kinds.of(s)),
+    ...bounded(plan, harming(plan, 'downtime', neededBy(plan.scenario, s))),
+  ]),
+  /** Changes of the leader of a service. */
+  failovers: listed('failovers', (plan, s) => [
+    ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
+    ...bounded(plan, harming(plan, 'downtime', [s])),
+  ]),
+  /** Outages of the soft dependencies of a service. */
+  degrading: listed('degrading', (plan, s): Missed[] =>
+    plan.scenario.services[s].dependsOn.flatMap(one => (one.kind === 'soft' ? causes.outages(plan, one.service) : [])),
+  ),
+  /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
+  requests: listed('requests', (plan, s) => {
+    const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]
+    const pools = harming(plan, 'requests', called, strike => asked.includes(strike.place) && takesDown(strike))
+    const uncalled = asked.filter(other => !called.includes(other))
+    return [
+      ...ofFormulas(plan, kinds => kinds.ofRequests(s)),
+      ...bounded(plan, [...pools, ...harming(plan, 'downtime', uncalled)]),
+      ...overlaps(plan, pools),
+      ...peaksOn(plan.scenario, called),
+    ]
+  }),
+  twoLeaders: ofHarm('twoLeaders'),
+  decisions: ofHarm('decisions'),
+  suspicions: ofHarm('suspicions'),
+  detection: ofHarm('detection'),
+}

@@ -1,0 +1,146 @@
+import { mean } from '../../../base/laws/index.js'
+import { monthLength, yearLength } from '../../../base/units/index.js'
+import type { Measure, MetricName, Scenario } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { objectiveOf } from '../estimates/objectives.js'
+import { type Subject, subjectOf } from '../estimates/subject.js'
+import { causes } from './causes.js'
+import type { Missed } from './missed.js'
+import { TIMEOUTS } from './of-requests.js'
+
+/** A metric with its subject. */
+export interface Target extends Subject {
+  readonly scenario: Scenario
+}
+
+/** How a cause that trials lack would change a metric. */
+export type Form = Sum | Mean | Values
+
+/** It adds an amount, which may be negative. */
+export interface Sum {
+  readonly kind: 'sum'
+  adds(cause: Missed, target: Target): number
+  /** The value of the metric without any fault; 0 by default. */
+  ideal?(target: Target): number
+  /** True if it may also take as much away. */
+  readonly eitherWay?: true
+  /** What the interval of a study counts. Such an interval allows for single events that it has not seen. */
+  readonly counts?: 'events' | 'periods'
+}
+
+/** Its events change the mean length of outages, or of times up. */
+export interface Mean {
+  readonly kind: 'mean'
+  readonly of: 'outage' | 'up'
+}
+
+/** It adds values to those of a quantile. A metric without a quantile is their maximum. */
+export interface Values {
+  readonly kind: 'values'
+  largest(cause: Missed, target: Target): number
+  /** Their share of all values. If absent, there is one value for each event. */
+  share?(cause: Missed, target: Target): number
+}
+
+interface Change {
+  causes(plan: Plan, subject: Subject): readonly Missed[]
+  readonly form: Form
+}
+
+const of =
+  (list: keyof typeof causes): Change['causes'] =>
+  (plan, { place }) =>
+    causes[list](plan, place)
+
+const ofAny: Change['causes'] = (plan, subject) =>
+  of(subject.kind === 'node' || subject.kind === 'domain' ? subject.kind : 'outages')(plan, subject)
+
+const ofWorkload: Change['causes'] = (plan, { place }) => causes.requests(plan, plan.scenario.workloads[place].service)
+
+const share: Form = { kind: 'sum', adds: cause => cause.share }
+const perYear: Form = {
+  kind: 'sum',
+  counts: 'events',
+  adds: ({ rate, events }, { scenario }) => rate * events * yearLength(scenario.calendar),
+}
+const lengths: Values = { kind: 'values', largest: ({ longest }) => longest }
+const lengthsByTime: Form = { ...lengths, share: cause => cause.share }
+
+/** An outage breaks a period with a probability of at most its mean length divided by the allowance. */
+const broken = (lengthOf: typeof monthLength): Form => ({
+  kind: 'sum',
+  counts: 'periods',
+  adds: ({ share: u, rate }, { scenario, place }) =>
+    Math.min(1, u + rate * lengthOf(scenario.calendar), u / (objectiveOf(scenario, place) ?? 1)),
+})
+
+/** No answer takes longer than its client waits. */
+function longestWait(_: Missed, { scenario, place }: Target): number {
+  const { timeout, retries, deadline = Infinity, orders } = scenario.workloads[place]
+  return Math.min(deadline, (retries + 1) * (timeout + (orders?.pause ?? 0)))
+}
+
+/** Requests in an outage fail, and have no latency. Only those around its end are answered late. */
+const answeredLate = (cause: Missed, target: Target): number =>
+  cause.exact ? Math.min(cause.share, cause.rate * TIMEOUTS * longestWait(cause, target)) : cause.share
+
+const offered = ({ scenario, place }: Target): number => scenario.workloads[place].rate
+
+/** In the time of a fault a member may be busy throughout, or do the work of all. */
+function unbalancing(cause: Missed, { scenario, place }: Target): number {
+  const { members, concurrency } = scenario.services[place]
+  const asked = scenario.workloads.filter(({ service }) => service === place)
+  const busy = asked.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
+  return members.length * Math.min(1, cause.share * Math.max(1, busy > 0 ? concurrency / busy : 1))
+}
+
+/** Each metric, the causes behind it, and how they change it. A metric without an entry does not compile. */
+const changes: { readonly [M in MetricName]: Change } = {
+  availability: { causes: ofAny, form: share },
+  // Nines are computed from the unavailability.
+  nines: { causes: ofAny, form: share },
+  downtime: {
+    causes: of('outages'),
+    form: { kind: 'sum', adds: (cause, { scenario }) => cause.share * yearLength(scenario.calendar) },
+  },
+  outages: { causes: of('outages'), form: perYear },
+  'longest-outage': { causes: of('outages'), form: lengths },
+  'outage-length': { causes: of('outages'), form: lengths },
+  'mean-outage': { causes: of('outages'), form: { kind: 'mean', of: 'outage' } },
+  'mean-up': { causes: of('outages'), form: { kind: 'mean', of: 'up' } },
+  failover: { causes: of('failovers'), form: lengths },
+  'two-at-once': { causes: of('twoLeaders'), form: lengths },
+  'time-to-decide': { causes: of('decisions'), form: lengthsByTime },
+  'months-broken': { causes: of('outages'), form: broken(monthLength) },
+  'years-broken': { causes: of('outages'), form: broken(yearLength) },
+  degraded: { causes: of('degrading'), form: share },
+  'request-availability': { causes: ofWorkload, form: share },
+  goodput: {
+    causes: ofWorkload,
+    form: { kind: 'sum', adds: (cause, target) => -cause.share * offered(target), ideal: offered },
+  },
+  latency: { causes: ofWorkload, form: { kind: 'values', largest: longestWait, share: answeredLate } },
+  imbalance: { causes: of('requests'), form: { kind: 'sum', eitherWay: true, adds: unbalancing, ideal: () => 1 } },
+  detection: { causes: of('detection'), form: lengthsByTime },
+  'false-suspicions': { causes: of('suspicions'), form: perYear },
+}
+
+/** What trials may lack of a metric, whatever their number. */
+export interface Exposure {
+  readonly missed: readonly Missed[]
+  readonly form: Form
+  readonly target: Target
+  /** The quantile of a metric of values; 1 for the maximum. */
+  readonly quantile: number
+}
+
+export function exposureOf(plan: Plan, measure: Measure): Exposure {
+  const subject = subjectOf(plan.scenario, measure)
+  const { causes: behind, form } = changes[measure.metric as MetricName]
+  return {
+    missed: behind(plan, subject),
+    form,
+    target: { ...subject, scenario: plan.scenario },
+    quantile: measure.quantile || 1,
+  }
+}

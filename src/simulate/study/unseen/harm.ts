@@ -1,0 +1,35 @@
+import type { FaultEffect } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+
+/** A fault, and the service or group of detectors that it may harm. */
+export interface Strike {
+  readonly plan: Plan
+  readonly effect: FaultEffect
+  /** The nodes that it affects, and the services that have a member there. */
+  readonly source: Pick<Plan['sources'][number], 'nodes' | 'services' | 'repair'>
+  /** Its mean length. */
+  readonly length: number
+  /** Index of the service or the group of detectors. */
+  readonly place: number
+}
+
+/** An upper bound for what one occurrence of a fault does, on average. */
+export interface Harm {
+  /** Probability that it does anything. */
+  readonly chance: number
+  /** Share of its length, or of the requests in that time, that it affects. */
+  readonly part: number
+  /** Time after its end that it affects. */
+  readonly after: number
+  /** Number of outages, failovers or false suspicions. */
+  readonly events: number
+  /** The longest that the harm lasts, if that does not depend on the length of the fault. */
+  readonly longest?: number
+  /** True if it does so only to a leader, so that equal members count once. */
+  readonly ofLeader?: boolean
+}
+
+/** Null if the fault cannot do this harm. */
+export type Rule = (strike: Strike) => Harm | null
+
+export const throughout: Harm = { chance: 1, part: 1, after: 0, events: 1 }

@@ -1,0 +1,102 @@
+import type { FaultEffect } from '../../../scenario/index.js'
+import { type Rule, type Strike, throughout } from './harm.js'
+import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
+import {
+  badLinks,
+  heldUp,
+  ifUnfenced,
+  lossy,
+  onMembers,
+  preempting,
+  slowMembers,
+  staleStandby,
+  steppedClock,
+  unevenCut,
+  unwatchedProcess,
+} from './of-protocols.js'
+import { requestsHit } from './of-requests.js'
+
+/** What a fault can do beyond the outages and failovers that formulas know. Null if it cannot. */
+export interface Harms {
+  /** Keep a service down, or change its leader, while enough members are up. */
+  readonly downtime: Rule | null
+  /** Let two members serve at once. */
+  readonly twoLeaders: Rule | null
+  /** Fail or delay requests while their service is up, and shift work between members. */
+  readonly requests: Rule | null
+  /** Delay a decision. */
+  readonly decisions: Rule | null
+  /** Make a group of detectors suspect live nodes. */
+  readonly suspicions: Rule | null
+  /** Change the time in which they detect a crash. */
+  readonly detection: Rule | null
+}
+
+const ifOnMembers: Rule = strike =>
+  onMembers(strike) ? { ...throughout, after: strike.plan.settle[strike.place] } : null
+
+const ifProtocol =
+  (rule: Rule): Rule =>
+  strike =>
+    strike.plan.scenario.services[strike.place].redundancy.kind === 'k-of-n' ? null : rule(strike)
+
+const nothing: Harms = {
+  downtime: null,
+  twoLeaders: null,
+  requests: null,
+  decisions: null,
+  suspicions: null,
+  detection: null,
+}
+
+const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
+const stop: Harms = { ...onNodes, downtime: staleStandby, twoLeaders: preempting, suspicions: returningNodes }
+const pause: Harms = { ...stop, twoLeaders: ifUnfenced(heldUp) }
+const endOfProcess: Harms = { ...stop, downtime: strike => unwatchedProcess(strike) ?? staleStandby(strike) }
+
+const ofLinks = (downtime: Rule): Harms => ({
+  downtime,
+  twoLeaders: ifUnfenced(badLinks),
+  requests: requestsHit,
+  decisions: ifOnMembers,
+  suspicions: silentLinks,
+  detection: onHeartbeats,
+})
+
+/** Each kind of fault, and what it can change. A kind without an entry does not compile. */
+export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
+  crash: stop,
+  power: stop,
+  pause,
+  'kill-process': endOfProcess,
+  'stop-process': endOfProcess,
+  'crash-loop': { ...endOfProcess, downtime: crashLoop },
+  'hang-process': { ...pause, downtime: unwatchedProcess },
+  network: ofLinks(unevenCut),
+  partition: ofLinks(unevenCut),
+  'one-way': ofLinks(unevenCut),
+  loss: ofLinks(lossy),
+  delay: ofLinks(badLinks),
+  slow: { ...onNodes, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },
+  // Only protocols write to disks.
+  'disk-stall': {
+    ...onNodes,
+    downtime: heldUp,
+    twoLeaders: ifUnfenced(heldUp),
+    requests: ifProtocol(requestsHit),
+  },
+  'clock-step': {
+    ...nothing,
+    downtime: steppedClock,
+    twoLeaders: ifUnfenced(steppedClock),
+    requests: steppedClock,
+    decisions: steppedClock,
+  },
+}
+
+/** Formulas count a crash loop as one outage. Each start that serves for a while begins another. */
+function crashLoop(strike: Strike): ReturnType<Rule> {
+  const { effect, length } = strike
+  if (effect.kind !== 'crash-loop' || effect.after === 0 || !onMembers(strike)) return unwatchedProcess(strike)
+  return { ...(unwatchedProcess(strike) ?? { ...throughout, part: 0 }), events: 1 + length / effect.after }
+}

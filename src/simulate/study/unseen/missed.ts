@@ -1,0 +1,87 @@
+import { type Chance, OutageKinds } from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+
+/** A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. */
+export const enoughOutages = 10
+
+/** What trials may lack of one cause. Rates are per microsecond. */
+export interface Missed extends Chance {
+  readonly label: string
+  /**
+   * False: all that trials have of the cause on average, which is missing while it is rare. True: what the long run has
+   * beyond that, which no number of trials shows.
+   */
+  readonly cutOff: boolean
+  /** Expected occurrences in a trial. With `cutOff` only those that it shows to their end. */
+  readonly perTrial: number
+  /** With `cutOff`, this part divided by the part that trials have. */
+  readonly growth: number
+  /** Outages, failovers or false suspicions of one occurrence. */
+  readonly events: number
+  /** A length that few occurrences exceed. */
+  readonly longest: number
+  /** True for outages by formula. Otherwise the figures are upper bounds, and the cause may do nothing. */
+  readonly exact: boolean
+  /** Kinds of the parts that must be down, as in `OutageKind`. */
+  readonly parts: readonly number[]
+  /** The length that `share` assumes for a failover without a formula; otherwise 0. */
+  readonly assumed: number
+}
+
+export const isRare = ({ perTrial }: Missed, trials: number): boolean => perTrial * trials < enoughOutages
+
+/** Whether this many trials cannot be trusted to contain it. */
+export const isLacking = (cause: Missed, trials: number): boolean => cause.cutOff || isRare(cause, trials)
+
+/** The number of trials in which a cause is not rare. */
+export const trialsToSee = ({ perTrial }: Missed): number => Math.ceil(enoughOutages / perTrial)
+
+/** A cause, as trials have it and as the long run has it. */
+export interface Cause extends Pick<Missed, 'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed'> {
+  readonly trials: Chance
+  readonly longRun: Chance
+  /** Occurrences that begin in a trial, and those of them that also end in it. */
+  readonly begun: number
+  readonly ended: number
+}
+
+/** Lengths and times of results are finite. */
+export const FOREVER = Number.MAX_SAFE_INTEGER
+
+/** Smaller differences between trials and the long run are errors of rounding and approximation. */
+const SAME = 1e-3
+
+export function missedOf({ trials, longRun, begun, ended, ...cause }: Cause): Missed[] {
+  const common = { ...cause, longest: Math.min(FOREVER, cause.longest), events: Math.min(FOREVER, cause.events) }
+  const beyond = (long: number, short: number): number => (long - short > SAME * long ? long - short : 0)
+  const rest = { rate: beyond(longRun.rate, trials.rate), share: beyond(longRun.share, trials.share) }
+  const growth = Math.min(
+    FOREVER,
+    Math.max(rest.rate && rest.rate / trials.rate, rest.share && rest.share / trials.share),
+  )
+  return [
+    ...(trials.rate > 0 || trials.share > 0
+      ? [{ ...common, ...trials, cutOff: false, perTrial: begun, growth: 0 }]
+      : []),
+    ...(rest.rate > 0 || rest.share > 0 ? [{ ...common, ...rest, cutOff: true, perTrial: ended, growth }] : []),
+  ]
+}
+
+/** Computes a value once for each plan and key. */
+export function remembered<T>(): (plan: Plan, key: string, compute: () => T) => T {
+  const known = new WeakMap<Plan, Map<string, T>>()
+  return (plan, key, compute) => {
+    const ofPlan = known.get(plan) ?? new Map<string, T>()
+    known.set(plan, ofPlan)
+    if (!ofPlan.has(key)) ofPlan.set(key, compute())
+    return ofPlan.get(key)!
+  }
+}
+
+const kinds = remembered<OutageKinds>()
+
+/** The kinds of outages of a scenario. They are computed once, and only for requested services. */
+export const outageKindsOf = (plan: Plan): OutageKinds => kinds(plan, 'trials', () => new OutageKinds(plan.scenario))
+
+export const longRunKindsOf = (plan: Plan): OutageKinds =>
+  kinds(plan, 'long run', () => new OutageKinds(plan.scenario, 'long run'))

@@ -1,0 +1,90 @@
+import { mean } from '../../../base/laws/index.js'
+import { leaderStruck, messagesHit, natureOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { type Rule, type Strike, throughout } from './harm.js'
+import { onMembers } from './of-protocols.js'
+
+/** A service, and all that its requests call, also by optional calls. */
+export function calledBy({ services, workloads }: Scenario, s: number): number[] {
+  const found = new Set([s])
+  for (const caller of found)
+    for (const call of services[caller].calls?.stages.flat() ?? []) found.add(workloads[call.workload].service)
+  return [...found]
+}
+
+/** The members that a fault stops or slows, or whose messages it affects. */
+function membersHit(strike: Strike): number {
+  const { plan, effect, source, place } = strike
+  const { services, workloads } = plan.scenario
+  const { members, redundancy, pods } = services[place]
+  if (!onMembers(strike)) return 0
+  if (pods !== undefined) return members.length
+  const hits = messagesHit(effect, plan.nodesOfDomain)
+  const struck = new Set(source.nodes)
+  if (hits === null) return members.filter(n => struck.has(n)).length
+  const callers = workloads.flatMap(w =>
+    w.service === place && w.caller !== undefined ? services[w.caller].members : [],
+  )
+  const peers = [-1, ...callers, ...(redundancy.kind === 'k-of-n' ? [] : members)]
+  return members.filter(n => peers.some(peer => peer !== n && (hits(peer, n) || hits(n, peer)))).length
+}
+
+/** Requests that a fault fails or delays: at most all of them while it lasts, and until their queues have emptied. */
+export const requestsHit: Rule = strike => {
+  const { plan, effect, place } = strike
+  const hit = membersHit(strike)
+  if (hit === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
+  const service = plan.scenario.services[place]
+  const asked = plan.scenario.workloads.filter(w => w.service === place)
+  const { balancer, members, pods } = service
+  // Health checks may take out more members than the fault strikes, and a call may go to all of them.
+  const isPlain =
+    balancer !== null &&
+    balancer.monitor === null &&
+    balancer.check === undefined &&
+    pods === undefined &&
+    service.redundancy.kind === 'k-of-n' &&
+    asked.every(w => w.caller === undefined && w.retries === 0)
+  const part = isPlain
+    ? shareOfMembers(strike, hit / members.length) * (effect.kind === 'loss' ? 2 * effect.loss : 1)
+    : 1
+  return { ...throughout, part: Math.min(1, part), after: Math.min(1, part) * aftermath(strike, service) }
+}
+
+/** Only these balancers give each member its share whatever it does. */
+function shareOfMembers({ plan, place }: Strike, share: number): number {
+  const { services, operations = [] } = plan.scenario
+  const { config } = services[place].balancer!
+  const isBlind =
+    'policy' in config && config.weights === undefined && ['round-robin', 'random'].includes(config.policy)
+  return isBlind && operations.every(({ service }) => service !== place) ? share : 1
+}
+
+/** Failed requests are charged to a fault for as many timeouts after its end. */
+export const TIMEOUTS = 10
+
+function aftermath({ plan, place, effect }: Strike, { members, concurrency, queue, warmUp }: Service): number {
+  const { nodes, workloads } = plan.scenario
+  const most = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
+  const asked = workloads.filter(w => w.service === place)
+  const draining = most(asked.map(w => TIMEOUTS * w.timeout + (queue / concurrency) * mean(w.serviceTime)))
+  if (natureOf(effect.kind) !== 'stop') return draining + plan.settle[place]
+  const starting = members.map(n => {
+    const { boot, process } = nodes[n]
+    const delay = effect.kind === 'crash-loop' ? process?.supervisor?.maxDelay : process?.supervisor?.delay
+    return mean(boot) + (process === undefined ? 0 : mean(process.start)) + (delay ?? 0)
+  })
+  return draining + plan.settle[place] + most(starting) + (warmUp?.window ?? 0)
+}
+
+/** Whether the fault alone is an outage of the service, which the formulas count. */
+export function takesDown({ plan, effect, source, place }: Strike): boolean {
+  const { members, redundancy, pods } = plan.scenario.services[place]
+  if (pods !== undefined || leaderStruck(effect) >= 0) return false
+  const nature = natureOf(effect.kind)
+  const hits =
+    nature === 'cut' || (effect.kind === 'loss' && effect.loss === 1) ? messagesHit(effect, plan.nodesOfDomain) : null
+  if (hits === null && nature !== 'stop' && nature !== 'pause') return false
+  const struck = new Set(source.nodes)
+  const left = members.filter(n => (hits === null ? !struck.has(n) : !hits(-1, n) && !hits(n, -1)))
+  return left.length < (redundancy.kind === 'k-of-n' ? redundancy.needs : 1)
+}

@@ -1,0 +1,40 @@
+import { breaches } from '../../../scenario/assumptions/index.js'
+import type { Plan } from '../../cluster/index.js'
+
+/**
+ * A number for each node. Nodes with equal numbers have the same unavailability: they have the same boot law, and
+ * equally many fault sources with the same laws and effects. A node for which that is not enough has a number of its own.
+ */
+export function kindsOfNodes({ sources, scenario }: Plan): number[] {
+  const marks = scenario.nodes.map(({ boot }) => [JSON.stringify(boot)])
+  for (const source of sources) {
+    const { nodes, link } = source
+    const law = lawsOf(source)
+    for (const n of nodes) marks[n].push(`${law} ${link?.sides[n + 1] ?? ''}`)
+  }
+  for (const { nodes } of breaches(scenario, 'pooling')) for (const n of nodes) marks[n].push(`${n}`)
+  return kindsOf(marks)
+}
+
+/** The same for domains. A domain is down whenever an enclosing one is. */
+export function kindsOfDomains({ sources, scenario, domainsInside }: Plan): number[] {
+  const marks: string[][] = scenario.domains.map(() => [])
+  for (const source of sources) {
+    if (!('domain' in source.effect)) continue
+    for (const d of domainsInside[source.effect.domain]) marks[d].push(lawsOf(source))
+  }
+  return kindsOf(marks)
+}
+
+const lawsOf = ({ lifetime, times, repair, effect, aging }: Plan['sources'][number]): string =>
+  JSON.stringify([lifetime, times, repair.map(step => step.law), effect.kind, aging])
+
+function kindsOf(marks: readonly string[][]): number[] {
+  const kinds = new Map<string, number>()
+  return marks.map((own, i) => {
+    const key = own.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).join('\n')
+    const kind = kinds.get(key) ?? i
+    kinds.set(key, kind)
+    return kind
+  })
+}

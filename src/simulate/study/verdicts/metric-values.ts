@@ -1,0 +1,141 @@
+import { nines, yearLength } from '../../../base/units/index.js'
+import type { Estimate } from '../../../results/index.js'
+import { type Measure, type MetricName, metrics } from '../../../scenario/index.js'
+import * as estimates from '../estimates/index.js'
+import { objectiveOf } from '../estimates/objectives.js'
+import { subjectOf } from '../estimates/subject.js'
+import { summariesOf } from '../run/packed-trials.js'
+import type { Study } from '../run/study-trials.js'
+import { exposureOf, isLacking, reachOf } from '../unseen/index.js'
+import { falseSuspicions } from './false-suspicions.js'
+import { youthOf } from './initial-transient.js'
+import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic-result.js'
+import { degradedShare, domainUnavailability, nodeUnavailability, unavailability } from './unavailability.js'
+
+type Asked = Measure & { readonly level: number }
+
+type Evaluate = (study: Study, expectation: Asked, at: number) => Estimate | null
+
+/** One estimate for each metric. A metric without an entry does not compile. */
+const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
+  availability: unavailabilityOfAny,
+  downtime: (study, e, s) => scaled(unavailability(study, s, e.level), year(study)),
+  outages: (study, { level }, s) =>
+    estimates.perYear(
+      service(study, s).map(t => t.outages - (t.downAtStart ? 1 : 0)),
+      study.plan.scenario.horizon,
+      year(study),
+      level,
+    ),
+  'longest-outage': (study, { level }, s) => {
+    const lengths = service(study, s).map(t => t.longest?.length ?? 0)
+    const longest = lengths.reduce((most, length) => Math.max(most, length), 0)
+    return estimates.exactly(longest, level, `longest of ${lengths.length} trials`)
+  },
+  'mean-outage': (study, { level }, s) => estimates.meanOutage(service(study, s), level),
+  'mean-up': (study, { level }, s) => estimates.meanUp(service(study, s), level, youthOf(study.plan, s)),
+  'outage-length': (study, e, s) => estimates.outageLength(service(study, s), e.quantile, e.level),
+  failover: (study, e, s) =>
+    estimates.quantileOf(
+      service(study, s).map(t => t.failovers),
+      e.quantile,
+      e.level,
+    ),
+  'two-at-once': (study, { level }, s) => {
+    const most = service(study, s).reduce((most, t) => Math.max(most, t.dual), 0)
+    return estimates.exactly(most, level, `worst of ${study.trials.length} trials`)
+  },
+  'time-to-decide': (study, e, s) =>
+    estimates.quantileOf(
+      service(study, s).map(t => t.decisions),
+      e.quantile,
+      e.level,
+    ),
+  degraded: (study, { level }, s) => degradedShare(study, s, level),
+  imbalance: (study, { level }, s) => imbalance(study, s, level),
+  'months-broken': (study, e, s) => shareBroken(study, s, study.plan.months, e.level),
+  'years-broken': (study, e, s) => shareBroken(study, s, study.plan.years, e.level),
+  'request-availability': (study, { level }, w) => requestUnavailability(study, w, level),
+  goodput: (study, { level }, w) => goodput(study, w, level),
+  latency: (study, e, w) => latencyQuantile(study, w, e.quantile, e.level),
+  detection: (study, e, d) =>
+    estimates.histogramEstimate(
+      study.trials.map(t => t.detectors[d].detection),
+      e.quantile,
+      e.level,
+    ),
+  'false-suspicions': (study, { level }, d) => falseSuspicions(study, d, level),
+}
+
+/** These estimates allow for rare faults themselves, because reports show them also without an expectation. */
+const knowsRare: ReadonlySet<string> = new Set<MetricName>([
+  'availability',
+  'downtime',
+  'degraded',
+  'request-availability',
+  'goodput',
+])
+
+/**
+ * The estimate for the metric of an expectation; null if there is too little data. Its interval allows for the faults
+ * that the trials cannot have seen often enough.
+ */
+export function measured(study: Study, expectation: Asked): Estimate | null {
+  const { plan, trials } = study
+  const metric = expectation.metric as MetricName
+  if (metric === 'nines') return inNines(measured(study, { ...expectation, metric: 'availability' })!)
+  const { place } = subjectOf(plan.scenario, expectation)
+  const seen = values[metric](study, expectation, place)
+  if (seen === null || study.seenOnly === true) return seen
+  const exposure = exposureOf(plan, expectation)
+  const count = study.asIf ?? trials.length
+  const missed = exposure.missed.filter(
+    cause => isLacking(cause, count) && (cause.cutOff ? study.longRun === true : !knowsRare.has(metric)),
+  )
+  if (missed.length === 0) return seen
+  const { low, high } = reachOf(exposure, missed, {
+    ...seen,
+    trials: count,
+    counted: true,
+    events: () => eventsOf(study, metric, place) / trials.length,
+    at: quantile => values[metric](study, { ...expectation, quantile }, place),
+  })
+  if (low === seen.low && high === seen.high) return seen
+  const { unit } = metrics.find(({ name }) => name === metric)!
+  const lacking = missed.some(({ cutOff }) => cutOff) ? 'that the horizon cuts off' : 'too rare to be seen'
+  const most = unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
+  return { ...seen, low, high: Math.min(most, high), method: `${seen.method}; with faults ${lacking}` }
+}
+
+/** The number of lengths behind a mean or a quantile of a service. */
+function eventsOf(study: Study, metric: MetricName, s: number): number {
+  return service(study, s).reduce((sum, t) => sum + (metric === 'failover' ? t.failovers.length : t.outages), 0)
+}
+
+function unavailabilityOfAny(study: Study, expectation: Asked): Estimate {
+  const { level } = expectation
+  const { kind, place } = subjectOf(study.plan.scenario, expectation)
+  if (kind === 'service') return unavailability(study, place, level)
+  return kind === 'node' ? nodeUnavailability(study, place, level) : domainUnavailability(study, place, level)
+}
+
+function shareBroken(study: Study, s: number, periods: readonly number[], level: number): Estimate | null {
+  const objective = objectiveOf(study.plan.scenario, s)
+  if (objective === null) return null
+  return estimates.periodsBroken(service(study, s), study.plan.windows, periods, objective, level)?.share ?? null
+}
+
+const service = (study: Study, s: number) => summariesOf(study.trials, s)
+const year = (study: Study): number => yearLength(study.plan.scenario.calendar)
+
+function scaled({ value, low, high, level, method }: Estimate, by: number): Estimate {
+  return { value: value * by, low: low * by, high: high * by, level, method }
+}
+
+/** The number of nines without any downtime is infinite; 99 is used instead. */
+const mostNines = 99
+
+function inNines({ value, low, high, level, method }: Estimate): Estimate {
+  const most = (u: number): number => Math.min(mostNines, nines(u))
+  return { value: most(value), low: most(high), high: most(low), level, method }
+}

@@ -1,0 +1,59 @@
+import { relativeHalfWidth } from '../../../base/statistics/index.js'
+import type { Note } from '../../../results/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { watchedServices } from '../estimates/objectives.js'
+import { summariesOf } from '../run/packed-trials.js'
+import type { Study } from '../run/study-trials.js'
+import { exposureOf, isRare, outageKindsOf } from '../unseen/index.js'
+import { unavailability } from './unavailability.js'
+import { verdictOn } from './verdicts.js'
+
+/** With fewer outages the width of an interval is too uncertain for a decision to stop. */
+const enoughOutages = 100
+
+/**
+ * Whether every service in an expectation has the requested precision, and no verdict waits for a fault that the
+ * allowed number of trials would show.
+ */
+export const isPrecise = (study: Study, precision: number, maxTrials: number): boolean =>
+  imprecise(study, precision).length === 0 && !awaitsFault(study, maxTrials)
+
+function awaitsFault(study: Study, maxTrials: number): boolean {
+  const { plan, trials } = study
+  return plan.scenario.expectations.some(expectation => {
+    const { missed, target } = exposureOf(plan, expectation)
+    if (!missed.some(cause => !cause.cutOff && isRare(cause, trials.length) && !isRare(cause, maxTrials))) return false
+    // Sampled requests are known only after the last trial.
+    if (plan.exposed.length > 0 && (target.kind === 'workload' || expectation.metric === 'imbalance')) return true
+    const { result, open } = verdictOn(study, expectation)
+    return open?.cutOff === false && trials.length + (result.moreTrials ?? Infinity) <= maxTrials
+  })
+}
+
+/** The services without the requested precision, and their relative half-widths. */
+function imprecise(study: Study, precision: number): { readonly s: number; readonly width: number }[] {
+  return watchedServices(study.plan.scenario).flatMap(s => {
+    const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
+    if (outages === 0 && neverFails(study.plan, s)) return []
+    const width = relativeHalfWidth(unavailability(study, s, 0.95))
+    return outages >= enoughOutages && width <= precision ? [] : [{ s, width }]
+  })
+}
+
+/** Whether nothing can take a service down, so that no number of trials would show an outage. */
+export function neverFails(plan: Plan, s: number): boolean {
+  return outageKindsOf(plan).of(s).length === 0 && !plan.sources.some(({ services }) => services.includes(s))
+}
+
+export function precisionNotes(study: Study, precision: number): Note[] {
+  if (precision === 0) return []
+  const missed = imprecise(study, precision).map(({ s, width }) => {
+    const { id } = study.plan.scenario.services[s]
+    return Number.isFinite(width) ? `${id} (± ${percent(width)})` : `${id} (no outage seen)`
+  })
+  if (missed.length === 0) return []
+  const message = `the precision of ± ${percent(precision)} was not reached for ${missed.join(', ')}`
+  return [{ code: 'R414', severity: 'warning', message }]
+}
+
+const percent = (share: number): string => `${Number((100 * share).toPrecision(2))}%`

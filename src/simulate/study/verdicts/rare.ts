@@ -1,0 +1,96 @@
+import { sum } from '../../../base/numerics/index.js'
+import type { Estimate } from '../../../results/index.js'
+import type { Plan } from '../../cluster/index.js'
+import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
+import { type Downtimes, manyTrials } from '../estimates/index.js'
+import { summariesOf } from '../run/packed-trials.js'
+import { joined, type Study } from '../run/study-trials.js'
+import { isRare, type Missed, outageKindsOf } from '../unseen/index.js'
+
+/** The causes of a share of time or of requests that are too rare for this number of trials. */
+export interface Rare {
+  /** In order of their shares, largest first. */
+  readonly kinds: readonly Missed[]
+  /** Share of all of them together. */
+  readonly unavailability: number
+  /** Causes that occur often enough in the study. */
+  readonly common: readonly Missed[]
+}
+
+type Parts = Pick<Missed, 'parts'>
+
+/** @param s the service whose simulated failovers stand for those without a formula, if there is one */
+export function rareAmong(study: Study, missed: readonly Missed[], s = -1): Rare {
+  if (study.seenOnly === true) return { kinds: [], unavailability: 0, common: [] }
+  const all = missed.filter(({ cutOff }) => !cutOff)
+  const trials = study.asIf ?? study.trials.length
+  const rare = all.filter(cause => isRare(cause, trials))
+  const failovers =
+    s < 0 || rare.every(({ assumed }) => assumed === 0) ? [] : joined(summariesOf(study.trials, s), t => t.failovers)
+  const kinds = rare.map(cause => {
+    if (cause.assumed === 0 || failovers.length === 0) return cause
+    return { ...cause, share: cause.share + cause.rate * (sum(failovers) / failovers.length - cause.assumed) }
+  })
+  return {
+    kinds: kinds.sort((a, b) => b.share - a.share),
+    unavailability: Math.min(1, sum(kinds.map(({ share }) => share))),
+    common: all.filter(cause => !isRare(cause, trials)),
+  }
+}
+
+/**
+ * The trials without the downtime of rare kinds. An outage keeps the downtime that is charged to a common kind, if all
+ * parts of that kind contributed to it. Outages without a record are short and many, and stay as they are.
+ */
+export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { common }: Rare): Downtimes[] {
+  const lengthOf = commonLengths(plan, common)
+  const few = summaries.length < manyTrials
+  return summaries.map(summary => {
+    let { downtime, outages } = summary
+    const records: OutageRecord[] = []
+    for (const record of summary.records) {
+      const length = lengthOf(record)
+      downtime -= record.length - length
+      if (length === 0) outages--
+      else if (few) records.push({ ...record, length })
+    }
+    return { measured: summary.measured, downtime, outages, records }
+  })
+}
+
+/** Returns the part of an outage's length that is due to common kinds. */
+export function commonLengths(plan: Plan, common: readonly Parts[]): (record: OutageRecord) => number {
+  const kinds = outageKindsOf(plan)
+  const partOf = plan.causes.map(({ id }) => kinds.partKind(id))
+  const alone = new Set(common.flatMap(({ parts }) => (parts.length === 1 ? parts : [])))
+  return record => {
+    const plain = record.charges.every(({ cause }) => alone.has(partOf[cause] ?? -1))
+    return plain ? record.length : commonTime(record, common, partOf)
+  }
+}
+
+function commonTime(
+  { charges, length }: OutageRecord,
+  common: readonly Parts[],
+  partOf: readonly (number | undefined)[],
+): number {
+  // No repair was under way, so it was a failover or another outage without a formula.
+  if (charges.every(({ phase }) => phase !== 'repair')) return length
+  const parts = new Set(charges.map(({ cause }) => partOf[cause]))
+  const own = new Set(common.flatMap(kind => (kind.parts.every(part => parts.has(part)) ? kind.parts : [])))
+  return charges.reduce((sum, { cause, downtime }) => {
+    const part = partOf[cause]
+    return part === undefined || own.has(part) ? sum + downtime : sum
+  }, 0)
+}
+
+/**
+ * The interval with rare kinds. Its upper end is at least `rest` plus their unavailability by formula.
+ *
+ * @param rest the upper end without the downtime of rare kinds
+ */
+export function withRare(estimate: Estimate, rest: number, { unavailability }: Rare): Estimate {
+  const high = Math.min(1, rest + unavailability)
+  if (unavailability === 0 || high <= estimate.high) return estimate
+  return { ...estimate, high, method: `${estimate.method}; the upper end with faults too rare to be seen` }
+}

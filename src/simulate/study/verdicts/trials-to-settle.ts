@@ -1,0 +1,103 @@
+import { exp, log, normalQuantile, pow } from '../../../base/numerics/index.js'
+import { moreTrialsNeeded } from '../../../base/statistics/index.js'
+import { yearLength } from '../../../base/units/index.js'
+import type { Estimate } from '../../../results/index.js'
+import type { Expectation } from '../../../scenario/index.js'
+import { exactly } from '../estimates/index.js'
+import { subjectOf } from '../estimates/subject.js'
+import type { Study } from '../run/study-trials.js'
+import { exposureOf, isRare } from '../unseen/index.js'
+import { measured } from './metric-values.js'
+import { type Rare, rareAmong } from './rare.js'
+import { commonUnavailability } from './unavailability.js'
+
+/** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
+const power = 0.8
+/** More trials than this are not practical. */
+const mostTrials = 1e9
+
+/**
+ * Number of further trials until a promise of availability is decided. Common outages are taken from the trials, rare
+ * ones from the scenario. A kind stops being rare when ten of its outages are expected. Undefined if no rare outage
+ * matters; null if the number would be too large.
+ */
+export function trialsToSettle(study: Study, expectation: Expectation): number | null | undefined {
+  const { metric, threshold } = expectation
+  if (!Object.hasOwn(asShare, metric)) return undefined
+  const { missed, target } = exposureOf(study.plan, expectation)
+  const rare = rareAmong(study, missed, target.kind === 'service' && metric !== 'degraded' ? target.place : -1)
+  const ofTime = metric === 'nines' || metric === 'downtime'
+  const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
+  if (rare.unavailability === 0 || seen === null) return undefined
+  const common = commonOf(study, expectation, rare) ?? seen
+  const allowed = asShare[metric](threshold, yearLength(study.plan.scenario.calendar))
+  return furtherTrials(study, { seen, common, rare }, allowed)
+}
+
+/** The unavailability from common outages alone, as observed; null if outages are not recorded by cause. */
+function commonOf(study: Study, expectation: Expectation, rare: Rare): Estimate | null {
+  const { metric, level } = expectation
+  const { kind, place } = subjectOf(study.plan.scenario, expectation)
+  if (kind === 'service' && metric !== 'degraded') return commonUnavailability(study, place, rare, level)
+  return kind !== 'workload' && rare.common.length === 0 ? exactly(0, level, 'nothing else takes it down') : null
+}
+
+interface Known {
+  /** The estimate from all observed outages, including rare ones. */
+  readonly seen: Estimate
+  readonly common: Estimate
+  readonly rare: Rare
+}
+
+/** The unavailability, or degraded share of time, that corresponds to a threshold. */
+const asShare: { readonly [metric: string]: (threshold: number, year: number) => number } = {
+  availability: threshold => threshold,
+  'request-availability': threshold => threshold,
+  degraded: threshold => threshold,
+  nines: threshold => pow(10, -threshold),
+  downtime: (threshold, year) => threshold / year,
+}
+
+function furtherTrials({ trials }: Study, { seen, common, rare }: Known, allowed: number): number | null {
+  const done = trials.length
+  const reach = normalQuantile((1 + common.level) / 2)
+  const deviation = common.value > 0 ? (common.value * log(common.high / common.value)) / reach : 0
+
+  const untilSeen = done + (moreTrialsNeeded(seen, allowed, done) ?? Number.POSITIVE_INFINITY)
+
+  /** Whether the expected interval after this many trials is on one side of the threshold. */
+  function settled(count: number): boolean {
+    // While a kind is rare, the observed unavailability depends on whether a single outage of it occurred.
+    if (rare.kinds.some(kind => isRare(kind, count)) && count < untilSeen) return false
+    let value = common.value
+    let variance = (deviation * deviation * done) / count
+    let above = common.value > 0 ? 0 : (common.high * done) / count
+    for (const kind of rare.kinds) {
+      const { share, perTrial, exact } = kind
+      // What a fault without a formula does is unknown until it is seen.
+      if (isRare(kind, count)) {
+        above += share
+      } else if (exact) {
+        value += share
+        // For Poisson arrivals and exponential lengths.
+        variance += (2 * share * share) / (perTrial * count)
+      }
+    }
+    if (value === 0) return above < allowed
+    const factor = exp(((reach + normalQuantile(power)) * Math.sqrt(variance)) / value)
+    return value * factor + above < allowed || value / factor > allowed
+  }
+
+  let enough = done + 1
+  while (!settled(enough)) {
+    enough *= 2
+    if (enough > mostTrials) return null
+  }
+  let few = Math.max(done, Math.floor(enough / 2))
+  while (enough - few > 1) {
+    const middle = Math.floor((few + enough) / 2)
+    if (settled(middle)) enough = middle
+    else few = middle
+  }
+  return enough - done
+}

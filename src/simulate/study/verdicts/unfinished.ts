@@ -1,0 +1,34 @@
+import { mean } from '../../../base/laws/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import type { Measure, Scenario } from '../../../scenario/index.js'
+
+/** Chance leaves the number of arrivals within this many standard deviations. */
+const CHANCE = 4
+/** Some requests are on their way at any time. */
+const USUAL = 0.01
+/** Time-outs within this share of the horizon end enough of the waiting requests to show them as failures. */
+const SHORT = 0.25
+
+/**
+ * The share of requests that still waited when the trials ended; 0 unless it is clearly above the usual. They count
+ * neither as failed nor as slow. So a time-out near the horizon hides a server that never answers.
+ *
+ * @param finished for each trial, the number of requests with an outcome
+ */
+export function unfinishedShare(
+  { workloads, horizon }: Scenario,
+  { metric, subject }: Measure,
+  finished: () => readonly number[],
+): number {
+  if (metric !== 'latency' && metric !== 'request-availability') return 0
+  const workload = workloads.find(({ id }) => id === subject)!
+  const { rate, arrivals, caller, timeout, retries, deadline = Infinity, serviceTime } = workload
+  // Only for these is the number of arrivals known.
+  if (caller !== undefined || (arrivals !== undefined && arrivals.kind !== 'regular')) return 0
+  if (Math.min(deadline, timeout * (1 + retries)) <= SHORT * horizon) return 0
+  const counts = finished()
+  const expected = (counts.length * rate * horizon) / SECOND
+  const missing = expected - counts.reduce((sum, count) => sum + count, 0)
+  const usual = USUAL + (2 * mean(serviceTime)) / horizon
+  return missing > usual * expected + CHANCE * Math.sqrt(expected) ? missing / expected : 0
+}

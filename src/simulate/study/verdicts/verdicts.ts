@@ -1,0 +1,83 @@
+import { type Estimate, type ExpectationResult, judge } from '../../../results/index.js'
+import { type Expectation, metrics, missingPeriod } from '../../../scenario/index.js'
+import { subjectOf } from '../estimates/subject.js'
+import type { Study } from '../run/study-trials.js'
+import { type Exposure, exposureOf, isRare, type Missed, trialsToSee, weightOf } from '../unseen/index.js'
+import { measured } from './metric-values.js'
+import { trialsToSettle } from './trials-to-settle.js'
+import { unfinishedShare } from './unfinished.js'
+
+export interface Judged {
+  readonly result: ExpectationResult
+  /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
+  readonly open: Missed | null
+}
+
+/** More trials than this are not practical. */
+const mostTrials = 1e9
+
+/** The verdict on an expectation. It is open unless it holds for the trials and for the long run. */
+export function verdictOn(study: Study, expectation: Expectation): Judged {
+  const judged = withUnseenFaults(study, expectation)
+  if (judged.result.verdict !== 'pass' || study.sample !== undefined) return judged
+  const { scenario } = study.plan
+  const { place } = subjectOf(scenario, expectation)
+  const share = unfinishedShare(scenario, expectation, () => study.trials.map(t => t.workloads[place].requests))
+  // The quantile of a latency stands if the waiting requests fit well above it.
+  const tolerated = expectation.metric === 'latency' ? (1 - expectation.quantile) / 2 : expectation.threshold / 2
+  if (share <= tolerated) return judged
+  const why = `${Math.round(100 * share)}% of the requests still waited at the end; use a longer horizon`
+  return { ...judged, result: { ...judged.result, verdict: 'unknown', why, moreTrials: null } }
+}
+
+function withUnseenFaults(study: Study, expectation: Expectation): Judged {
+  const { plan, trials } = study
+  const { unit } = metrics.find(({ name }) => name === expectation.metric)!
+  const period = missingPeriod(plan.scenario, expectation.metric)
+  const tooLittle = period === null ? 'too little was seen to bound it' : `a trial has no whole ${period}`
+  const context = { unit, trials: trials.length, why: trials.length > 0 ? tooLittle : 'no trial was finished' }
+  const by = (view: Partial<Study>): ExpectationResult =>
+    judge(expectation, measured({ ...study, ...view }, expectation), context)
+  const result = trials.length > 0 ? by({}) : judge(expectation, null, context)
+  if (result.observed === null) return { result, open: null }
+  const exposure = exposureOf(plan, expectation)
+  const rare = exposure.missed.filter(cause => !cause.cutOff && isRare(cause, trials.length))
+  const isWaiting = result.verdict === 'unknown' && rare.length > 0
+  const settling = isWaiting ? trialsToSettle(study, expectation) : undefined
+  const open = isWaiting && by({ seenOnly: true }).verdict !== 'unknown' ? largestOf(exposure, rare) : null
+  const cutOff = exposure.missed.filter(cause => cause.cutOff)
+  const long = cutOff.length > 0 ? by({ longRun: true }) : null
+  if (long?.verdict === 'unknown' && open === null && staysOpen(result, long.observed!)) {
+    const cause = largestOf(exposure, cutOff)
+    return { result: { ...long, moreTrials: null, why: `the horizon cuts off ${cause.label}` }, open: cause }
+  }
+  const isDecided = (asIf: number): boolean => by({ asIf }).verdict !== 'unknown'
+  const more = settling === undefined && open !== null ? untilSeen(rare, trials.length, isDecided) : settling
+  // An open verdict shows all that is uncertain.
+  const widest = long?.verdict === 'unknown' ? long : result
+  return { result: { ...widest, moreTrials: more === undefined ? result.moreTrials : more }, open }
+}
+
+/** Whether what the horizon cuts off would leave a verdict open also after many trials. */
+function staysOpen({ verdict, observed, threshold }: ExpectationResult, long: Estimate): boolean {
+  if (verdict !== 'unknown') return true
+  const { value, low, high } = observed!
+  return value + long.low - low < threshold && threshold < value + long.high - high
+}
+
+export function largestOf(exposure: Exposure, causes: readonly Missed[]): Missed {
+  return causes.reduce((most, cause) => (weightOf(exposure, cause) > weightOf(exposure, most) ? cause : most))
+}
+
+/** The further trials after which the faults that are still rare leave the verdict alone; null if too many. */
+function untilSeen(rare: readonly Missed[], done: number, isDecided: (trials: number) => boolean): number | null {
+  const counts = rare.map(trialsToSee).filter(count => count <= mostTrials)
+  counts.sort((a, b) => a - b)
+  let [few, enough] = [-1, counts.length]
+  while (enough - few > 1) {
+    const middle = Math.floor((few + enough) / 2)
+    if (isDecided(counts[middle] + 1)) enough = middle
+    else few = middle
+  }
+  return enough === counts.length ? null : Math.max(1, counts[enough] - done)
+}

@@ -1,0 +1,52 @@
+import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
+
+/** Attempts at the members of a balanced service, as plain data. Times are in microseconds. */
+export interface BalancerTally {
+  /** Requests rejected because no member was available. */
+  refused: number
+  /** Attempts repeated by the balancer itself. */
+  repeated: number
+  /** Waiting time at the balancer, for attempts that waited. */
+  readonly waits: Histogram
+  readonly members: MemberTally[]
+}
+
+export interface MemberTally {
+  /** Attempts sent to the member, and those without a successful answer. */
+  sent: number
+  failed: number
+  /** Time from sending an attempt to its successful answer. */
+  readonly latency: Histogram
+  /** Time for which its slots worked. It is filled in when measuring ends. */
+  busy: number
+  /** Look-ups of keys that the member's cache held, and of those that it missed; absent before the first. */
+  hits?: number
+  misses?: number
+}
+
+export function openBalancer(members: number): BalancerTally {
+  return {
+    refused: 0,
+    repeated: 0,
+    waits: emptyHistogram(),
+    members: Array.from({ length: members }, () => ({ sent: 0, failed: 0, latency: emptyHistogram(), busy: 0 })),
+  }
+}
+
+/** Counts the end of an attempt. `latency` is the time since it was sent. */
+export function attemptOver(tally: BalancerTally, member: number, good: boolean, latency: number): void {
+  const of = tally.members[member]
+  if (good) record(of.latency, latency)
+  else of.failed++
+}
+
+export function waited(tally: BalancerTally, time: number): void {
+  record(tally.waits, time)
+}
+
+/** Counts a look-up of a key in a member's cache. */
+export function lookedUp({ members }: BalancerTally, member: number, there: boolean): void {
+  const of = members[member]
+  of.hits = (of.hits ?? 0) + (there ? 1 : 0)
+  of.misses = (of.misses ?? 0) + (there ? 0 : 1)
+}

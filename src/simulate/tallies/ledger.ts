@@ -1,0 +1,239 @@
+import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
+import { type ChargeSets, downtimeOfKey, type Phase } from './charge.js'
+import { splitDowntime } from './split.js'
+
+/** The state of a service from an instant on. */
+export interface Condition {
+  readonly up: boolean
+  /** Up, but without a soft dependency. It has no meaning while the service is down. */
+  readonly degraded: boolean
+  /** The fault sets to blame; empty if and only if the service is up. */
+  readonly sets: ChargeSets
+}
+
+/** The record of an outage. Times are from the start of measuring, and the charges sum to `length`. */
+export interface OutageRecord {
+  readonly start: number
+  readonly length: number
+  /** True if it was open when measuring ended, so that its true length is at least `length`. */
+  readonly censored: boolean
+  /** Ascending by cause, then by phase. */
+  readonly charges: readonly { readonly cause: number; readonly phase: Phase; readonly downtime: number }[]
+}
+
+/** Downtime of one cause in one phase. */
+export interface CauseTally {
+  downtime: number
+  /**
+   * The fraction of a microsecond that the cause is owed, or a negative one that it received too much (see
+   * `splitDowntime`).
+   */
+  credit: number
+}
+
+/** The number of outages to which a cause contributed. */
+export interface CauseOutages {
+  /**
+   * Outages in which it has the largest share. Among equal causes the lowest counts, so that the sum over all causes is
+   * the number of outages.
+   */
+  led: number
+  /** Outages in which it has a share. */
+  shared: number
+}
+
+/**
+ * The availability ledger of one service: plain data, changed by the functions below. Its times are from the start of
+ * measuring. The keys of `tallies` come from `chargeKey`, those of `causes` are causes. Both are whole numbers, which
+ * JavaScript iterates in ascending order.
+ */
+export interface ServiceLedger {
+  /** Absolute time at which measuring began. */
+  readonly start: number
+  /** Boundaries of the calendar windows from the start of measuring, ascending; one more than there are windows. */
+  readonly boundaries: readonly number[]
+  /** Number of outage records to keep. The longest are kept. */
+  readonly keep: number
+  /** The ledger is settled up to here, and `condition` holds from here on. */
+  since: number
+  condition: Condition
+  closed: boolean
+  /** The open outage with its downtime by charge key, or null. */
+  open: { readonly start: number; readonly spent: { [key: number]: number } } | null
+  downtime: number
+  degraded: number
+  /** Number of outages of positive length, without the open one. */
+  outages: number
+  /** Number and length of outages that were open when measuring ended: 0 or 1. */
+  censored: number
+  censoredDowntime: number
+  /** True if the first outage began before measuring, so that its true length is longer. */
+  downAtStart: boolean
+  firstStart: number
+  lastStart: number
+  longest: { readonly start: number; readonly length: number; readonly censored: boolean } | null
+  readonly tallies: { [key: number]: CauseTally }
+  readonly causes: { [cause: number]: CauseOutages }
+  /** Downtime within each window. */
+  readonly windows: number[]
+  /** Ordered by start once the ledger is closed. Before that there may be twice as many as are kept. */
+  records: OutageRecord[]
+  /** Lengths of the outages without a record, except censored ones. */
+  readonly dropped: Histogram
+}
+
+export interface LedgerOptions {
+  /** Boundaries of windows from the start of measuring, ascending, such as `[0, month, 2 * month]`. None by default. */
+  readonly boundaries?: readonly number[]
+  /** Number of outage records to keep, the longest ones; 1000 by default. Sums and counts are exact in any case. */
+  readonly keep?: number
+}
+
+/**
+ * A ledger that measures from `start` (absolute, microseconds). The service is up until `observe` records otherwise.
+ */
+export function openLedger(start: number, options: LedgerOptions = {}): ServiceLedger {
+  const boundaries = options.boundaries ?? []
+  return {
+    start,
+    boundaries,
+    keep: options.keep ?? 1000,
+    since: 0,
+    condition: { up: true, degraded: false, sets: [] },
+    closed: false,
+    open: null,
+    downtime: 0,
+    degraded: 0,
+    outages: 0,
+    censored: 0,
+    censoredDowntime: 0,
+    downAtStart: false,
+    firstStart: 0,
+    lastStart: 0,
+    longest: null,
+    tallies: {},
+    causes: {},
+    windows: new Array(Math.max(0, boundaries.length - 1)).fill(0),
+    records: [],
+    dropped: emptyHistogram(),
+  }
+}
+
+/**
+ * Records that `condition` holds from `now` (absolute) on. Of several conditions at one instant, the last one counts.
+ * So an outage of zero length does not count, and zero time up does not end an outage.
+ *
+ * @throws Error when time runs backwards, the ledger is closed, or `sets` and `up` contradict each other
+ */
+export function observe(ledger: ServiceLedger, now: number, condition: Condition): void {
+  const consistent = condition.up ? condition.sets.length === 0 : condition.sets.length > 0
+  if (!consistent || condition.sets.some(set => set.length === 0)) {
+    throw new Error(`a condition must have fault sets if and only if the service is down; up: ${condition.up}`)
+  }
+  settle(ledger, now)
+  ledger.condition = condition
+}
+
+/**
+ * Ends measuring at `end` (absolute). An open outage is counted with its length so far and marked as censored. Its
+ * downtime counts in full.
+ */
+export function closeLedger(ledger: ServiceLedger, end: number): void {
+  settle(ledger, end)
+  if (ledger.open !== null) endOutage(ledger, ledger.since, true)
+  keepLongest(ledger)
+  ledger.records.sort((a, b) => a.start - b.start)
+  ledger.closed = true
+}
+
+function settle(ledger: ServiceLedger, now: number): void {
+  const from = ledger.since
+  const to = now - ledger.start
+  if (ledger.closed || to < from) throw new Error(`a ledger settled to ${from} cannot go to ${to}`)
+  if (to === from) return
+  ledger.since = to
+  if (ledger.condition.up) {
+    if (ledger.open !== null) endOutage(ledger, from, false)
+    if (ledger.condition.degraded) ledger.degraded += to - from
+  } else {
+    spend(ledger, from, to)
+  }
+}
+
+function spend(ledger: ServiceLedger, from: number, to: number): void {
+  const open = (ledger.open ??= { start: from, spent: {} })
+  const { tallies } = ledger
+  for (const part of splitDowntime(to - from, ledger.condition.sets, key => tallies[key]?.credit ?? 0)) {
+    const tally = (tallies[part.key] ??= { downtime: 0, credit: 0 })
+    tally.downtime += part.downtime
+    tally.credit = part.credit
+    open.spent[part.key] = (open.spent[part.key] ?? 0) + part.downtime
+  }
+  ledger.downtime += to - from
+  spendWindows(ledger, from, to)
+}
+
+function spendWindows(ledger: ServiceLedger, from: number, to: number): void {
+  const { boundaries, windows } = ledger
+  for (let w = firstWindowAfter(boundaries, from); w < windows.length && boundaries[w] < to; w++) {
+    windows[w] += Math.max(0, Math.min(to, boundaries[w + 1]) - Math.max(from, boundaries[w]))
+  }
+}
+
+/** Finds the first window that ends after `time`, by bisection. */
+function firstWindowAfter(boundaries: readonly number[], time: number): number {
+  let low = 0
+  let high = Math.max(0, boundaries.length - 1)
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (boundaries[middle + 1] <= time) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+function endOutage(ledger: ServiceLedger, end: number, censored: boolean): void {
+  const { start, spent } = ledger.open!
+  const length = end - start
+  ledger.open = null
+  if (ledger.outages === 0) {
+    ledger.firstStart = start
+    ledger.downAtStart = start === 0
+  }
+  ledger.lastStart = start
+  ledger.outages++
+  if (censored) {
+    ledger.censored++
+    ledger.censoredDowntime += length
+  }
+  if (ledger.longest === null || length > ledger.longest.length) ledger.longest = { start, length, censored }
+  const charges = Object.keys(spent).map(key => downtimeOfKey(Number(key), spent[Number(key)]))
+  countCauses(ledger, charges)
+  ledger.records.push({ start, length, censored, charges })
+  if (ledger.records.length >= 2 * ledger.keep) keepLongest(ledger)
+}
+
+/** A share counts even if it is too small for a whole microsecond. */
+function countCauses(ledger: ServiceLedger, charges: OutageRecord['charges']): void {
+  let led = -1
+  let most = -1
+  for (let i = 0; i < charges.length; ) {
+    const cause = charges[i].cause
+    let downtime = 0
+    for (; i < charges.length && charges[i].cause === cause; i++) downtime += charges[i].downtime
+    ;(ledger.causes[cause] ??= { led: 0, shared: 0 }).shared++
+    if (downtime > most) {
+      most = downtime
+      led = cause
+    }
+  }
+  ledger.causes[led].led++
+}
+
+/** Keeps the longest records. Among equal ones the earlier are kept. */
+function keepLongest(ledger: ServiceLedger): void {
+  const { records, keep, dropped } = ledger
+  if (records.length <= keep) return
+  records.sort((a, b) => b.length - a.length || a.start - b.start)
+  for (const { length, censored } of records.splice(keep)) if (!censored) record(dropped, length)
+}

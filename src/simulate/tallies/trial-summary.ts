@@ -1,0 +1,141 @@
+import type { Histogram } from '../../base/statistics/index.js'
+import type { BalancerTally } from './balancing.js'
+import type { Phase } from './charge.js'
+import type { Exposure } from './exposure.js'
+import type { HealthTally } from './health.js'
+import type { OutageRecord } from './ledger.js'
+import type { ClassTally } from './requests.js'
+
+/**
+ * The report of one trial: plain, JSON-safe data that crosses threads and processes. `services`, `nodes`, `domains`,
+ * `detectors` and `workloads` have the order of the scenario. Durations are in microseconds, and times are from the
+ * start of measuring. Sums and counts are exact.
+ *
+ * Parts and files of `--resume` store it, and every later version reads them. So a new field must be optional, and its
+ * absence must not be read as a zero that was measured.
+ */
+export interface TrialSummary {
+  readonly format: 'nines.trial/1'
+  /** Number of the trial, from 1. */
+  readonly trial: number
+  /** Length of the measured time. */
+  readonly measured: number
+  readonly events: number
+  /** Fingerprint of the event history. */
+  readonly fingerprint: string
+  readonly services: readonly ServiceSummary[]
+  readonly nodes: readonly ComponentSummary[]
+  readonly domains: readonly ComponentSummary[]
+  readonly detectors: readonly DetectionSummary[]
+  readonly workloads: readonly WorkloadSummary[]
+  /** In the order of the plan's groups. */
+  readonly groups: readonly GroupSummary[]
+  /** Configurations of every called service, where traffic is sampled and this trial has no requests. */
+  readonly exposures?: readonly Exposure[]
+  /** The version that simulated a stored trial; absent if it is this one. */
+  readonly simulatedBy?: string
+}
+
+/** Time that was leapt over for a group of processes that exchange heartbeats. */
+export interface GroupSummary {
+  /** Time in microseconds, warm-up included, that was not simulated message by message. */
+  readonly leapt: number
+  /** Number of leaps. */
+  readonly leaps: number
+}
+
+export interface ServiceSummary extends LedgerSummary {
+  /** Parts of outages in which no repair was awaited, in order. */
+  readonly failovers: readonly number[]
+  /** The time in each of the five steps, for one failover after the other; absent without failovers. */
+  readonly failoverSteps?: readonly number[]
+  readonly failoverData?: DataTally
+  /** Times from the first proposal to the first knowledge of a decision, in order. */
+  readonly decisions: readonly number[]
+  /** Time with two serving leaders. */
+  readonly dual: number
+  /** When that time first began; absent if there was none. */
+  readonly firstDual?: number
+  /** Attempts at its members; absent if requests are not measured in detail. */
+  readonly attempts?: BalancerTally
+  /** Reactions of health checks; absent without them. */
+  readonly health?: HealthTally
+}
+
+/** Writes of former lock holders, and promotions of replicas that had missed the writes of `lost` microseconds. */
+export interface DataTally {
+  staleWrites: number
+  fencedWrites: number
+  stalePromotions: number
+  lost: number
+}
+
+/** The summary of an availability ledger. */
+export interface LedgerSummary {
+  readonly measured: number
+  readonly downtime: number
+  /** Time in which the service was up, but degraded. */
+  readonly degraded: number
+  /** Number of outages of positive length, with censored ones. */
+  readonly outages: number
+  /**
+   * Number of outages that were open at the end of measuring: 0 or 1. They count as downtime, but their length is
+   * unknown.
+   */
+  readonly censored: number
+  readonly censoredDowntime: number
+  /** True if the first outage began before measuring, so that no measured up time ended with it. */
+  readonly downAtStart: boolean
+  /** Time from the start of each outage to the start of the next. */
+  readonly betweenStarts: { readonly count: number; readonly sum: number }
+  readonly longest: { readonly start: number; readonly length: number; readonly censored: boolean } | null
+  /** They sum to `downtime`, and are ascending by cause, then by phase. */
+  readonly charges: readonly { readonly cause: number; readonly phase: Phase; readonly downtime: number }[]
+  /** Ascending by cause. `led` sums to `outages`, while `shared` counts every outage in which a cause has a share. */
+  readonly causes: readonly CauseSummary[]
+  /** Downtime in each calendar window. */
+  readonly windows: readonly number[]
+  /** In order of start. They are complete unless `dropped` counts some. */
+  readonly records: readonly OutageRecord[]
+  /** Lengths of ended outages without a record, all at most as long as the shortest record. */
+  readonly dropped: Histogram
+}
+
+export interface CauseSummary {
+  readonly cause: number
+  readonly downtime: number
+  readonly led: number
+  readonly shared: number
+}
+
+export interface ComponentSummary {
+  readonly measured: number
+  readonly downtime: number
+  readonly failures: number
+}
+
+export interface DetectionSummary {
+  readonly pairs: number
+  readonly detection: Histogram
+  readonly undetected: number
+  readonly open: number
+  readonly falseSuspicions: number
+  readonly falseSuspicionTime: number
+  readonly lingeringTime: number
+  readonly watchedTime: number
+}
+
+export interface WorkloadSummary {
+  /** Number of requests with an outcome by the end of measuring. */
+  readonly requests: number
+  readonly failed: number
+  /** They sum to `failed`, and are ascending by kind. */
+  readonly errors: readonly { readonly kind: string; readonly count: number }[]
+  readonly latency: Histogram
+  /** In the order of the scenario; absent if there are none. */
+  readonly classes?: readonly ClassTally[]
+  /** Failed requests by cause, ascending; absent if they are not measured. */
+  readonly charges?: readonly { readonly cause: number; readonly count: number }[]
+  /** Calls that the caller cancelled, which `requests` does not contain; absent if there were none. */
+  readonly cancelled?: number
+}

@@ -1,0 +1,86 @@
+import { AnalysisLimitError } from '../../app/api/analysis.js'
+import type { Change, NextNine } from '../../results/index.js'
+import { leftOutOf } from '../model/left-out.js'
+import { Model } from '../model/model.js'
+import { byText, nearly } from '../model/order.js'
+import { runningCost } from '../model/running-cost.js'
+import { candidatesFor } from './changes.js'
+import type { Candidate, Design } from './design.js'
+
+/** Maximum number of changes in a plan. */
+const MOST_STEPS = 6
+/** Changes with a smaller share of the unavailability are not listed. */
+const LEAST_GAIN = 1e-3
+
+/** Single changes, the best first, and a plan for the next nine: the best change, then the best after it. */
+export function improvements(start: Design, model: Model, s: number): { changes: Change[]; nextNine: NextNine } {
+  const total = model.total(s)
+  const target = nextNineAbove(total)
+  if (total === 0) return { changes: [], nextNine: { target: 0, reached: true, steps: [] } }
+  const first = ranked(start, model, s)
+  const steps: Change[] = []
+  let before = total
+  for (let found = first; found.length > 0 && steps.length < MOST_STEPS && before > target; ) {
+    const [{ what, design, unavailability }] = found
+    before = unavailability
+    steps.push({ what, unavailability })
+    if (before > target) found = ranked(design, new Model(design.scenario, design.tuning), s)
+  }
+  const changes = byGainPerCost(first, start, model, total)
+  return { changes, nextNine: { target, reached: before <= target, steps } }
+}
+
+/** With prices, changes of nodes and domains come first. The price of a faster repair or a longer life is not known. */
+function byGainPerCost(all: readonly Ranked[], start: Design, model: Model, total: number): Change[] {
+  const before = runningCost(model)
+  const changes = all.map(({ what, unavailability, design }): Change => {
+    const after = before === null || design.scenario === start.scenario ? null : runningCost(new Model(design.scenario))
+    if (before === null || after === null) return { what, unavailability }
+    return { what, unavailability, cost: { amount: after.running - before.running, currency: before.currency } }
+  })
+  const worth = ({ cost, unavailability }: Change): number => {
+    if (cost === undefined) return 0
+    return cost.amount <= 0 ? Number.MAX_VALUE : nearly((total - unavailability) / cost.amount)
+  }
+  return changes.sort((a, b) => worth(b) - worth(a))
+}
+
+/** The unavailability of the next whole nine: 1e-4 for 99.95 %, and 1e-5 for 99.99 %. */
+export function nextNineAbove(unavailability: number): number {
+  let nines = 0
+  while (nines < 300 && powerOfTenth(nines) >= unavailability) nines++
+  return powerOfTenth(nines)
+}
+
+/** Parsed from a decimal, so that the result is the nearest double. */
+const powerOfTenth = (nines: number): number => Number(`1e-${nines}`)
+
+interface Ranked extends Candidate {
+  readonly unavailability: number
+}
+
+function ranked(design: Design, model: Model, s: number): Ranked[] {
+  const question = model.ask(model.structure.serviceDown(s))
+  const before = model.total(s, question)
+  const leftOut = leftOutOf(model, s, question)
+  const all = candidatesFor(model, design, s, question.components).flatMap((candidate): Ranked[] => {
+    const { scenario, tuning } = candidate.design
+    const changed = new Model(scenario, tuning)
+    try {
+      // Other times may separate components that struck together.
+      const isSame = scenario === model.scenario && model.periodic.size < 2
+      const asked = isSame ? question : changed.ask(changed.structure.serviceDown(s))
+      const unavailability = changed.total(s, asked)
+      if (before - unavailability <= LEAST_GAIN * before) return []
+      // A change does not count as a gain if it only removes causes from the figures.
+      return leftOutOf(changed, s, asked).every(reason => leftOut.includes(reason))
+        ? [{ ...candidate, unavailability }]
+        : []
+    } catch (error) {
+      // One more replica may make a diagram too large.
+      if (error instanceof AnalysisLimitError) return []
+      throw error
+    }
+  })
+  return all.sort((a, b) => nearly(a.unavailability) - nearly(b.unavailability) || byText(a.what, b.what))
+}

@@ -1,0 +1,83 @@
+import { DAY, HOUR, MINUTE } from '../../../base/units/index.js'
+
+/**
+ * An alert on the rate at which an error budget is spent. It fires while the burn rate, averaged over a long window and
+ * over a short one, is above a threshold. The long window ensures that the incident is significant, and the short one
+ * that it is still going on. At the threshold itself no alert fires, because the rules of the workbook compare with
+ * `>`.
+ */
+export interface BurnAlert {
+  readonly severity: 'page' | 'ticket'
+  /** Percentage of the budget that is spent in the long window at the threshold. */
+  readonly percent: number
+  /** Length of the long window in microseconds. */
+  readonly long: number
+  /** Length of the short window in microseconds. */
+  readonly short: number
+  /** The threshold of the burn rate. */
+  readonly burn: number
+}
+
+/**
+ * The windows of the Site Reliability Workbook, chapter 5 (table 5-8). Between its second and third row there is a
+ * ticket for one day, as in common use: sloth's google-30d.yaml and google-28d.yaml.
+ */
+const WINDOWS = [
+  { severity: 'page', percent: 2, long: HOUR, short: 5 * MINUTE },
+  { severity: 'page', percent: 5, long: 6 * HOUR, short: 30 * MINUTE },
+  { severity: 'ticket', percent: 10, long: DAY, short: 2 * HOUR },
+  { severity: 'ticket', percent: 10, long: 3 * DAY, short: 6 * HOUR },
+] as const
+
+/**
+ * The alerts for a budget over this window. Spending a share of the budget within the long window is a burn rate of
+ * share · window / long. Over 30 days these rates are 14.4, 6, 3 and 1, and over 28 days 13.44, 5.6, 2.8 and 0.933.
+ *
+ * @param window of the budget in microseconds, longer than 3 days
+ * @throws RangeError for a shorter window
+ */
+export function burnAlerts(window: number): BurnAlert[] {
+  if (!(window > 3 * DAY)) throw new RangeError(`a budget over ${window} µs is too short for windows of 3 days`)
+  return WINDOWS.map(row => ({ ...row, burn: (row.percent * window) / (100 * row.long) }))
+}
+
+/**
+ * Time from the beginning of a steady burn until an alert fires, in microseconds. The long window determines it.
+ * Infinity for a burn that is not above the threshold.
+ */
+export function detectionTime({ long, burn: threshold }: BurnAlert, burn: number): number {
+  return burn <= threshold ? Infinity : (long * threshold) / burn
+}
+
+/**
+ * Time from the end of an incident until an alert stops firing, in microseconds. The incident must have filled the
+ * short window, whose average then falls to the threshold.
+ */
+export function resetTime({ short, burn: threshold }: BurnAlert, burn: number): number {
+  return burn <= threshold ? 0 : short * (1 - threshold / burn)
+}
+
+/** The first alert of a severity that fires for a steady burn, with its time in microseconds; null if none fires. */
+export function firstAlert(
+  alerts: readonly BurnAlert[],
+  severity: BurnAlert['severity'],
+  burn: number,
+): { readonly alert: BurnAlert; readonly after: number } | null {
+  let first: { readonly alert: BurnAlert; readonly after: number } | null = null
+  for (const alert of alerts) {
+    if (alert.severity !== severity) continue
+    const after = detectionTime(alert, burn)
+    if (after < (first?.after ?? Infinity)) first = { alert, after }
+  }
+  return first
+}
+
+/**
+ * The number of failed requests within the long window that an alert tolerates. Below one, a single failure fires it.
+ *
+ * @param allowed the share of requests that may fail, 1 − SLO
+ * @param requests per second
+ */
+export function failuresToFire({ long, burn }: BurnAlert, allowed: number, requests: number): number {
+  return burn * allowed * requests * (long / 1e6)
+}

@@ -1,0 +1,126 @@
+import { formatDuration } from '../../base/units/index.js'
+import { type Note, notesOnComparing } from '../../results/index.js'
+import type { Model } from './model.js'
+import { unreplacedOf } from './unelectable.js'
+
+/** A value counts as exact while each assumption in the notes changes it by at most this share. */
+export const TOLERANCE = 0.01
+
+/** Notes on the assumptions of the answer, and on what it leaves out. */
+export function assumptionsOf(model: Model): Note[] {
+  return [
+    ...longRun(model),
+    ...interruptedAgeing(model),
+    ...boots(model),
+    ...endless(model),
+    ...failovers(model),
+    ...unreplaced(model),
+    ...notesOnComparing(model.scenario),
+  ]
+}
+
+const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
+
+function longRun({ scenario }: Model): Note[] {
+  const fresh = scenario.start === 'new' ? '; with `start: new`, a run begins better or worse' : ''
+  return [
+    note(
+      'R421',
+      `long-run shares of time, from mean lifetimes and mean repairs; parts fail and are repaired independently${fresh}`,
+    ),
+  ]
+}
+
+/**
+ * Causes that keep a part down are assumed to have exponential lives, and parts that they keep down together to fail
+ * independently. In either case the repairs of a part continue while the others are down. The share of this time is not
+ * known exactly, only that it is near the share of all time.
+ */
+function interruptedAgeing(model: Model): Note[] {
+  const awake = leastAwake(model)
+  if (awake === 1 || awake === 0) return []
+  return [
+    note(
+      'R422',
+      `parts do not age while something else keeps them down; if that is not random, or stops several of them together, the downtime of each is off by at most ${percent(1 / awake - 1)}`,
+    ),
+  ]
+}
+
+/** The smallest share of time in which a part ages. */
+export const leastAwake = ({ components }: Model): number =>
+  components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.awake) : least), 1)
+
+const percent = (share: number): string => `${Number((100 * share).toPrecision(2))} %`
+
+/** Nodes boot for different times after a common failure. This bounds the effect on the unavailability of service `s`, or of any. */
+export function bootError(model: Model, s?: number): number {
+  const { scenario, components } = model
+  const services = s === undefined ? scenario.services : model.needed(s).map(n => scenario.services[n])
+  const random = new Set([...scenario.nodes.keys()].filter(n => scenario.nodes[n].boot.kind !== 'constant'))
+  const off = services.map(({ members }) => {
+    const booting = new Set(members.filter(n => random.has(n)))
+    return components.reduce((sum, { effect, unavailability, repairing, awake }) => {
+      if (effect.kind !== 'stop' || effect.nodes.length < 2) return sum
+      const together = effect.nodes.filter(n => booting.has(n)).length
+      return together < 2 ? sum : sum + (together - 1) * awake * (unavailability - repairing)
+    }, 0)
+  })
+  return Math.max(0, ...off)
+}
+
+function boots(model: Model): Note[] {
+  const most = bootError(model)
+  if (most === 0) return []
+  const random = model.scenario.nodes.filter(({ boot }) => boot.kind !== 'constant')
+  const groups = [...new Set(random.map(({ group }) => group))].join(', ')
+  return [
+    note(
+      'R423',
+      `after a shared failure, nodes of ${groups} are assumed to boot equally long; the downtime of a service on several of them may differ by at most ${percent(most)} of the time`,
+    ),
+  ]
+}
+
+function endless({ components }: Model): Note[] {
+  const names = (chosen: typeof components): string => chosen.map(component => component.label).join(', ')
+  const immortal = components.filter(c => c.meanUp === Infinity && c.rate === 0 && c.unavailability === 0)
+  const endless = components.filter(c => c.unavailability === 1 && c.meanDown === Infinity)
+  return [
+    ...(immortal.length === 0
+      ? []
+      : [note('R424', `${names(immortal)}: a lifetime without a finite mean counts as never failing`)]),
+    ...(endless.length === 0
+      ? []
+      : [note('R424', `${names(endless)}: a repair without a finite mean counts as never ending`)]),
+  ]
+}
+
+function unreplaced(model: Model): Note[] {
+  return model.scenario.services.flatMap(({ id }, s) => {
+    const lost = unreplacedOf(model, s)
+    if (lost === null) return []
+    const share = `about ${percent(lost.estimate)} of the time, and at most ${percent(lost.most)}`
+    return [note('R426', `${id}: it has no leader, and too few members to elect one, for ${share}`)]
+  })
+}
+
+function failovers(model: Model): Note[] {
+  return model.scenario.services.flatMap(({ id }, s) => {
+    const failover = model.failover(s)
+    if (failover === null || 'why' in failover) return []
+    const { terms, handBack, cutOff } = failover.estimate
+    const length = terms.reduce((sum, term) => sum + term.mean, 0)
+    const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
+    const alone = `${id}: its leader is cut off from the clients alone for ${percent(cutOff)} of the time; the other members still hear it, and none takes over`
+    const back = handBack === 0 ? '' : `, and ${formatDuration(Math.round(handBack))} when it hands back`
+    const made = terms.map(term => `${term.what} ${formatDuration(Math.round(term.mean))}`).join(' + ')
+    return [
+      note(
+        'R425',
+        `${id}: a failover of ${formatDuration(Math.round(length))} (${made}) whenever its leader stops${sooner}${back}, to first order; verdicts allow for half and twice that duration`,
+      ),
+      ...(cutOff > 0 ? [note('R427', alone)] : []),
+    ]
+  })
+}

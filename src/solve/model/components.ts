@@ -1,0 +1,183 @@
+import { mean } from '../../base/laws/index.js'
+import { domainStruck, natureOf, type Scenario } from '../../scenario/index.js'
+import { type BootsAfter, bootsOf } from './boots.js'
+import type { Component, Tuning } from './component.js'
+import { chained, type Share, suspended } from './cycles.js'
+import { type Group, type Striker, strikerOf, undisturbed, withBoot } from './interruptions.js'
+import type { Layout } from './layout.js'
+import { domainModes, faultModes, isStop, type Mode, nodeModes } from './modes.js'
+import { componentsOfGroup, type Loose } from './stages.js'
+
+/** Every component of a scenario that can take a node off the network, in the order of the simulator's causes. */
+export function componentsOf(scenario: Scenario, layout: Layout, tuning: Tuning): Component[] {
+  const faults = scenario.faults.map((_, f) => faultModes(scenario, layout, f, tuning).map(alone))
+  const domains: DomainGroups[] = []
+  const known: Known = { scenario, layout, tuning, domains, faults }
+  for (const d of scenario.domains.keys()) domains.push(domainGroups(known, d))
+  const nodes = nodesGroups(known)
+  const bootsAfter = (group: Group) => (n: number) => nodes[n].boots.get(group) as BootsAfter
+  const sets = [
+    ...domains.flatMap(({ groups, awake }) =>
+      groups.map((group, g) => componentsOfGroup(scenario, group, awake[g], bootsAfter(group))),
+    ),
+    ...nodes.flatMap(({ sets }, n) => (scenario.nodes[n].pod?.vacant ? [] : sets)),
+    ...faults.flat().map(group => componentsOfGroup(scenario, group, 1, bootsAfter(group))),
+  ]
+  return sets.flatMap((set, number) => {
+    const probabilities = chained(set.map(component => component.unavailability))
+    return set.map((component, i) => ({ ...component, set: number, probability: probabilities[i] }))
+  })
+}
+
+/** A group with a single mode that only its own failures stop from ageing. */
+const alone = (mode: Mode): Group => ({ modes: [mode], shares: suspended([mode.cycle], cycle => cycle.meanRepair) })
+
+/** The data about the surroundings of a part. */
+interface Known {
+  readonly scenario: Scenario
+  readonly layout: Layout
+  readonly tuning: Tuning
+  /** The outer domains before the inner ones. */
+  readonly domains: readonly DomainGroups[]
+  readonly faults: readonly (readonly Group[])[]
+}
+
+interface DomainGroups {
+  readonly groups: readonly Group[]
+  /** For each, the share of time in which it may age. */
+  readonly awake: readonly number[]
+}
+
+/** A domain ages while it has no failure of any kind and all enclosing domains have power. */
+function domainGroups({ scenario, layout, tuning, domains, faults }: Known, d: number): DomainGroups {
+  const { still, always } = domainModes(scenario, layout, d, tuning)
+  const free = always.map(alone)
+  if (still.length === 0) return { groups: free, awake: free.map(() => 1) }
+  const around = layout.domainsAround[d]
+  const strikers = [
+    ...free.map(group => strikerOf(group)),
+    ...around.flatMap(o => domains[o].groups.map(group => strikerOf(group, isStop))),
+    ...scenario.faults.flatMap(({ effect }, f) => {
+      const struck = domainStruck(effect)
+      const power = natureOf(effect.kind) === 'stop' && around.includes(struck)
+      return struck === d || power ? faults[f].map(group => strikerOf(group)) : []
+    }),
+  ]
+  const shares = suspended(
+    still.map(mode => mode.cycle),
+    cycle => undisturbed(cycle, strikers),
+  )
+  return { groups: [{ modes: still, shares }, ...free], awake: [allWell(strikers), ...free.map(() => 1)] }
+}
+
+const allWell = (strikers: readonly Striker[]): number => strikers.reduce((product, { well }) => product * well, 1)
+
+interface NodeGroups {
+  readonly sets: readonly Loose[][]
+  /** Its boots after each group that stops it. */
+  readonly boots: ReadonlyMap<Group, BootsAfter>
+}
+
+/** Nodes in the same place with the same failures are computed once. */
+function nodesGroups(known: Known): NodeGroups[] {
+  const { scenario, faults } = known
+  const kinds = new Map<string, { readonly groups: NodeGroups; readonly first: number }>()
+  const numbers = new Map<object, number>()
+  const numberOf = (of: object): number => {
+    const number = numbers.get(of) ?? numbers.size
+    numbers.set(of, number)
+    return number
+  }
+  const struck: Group[][] = scenario.nodes.map(() => [])
+  for (const group of faults.flat()) {
+    const [mode] = group.modes
+    if (mode.effect.kind === 'stop' && mode.effect.pause !== true)
+      for (const n of new Set(mode.effect.nodes)) struck[n].push(group)
+  }
+  return scenario.nodes.map((node, n) => {
+    const kind = [node.group, node.domain, numberOf(node.failures), numberOf(node.boot), ...struck[n].map(numberOf)]
+    const key = kind.join()
+    const alike = kinds.get(key)
+    if (alike !== undefined) return sameFor(alike.groups, scenario, alike.first, n)
+    const groups = groupsOfNode(known, n, struck[n])
+    kinds.set(key, { groups, first: n })
+    return groups
+  })
+}
+
+function groupsOfNode({ scenario, layout, tuning, domains }: Known, n: number, struck: readonly Group[]): NodeGroups {
+  const node = scenario.nodes[n]
+  const { crashes, pauses } = nodeModes(scenario, n, tuning)
+  const free = crashes.always.map(alone)
+  const power = layout.domainsOfNode[n].flatMap(d => domains[d].groups.filter(({ modes }) => modes.some(isStop)))
+  const strikers = [...power, ...struck, ...free]
+  const found = sharesOf(node, strikers, crashes.still, pauses.still)
+  const boots = new Map(strikers.map((group, i) => [group, found.boots[i]]))
+  const plain = (group: Group, awake: number): Loose[] => componentsOfGroup(scenario, group, awake, null)
+  return {
+    boots,
+    sets: [
+      ...(crashes.still.length === 0
+        ? []
+        : [plain({ modes: crashes.still, shares: found.crashes, boot: mean(node.boot) }, found.unstruck)]),
+      ...free.map(group => componentsOfGroup(scenario, group, 1, () => boots.get(group) as BootsAfter)),
+      ...pauses.still.map((mode, i) => plain({ modes: [mode], shares: found.pauses[i] }, found.running)),
+      ...pauses.always.map(mode => plain(alone(mode), 1)),
+    ],
+  }
+}
+
+/** The data of one node, renamed for another. */
+function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, first: number, n: number): NodeGroups {
+  const { length } = nodes[first].id
+  const { id } = nodes[n]
+  const part = { kind: 'node', index: n } as const
+  const own = (component: Loose): Loose => ({
+    ...component,
+    id: id + component.id.slice(length),
+    label: id + component.label.slice(length),
+    part,
+    effect: component.effect.kind === 'stop' ? { ...component.effect, nodes: [n] } : component.effect,
+  })
+  return { boots, sets: sets.map(set => set.map(own)) }
+}
+
+/** The effect of a node's failures. */
+interface NodeShares {
+  /** Boots after each striker. */
+  readonly boots: readonly BootsAfter[]
+  readonly crashes: readonly Share[]
+  readonly pauses: readonly (readonly Share[])[]
+  /** Share of time in which no striker is active and no boot after one is under way. */
+  readonly unstruck: number
+  /** Share of the time in which the node runs. */
+  readonly running: number
+}
+
+/** A node ages only while it runs, and not while it is down or boots. */
+function sharesOf(
+  { boot }: Scenario['nodes'][number],
+  groups: readonly Group[],
+  crashes: readonly Mode[],
+  pauses: readonly Mode[],
+): NodeShares {
+  const { booted, own, after } = bootsOf(
+    boot,
+    groups.map(({ modes }) => ({ cycles: modes.map(mode => mode.cycle), stops: modes.map(isStop) })),
+  )
+  const strikers = groups.map(group => strikerOf(group, isStop))
+  const down = suspended(
+    crashes.map(mode => mode.cycle),
+    cycle => booted * undisturbed(cycle, strikers) + own,
+  )
+  const length = mean(boot)
+  const struck = strikers.map((striker, i) => withBoot(striker, length, after[i].share))
+  const stops = [...struck, withBoot(strikerOf({ modes: crashes, shares: down }), length, 0)]
+  return {
+    boots: after,
+    crashes: down,
+    pauses: pauses.map(mode => suspended([mode.cycle], cycle => undisturbed(cycle, stops))),
+    unstruck: allWell(struck),
+    running: allWell(stops),
+  }
+}

@@ -1,0 +1,119 @@
+import { nines, yearLength } from '../../base/units/index.js'
+import {
+  asWritten,
+  keeps,
+  type SolvedExpectation,
+  type SolvedService,
+  type Unit,
+  type Verdict,
+  worst,
+} from '../../results/index.js'
+import { type Expectation, metrics } from '../../scenario/index.js'
+import { exactly, type Known, partBounds, serviceBounds } from './bounds.js'
+import type { Model } from './model.js'
+
+/** Checks the promises of the file as far as formulas allow. */
+export function judged(model: Model, services: readonly SolvedService[]): SolvedExpectation[] {
+  return model.scenario.expectations.map(expectation => {
+    const { text, name, metric, subject, op, threshold } = expectation
+    const unit = metrics.find(known => known.name === metric)?.unit ?? 'count'
+    const known = knownOf(model, services, expectation)
+    const base = { text, name, verdict: 'not-solved', metric, subject, op, threshold, unit } as const
+    if (typeof known === 'string') {
+      const nothing = { value: null, low: null, high: null }
+      return {
+        ...base,
+        observed: null,
+        low: null,
+        high: null,
+        why: known,
+        asWritten: asWritten(unit, op, threshold, nothing),
+      }
+    }
+    const { verdict, why } = held(known, op, threshold, unit)
+    const { observed, low, high } = known
+    const found = { value: observed, low, high }
+    return { ...base, verdict, observed, low, high, why, asWritten: asWritten(unit, op, threshold, found) }
+  })
+}
+
+/** The worst verdict of those that count; `unknown` if there are promises and none counts. */
+export function overall(expectations: readonly SolvedExpectation[]): Verdict {
+  const counted = expectations.flatMap(({ verdict }) => (verdict === 'not-solved' ? [] : [verdict]))
+  return counted.length === 0 && expectations.length > 0 ? 'unknown' : worst(counted)
+}
+
+function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known | string {
+  const { metric, subject } = expectation
+  if (!solvable.has(metric)) return NO_FORMULA
+  const s = services.findIndex(({ id }) => id === subject)
+  const u = s < 0 ? partBounds(model, subject) : serviceBounds(model, s)
+  const year = yearLength(model.scenario.calendar)
+  switch (metric) {
+    case 'availability':
+      return u
+    case 'nines':
+      return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
+    case 'downtime':
+      return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
+    default:
+      if (s < 0) return NO_FORMULA
+      return metric === 'degraded' ? ofDegraded(model, services, s) : ofOutages(services[s], metric, u)
+  }
+}
+
+/** Metrics that follow from shares of time and rates of outages. */
+export const solvable: ReadonlySet<string> = new Set([
+  ...['availability', 'nines', 'downtime', 'degraded'],
+  ...['outages', 'mean-outage', 'mean-up'],
+])
+
+const NO_FORMULA = 'there is no formula; use `nines run`'
+
+const isComplete = ({ leftOut, failover, total, unavailability }: SolvedService): boolean =>
+  leftOut.length === 0 && failover === null && total === unavailability
+
+const INCOMPLETE = 'failovers and other omitted events cause outages too; use `nines run`'
+
+function ofDegraded(model: Model, services: readonly SolvedService[], s: number): Known | string {
+  const { degraded } = services[s]
+  if (degraded === null) return 'it has no soft dependency'
+  if (!services.every(isComplete)) return INCOMPLETE
+  const soft = model.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'soft')
+  const each = soft.map(({ service }) => serviceBounds(model, service))
+  const low = degraded - each.reduce((sum, u) => sum + (u.observed - u.low), 0)
+  const high = degraded + each.reduce((sum, u) => sum + ((u.high ?? 1) - u.observed), 0)
+  const because = each.find(u => u.because !== '')?.because ?? ''
+  return { observed: degraded, low: Math.max(0, low), high: Math.min(1, high), because }
+}
+
+/** The number and the length of outages are taken to be as uncertain as the unavailability `u`. */
+function ofOutages(service: SolvedService, metric: string, u: Known): Known | string {
+  const { outages } = service
+  if (!isComplete(service)) return INCOMPLETE
+  if (outages === null) return metric === 'outages' ? exactly(0) : 'it never fails'
+  const [less, more] = [u.low / u.observed, (u.high ?? 1) / u.observed]
+  const scaled = (observed: number, low: number, high: number): Known =>
+    u.because === ''
+      ? exactly(observed)
+      : { ...u, observed, low: observed * low, high: high < Infinity ? observed * high : null }
+  if (metric === 'outages') return scaled(outages.perYear, less, more)
+  return metric === 'mean-up' ? scaled(outages.meanUp, 1 / more, 1 / less) : scaled(outages.meanOutage, less, more)
+}
+
+/** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
+export const inNines = (u: number): number => Math.min(99, nines(u))
+
+function held(
+  { low, high, because }: Known,
+  op: Expectation['op'],
+  threshold: number,
+  unit: Unit,
+): { readonly verdict: Verdict; readonly why: string } {
+  const holds = keeps(unit, op)
+  const ends = [holds(low, threshold), holds(high ?? Infinity, threshold)]
+  if (ends[0] !== ends[1]) return { verdict: 'unknown', why: `${because} decide; use \`nines run\`` }
+  const exact = low === high
+  if (ends[0]) return { verdict: 'pass', why: exact ? 'exact' : `also with ${because} at their worst` }
+  return { verdict: 'fail', why: exact ? 'exact' : `even with ${because} at their best` }
+}

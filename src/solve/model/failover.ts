@@ -1,0 +1,272 @@
+import { mistakeRate, protocolFor, type Silence } from '../../algorithms/protocols/index.js'
+import { type Law, mean, quantile, survival } from '../../base/laws/index.js'
+import {
+  type FaultNature,
+  hasLeader,
+  keepsLog,
+  mayLead,
+  natureOf,
+  nodesStruck,
+  ownersOf,
+  presetOf,
+  processFaultsOn,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
+import type { Component, Tuning } from './component.js'
+import { protocolTerms } from './failover-terms.js'
+import { losesAll } from './fault-effect.js'
+import type { Layout } from './layout.js'
+import { downtimeOf, Leadership, type Losses } from './leadership.js'
+import { type Strike, strikesOn, strikesOnLeader } from './strikes.js'
+import { type Succession, successionOf } from './succession.js'
+
+/**
+ * Downtime of a protocol's service that the structure function leaves out. After its leader or primary has stopped, no
+ * member serves until the others have detected this and elected another. To first order its share of time is rate ×
+ * mean length.
+ */
+export interface Failover {
+  /** Losses of the leader per microsecond. */
+  readonly rate: number
+  /** Mean time from the loss until a leader serves. It is below the sum of the terms if leaders return early. */
+  readonly length: number
+  /** With the downtime when members return, and with `cutOff`. */
+  readonly unavailability: number
+  /** Share of time in which the leader has lost only its clients, so that no other member takes over. */
+  readonly cutOff: number
+  /** The parts of a whole failover. */
+  readonly terms: readonly { readonly what: string; readonly mean: number }[]
+  /** Mean time without a primary when it hands back to a preferred member; 0 if it does not. */
+  readonly handBack: number
+  /** The lower of `unavailability` and its mean within the horizon. */
+  readonly least: number
+  readonly omissions: readonly Omission[]
+}
+
+/** A cause of downtime that no figure contains. */
+export interface Omission {
+  readonly reason: string
+  /** The share of time that it may add at most; infinite if that is not known. */
+  readonly most: number
+}
+
+/** The estimate, or the reason why there is none. */
+export type FailoverEstimate = { readonly estimate: Failover } | { readonly why: string }
+
+/** The maximum factor by which a first-order failover is assumed to be wrong. */
+export const TRUST = 2
+
+/**
+ * First-order estimate: one stop at a time, all others healthy, no simultaneous candidates. Null for services without a
+ * protocol.
+ */
+export function failoverOf(
+  scenario: Scenario,
+  layout: Layout,
+  components: readonly Component[],
+  s: number,
+  tuning: Tuning,
+): FailoverEstimate | null {
+  const service = scenario.services[s]
+  if (!hasLeader(service)) return null
+  const why = disturbing(scenario, layout, service)
+  if (why !== '') return { why }
+  if (presetOf(service) !== null && processFaultsOn(scenario, service.members).length > 0)
+    return { why: 'a process that ends is replaced sooner than a lost machine' }
+  const prompt = termsOf(scenario, layout, service)
+  if (typeof prompt === 'string') return { why: prompt }
+  const terms = [...lateTimers(scenario, service), ...prompt]
+  const factor = Object.hasOwn(tuning.failover, service.id) ? tuning.failover[service.id] : 1
+  const whole = factor * terms.reduce((sum, term) => sum + term.mean, 0)
+  const rest = factor * prompt.slice(1).reduce((sum, term) => sum + term.mean, 0)
+  const silence = silenceOf(service)
+  const succession = faster(withRequests(successionOf(service), scenario, s), factor)
+  const strikes = [...strikesOn(service, succession.candidates, components), ...strikesOnLeader(scenario, s)]
+  const leadership = new Leadership(
+    succession,
+    { notice: whole - rest, rest, period: factor * silence.period },
+    strikes,
+  )
+  const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, strikes), scenario.horizon)
+  const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
+  const upset = TRUST * (whole + handBack)
+  const partial = strikes.flatMap(({ kind, label, share, rate }): Omission[] => {
+    // The leader may change when the cut begins, and again when it ends.
+    return kind === 'partial' ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * upset }] : []
+  })
+  const mistakes = falseSuspicions(scenario, layout, service, silence)
+  return {
+    estimate: {
+      rate: usual.rate,
+      length: usual.rate === 0 ? whole : usual.failovers / usual.rate,
+      unavailability: Math.min(1, downtimeOf(usual)),
+      cutOff: Math.min(1, usual.cutOff),
+      terms: [...prompt, ...lateTimers(scenario, service)],
+      handBack,
+      least,
+      omissions: [
+        ...partial,
+        ...omissions,
+        { reason: 'lost or late heartbeats look like crashes', most: mistakes * upset },
+      ],
+    },
+  }
+}
+
+/** A member that has missed writes cannot win the election that it causes. */
+function withRequests(succession: Succession, { workloads, services }: Scenario, s: number): Succession {
+  const hasWrites = keepsLog(services[s]) && workloads.some(({ service }) => service === s)
+  const isBehind = succession.rejoin === 'quick-election' && hasWrites
+  return isBehind ? { ...succession, rejoin: 'election' } : succession
+}
+
+function faster(succession: Succession, factor: number): Succession {
+  const { handBack, restart } = succession
+  return {
+    ...succession,
+    handBack: factor * handBack,
+    restart: restart && { ...restart, downtime: factor * restart.downtime },
+  }
+}
+
+/** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
+function unknownLeader({ next, rejoin, ranks }: Succession, strikes: readonly Strike[]): boolean {
+  if (next === 'unknown') return true
+  if (ranks.length > 1 && new Set(ranks).size === ranks.length) return false
+  return strikes.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
+}
+
+/** The losses in the long run, or those of the best leader if it is not known who leads. */
+function weighed(
+  leadership: Leadership,
+  isUnknown: boolean,
+  horizon: number,
+): { readonly usual: Losses; readonly least: number; readonly omissions: Omission[] } {
+  const sorted = [...leadership.each].sort((a, b) => downtimeOf(a) - downtimeOf(b))
+  const [usual, other] = isUnknown
+    ? [sorted[0], sorted[sorted.length - 1]]
+    : [leadership.over(Infinity), leadership.over(horizon)]
+  const reason = isUnknown
+    ? 'its members stop at different rates, and do not lead in turn'
+    : 'its first leader fails more often than later ones'
+  const more = downtimeOf(other) - downtimeOf(usual)
+  return {
+    usual,
+    least: Math.min(downtimeOf(usual), downtimeOf(other)),
+    omissions: more > 0 ? [{ reason, most: TRUST * more }] : [],
+  }
+}
+
+/** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
+export function rateOfStops(components: readonly Component[], service: Service, horizon: number): number {
+  const succession = successionOf(service)
+  const strikes = strikesOn(service, succession.candidates, components)
+  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, strikes)
+  return unknownLeader(succession, strikes)
+    ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
+    : leadership.over(horizon).rate
+}
+
+/** The nodes of a service without the observers and stores that a preset adds. */
+export function leadingNodes(service: Service): readonly number[] {
+  return presetOf(service) === null ? service.members : service.members.filter((_, m) => mayLead(service, m))
+}
+
+/** The silence that starts a failover. Of a time-out with an unusual distribution, the shortest value is taken. */
+function silenceOf(service: Service): Silence {
+  const { redundancy, members } = service
+  const known = ownersOf(service).detect?.silence?.(1) ?? null
+  if (known !== null || redundancy.kind === 'k-of-n') return known as Silence
+  const { least, period } = protocolFor(redundancy)!.listening!(redundancy.config)
+  return { timeout: { kind: 'constant', value: least }, period, watchers: members.length - 1 }
+}
+
+/** How often a member suspects a healthy leader, per microsecond, on the worst link. */
+function falseSuspicions(scenario: Scenario, layout: Layout, { members }: Service, silence: Silence): number {
+  const { timeout, period, watchers } = silence
+  const links = [...new Set(linksBetween(scenario, layout, members))].map(c => scenario.network.classes[c])
+  // A late heartbeat holds up the following ones: on a link that keeps the order, and in a sender whose timer is late.
+  const delays = [
+    ...links.flatMap(({ latency, overtaking }) => (overtaking ? [] : [latency])),
+    ...members.flatMap(n => scenario.nodes[n].timerSlack ?? []),
+  ]
+  const margin = quantile(timeout, 0) - period
+  const late = Math.max(0, ...[...new Set(delays)].map(delay => survival(delay, margin + quantile(delay, 0))))
+  return Math.max(0, ...links.map(link => mistakeRate(silence, link))) + (watchers * late) / period
+}
+
+type Terms = Failover['terms']
+
+/** The parts of a whole failover, with its detection first. */
+export function termsOf(scenario: Scenario, layout: Layout, service: Service): Terms | string {
+  const { members, redundancy } = service
+  const { length } = successionOf(service).candidates
+  if (members.length < 2) return 'it has a single member'
+  if (redundancy.kind === 'k-of-n') return 'it runs no protocol'
+  const latency = meanLatency(scenario, layout, members)
+  const sync = members.reduce((sum, n) => sum + mean(scenario.nodes[n].disk.sync), 0) / members.length
+  return protocolTerms(redundancy, { latency, sync, rivals: Math.max(1, length - 1) })
+}
+
+/** A timer detects the stop. */
+function lateTimers({ nodes }: Scenario, { members }: Service): Terms {
+  const late = members.reduce((sum, n) => sum + mean(nodes[n].timerSlack ?? nothing), 0) / members.length
+  return late === 0 ? [] : [{ what: 'late timers', mean: late }]
+}
+
+const nothing: Law = { kind: 'constant', value: 0 }
+
+function meanLatency(scenario: Scenario, layout: Layout, members: readonly number[]): number {
+  const links = linksBetween(scenario, layout, members)
+  return links.reduce((sum, c) => sum + mean(scenario.network.classes[c].latency), 0) / links.length
+}
+
+/** The link class of every ordered pair of different members. */
+function linksBetween(
+  { network, domains }: Pick<Scenario, 'network' | 'domains'>,
+  { domainsOfNode }: Layout,
+  members: readonly number[],
+): number[] {
+  return members.flatMap(a =>
+    members.flatMap(b => {
+      if (a === b) return []
+      const common = domainsOfNode[a].find(d => domainsOfNode[b].includes(d))
+      return [common === undefined ? network.between : domains[common].linkClass]
+    }),
+  )
+}
+
+/** With a higher loss, heartbeats cause false suspicions and split votes that the first order does not cover. */
+const LOSSY = 0.01
+
+/** Whether a fault can make members take a node that has not stopped for a dead one, though messages pass. */
+const disturbs: Readonly<Record<FaultNature, boolean>> = {
+  stop: false,
+  pause: true,
+  slow: true,
+  stall: true,
+  cut: false,
+  disturb: true,
+  step: false,
+}
+
+/** Other causes of false suspicions or failed votes. */
+function disturbing(scenario: Scenario, layout: Layout, { members }: Service): string {
+  const { nodes, domains, faults, network } = scenario
+  if (linksBetween({ network, domains }, layout, members).some(c => network.classes[c].loss > LOSSY))
+    return 'lost heartbeats may look like crashes'
+  for (const n of members) {
+    if (nodes[n].failures.some(({ effect }) => disturbs[natureOf(effect)]))
+      return `pauses of ${nodes[n].group} may look like crashes`
+    if (nodes[n].disk.stallEvery !== null) return `disks of ${nodes[n].group} stall`
+  }
+  const disturbed = faults.some(
+    ({ when, effect }) =>
+      when.kind === 'law' &&
+      disturbs[natureOf(effect.kind)] &&
+      !losesAll(effect) &&
+      nodesStruck(scenario, effect, layout.nodesOfDomain).some(n => members.includes(n)),
+  )
+  return disturbed ? 'some `faults` disturb members without stopping them' : ''
+}

@@ -1,0 +1,92 @@
+import { AnalysisLimitError } from '../../app/api/analysis.js'
+import { type Law, mean } from '../../base/laws/index.js'
+import { yearLength } from '../../base/units/index.js'
+import { breaches } from '../../scenario/assumptions/index.js'
+import type { Measure, Scenario } from '../../scenario/index.js'
+import { bootError, leastAwake, TOLERANCE } from './assumptions.js'
+import { partBounds } from './bounds.js'
+import { inNines, solvable } from './expectations.js'
+import { componentWorths } from './importance.js'
+import { leftOutOf } from './left-out.js'
+import type { Model } from './model.js'
+import { outagePrices, runningCost } from './running-cost.js'
+import { outlastingService } from './short-store-outages.js'
+
+/** The long-run value of a metric. */
+export interface Formula {
+  readonly value: number
+  /** Whether trials of the scenario have this mean. They do not if it has failovers, or if its start matters. */
+  readonly exact: boolean
+}
+
+/** One metric by formula, without the importances and advice of a whole solution. Null if there is no formula. */
+export function formulaFor(model: Model, measure: Measure): Formula | null {
+  if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
+  try {
+    const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
+    if (found === null || !Number.isFinite(found.value)) return null
+    return { value: found.value, exact: found.exact && startsSettled(model) && leastAwake(model) >= 1 - TOLERANCE }
+  } catch (error) {
+    if (error instanceof AnalysisLimitError) return null
+    throw error
+  }
+}
+
+function costOf(model: Model): Formula | null {
+  let sum: Formula = { value: runningCost(model)?.running ?? 0, exact: true }
+  for (const { s, price } of outagePrices(model.scenario)) {
+    const u = unavailabilityOf(model, s)
+    if (u === null) return null
+    sum = { value: sum.value + price * u.value, exact: sum.exact && u.exact }
+  }
+  return sum
+}
+
+function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
+  if (!solvable.has(metric)) return null
+  const { scenario, structure, components, probabilities } = model
+  const s = scenario.services.findIndex(({ id }) => id === subject)
+  const u = s >= 0 ? unavailabilityOf(model, s) : ofPart(model, subject)
+  if (u === null || metric === 'availability') return u
+  const year = yearLength(scenario.calendar)
+  if (metric === 'nines') return { ...u, value: inNines(u.value) }
+  if (metric === 'downtime') return { ...u, value: u.value * year }
+  if (metric === 'degraded') {
+    const top = structure.serviceDegraded(s)
+    if (!scenario.services.every((_, other) => unavailabilityOf(model, other)?.exact)) return null
+    return { value: top === null ? 0 : model.ask(top).probability(probabilities), exact: true }
+  }
+  if (!u.exact) return null
+  const worths = componentWorths(model.ask(structure.serviceDown(s)), components, probabilities)
+  const rate = worths.reduce((sum, worth) => sum + worth.rate, 0)
+  if (metric === 'outages') return { ...u, value: rate * year }
+  return { ...u, value: (metric === 'mean-up' ? 1 - u.value : u.value) / rate }
+}
+
+function unavailabilityOf(model: Model, s: number): Formula | null {
+  if (leftOutOf(model, s).length > 0) return null
+  const value = model.total(s)
+  const counted = model.needed(s).every(n => model.scenario.services[n].redundancy.kind === 'k-of-n')
+  return { value, exact: counted && bootError(model) <= TOLERANCE * value }
+}
+
+/** Formulas leave out faults on a schedule and faults that strike a leader. */
+function ofPart(model: Model, subject: string): Formula | null {
+  return model.scenario.faults.length > 0 || model.scenario.restarts !== undefined
+    ? null
+    : { value: partBounds(model, subject).observed, exact: true }
+}
+
+/** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
+function startsSettled({ scenario, components }: Model): boolean {
+  if (components.some(({ meanDown }) => meanDown === Infinity)) return false
+  const laws = lifetimesOf(scenario)
+  if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))
+  const brief = components.every(({ meanDown }) => meanDown <= TOLERANCE * scenario.horizon)
+  return brief && laws.every(({ kind }) => kind === 'exponential')
+}
+
+function lifetimesOf({ nodes, domains, faults }: Scenario): Law[] {
+  const own = [...nodes, ...domains].flatMap(({ failures }) => failures.map(({ lifetime }) => lifetime))
+  return [...own, ...faults.flatMap(({ when }) => (when.kind === 'law' ? [when.law] : []))]
+}

@@ -1,0 +1,176 @@
+/**
+ * Who leads, as a Markov chain with one state for each candidate, and what the strikes cost while each of them does.
+ * It is of first order: one strike at a time.
+ */
+import { stationaryDistribution } from '../../base/numerics/index.js'
+import type { Strike } from './strikes.js'
+import type { Succession } from './succession.js'
+
+/** Mean times of a failover, in microseconds. */
+export interface Timing {
+  /** From the last sign of life until a member acts. It varies by the `period` of heartbeats. */
+  readonly notice: number
+  readonly period: number
+  /** From then until a leader serves. */
+  readonly rest: number
+}
+
+/** Rates per microsecond, and shares of time. */
+export interface Losses {
+  /** Losses of the leader, and the downtime that follows. */
+  readonly rate: number
+  readonly failovers: number
+  /** Downtime when a member takes the lead back, or deposes the leader on its return. */
+  readonly returns: number
+  /** Time in which the leader has lost only its clients. */
+  readonly cutOff: number
+}
+
+export const downtimeOf = ({ failovers, returns, cutOff }: Losses): number => failovers + returns + cutOff
+
+type Sums = { -readonly [K in keyof Losses]: number }
+
+export class Leadership {
+  /** For each candidate, while it leads. */
+  readonly each: readonly Losses[]
+  readonly #succession: Succession
+  readonly #timing: Timing
+  /** Rates from each leader to each other one. */
+  readonly #moves: number[][]
+  /** For each candidate, the share of time in which it cannot take over. */
+  readonly #unready: readonly number[]
+  /** For each candidate, the share of time that it spends away after it has lost the lead. */
+  readonly #away: number[]
+
+  constructor(succession: Succession, timing: Timing, strikes: readonly Strike[]) {
+    const { candidates, catchUp } = succession
+    this.#succession = succession
+    this.#timing = timing
+    this.#moves = candidates.map(() => candidates.map(() => 0))
+    this.#away = candidates.map(() => 0)
+    this.#unready = candidates.map(m => {
+      const own = strikes.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
+      const ratio = own.reduce((sum, { rate, meanDown }) => sum + rate * (meanDown + catchUp), 0)
+      return 1 - 1 / (1 + ratio)
+    })
+    const each = candidates.map((_, i) => {
+      const sums = { rate: 0, failovers: 0, returns: 0, cutOff: 0 }
+      for (const strike of strikes) this.#add(strike, i, sums)
+      return sums
+    })
+    this.#addFailbacks(each)
+    this.each = each
+  }
+
+  /** The mean over a time from the start. Earlier times weigh more: the chain begins again at the rate 1 / `time`. */
+  over(time: number): Losses {
+    const { length } = this.each
+    const first = (j: number): number => (this.#succession.next === 'any' ? 1 / length : j === 0 ? 1 : 0)
+    const again = 1 / Math.min(time, FOR_EVER)
+    const shares = stationaryDistribution(this.#moves.map(row => row.map((rate, j) => rate + again * first(j))))
+    const mean = (of: keyof Losses): number => this.each.reduce((sum, own, i) => sum + shares[i] * own[of], 0)
+    return { rate: mean('rate'), failovers: mean('failovers'), returns: mean('returns'), cutOff: mean('cutOff') }
+  }
+
+  #add(strike: Strike, i: number, sums: Sums): void {
+    const { kind, members, isFatal, share } = strike
+    const isLeader = members?.has(this.#succession.candidates[i]) ?? true
+    if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
+    else if (kind === 'partial') return
+    else if (isFatal) this.#addOutage(strike, i, isLeader, sums)
+    else if (isLeader) this.#addLoss(strike, i, sums)
+    else if (kind === 'isolate') this.#addRejoin(strike, i, sums)
+  }
+
+  /** The structure function counts the strike itself. A leader that it stops has no advantage in the next election. */
+  #addOutage({ kind, rate }: Strike, i: number, isLeader: boolean, sums: Sums): void {
+    const { candidates, next, restart } = this.#succession
+    sums.rate += rate
+    sums.failovers += rate * (restart?.downtime ?? this.#timing.notice + this.#timing.rest)
+    if (kind !== 'stop' || !isLeader) return
+    if (next === 'following') this.#move(i, (i + 1) % candidates.length, rate, 0)
+    else if (restart === null && next === 'first') this.#move(i, 0, rate, 0)
+    else if (restart === null) for (const j of candidates.keys()) this.#move(i, j, rate / candidates.length, 0)
+  }
+
+  #addLoss(strike: Strike, i: number, sums: Sums): void {
+    const { restart } = this.#succession
+    const { notice, rest } = this.#timing
+    const early = strike.kind === 'isolate' ? { downtime: 0, keepsLead: true } : restart
+    const noticed = early === null ? 1 : this.#noticed(strike)
+    const until = early === null ? notice : strike.within(notice)
+    sums.rate += strike.rate
+    sums.failovers += strike.rate * (until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0))
+    const rate = strike.rate * (early?.keepsLead ? noticed : 1)
+    for (const [j, chance] of this.#successors(strike, i).entries()) this.#move(i, j, rate * chance, strike.meanDown)
+  }
+
+  #addRejoin(strike: Strike, i: number, sums: Sums): void {
+    const { candidates, rejoin } = this.#succession
+    const { notice, period, rest } = this.#timing
+    const j = candidates.findIndex(m => strike.members?.has(m))
+    if (j < 0) return
+    const rate = strike.rate * this.#noticed(strike)
+    if (rejoin === 'election') {
+      sums.returns += rate * (notice + rest)
+      for (const to of candidates.keys()) this.#move(i, to, rate / candidates.length, 0)
+    } else if (rejoin === 'quick-election') {
+      sums.returns += rate * (period + rest)
+      this.#move(i, j, rate, 0)
+    } else if (rejoin === 'takes-over') {
+      // Its promotion may still be under way.
+      sums.returns += Math.max(0, rate * rest - strike.rate * (strike.within(notice + rest) - strike.within(notice)))
+      this.#move(i, j, rate, 0)
+    }
+  }
+
+  /** The probability that a strike outlasts the time-out, at any phase of the heartbeats. */
+  #noticed({ within }: Strike): number {
+    const { notice, period } = this.#timing
+    if (period === 0) return 1
+    const from = Math.max(0, notice - period / 2)
+    return Math.min(1, (within(from + period) - within(from)) / period)
+  }
+
+  /** The chance of each candidate to follow leader `i`. */
+  #successors({ members }: Strike, i: number): number[] {
+    const { candidates, next, ranks } = this.#succession
+    const order = candidates.map((_, k) => (next === 'following' ? (i + 1 + k) % candidates.length : k))
+    // A preferred member that could lead would have taken the lead back.
+    const others = order.filter(j => j !== i && !members?.has(candidates[j]) && ranks[j] >= ranks[i])
+    const weights = candidates.map(() => 0)
+    let left = 1
+    for (const j of others) {
+      weights[j] = (1 - this.#unready[j]) * (next === 'any' ? 1 : left)
+      left *= this.#unready[j]
+    }
+    const all = weights.reduce((sum, weight) => sum + weight, 0)
+    return weights.map(weight => (all === 0 ? 0 : weight / all))
+  }
+
+  #move(from: number, to: number, rate: number, away: number): void {
+    if (from === to || rate === 0) return
+    this.#moves[from][to] += rate
+    this.#away[from] += rate * (away + this.#succession.catchUp)
+  }
+
+  #addFailbacks(each: readonly Sums[]): void {
+    const { ranks, handBack } = this.#succession
+    const backs = this.#moves.map((row, i) => {
+      const rate = row.reduce((sum, move) => sum + move, 0)
+      return rate === 0 ? 0 : rate / Math.max(this.#away[i], rate * SOONEST)
+    })
+    for (const [i, back] of backs.entries()) {
+      for (const j of ranks.keys()) {
+        if (ranks[j] <= ranks[i]) continue
+        this.#moves[j][i] += back
+        each[j].returns += back * handBack
+      }
+    }
+  }
+}
+
+/** A time after which the start has no effect on any digit. */
+const FOR_EVER = 1e40
+/** The least time away, which keeps rates finite. */
+const SOONEST = 1

@@ -1,0 +1,74 @@
+import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
+import { hasLeader, type Service } from '../../scenario/index.js'
+import { type Omission, TRUST } from './failover.js'
+import type { Model } from './model.js'
+import { NEAR } from './periodic.js'
+import { omittedBySettings } from './protocol-keys.js'
+import type { Question } from './question.js'
+
+/**
+ * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are
+ * any, the unavailability is a lower bound.
+ */
+export function leftOutOf(model: Model, s: number, asked?: Question): string[] {
+  const all = omissionsOf(model, s)
+  if (model.periodic.size < 2 && all.every(({ most }) => most === Infinity)) return distinct(all)
+  const question = asked ?? model.ask(model.structure.serviceDown(s))
+  const { reason } = model.structural(question)
+  // Upper bounds of failovers are that much above their estimates.
+  const negligible = TRUST * NEAR * model.total(s, question)
+  const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
+  const listed = all.filter(({ most }) => matters && most > negligible / all.length)
+  return [...(reason === null ? [] : [reason]), ...distinct(listed)]
+}
+
+const distinct = (all: readonly Omission[]): string[] => [...new Set(all.map(({ reason }) => reason))]
+
+/** Less than a microsecond in thirty years. */
+const NOTHING = 1e-15
+
+/** All that the figures of a service and its hard dependencies leave out, however small. */
+export function omissionsOf(model: Model, s: number): Omission[] {
+  const { services } = model.scenario
+  const broken = unmodelled(model)
+  const needed = model.needed(s)
+  const unbounded = needed.flatMap(n => [
+    ...broken.filter(breach => concerns(breach, services[n])).map(({ reason }) => reason),
+    ...endlessReasons(model, n),
+  ])
+  return [
+    ...unbounded.map(reason => ({ reason, most: Infinity })),
+    ...needed.flatMap(n => ofFailovers(model, n)).filter(({ most }) => !(most < NOTHING)),
+  ]
+}
+
+/** Whether something that no figure contains can stop a node. */
+export const isLeftOut = (model: Model, n: number): boolean =>
+  unmodelled(model).some(breach => breach.onlyDisturbs !== true && touches(breach, [n]))
+
+/** Periodic components have a model, and every other breach is left out. */
+const unmodelled = ({ scenario }: Model): Breach[] =>
+  breaches(scenario, 'complete-fault-tree').filter(({ assumption }) => assumption !== 'independent-failures')
+
+const concerns = (breach: Breach, service: Service): boolean =>
+  touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service))
+
+function ofFailovers(model: Model, s: number): Omission[] {
+  const failover = model.failover(s)
+  if (failover === null) return []
+  const found =
+    'why' in failover
+      ? [{ reason: failover.why, most: Infinity }]
+      : [...failover.estimate.omissions, ...omittedBySettings(model, s)]
+  return found.map(({ reason, most }) => ({ reason: `failovers of ${model.scenario.services[s].id}: ${reason}`, most }))
+}
+
+/** Components whose lives and repairs both have an infinite mean, so that they have no share of time. */
+function endlessReasons({ components, scenario }: Model, s: number): string[] {
+  const { members } = scenario.services[s]
+  return components.flatMap(({ label, meanUp, meanDown, effect }) => {
+    if (Number.isFinite(meanUp) || Number.isFinite(meanDown)) return []
+    const near = effect.kind === 'cut' || effect.nodes.some(n => members.includes(n))
+    return near ? [`${label}: neither its life nor its repair has a mean`] : []
+  })
+}

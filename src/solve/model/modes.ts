@@ -1,0 +1,91 @@
+import type { Law } from '../../base/laws/index.js'
+import { type FailureMode, natureOf, type Scenario } from '../../scenario/index.js'
+import type { Effect, Part, Tuning } from './component.js'
+import { type Cycle, cycleOf } from './cycles.js'
+import { faultEffect, sparesMachine, stopOf } from './fault-effect.js'
+import type { Layout } from './layout.js'
+
+/** A failure mode with its name and effect. */
+export interface Mode {
+  readonly id: string
+  readonly label: string
+  readonly family: string
+  readonly part: Part
+  readonly cycle: Cycle
+  readonly effect: Effect
+}
+
+/** Whether nodes stop and boot afterwards. */
+export const isStop = ({ effect }: Mode): boolean => effect.kind === 'stop' && effect.pause !== true
+
+/** The modes of a domain: those that do not age while it is down, power before network, and those that always age. */
+export function domainModes(
+  { domains }: Scenario,
+  { nodesOfDomain }: Layout,
+  d: number,
+  tuning: Tuning,
+): { readonly still: readonly Mode[]; readonly always: readonly Mode[] } {
+  const { id, kind, failures } = domains[d]
+  const part: Part = { kind: 'domain', index: d }
+  const inside = nodesOfDomain[d]
+  const modesOf = (aging: FailureMode['aging']): Mode[] =>
+    failures.flatMap(failure => {
+      if (failure.aging !== aging) return []
+      const isCut = natureOf(failure.effect) === 'cut'
+      const effect: Effect = isCut ? cutAround(inside) : { kind: 'stop', nodes: inside }
+      return [modeOf(failure, `${kind} ${id}`, kind, part, effect, tuning)]
+    })
+  const still = modesOf('while-up')
+  return { still: [...still.filter(isStop), ...still.filter(mode => !isStop(mode))], always: modesOf('always') }
+}
+
+/** The modes of a node. Modes that only slow it down are left out. */
+export function nodeModes(
+  { nodes }: Scenario,
+  n: number,
+  tuning: Tuning,
+): Record<'crashes' | 'pauses', { readonly still: readonly Mode[]; readonly always: readonly Mode[] }> {
+  const { id, group, failures } = nodes[n]
+  const part: Part = { kind: 'node', index: n }
+  const modesOf = (pause: boolean, aging: FailureMode['aging']): Mode[] =>
+    failures.flatMap(failure => {
+      if (failure.effect === 'slow' || sparesMachine(failure.effect) !== pause || failure.aging !== aging) return []
+      return [modeOf(failure, id, group, part, stopOf(failure.effect, [n]), tuning)]
+    })
+  return {
+    crashes: { still: modesOf(false, 'while-up'), always: modesOf(false, 'always') },
+    pauses: { still: modesOf(true, 'while-up'), always: modesOf(true, 'always') },
+  }
+}
+
+/** The mode of a fault in the file; none if it takes nothing down or strikes on schedule. */
+export function faultModes(scenario: Scenario, layout: Layout, f: number, tuning: Tuning): Mode[] {
+  const { id, when, duration, effect } = scenario.faults[f]
+  const does = faultEffect(scenario, effect, layout)
+  if (does === null || when.kind !== 'law') return []
+  const cycle = cycleOf(when.law, [duration], factors(tuning, id))
+  return [{ id, label: id, family: id, part: { kind: 'fault', index: f }, cycle, effect: does }]
+}
+
+function modeOf(
+  { name, lifetime, repair }: FailureMode,
+  owner: string,
+  kind: string,
+  part: Part,
+  effect: Effect,
+  tuning: Tuning,
+): Mode {
+  const family = `${kind}: ${name}`
+  const steps: Law[] = [repair.detect, repair.diagnose, repair.repair, repair.restore]
+  const cycle = cycleOf(lifetime, steps, factors(tuning, family))
+  return { id: `${owner}/${name}`, label: `${owner}: ${name}`, family, part, cycle, effect }
+}
+
+function factors({ families }: Tuning, family: string): { readonly up: number; readonly down: number } {
+  return Object.hasOwn(families, family) ? families[family] : { up: 1, down: 1 }
+}
+
+function cutAround(nodes: readonly number[]): Effect {
+  const inside = new Set(nodes)
+  return { kind: 'cut', separates: (a, b) => inside.has(a) !== inside.has(b) }
+}

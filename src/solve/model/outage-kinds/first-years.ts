@@ -1,0 +1,140 @@
+import { constant, type Law, mean } from '../../../base/laws/index.js'
+import { type Cycle, downtimeBy, failuresBy, meanRepair } from '../../../base/laws/renewal/index.js'
+import { YEAR } from '../../../base/units/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Component } from '../component.js'
+import type { Chance } from './chance.js'
+
+/** `trials`: the time from the start to the horizon. `long run`: the worse of that and an endless operation. */
+export type View = 'trials' | 'long run'
+
+type Timing = Pick<Scenario, 'start' | 'horizon'>
+
+/** A part of the horizon, with the probability that each component is down in it. */
+export interface Stretch {
+  /** Its share of the horizon. */
+  readonly weight: number
+  readonly chances: readonly Chance[]
+}
+
+/** Number of steps for parts that start new, until their repairs have settled. */
+const steps = 4
+/** A start that changes a rate or a share by less than this part hardly affects it. */
+const atOnce = 1e-3
+
+/** The rate of failures in an endless operation, and their share of time. */
+function endless(cycle: Cycle): Chance {
+  const [up, down] = [mean(cycle.life), meanRepair(cycle)]
+  return { rate: 1 / (up + down), share: Number.isFinite(down) ? down / (up + down) : 1 }
+}
+
+/** The rate of a fault and its share of time. */
+export function chanceOf(timing: Timing, cycle: Cycle, view: View): Chance {
+  const always = endless(cycle)
+  const { start, horizon } = timing
+  if (start === 'steady' || isSettled(cycle, horizon)) return always
+  const near = (found: number, usual: number): number => (Math.abs(found - usual) <= atOnce * usual ? usual : found)
+  const rate = near(failuresBy(cycle, horizon) / horizon, always.rate)
+  const share = near(downtimeBy(cycle, horizon) / horizon, always.share)
+  if (view === 'trials' || isLostForGood(cycle, horizon)) return { rate, share }
+  return { rate: Math.max(rate, always.rate), share: Math.max(share, always.share) }
+}
+
+const isSettled = (cycle: Cycle, horizon: number): boolean =>
+  cycle.life.kind === 'exponential' && meanRepair(cycle) <= atOnce * horizon
+
+/** A part of a mission is not repaired, so its long run says nothing. A constant life is a schedule, not such a risk. */
+function isLostForGood(cycle: Cycle, horizon: number): boolean {
+  const down = meanRepair(cycle)
+  return cycle.life.kind !== 'constant' && down >= horizon && down >= Math.min(YEAR, mean(cycle.life))
+}
+
+/**
+ * A scheduled fault that trials do not reach, as a periodic one with the same share of a trial that is just long enough.
+ * Null if they reach all its times. A time also counts if trials end in the first half of the fault, unless the fault is
+ * as long as a trial, and so is meant to stay.
+ */
+export function lateLife(times: readonly number[], duration: Law, horizon: number): Law | null {
+  const length = mean(duration)
+  const late = times.filter(time => time >= horizon || (length < horizon && time + length / 2 > horizon))
+  return late.length === 0 ? null : constant(Math.max(1, late[late.length - 1] / late.length))
+}
+
+/** The scenario with such faults in place of the scheduled ones. */
+export function withLateFaults(scenario: Scenario): Scenario {
+  const faults = scenario.faults.map(fault => {
+    const law = fault.when.kind === 'at' ? lateLife(fault.when.times, fault.duration, scenario.horizon) : null
+    return law === null ? fault : { ...fault, when: { kind: 'law', law } as const }
+  })
+  return faults.every((fault, f) => fault === scenario.faults[f]) ? scenario : { ...scenario, faults }
+}
+
+/** Finds the laws of components. Equal nodes share one object, so that it is evaluated once. */
+export function cyclesOf({ nodes, domains, faults }: Scenario, components: readonly Component[]): (Cycle | null)[] {
+  const known = new Map<object, Cycle>()
+  const once = (owner: object, life: Law, repair: readonly Law[]): Cycle => {
+    if (!known.has(owner)) known.set(owner, { life, repair })
+    return known.get(owner)!
+  }
+  return components.map(({ part, family }) => {
+    if (part.kind === 'fault') {
+      const { when, duration } = faults[part.index]
+      return when.kind === 'law' ? once(when, when.law, [duration]) : null
+    }
+    const { failures } = part.kind === 'node' ? nodes[part.index] : domains[part.index]
+    const mode = failures.find(({ name }) => family.endsWith(`: ${name}`))
+    if (mode === undefined) return null
+    const { detect, diagnose, repair, restore } = mode.repair
+    return once(mode, mode.lifetime, [detect, diagnose, repair, restore])
+  })
+}
+
+/** Components with their laws. */
+export interface Ageing {
+  readonly components: readonly Component[]
+  readonly cycles: readonly (Cycle | null)[]
+}
+
+/** The probability that each component is down, over the whole horizon. */
+export function chancesWithin(timing: Timing, ageing: Ageing, view: View): Chance[] {
+  return scaled(ageing, cycle => chanceOf(timing, cycle, view))
+}
+
+/**
+ * The same for successive parts of the horizon. Mean shares do not determine how often many parts are down together:
+ * half of a fleet may be down for months, though on average over the year a smaller part is down.
+ */
+export function stretchesOf(timing: Timing, ageing: Ageing, view: View): Stretch[] {
+  const { start, horizon } = timing
+  const longest = ageing.components.reduce((most, one) => Math.max(most, one.probability && one.meanDown), 0)
+  const settled = Math.min(longest, horizon)
+  if (start === 'steady' || settled <= atOnce * horizon)
+    return [{ weight: 1, chances: chancesWithin(timing, ageing, view) }]
+  const edges = Array.from({ length: steps + 1 }, (_, i) => (settled * i) / steps)
+  if (settled < horizon) edges.push(horizon)
+  return edges.slice(1).map((to, i) => {
+    const from = edges[i]
+    const chances = scaled(ageing, cycle => {
+      const whole = chanceOf(timing, cycle, view)
+      const isEndless = whole.share === endless(cycle).share
+      return isEndless ? whole : { ...whole, share: (downtimeBy(cycle, to) - downtimeBy(cycle, from)) / (to - from) }
+    })
+    return { weight: (to - from) / horizon, chances }
+  })
+}
+
+/** A component knows its boots and what stops its ageing. So its own figures change as those of its laws do. */
+function scaled({ components, cycles }: Ageing, chanceOfCycle: (cycle: Cycle) => Chance): Chance[] {
+  const known = new Map<Cycle, Chance>()
+  return components.map(({ probability, rate, again }, c) => {
+    const cycle = cycles[c]
+    if (cycle === null) return { share: probability, rate: rate - again }
+    if (!known.has(cycle)) known.set(cycle, chanceOfCycle(cycle))
+    const [found, usual] = [known.get(cycle)!, endless(cycle)]
+    if (usual.rate === 0) return found
+    const often = found.rate / usual.rate
+    // The time of a boot begins with each failure, also where the repair takes none.
+    const long = usual.share > 0 ? found.share / usual.share : often
+    return { share: Math.min(1, probability * Math.max(0, long)), rate: (rate - again) * often }
+  })
+}

@@ -1,0 +1,89 @@
+import { mean } from '../../../base/laws/index.js'
+import { leaderStruck, natureOf, type Scenario } from '../../../scenario/index.js'
+import type { Component, Effect } from '../component.js'
+import { leadingNodes, rateOfStops, termsOf } from '../failover.js'
+import type { Layout } from '../layout.js'
+
+/** Time without a leader, which structure functions do not contain. */
+export interface Leaderless {
+  readonly label: string
+  readonly rate: number
+  /** Mean length of one; 0 if it is unknown. */
+  readonly length: number
+  /** True if only simulation shows how long the next leader takes. */
+  readonly unknown: boolean
+}
+
+/**
+ * Converts a fault that strikes the current leader to one on each member, because each leads for an equal share of the
+ * time. They exclude each other. Their set has a number below those of real components.
+ */
+export function strikesOnLeaders({ faults, services }: Scenario): Component[] {
+  return faults.flatMap(({ id, when, duration, effect }, index) => {
+    const led = leaderStruck(effect)
+    if (when.kind !== 'law' || led < 0) return []
+    const members = leadingNodes(services[led])
+    const [meanUp, meanDown] = [mean(when.law), mean(duration)]
+    if (!Number.isFinite(meanUp)) return []
+    const rate = 1 / (meanUp + meanDown) / members.length
+    // A fault with an infinite mean length never ends in the long run.
+    const share = Number.isFinite(meanDown) ? rate * meanDown : 1 / members.length
+    return members.map((node): Component => {
+      return {
+        id,
+        label: id,
+        family: id,
+        part: { kind: 'fault', index },
+        effect: { kind: 'stop', nodes: [node], pause: natureOf(effect.kind) === 'pause' },
+        meanUp,
+        meanDown,
+        unavailability: share,
+        repairing: share,
+        rate,
+        again: 0,
+        awake: 1,
+        set: -1 - index,
+        probability: share,
+      }
+    })
+  })
+}
+
+/**
+ * Failovers of a service with a leader: after stops of its leader, and after each kind of pause or cut that can depose it.
+ *
+ * @param components with the rates at which they fail in the time in question, and with `strikesOnLeaders`
+ */
+export function leaderlessOf(
+  scenario: Scenario,
+  layout: Layout,
+  components: readonly Component[],
+  s: number,
+): Leaderless[] {
+  const service = scenario.services[s]
+  if (service.members.length < 2) return []
+  const terms = termsOf(scenario, layout, service)
+  const unknown = typeof terms === 'string'
+  const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
+  const onNodes = components.filter(({ set }) => set >= 0)
+  const rates = new Map([[`failover of ${service.id}`, rateOfStops(onNodes, service, scenario.horizon)]])
+  const leading = leadingNodes(service)
+  for (const { family, effect, part, rate, set } of components) {
+    if (set < 0) {
+      if (leaderStruck(scenario.faults[part.index].effect) !== s) continue
+      const label = effect.kind === 'stop' && effect.pause === true ? family : `failover of ${service.id}`
+      rates.set(label, (rates.get(label) ?? 0) + rate)
+    } else if (deposes(effect, leading, service.members)) {
+      // Any member of a family may be the one that usually leads, but only one leads at a time.
+      rates.set(family, Math.max(rates.get(family) ?? 0, rate))
+    }
+  }
+  return [...rates].flatMap(([label, rate]) => (rate > 0 ? [{ label, rate, length, unknown }] : []))
+}
+
+/** Whether a pause or a cut can depose a leader, and `rateOfStops` does not count it. */
+function deposes(effect: Effect, leading: readonly number[], members: readonly number[]): boolean {
+  if (effect.kind === 'stop')
+    return effect.pause === true && effect.ends !== true && leading.some(n => effect.nodes.includes(n))
+  return leading.some(n => !effect.separates(-1, n) && members.some(other => other !== n && effect.separates(n, other)))
+}

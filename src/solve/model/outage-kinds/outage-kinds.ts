@@ -1,0 +1,196 @@
+import { longRepair } from '../../../base/laws/renewal/index.js'
+import { hasLeader, type Scenario } from '../../../scenario/index.js'
+import { type Component, untouched } from '../component.js'
+import { componentsOf } from '../components.js'
+import { type Layout, layoutOf } from '../layout.js'
+import { askedBy, neededBy } from '../needed.js'
+import type { Chance } from './chance.js'
+import { type CutKind, cutKinds } from './cut-kinds.js'
+import { failuresOf } from './failures.js'
+import {
+  type Ageing,
+  chancesWithin,
+  cyclesOf,
+  type Stretch,
+  stretchesOf,
+  type View,
+  withLateFaults,
+} from './first-years.js'
+import { inStep, type Joined } from './in-step.js'
+import { leaderlessOf, strikesOnLeaders } from './leaders.js'
+import { type PartKinds, partKindsOf } from './part-kinds.js'
+import { scheduledOf } from './scheduled.js'
+import { Situations } from './situation.js'
+import { uncontrolled } from './uncontrolled.js'
+
+/** A way in which a service goes down, with equal parts grouped. */
+export interface OutageKind {
+  /** Readable name: `zone a: power`, `2 of db: crash`. */
+  readonly label: string
+  /** Kinds of the parts that must be down, ascending, without scheduled faults. */
+  readonly parts: readonly number[]
+  /** Outages per microsecond. */
+  readonly rate: number
+  readonly unavailability: number
+  /** A length that few of them exceed. */
+  readonly longest: number
+  /** True if each lasts until there is another leader, which takes a time that only simulation shows. */
+  readonly failover: boolean
+}
+
+/** Failovers vary with the phase of heartbeats and with split votes. Few take more than this many means. */
+const longFailover = 2
+
+/** The outages of a scenario by formula: every kind, its rate and its share of time. */
+export class OutageKinds {
+  readonly #scenario: Scenario
+  readonly #layout: Layout
+  /** With faults that strike the current leader. */
+  readonly #failing: readonly Component[]
+  readonly #chances: readonly Chance[]
+  readonly #joined: Joined
+  readonly #stretches: readonly Stretch[]
+  /** Of the joined components. */
+  readonly #partKinds: PartKinds
+  /** The kinds of parts that are scheduled faults. */
+  readonly #scheduled: ReadonlySet<number>
+  /** A long repair of each failing component, and of each kind of part. */
+  readonly #longOfFailing: readonly number[]
+  readonly #longOfKind: number[] = []
+  readonly #ofTime: OutageKind[][] = []
+  readonly #ofRequests: OutageKind[][] = []
+  #ofNodes: OutageKind[][] | null = null
+
+  constructor(written: Scenario, view: View = 'trials') {
+    const scenario = uncontrolled(view === 'trials' ? written : withLateFaults(written))
+    this.#scenario = scenario
+    this.#layout = layoutOf(scenario)
+    this.#failing = [...componentsOf(scenario, this.#layout, untouched), ...strikesOnLeaders(scenario)]
+    const ageing = { components: this.#failing, cycles: cyclesOf(scenario, this.#failing) }
+    this.#chances = chancesWithin(scenario, ageing, view)
+    const joined = scenario.start === 'new' ? inStep(ageing) : { ...ageing, joint: new Map() }
+    // They matter only beside faults that strike by chance.
+    const scheduled = this.#failing.length === 0 ? [] : scheduledOf(scenario, this.#layout)
+    const cycles = [...joined.cycles, ...scheduled.map(() => null)]
+    this.#joined = { ...joined, components: [...joined.components, ...scheduled], cycles }
+    this.#stretches = stretchesOf(scenario, this.#joined, view)
+    this.#partKinds = partKindsOf(this.#joined.components)
+    this.#scheduled = new Set(this.#partKinds.ofComponent.slice(joined.components.length))
+    this.#longOfFailing = longRepairs(ageing)
+    for (const [c, length] of longRepairs(this.#joined).entries()) {
+      const kind = this.#partKinds.ofComponent[c]
+      this.#longOfKind[kind] = Math.max(this.#longOfKind[kind] ?? 0, length)
+    }
+  }
+
+  /** The kind of a part, by the id of its failure in the simulator's causes. */
+  partKind(cause: string): number | undefined {
+    const kind = this.#partKinds.ofCause.get(this.#joined.joint.get(cause) ?? cause)
+    return kind === undefined || this.#scheduled.has(kind) ? undefined : kind
+  }
+
+  /** Outages of a service and its hard dependencies, the largest unavailability first. */
+  of(s: number): readonly OutageKind[] {
+    this.#ofTime[s] ??= this.#kindsAmong(neededBy(this.#scenario, s))
+    return this.#ofTime[s]
+  }
+
+  /** The same, with those of all services that its requests need. */
+  ofRequests(s: number): readonly OutageKind[] {
+    this.#ofRequests[s] ??= this.#kindsAmong(askedBy(this.#scenario, s))
+    return this.#ofRequests[s]
+  }
+
+  /** Outages of a node alone, with the enclosing domains. */
+  ofNode(n: number): readonly OutageKind[] {
+    this.#ofNodes ??= this.#byNode()
+    return this.#ofNodes[n]
+  }
+
+  #byNode(): OutageKind[][] {
+    const found: OutageKind[][] = this.#scenario.nodes.map(() => [])
+    for (const [c, { effect }] of this.#failing.entries()) {
+      const kind = this.#alone(c)
+      if (effect.kind === 'stop') for (const n of effect.nodes) found[n].push(kind)
+      else for (const [n, kinds] of found.entries()) if (effect.separates(-1, n)) kinds.push(kind)
+    }
+    return found
+  }
+
+  /** Outages of a domain alone, with the enclosing ones. */
+  ofDomain(d: number): readonly OutageKind[] {
+    const domains = [d, ...this.#layout.domainsAround[d]]
+    return this.#failing.flatMap(({ part }, c) => {
+      const { effect } = part.kind === 'fault' ? this.#scenario.faults[part.index] : { effect: null }
+      const struck = effect !== null && 'domain' in effect ? effect.domain : -1
+      return domains.includes(part.kind === 'domain' ? part.index : struck) ? [this.#alone(c)] : []
+    })
+  }
+
+  #alone(c: number): OutageKind {
+    const { id, label } = this.#failing[c]
+    const { share, rate } = this.#chances[c]
+    const longest = this.#longOfFailing[c]
+    return { label, parts: [this.partKind(id)!], rate, unavailability: share, longest, failover: false }
+  }
+
+  /** The changes of leader of a service alone. */
+  failoversOf(s: number): OutageKind[] {
+    if (!hasLeader(this.#scenario.services[s])) return []
+    const components = this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
+    return leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
+      return {
+        label,
+        parts: [],
+        rate,
+        unavailability: rate * length,
+        longest: longFailover * length,
+        failover: unknown,
+      }
+    })
+  }
+
+  #kindsAmong(services: readonly number[]): OutageKind[] {
+    const failovers = services.flatMap(s => this.failoversOf(s))
+    return [...this.#cuts(services), ...failovers].sort((a, b) => b.unavailability - a.unavailability)
+  }
+
+  #cuts(services: readonly number[]): OutageKind[] {
+    const merged = new Map<string, OutageKind>()
+    for (const { weight, chances } of this.#stretches) {
+      const failures = failuresOf(this.#scenario, this.#joined.components, chances, this.#partKinds, services)
+      for (const cut of cutKinds(new Situations(this.#scenario, failures), failures.shared)) {
+        const all = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
+        const parts = all.filter(kind => !this.#scheduled.has(kind))
+        if (parts.length === 0) continue
+        const label = this.#label(cut)
+        const key = `${parts.join()} ${label}`
+        const { rate, unavailability } = merged.get(key) ?? { rate: 0, unavailability: 0 }
+        merged.set(key, {
+          label,
+          parts,
+          rate: rate + weight * cut.rate,
+          unavailability: unavailability + weight * cut.share,
+          // An outage ends with the first repair.
+          longest: all.reduce((least, kind) => Math.min(least, this.#longOfKind[kind]), Number.POSITIVE_INFINITY),
+          failover: false,
+        })
+      }
+    }
+    return [...merged.values()]
+  }
+
+  #label({ shared, ofNodes, count }: CutKind): string {
+    const times = new Map<number, number>()
+    for (const kind of shared) times.set(kind, (times.get(kind) ?? 0) + 1)
+    for (const kind of ofNodes) times.set(kind, (times.get(kind) ?? 0) + Math.max(1, count))
+    return [...times]
+      .map(([kind, n]) => (n > 1 ? `${n} of ${this.#partKinds.labels[kind]}` : this.#partKinds.labels[kind]))
+      .join(' with ')
+  }
+}
+
+function longRepairs({ components, cycles }: Ageing): number[] {
+  const known = new Map([...new Set(cycles)].map(cycle => [cycle, cycle === null ? 0 : longRepair(cycle)]))
+  return components.map(({ meanDown }, c) => Math.max(meanDown, known.get(cycles[c])!))
+}

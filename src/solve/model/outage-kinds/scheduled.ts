@@ -1,0 +1,32 @@
+import { mean } from '../../../base/laws/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Component } from '../component.js'
+import { faultEffect } from '../fault-effect.js'
+import type { Layout } from '../layout.js'
+
+/**
+ * Scheduled faults with their share of a trial. Every trial shows them, and what they do together. It may not show a
+ * failure while one of them has taken away the redundancy. They are one set, so that no kind has two of them.
+ */
+export function scheduledOf(scenario: Scenario, layout: Layout): Component[] {
+  const { faults, horizon } = scenario
+  return faults.flatMap(({ id, when, duration, effect }, index): Component[] => {
+    const does = when.kind === 'at' ? faultEffect(scenario, effect, layout) : null
+    const lengths = when.kind === 'at' ? when.times.map(time => Math.min(mean(duration), horizon - time)) : []
+    const within = lengths.filter(length => length > 0)
+    if (does === null || within.length === 0) return []
+    const time = Math.min(
+      horizon,
+      within.reduce((sum, length) => sum + length),
+    )
+    const [share, rate] = [time / horizon, within.length / horizon]
+    return [
+      {
+        ...{ id, label: id, family: id, part: { kind: 'fault', index }, effect: does },
+        ...{ meanUp: (horizon - time) / within.length, meanDown: time / within.length },
+        ...{ unavailability: share, repairing: share, probability: share, rate, again: 0, awake: 1 },
+        set: -1 - faults.length,
+      },
+    ]
+  })
+}

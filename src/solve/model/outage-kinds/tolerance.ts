@@ -1,0 +1,36 @@
+import { isQuorum, moreThanHalf, type Quorum } from '../../../algorithms/quorum/index.js'
+import { firstQuorums, mayLead, type Service } from '../../../scenario/index.js'
+
+/** The failures that a service tolerates: any number of its members up to a limit, or sets that leave a quorum. */
+export type Tolerance =
+  | { readonly kind: 'any'; readonly most: number }
+  | { readonly kind: 'some'; readonly serves: (has: (member: number) => boolean) => boolean }
+
+/** With more members, quorums of unequal members are not evaluated set by set. */
+const mostSetBySet = 12
+
+export function toleranceOf(service: Service): Tolerance {
+  const { members, redundancy } = service
+  const n = members.length
+  if (redundancy.kind === 'k-of-n') return { kind: 'any', most: n - redundancy.needs }
+  const quorums = firstQuorums(service)
+  if (quorums === null) return { kind: 'any', most: n - 1 }
+  const { elect, commit } = quorums
+  const everyone = members.every((_, m) => mayLead(service, m))
+  const [electors, committers] = [countOf(elect, n), countOf(commit, n)]
+  if (everyone && electors !== null && committers !== null)
+    return { kind: 'any', most: n - Math.max(electors, committers) }
+  if (n > mostSetBySet) return { kind: 'any', most: n - moreThanHalf(n) }
+  return {
+    kind: 'some',
+    serves: has =>
+      members.some((_, m) => has(m) && mayLead(service, m)) && isQuorum(elect, has) && isQuorum(commit, has),
+  }
+}
+
+/** The number of members in a quorum; null if it depends on which members they are. */
+function countOf(quorum: Quorum, members: number): number | null {
+  if (quorum.kind !== 'majority' && quorum.kind !== 'count') return null
+  if (quorum.of.length !== members) return null
+  return quorum.kind === 'count' ? quorum.needed : moreThanHalf(members)
+}

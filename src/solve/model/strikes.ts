@@ -1,0 +1,74 @@
+import { isQuorum } from '../../algorithms/quorum/index.js'
+import { mean } from '../../base/laws/index.js'
+import { firstQuorums, leaderStruck, natureOf, type Scenario, type Service } from '../../scenario/index.js'
+import type { Component, Effect } from './component.js'
+import { type Cycle, cycleOf } from './cycles.js'
+
+/** What one component does to a service with a leader. */
+export interface Strike {
+  readonly label: string
+  /**
+   * `stop`: members stop. `isolate`: they lose the clients and all other members. `clients`: they lose only the clients,
+   * so no member suspects them. `partial`: any other cut between members.
+   */
+  readonly kind: 'stop' | 'isolate' | 'clients' | 'partial'
+  /** The members that it strikes, by their places; null for the one that leads. */
+  readonly members: ReadonlySet<number> | null
+  /** Whether the others cannot serve, so that the structure function counts its whole length. */
+  readonly isFatal: boolean
+  /** Strikes per microsecond in which it is inactive. */
+  readonly rate: number
+  /** Share of time in which it is active. */
+  readonly share: number
+  readonly meanDown: number
+  /** E[min(length, t)]. */
+  readonly within: (t: number) => number
+}
+
+/** The components that stop members of a service or cut their links. Pauses are left out. */
+export function strikesOn(service: Service, candidates: readonly number[], all: readonly Component[]): Strike[] {
+  const quorums = firstQuorums(service)
+  return all.flatMap(({ label, effect, rate, unavailability: share, meanDown, cycle }): Strike[] => {
+    const found = rate === 0 ? null : reachOf(service.members, effect)
+    if (found === null) return []
+    const isSpared = (m: number): boolean => !found.members.has(m)
+    const hasQuorum = found.kind === 'clients' || quorums === null || isQuorum(quorums.elect, isSpared)
+    const isFatal = !(hasQuorum && candidates.some(isSpared))
+    return [{ label, ...found, isFatal, rate: rate / (1 - share), share, meanDown, within: withBoot(cycle, meanDown) }]
+  })
+}
+
+/** The faults in the file that stop the current leader of service `s`. */
+export function strikesOnLeader({ faults }: Scenario, s: number): Strike[] {
+  return faults.flatMap(({ id: label, when, effect, duration }): Strike[] => {
+    if (when.kind !== 'law' || natureOf(effect.kind) !== 'stop' || leaderStruck(effect) !== s) return []
+    const [rate, meanDown] = [1 / (mean(when.law) + mean(duration)), mean(duration)]
+    const within = cycleOf(when.law, [duration], { up: 1, down: 1 }).repairWithin
+    return rate === 0 ? [] : [{ label, kind: 'stop', members: null, isFatal: false, rate, share: 0, meanDown, within }]
+  })
+}
+
+function withBoot(cycle: Cycle | undefined, meanDown: number): Strike['within'] {
+  if (cycle === undefined || meanDown === Infinity) return t => Math.min(t, meanDown)
+  const boot = meanDown - cycle.meanRepair
+  return t => Math.min(t, boot) + cycle.repairWithin(Math.max(0, t - boot))
+}
+
+function reachOf(nodes: readonly number[], effect: Effect): { kind: Strike['kind']; members: Set<number> } | null {
+  const places = nodes.map((_, m) => m)
+  if (effect.kind === 'stop') {
+    const stopped = places.filter(m => effect.nodes.includes(nodes[m]))
+    const isPause = effect.pause === true && effect.ends !== true
+    return stopped.length === 0 || isPause ? null : { kind: 'stop', members: new Set(stopped) }
+  }
+  const members = new Set(places.filter(m => effect.separates(-1, nodes[m])))
+  const pairs = places.flatMap(a =>
+    places.slice(a + 1).map(b => ({ a, b, isCut: effect.separates(nodes[a], nodes[b]) })),
+  )
+  if (!pairs.some(({ isCut }) => isCut)) return members.size === 0 ? null : { kind: 'clients', members }
+  // Links among the members that are cut off make no difference.
+  const isClean = pairs.every(({ a, b, isCut }) =>
+    members.has(a) === members.has(b) ? members.has(a) || !isCut : isCut,
+  )
+  return { kind: isClean && effect.oneWay !== true ? 'isolate' : 'partial', members }
+}

@@ -1,0 +1,129 @@
+import { membersOf, minimalQuorums, moreThanHalf, type Quorum } from '../../algorithms/quorum/index.js'
+import { firstQuorums, hasLeader, mayLead, needsQuorum, type Scenario, type Service } from '../../scenario/index.js'
+import type { Component } from './component.js'
+import { TreeBuilder } from './tree-builder.js'
+
+/**
+ * The conditions under which a service is down, as formulas over failed components. They describe which members could
+ * serve, and not which one does: the time in which a protocol finds its leader is not part of the structure function. A
+ * member can serve if it runs and reaches the clients in both directions. If the protocol needs a quorum, the member
+ * must also reach a majority of all members in both directions, counting itself. Nodes do not forward messages for each
+ * other, so every pair is checked.
+ */
+export class Structure {
+  readonly #scenario: Scenario
+  readonly #components: readonly Component[]
+  readonly #builder: TreeBuilder
+  /** For each node, what stops it. */
+  readonly #stops: number[][]
+  readonly #cuts: number[]
+  readonly #services: number[] = []
+
+  constructor(scenario: Scenario, components: readonly Component[]) {
+    this.#scenario = scenario
+    this.#components = components
+    this.#builder = new TreeBuilder(components.length)
+    this.#stops = scenario.nodes.map(() => [])
+    this.#cuts = []
+    for (const [c, { effect, probability }] of components.entries()) {
+      if (probability === 0) continue
+      if (effect.kind === 'cut') this.#cuts.push(c)
+      else for (const n of effect.nodes) this.#stops[n].push(c)
+    }
+  }
+
+  get builder(): TreeBuilder {
+    return this.#builder
+  }
+
+  /** The service or one of its hard dependencies is down. */
+  serviceDown(s: number): number {
+    this.#services[s] ??= this.#builder.or([this.ownDown(s), ...this.#needed(s, 'hard')])
+    return this.#services[s]
+  }
+
+  /** Up, but without a soft dependency; null if it has none. */
+  serviceDegraded(s: number): number | null {
+    const soft = this.#needed(s, 'soft')
+    if (soft.length === 0) return null
+    return this.#builder.and([this.#builder.not(this.serviceDown(s)), this.#builder.or(soft)])
+  }
+
+  #needed(s: number, kind: 'hard' | 'soft'): number[] {
+    const wanted = this.#scenario.services[s].dependsOn.filter(d => d.kind === kind)
+    return wanted.map(d => this.serviceDown(d.service))
+  }
+
+  /** The service itself is down, whatever its dependencies do. */
+  ownDown(s: number): number {
+    const service = this.#scenario.services[s]
+    const { members, redundancy } = service
+    if (redundancy.kind === 'k-of-n')
+      return this.#builder.atLeast(members.length - redundancy.needs + 1, this.#unserving(service))
+    if (!needsQuorum(service)) return this.#builder.and(this.#unserving(service))
+    const { elect, commit } = this.#quorumsOf(service)
+    // With a live leader only the quorum for commits is needed. Without a leader each decision needs both.
+    return this.#noneReaches(service, elect === commit || hasLeader(service) ? [commit] : [elect, commit])
+  }
+
+  /** No leader can be elected; null for a service where this needs the same members as a commit. */
+  unelectable(s: number): number | null {
+    const service = this.#scenario.services[s]
+    if (!hasLeader(service) || !needsQuorum(service)) return null
+    const { elect, commit } = this.#quorumsOf(service)
+    return elect === commit ? null : this.#noneReaches(service, [elect, commit])
+  }
+
+  #quorumsOf(service: Service): { readonly elect: Quorum; readonly commit: Quorum } {
+    const quorums = firstQuorums(service)
+    if (quorums === null) throw new Error(`service ${service.id} has no quorums`)
+    return quorums
+  }
+
+  /** No member that may lead is up and reaches all of `quorums`. */
+  #noneReaches(service: Service, quorums: readonly Quorum[]): number {
+    const { members } = service
+    const { elect, commit } = this.#quorumsOf(service)
+    const leaders = membersOf(elect).filter(m => membersOf(commit).includes(m) && mayLead(service, m))
+    return this.#builder.and(
+      leaders.map(m =>
+        this.#builder.or([this.nodeDown(members[m]), ...quorums.map(quorum => this.#lacks(quorum, members, m))]),
+      ),
+    )
+  }
+
+  #unserving({ members }: Service): number[] {
+    return members.map(n => this.nodeDown(n))
+  }
+
+  /** The node is stopped, or separated from the clients. */
+  nodeDown(n: number): number {
+    return this.#builder.or([this.#stopped(n), this.#apart(-1, n)])
+  }
+
+  /** Member `m` is up but reaches no quorum: too many members are unreachable, or some in every minimal quorum. */
+  #lacks(quorum: Quorum, members: readonly number[], m: number): number {
+    const silent = (other: number): number =>
+      this.#builder.or([this.#stopped(members[other]), this.#apart(members[m], members[other])])
+    if (quorum.kind === 'majority' || quorum.kind === 'count') {
+      const { of } = quorum
+      const needed = quorum.kind === 'count' ? quorum.needed : moreThanHalf(of.length)
+      return this.#builder.atLeast(of.length - needed + 1, of.filter(other => other !== m).map(silent))
+    }
+    return this.#builder.and(
+      minimalQuorums(quorum).map(set => this.#builder.or(set.filter(other => other !== m).map(silent))),
+    )
+  }
+
+  #stopped(n: number): number {
+    return this.#builder.or(this.#stops[n].map(c => this.#builder.event(c)))
+  }
+
+  #apart(a: number, b: number): number {
+    const cuts = this.#cuts.filter(c => {
+      const { effect } = this.#components[c]
+      return effect.kind === 'cut' && effect.separates(a, b)
+    })
+    return this.#builder.or(cuts.map(c => this.#builder.event(c)))
+  }
+}

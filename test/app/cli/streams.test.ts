@@ -1,0 +1,63 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, describe, expect, it } from 'vitest'
+import { server } from '../../support/comparing.js'
+
+const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
+const dir = mkdtempSync(join(tmpdir(), 'nines-'))
+afterAll(() => rmSync(dir, { recursive: true, force: true }))
+
+// The name of the column causes a warning, so standard error is written before any work.
+writeFileSync(join(dir, 'repairs.csv'), 'minutes\n3600\n')
+const warned = 'mtbf: 30d, mttr: { empirical: { csv: repairs.csv } }'
+writeFileSync(join(dir, 'broken.yaml'), server('expect: [availability(shop) >= 99.999%]', warned))
+writeFileSync(join(dir, 'kept.yaml'), server('expect: [availability(shop) >= 99%]', warned))
+
+/** Runs a line of bash, in which descriptor 4 is a pipe whose reader has left. */
+function shell(line: string) {
+  const start = 'rm -f pipe; mkfifo pipe; exec 3<>pipe 4>pipe 3<&-; nines() { "$NODE" "$MAIN" "$@"; }'
+  const env = { ...process.env, NODE: process.execPath, MAIN: main }
+  return spawnSync('bash', ['-c', `${start}; ${line}`], { cwd: dir, encoding: 'utf8', env })
+}
+
+const read = (file: string): string => readFileSync(join(dir, file), 'utf8')
+
+describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () => {
+  it.each([
+    ['run broken.yaml kept.yaml', 1],
+    ['solve broken.yaml', 1],
+    ['solve kept.yaml', 0],
+    ['validate kept.yaml absent.yaml', 2],
+  ])('leaves the exit code of `%s` at %d', (line, code) => {
+    expect(shell(`nines ${line} >&4 2>&4`).status).toBe(code)
+  })
+
+  it.each(['2>&4', '2>/dev/full'])('loses no file with %s', redirection => {
+    const line = 'rm -f r.json r.resume r.jsonl; nines run broken.yaml -o r.json --resume r.resume --trace r.jsonl'
+    expect(shell(`${line} ${redirection}`).status).toBe(1)
+    expect(JSON.parse(read('r.json')).verdict).toBe('fail')
+    expect(read('r.resume').trimEnd().split('\n')).toHaveLength(31)
+    expect(read('r.jsonl')).toMatch(/\}\n$/)
+  })
+
+  it.each(['>/dev/full', '-o /dev/full'])('is an error with %s, and the baseline is written', output => {
+    expect(shell(`rm -f b.json; nines compare kept.yaml --save-baseline b.json ${output}`).status).toBe(2)
+    expect(JSON.parse(read('b.json')).trials).toBe(30)
+  })
+
+  it('is an error if a file takes only a part of the results', () => {
+    const { status, stderr } = shell('ulimit -f 1; NODE_DISABLE_COMPILE_CACHE=1 nines schema > cut.json')
+    expect([status, stderr]).toEqual([2, 'error: cannot write the results: the file is too large\n'])
+  })
+})
+
+it('a module that ends the process does not make it pass', () => {
+  writeFileSync(join(dir, 'leaves.mjs'), 'process.exit(0)\n')
+  expect(shell('nines run broken.yaml --protocol leaves.mjs')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('before it had a result'),
+  })
+})

@@ -1,0 +1,177 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, readFileSync } from 'node:fs'
+import { request } from 'node:http'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { version } from '../../../src/results/index.js'
+import { folder, server } from '../../support/comparing.js'
+import { WATCHED } from './support/watched.js'
+
+const home = join(import.meta.dirname, '../../..')
+
+function place(given = {}) {
+  const { files, nines } = folder({
+    'a.yaml': server('expect: [availability(shop) >= 99.99%]'),
+    'store.yaml': WATCHED,
+    ...given,
+  })
+  return {
+    files,
+    nines: (line, tty = false) =>
+      nines(line, {}, on => Object.assign(on.world, { version, stdout: { ...on.world.stdout, isTTY: tty } })),
+  }
+}
+
+const dataOf = page => JSON.parse(/data-name="result">([^<]*)/.exec(page)[1])
+
+describe('--format html', () => {
+  it.each([
+    'run a.yaml',
+    'solve a.yaml --cut-sets 2',
+    'compare a.yaml --vary web.mttr=1h,2h',
+    'compare a.yaml --vary web.mttr=1h..2h',
+    'compare a.yaml --what-matters --points 20',
+  ])('of %s has the data and exit code of JSON, and `nines report` draws both again', async command => {
+    const { nines, files } = place()
+    const json = await nines(`${command} --format json -o a.json`)
+    expect(await nines(`${command} --format html --light -o a.html`)).toEqual(json)
+    expect(`${JSON.stringify(dataOf(files['a.html']), null, 2)}\n`).toBe(files['a.json'])
+    for (const file of ['a.json', 'a.html'])
+      expect(await nines(`report ${file} --light`)).toEqual({ code: 0, out: files['a.html'], err: '' })
+    expect(files['a.html']).toContain('<svg role="img"')
+    expect(files['a.html']).not.toContain('data-name="simulator"')
+  })
+
+  it('has its sections in order, and a table behind each chart', async () => {
+    const { out } = await place().nines('run a.yaml --format html --light')
+    expect([...out.matchAll(/<h2>(.*?)</g)].map(([, title]) => title)).toEqual([
+      'Availability',
+      'Causes of downtime',
+      'Availability over time',
+      'Lengths of outages',
+      'The worst outage',
+      'All figures',
+      'Method and assumptions',
+    ])
+    for (const figure of out.match(/<figure>.*?<\/figure>/g))
+      expect(figure).toMatch(/<figcaption>(.+?)<.*<title>\1<.*<table/)
+    expect(out).toContain('The promise is broken.')
+  })
+
+  it('draws the budget to scale', async () => {
+    const { out } = await place().nines('run a.yaml --format html --light')
+    const { allowed, expected } = dataOf(out).services[0].budget
+    const [, limit] = /downtime budget.*?class="over"[^>]*width="100%".*?class="limit" x1="([\d.]+)%/.exec(out)
+    expect(Number(limit)).toBeCloseTo((100 * allowed) / expected.value, 1)
+  })
+
+  it('shows a table and no chart for a run without an outage', async () => {
+    const { out } = await place({ 'b.yaml': server('', 'mtbf: 200y, mttr: 1h') }).nines(
+      'run b.yaml --trials 1 --format html --light',
+    )
+    expect(out).toContain('No outage of shop was seen</figcaption><table')
+    expect(out).not.toContain('<div class="chart')
+  })
+
+  it('says when the page contains a CSV file', async () => {
+    const { nines } = place({
+      'b.yaml': server('', 'mtbf: 30d, mttr: { empirical: { csv: t.csv, column: repair } }'),
+      't.csv': 'repair,remark\n10m,confidential\n1h,\n25m,\n',
+    })
+    for (const light of ['', '--light']) {
+      const { code, out, err } = await nines(`run b.yaml --format html ${light}`)
+      expect([code, out.includes('confidential'), err.includes('all columns')]).toEqual([0, !light, !light])
+    }
+  })
+
+  it('of a history names the operation that cannot be placed', async () => {
+    const lines = [':write :value 1', ':read :value "<b>"'].flatMap(f =>
+      ['invoke', 'ok'].map(type => `{:process 0 :type :${type} :f ${f}}`),
+    )
+    const { code, out } = await place({ 'h.edn': lines.join('\n') }).nines('check h.edn --format html')
+    expect(code).toBe(1)
+    expect(out).toMatch(/not linearizable.*cannot place.*read \S*&lt;b/s)
+  })
+
+  it('names a file that could not run', async () => {
+    const { out, code } = await place({ 'b.yaml': 'version: 1\nnods: 1' }).nines(
+      'run a.yaml b.yaml --format html --light',
+    )
+    expect(code).toBe(2)
+    expect(out).toMatch(/<nav.*Error<\/span> b\.yaml/)
+  })
+
+  it('is refused for a terminal, and is needed for --light', async () => {
+    const { nines } = place()
+    expect(await nines('run a.yaml --format html', true)).toMatchObject({
+      code: 2,
+      out: '',
+      err: expect.stringContaining('-o report.html'),
+    })
+    expect(await nines('run a.yaml --light')).toMatchObject({ code: 2, err: expect.stringContaining('--format html') })
+  })
+
+  it('of a trace finds the worst outage by itself', async () => {
+    const { nines } = place()
+    const { trial } = JSON.parse((await nines('run store.yaml --format json')).out).worstOutage
+    const found = await nines('trace store.yaml --format svg')
+    expect(found.out).toContain(`in trial ${trial}<`)
+    expect(found).toEqual(await nines(`trace store.yaml --format svg --trial ${trial}`))
+  })
+})
+
+describe('nines report', () => {
+  it.each([
+    ['', 'it is empty'],
+    ['{\n "format": "nines.run/1" "a"', 'line 2, column 26'],
+    ['[]', 'no result'],
+    ['<html></html>', 'no result'],
+    ['null', 'no format'],
+    [server(), 'it is a scenario'],
+    ['{"format": "nines.run/2"}', 'its format is nines.run/2'],
+    ['{"format": "nines.run/1"}', 'the field version'],
+    ['{"format": "nines.compare/1"}', 'missing or wrong'],
+  ])('refuses %j', async (text, why) => {
+    expect(await place({ x: text }).nines('report x')).toEqual({ code: 2, out: '', err: expect.stringContaining(why) })
+  })
+
+  it.each([
+    [{ version: '0.4.0' }, 'nines 0.4.0 wrote'],
+    [{ text: server() }, 'has changed'],
+  ])('does not simulate again after %j', async (change, why) => {
+    const result = JSON.parse((await place().nines('run a.yaml --format json')).out)
+    const { out, err } = await place({ x: JSON.stringify({ ...result, ...change }) }).nines('report x')
+    expect(err).toContain(why)
+    expect(out).toMatch(/<td[^>]*>web: crash strikes/)
+    expect(out).not.toContain('data-name="simulator"')
+  })
+
+  it('draws the results of version 0.1.0', async () => {
+    const files = readdirSync(join(home, 'test/released'), { recursive: true }).filter(file => file.endsWith('.json'))
+    const texts = files
+      .map(file => readFileSync(join(home, 'test/released', file), 'utf8'))
+      .filter(text => /^\{\s*"format": ?"nines.(run|solve|fault-tree)/.test(text))
+    expect(texts.length).toBeGreaterThan(2)
+    for (const x of texts)
+      expect(await place({ x }).nines('report x')).toMatchObject({ code: 0, out: expect.stringContaining('<h1>') })
+  })
+})
+
+it('the studio serves its page at a secret path and nothing else, until Ctrl-C', async () => {
+  const child = spawn(process.execPath, [join(home, 'dist/cli/main.js'), 'studio'], { cwd: home })
+  onTestFinished(() => void child.kill())
+  const url = `${await once(child.stdout, 'data')}`.trim()
+  expect(url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/[\da-f]{32}$/)
+  const status = async options =>
+    (await once(request(url, { agent: false, ...options }).end(), 'response'))[0].resume().statusCode
+  const secret = new URL(url).pathname
+  expect(await status({})).toBe(200)
+  for (const path of ['/', '/package.json', `${secret}/../package.json`, `/${'0'.repeat(32)}`])
+    expect(await status({ path })).toBe(404)
+  expect(await status({ headers: { host: 'example.test' } })).toBe(403)
+  expect(await status({ method: 'POST' })).toBe(405)
+  child.kill('SIGINT')
+  expect(await once(child, 'exit')).toEqual([0, null])
+  await expect(status({})).rejects.toThrow('ECONNREFUSED')
+})

@@ -1,0 +1,182 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, describe, expect, it } from 'vitest'
+import type { Plain } from '../../../src/algorithms/protocols/index.js'
+import { type CallbackBinding, callbackProtocol } from '../../../src/app/testing/adapters/index.js'
+import { type Asked, ProtocolProcess } from '../../support/protocol-process.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'nines-adapters-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+let files = 0
+
+function file(text: string, name = `${++files}.cjs`): URL {
+  writeFileSync(join(folder, name), text)
+  return pathToFileURL(join(folder, name))
+}
+
+/** A process that runs `body` for every message. */
+function running(body: string, binding: Partial<CallbackBinding<null, Plain>> = {}, more = '') {
+  const entry = file(`let kept = 0
+    exports.start = host => {
+      const say = value => host.note('said', value)
+      return { receive(message) { ${body} }, status: () => ({ role: 'idle' }), ${more} }
+    }`)
+  return new ProtocolProcess(callbackProtocol({ name: 'test', describe: String, entry, ...binding }), null, 0)
+}
+
+const said = ({ notes }: Asked<Plain>) => notes.map(({ value }) => value)
+const names = ({ timers }: Asked<Plain>) => timers.map(({ name }) => name)
+
+describe('the virtual event loop', () => {
+  it('runs ticks, promises and immediates in the order of Node', () => {
+    const body = `const spawn = path => {
+        say(path)
+        if (path.length === 4) return
+        setImmediate(spawn, path + 'i')
+        clearImmediate(setImmediate(say, 'cleared'))
+        ;(async () => { await null; await Promise.all([1]); spawn(path + 'a') })()
+        queueMicrotask(() => spawn(path + 'm'))
+        process.nextTick(spawn, path + 't')
+      }
+      spawn('')`
+    const program = `const all = [], say = x => all.push(x); process.on('exit', () => console.log(JSON.stringify(all)))
+      setTimeout(() => { ${body} })`
+    const real = JSON.parse(execFileSync(process.execPath, ['-e', program], { encoding: 'utf8' }))
+    expect(real).toHaveLength(341)
+    expect(said(running(body).hear(1, null))).toEqual(real)
+  })
+
+  it.each([
+    ['(async () => { throw new Error("lost") })()'],
+    ['(async () => { await null; throw new Error("lost") })()'],
+    ['(async () => { await Promise.resolve(); throw new Error("lost") })()'],
+    ['(async () => { await { then: go => go() }; throw new Error("lost") })()'],
+    ['Promise.all([Promise.reject(new Error("lost"))]).finally(() => {})'],
+    ['setImmediate(() => { throw new Error("lost") })'],
+  ])('throws the error of %s in its step', body => {
+    expect(() => running(body).hear(1, null)).toThrow('lost')
+  })
+
+  it.each([
+    ['(async () => { try { await fail() } catch { say(1) } })()'],
+    ['(async () => fail())().catch(() => say(1))'],
+    ['Promise.allSettled([fail(), fail()]).then(() => say(1))'],
+    ['Promise.race([1, fail()]).then(value => say(value))'],
+    ['const failed = Promise.reject(1); process.nextTick(() => failed.catch(say))'],
+  ])('leaves the handled rejection of %s alone', body => {
+    expect(said(running(`const fail = async () => { await null; throw 1 }; ${body}`).hear(1, null))).toEqual([1])
+  })
+
+  it('throws a rejection that is passed on in a later step', () => {
+    const one = running('(async () => new Promise((_, fail) => setTimeout(() => fail(new Error("late")))))()')
+    one.hear(1, null)
+    expect(() => one.fire('timeout')).toThrow('late')
+  })
+
+  it('gives unhandled rejections to `rejected`', () => {
+    expect(said(running('Promise.reject(7)', {}, 'rejected: say').hear(1, null))).toEqual([7])
+  })
+
+  it('carries no work of a failed step into the next', () => {
+    const one = running('if (message) { setImmediate(say, 1); Promise.resolve(2).then(say); throw new Error("x") }')
+    expect(() => one.hear(1, true)).toThrow(Error)
+    expect(said(one.hear(1, false))).toEqual([])
+  })
+})
+
+describe('virtual timers and clocks', () => {
+  it('name timers after their callbacks, and reuse free names', () => {
+    const one = running('setTimeout(function retry(x) { say(x) }, 5, message)')
+    expect(one.hear(1, 'a').timers).toMatchObject([{ name: 'retry', law: { value: 5000 } }])
+    expect(names(one.hear(1, 'b'))).toEqual(['retry-2'])
+    expect(said(one.fire('retry'))).toEqual(['a'])
+    expect(names(one.hear(1, 'c'))).toEqual(['retry'])
+  })
+
+  it('take the name and the law from the binding', () => {
+    const law = { kind: 'uniform', low: 1000, high: 9000 } as const
+    const one = running('setTimeout(say, 5)', { timer: (_, delay, callback) => ({ name: callback + delay, law }) })
+    expect(one.hear(1, null).timers).toMatchObject([{ name: 'say5', law }])
+  })
+
+  it('repeat an interval until it is cleared', () => {
+    const one = running('const id = +setInterval(() => ++kept === 2 && clearInterval(id), 0)')
+    expect(one.hear(1, null).timers).toMatchObject([{ name: 'interval', period: 1000 }])
+    expect([one.fire('interval').cancelled, one.fire('interval').cancelled]).toEqual([[], ['interval']])
+  })
+
+  it('refresh a timeout that went off, unless it was cleared', () => {
+    const one = running(
+      'const timer = setTimeout(() => { if (kept++) clearTimeout(timer); timer.refresh() }, 5).unref()',
+    )
+    one.hear(1, null)
+    expect([names(one.fire('timeout')), names(one.fire('timeout'))]).toEqual([['timeout'], []])
+  })
+
+  it("show the node's clock", () => {
+    const one = running('say([new Date(), Date.now() % 1e4, +new Date(5), performance.now(), process.hrtime([1, 0])])')
+    one.clock = 2_500_250
+    expect(said(one.hear(1, null))).toEqual([['2020-01-01T00:00:02.500Z', 2500, 5, 2500.25, [1, 500_250_000]]])
+  })
+})
+
+describe('a process of callbackProtocol', () => {
+  it('repeats its random numbers for the same draw', () => {
+    const [first, second] = [1, 2].map(() => said(running('say(Math.random()); say(Math.random())').hear(1, null)))
+    expect(first).toEqual(second)
+    expect(first[0]).not.toBe(first[1])
+  })
+
+  it('resolves `persist` at the sync', () => {
+    const one = running('host.persist([{ kind: "put", key: "k", value: message }]).then(() => say(message))')
+    expect([one.hear(1, 1), one.hear(1, 2), one.syncOne(), one.syncOne()].map(said)).toEqual([[], [], [1], [2]])
+  })
+
+  it('can use functions of the host as promise handlers', () => {
+    const one = running('Promise.resolve(5).then(host.send.bind(host, 1))')
+    expect(one.hear(1, null).sent).toEqual([{ to: 1, message: 5 }])
+  })
+
+  it('may change what it received and sent', () => {
+    const one = running('message.push(message instanceof Array); host.send(1, message); message.pop()')
+    expect(one.hear(1, []).sent).toEqual([{ to: 1, message: [true] }])
+  })
+
+  it.each([
+    [false, 1],
+    [true, 2],
+  ])('with shareModules %s counts %i in its module after a restart', (shareModules, count) => {
+    const one = running('say(++kept)', { shareModules })
+    one.hear(1, null)
+    one.restart()
+    expect(said(one.hear(1, null))).toEqual([count])
+  })
+
+  it('requires JSON, circles and substitutes', () => {
+    file('{ "n": 1 }', 'data.json')
+    const net = file('exports.a = 2; exports.b = require("net").a')
+    const one = running('say([require("./data").n, require("node:net").b, require("x")])', { replace: { net, x: 3 } })
+    expect(said(one.hear(1, null))).toEqual([[1, 2, 3]])
+  })
+
+  it('refuses requests without a handler', () => {
+    expect(running('').request(4, 1).replies).toMatchObject([{ request: 4, result: { kind: 'refused' } }])
+  })
+
+  it.each([
+    ['require("node:fs")', {}, /requires `node:fs`.*`replace`/],
+    ['const poll = () => setImmediate(poll); poll()', {}, /poll with `setTimeout`/],
+    ['require("util").promisify(setImmediate)()', {}, /outside the virtual event loop/],
+    ['process.exit(3)', {}, /process.exit\(3\)/],
+    ['', { entry: 'a.cjs' as never }, /`entry` must be a URL/],
+    ['', { entry: file('\nexport const a = 1') }, /cjs:2: .*CommonJS/],
+    ['', { entry: file('') }, /function `start`/],
+    ['', { entry: file('exports.start = () => {}') }, /function `receive`/],
+    ['', { entry: file('Math.random()'), shareModules: true }, /remove `shareModules`/],
+  ])('names mistake %#', (body, binding, text) => {
+    expect(() => running(body, binding).hear(1, null)).toThrow(text)
+  })
+})

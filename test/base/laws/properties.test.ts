@@ -1,0 +1,140 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { Law } from '../../../src/base/laws/index.js'
+import {
+  cdf,
+  constant,
+  empirical,
+  equilibriumCdf,
+  equilibriumQuantile,
+  exponential,
+  gamma,
+  lognormal,
+  mean,
+  mixture,
+  pareto,
+  quantile,
+  shifted,
+  survival,
+  survivalQuantile,
+  truncated,
+  uniform,
+  variance,
+  weibull,
+} from '../../../src/base/laws/index.js'
+
+const between = (min: number, max: number) => fc.double({ min, max, noNaN: true })
+const size = between(1, 1e9)
+
+const leaf: fc.Arbitrary<Law> = fc.oneof(
+  size.map(constant),
+  fc.tuple(size, size).map(([a, b]) => uniform(Math.min(a, b), Math.max(a, b))),
+  size.map(exponential),
+  fc.record({ shape: between(0.3, 8), scale: size }).map(weibull),
+  fc.record({ mean: size, cv: between(0.05, 10) }).map(lognormal),
+  fc.record({ shape: between(0.2, 40), mean: size }).map(gamma),
+  fc.record({ minimum: size, shape: between(2.1, 20) }).map(pareto),
+  fc.array(size, { minLength: 1, maxLength: 12 }).map(empirical),
+)
+
+const compound: fc.Arbitrary<Law> = fc.oneof(
+  leaf,
+  fc.tuple(leaf, leaf, between(0.01, 0.99)).map(([a, b, weight]) =>
+    mixture([
+      { weight, law: a },
+      { weight: 1 - weight, law: b },
+    ]),
+  ),
+  fc.tuple(leaf, size).map(([law, by]) => shifted(law, by)),
+)
+
+/** Cut somewhere between two of its own quantiles, so that the cut leaves something. */
+const cut: fc.Arbitrary<Law> = fc
+  .tuple(compound, between(0, 0.45), between(0.55, 1))
+  .filter(([law, from, to]) => quantile(law, from) < quantile(law, to))
+  .map(([law, from, to]) => truncated(law, quantile(law, from), quantile(law, to)))
+
+const law = fc.oneof(compound, cut)
+const probability = between(1e-9, 1 - 1e-9)
+
+// One seed for ever: the suite answers the same on every run.
+const settings = { seed: 20240229, numRuns: 400, endOnFailure: true }
+
+describe('every law', () => {
+  it('splits probability between distribution and survival function', () => {
+    fc.assert(
+      fc.property(law, probability, (law, p) => {
+        const x = quantile(law, p)
+        expect(cdf(law, x) + survival(law, x)).toBeCloseTo(1, 11)
+      }),
+      settings,
+    )
+  })
+
+  it('has quantiles that are the smallest of their kind', () => {
+    fc.assert(
+      fc.property(law, probability, (law, p) => {
+        const x = quantile(law, p)
+        expect(cdf(law, x * (1 + 1e-9))).toBeGreaterThanOrEqual(p * (1 - 1e-9))
+        expect(cdf(law, x * (1 - 1e-9))).toBeLessThanOrEqual(p * (1 + 1e-6) + 1e-9)
+      }),
+      settings,
+    )
+  })
+
+  it('has the same quantiles counted from above', () => {
+    fc.assert(
+      fc.property(law, between(0.001, 0.999), (law, q) => {
+        const x = survivalQuantile(law, q)
+        expect(survival(law, x * (1 + 1e-9))).toBeLessThanOrEqual(q * (1 + 1e-9))
+        expect(survival(law, x * (1 - 1e-9))).toBeGreaterThanOrEqual(q * (1 - 1e-6))
+      }),
+      settings,
+    )
+  })
+
+  it('has a mean and a variance that an average over its quantiles approaches', () => {
+    fc.assert(
+      fc.property(cut, law => {
+        const n = 2000
+        let sum = 0
+        let squares = 0
+        for (let i = 0; i < n; i++) {
+          const x = quantile(law, (i + 0.5) / n)
+          sum += x
+          squares += (x - mean(law)) * (x - mean(law))
+        }
+        const deviation = Math.sqrt(variance(law))
+        const slack = 1e-6 * mean(law)
+        expect(Math.abs(sum / n - mean(law))).toBeLessThanOrEqual(0.02 * deviation + slack)
+        expect(Math.abs(Math.sqrt(squares / n) - deviation)).toBeLessThanOrEqual(0.1 * deviation + slack)
+      }),
+      { ...settings, numRuns: 30 },
+    )
+  })
+
+  it('has a residual life in equilibrium of mean E[X^2] / 2 E[X]', () => {
+    fc.assert(
+      fc.property(law, law => {
+        const n = 200
+        const whole = mean(law)
+        let sum = 0
+        for (let i = 0; i < n; i++) sum += equilibriumQuantile(law, (i + 0.5) / n)
+        const expected = (variance(law) + whole * whole) / (2 * whole)
+        // The midpoint rule only ever cuts the tail short, so that heavy tails come out low.
+        expect(sum / n).toBeLessThanOrEqual(expected * (1 + 1e-3))
+        if (variance(law) < whole * whole) expect(sum / n).toBeGreaterThanOrEqual(expected * 0.98)
+      }),
+      { ...settings, numRuns: 60 },
+    )
+  })
+
+  it('has residual quantiles that its residual distribution function undoes', () => {
+    fc.assert(
+      fc.property(law, probability, (law, p) => {
+        expect(equilibriumCdf(law, equilibriumQuantile(law, p))).toBeCloseTo(p, 9)
+      }),
+      settings,
+    )
+  })
+})

@@ -1,0 +1,342 @@
+import { mean } from '../../../src/base/laws/index.js'
+import type {
+  RunResult,
+  ServiceResult,
+  SolvedService,
+  SolveResult,
+  WorkloadResult,
+} from '../../../src/results/index.js'
+import type { Scenario } from '../../../src/scenario/index.js'
+
+// What the comment of each shipped scenario concludes, as a predicate over results. It must hold when an input that the
+// conclusion does not name is halved or doubled, and with another seed.
+
+/** An input, its text in the scenario, and what stands in its place. */
+type Varied = readonly [input: string, from: string, ...to: readonly string[]]
+
+interface Told {
+  /** An input that a promise of the scenario rests on, changed so that the promise breaks. */
+  readonly related: readonly [from: string, to: string]
+  readonly unrelated: readonly Varied[]
+}
+
+export interface Simulated extends Told {
+  readonly trials: number
+  readonly holds: (result: RunResult, scenario: Scenario) => boolean
+}
+
+/** Where formulas answer, no seed matters. */
+export interface Solved extends Told {
+  readonly solved: (result: SolveResult) => boolean
+}
+
+const service = ({ services }: RunResult, id: string): ServiceResult => services.find(one => one.id === id)!
+const workload = ({ workloads }: RunResult, id: string): WorkloadResult => workloads.find(one => one.id === id)!
+const solved = ({ services }: SolveResult, id: string): SolvedService => services.find(one => one.id === id)!
+
+const failed = (result: RunResult, id: string): number => workload(result, id).failed / workload(result, id).requests
+const p50 = (result: RunResult, id: string): number => workload(result, id).latency!.p50
+const p99 = (result: RunResult, id: string): number => workload(result, id).latency!.p99
+const down = (result: RunResult, id: string): number => service(result, id).downtime
+const longest = (result: RunResult, id: string): number => service(result, id).outages.longest?.length ?? 0
+const misses = (result: RunResult, id: string): number =>
+  service(result, id).traffic!.members.reduce((sum, { keys }) => sum + keys!.lookUps - keys!.hits, 0)
+
+/** Share of the downtime that is charged to such causes. */
+const charged = (result: RunResult, id: string, causes: RegExp): number =>
+  service(result, id)
+    .causes.filter(cause => causes.test(cause.label))
+    .reduce((sum, { downtime }) => sum + downtime, 0) / down(result, id)
+
+const YEAR = 365 * 86_400
+const SECOND = 1e6
+const MINUTE = 60 * SECOND
+
+export const conclusions: { readonly [name: string]: Simulated | Solved } = {
+  // Ten seconds lose less than one, by needless failovers, and than thirty, by waiting.
+  'active-standby': {
+    trials: 15,
+    holds: r => down(r, 'after-10s') < down(r, 'after-1s') && down(r, 'after-10s') < down(r, 'after-30s'),
+    related: ['timeout: 10s', 'timeout: 20s'],
+    unrelated: [
+      ['repairs', 'median: 59m, p99: 25h', 'median: 30m, p99: 12h', 'median: 2h, p99: 50h'],
+      ['failover', 'promotion: 30s', 'promotion: 15s', 'promotion: 1m'],
+    ],
+  },
+  // Least connections fails the fewest requests, by far, and has the shortest tail.
+  balancers: {
+    // With a time-out of 500 ms, round robin fails no request in about one trial of four.
+    // At half the load it fails five times as many as least connections (222 and 45 in 60 trials). Five trials have
+    // too few failures to show more than a factor of two.
+    trials: 5,
+    holds: r =>
+      ['turns', 'chance', 'key'].every(id => failed(r, 'load') < failed(r, id) / 2 && p99(r, 'load') < p99(r, id)),
+    related: ['exponential: 10ms', 'exponential: 20ms'],
+    unrelated: [
+      ['requests', 'poisson: 100/s', 'poisson: 50/s', 'poisson: 130/s'],
+      ['patience', 'timeout: 250ms', 'timeout: 125ms', 'timeout: 500ms'],
+    ],
+  },
+  // A hash modulo ten moves nine keys in ten, a consistent one about one in ten.
+  'consistent-hashing': {
+    trials: 1,
+    holds: r => ['ring', 'maglev'].every(id => misses(r, 'modulo') > 5 * misses(r, id)),
+    related: ['exponential: 10ms', 'exponential: 20ms'],
+    unrelated: [
+      ['misses', 'miss: 50ms', 'miss: 25ms', 'miss: 500ms'],
+      ['keys', 'uniform: 2000', 'uniform: 1000'],
+    ],
+  },
+  // A smaller commit quorum goes on without half of the members; a larger one to elect waits for the old leader.
+  'flexible-paxos': {
+    trials: 5,
+    holds: r =>
+      down(r, 'four-three') < down(r, 'majorities') / 2 &&
+      charged(r, 'majorities', /half/) > 0.9 &&
+      service(r, 'five-two').outages.lengths!.p50 > 50 * SECOND,
+    related: ['elect: 4, commit: 3', 'elect: 4, commit: 6'],
+    unrelated: [
+      ['latency', 'median: 1.2ms, p99: 6ms', 'median: 600us, p99: 3ms', 'median: 2.4ms, p99: 12ms'],
+      ['disks', 'sync: 2ms', 'sync: 1ms', 'sync: 4ms'],
+    ],
+  },
+  // Each remedy loses less than a third of what round robin loses.
+  'grey-nodes': {
+    trials: 1,
+    holds: r =>
+      ['with-retry', 'of-two', 'by-latency', 'outliers'].every(id => failed(r, id) < failed(r, 'by-turns') / 3),
+    related: ['exponential: 50ms', 'exponential: 100ms'],
+    unrelated: [['requests', 'poisson: 200/s', 'poisson: 100/s', 'poisson: 250/s']],
+  },
+  // The products differ by less than a quarter, the policies by a factor of two.
+  'haproxy-or-nginx': {
+    trials: 2,
+    holds: r => {
+      const alike = (a: string, b: string): boolean => Math.abs(p50(r, a) / p50(r, b) - 1) < 0.25
+      return alike('h-turns', 'n-turns') && alike('h-fewest', 'n-fewest') && p50(r, 'h-turns') > 2 * p50(r, 'n-fewest')
+    },
+    related: ['exponential: 100ms', 'exponential: 200ms'],
+    unrelated: [['requests', 'poisson: 92/s', 'poisson: 80/s']],
+  },
+  // 99.96 %, whether or not a node that has just failed is likely to fail again; a few long repairs make up the downtime.
+  'lanl-cluster': {
+    trials: 100,
+    holds: r => {
+      const { unavailability, outages } = service(r, 'job')
+      return Math.abs(unavailability.value - 0.00035) < 0.0001 && outages.meanOutage!.value > 1.5 * outages.lengths!.p50
+    },
+    related: ['needs: 63 of 64', 'needs: 64 of 64'],
+    unrelated: [['lives', '{ weibull: { shape: 0.7, mean: 294d } }', '{ exponential: 294d }']],
+  },
+  // Noticing takes a hundred times as long as deciding.
+  'lock-service': {
+    trials: 5,
+    holds: r => service(r, 'lock').failover!.p50 > 100 * service(r, 'lock').decision!.p50,
+    related: ['missed: 3', 'missed: 6'],
+    unrelated: [
+      ['crashes', 'mtbf: 275h', 'mtbf: 137h', 'mtbf: 550h'],
+      ['disks', 'sync: 2ms', 'sync: 1ms', 'sync: 4ms'],
+    ],
+  },
+  // Routers cost more than lost packets, and a timeout ten times as long makes failovers several times as long.
+  'packet-loss-or-outages': {
+    trials: 1,
+    holds: r =>
+      charged(r, 'default', /router/) > 5 * charged(r, 'default', /false suspicion/) &&
+      service(r, 'ten-times').failover!.p90 > 5 * service(r, 'default').failover!.p90,
+    related: ['1s..2s', '2s..4s'],
+    unrelated: [
+      ['losses', 'loss: 20%', 'loss: 10%', 'loss: 0%'],
+      ['crashes', 'mtbf: 657d', 'mtbf: 328d'],
+    ],
+  },
+  'rack-power': {
+    solved: r => solved(r, 'one-rack').unavailability > 1000 * solved(r, 'three-racks').unavailability,
+    related: ['mttr: 1h..6h', 'mttr: 2h..12h'],
+    unrelated: [
+      ['crashes', 'mtbf: 657d', 'mtbf: 328d', 'mtbf: 1314d'],
+      ['repairs', 'mttr: 1h }', 'mttr: 30m }', 'mttr: 2h }'],
+    ],
+  },
+  // Together, a few seconds at a time; with pre-vote alone, as long as the links are broken; with neither, one election after another.
+  'raft-broken-links': {
+    trials: 5,
+    holds: r =>
+      longest(r, 'both') < 10 * SECOND &&
+      longest(r, 'pre-vote') > 4 * MINUTE &&
+      service(r, 'neither').outages.count > 10 * service(r, 'both').outages.count,
+    related: ['1s..2s', '5s..10s'],
+    unrelated: [
+      ['latency', 'median: 500us, p99: 3ms', 'median: 250us, p99: 1.5ms', 'median: 1ms, p99: 6ms'],
+      ['disks', 'sync: 2ms', 'sync: 4ms'],
+    ],
+  },
+  // Five milliseconds of range split votes, fifty do not, and a slower network makes it worse.
+  'raft-election-timeouts': {
+    trials: 2,
+    holds: r => {
+      const of = (id: string) => service(r, id).failover!
+      return (
+        of('150-155-near').p90 > 2 * of('150-200-near').p90 &&
+        of('150-155-far').p90 > 2 * of('150-200-far').p90 &&
+        of('150-155-far').p90 > of('150-155-near').p90
+      )
+    },
+    related: ['150ms..200ms', '300ms..400ms'],
+    unrelated: [
+      ['disks', 'sync: 1ms', 'sync: 500us', 'sync: 2ms'],
+      ['crashes', 'uniform: 4s..6s', 'uniform: 8s..12s'],
+    ],
+  },
+  // Some seconds a year.
+  'raft-three-or-five': {
+    solved: r => {
+      const bought = (solved(r, 'of-three').total - solved(r, 'of-five').total) * YEAR
+      return bought > 1 && bought < 5
+    },
+    related: ['1s..2s', '2s..4s'],
+    unrelated: [
+      ['timeouts', 'election-timeout: 1s..2s', 'election-timeout: 500ms..1s', 'election-timeout: 2s..4s'],
+      ['latency', 'median: 1.2ms, p99: 6ms', 'median: 600us, p99: 3ms', 'median: 2.4ms, p99: 12ms'],
+    ],
+  },
+  'single-server': {
+    trials: 100,
+    holds: (r, { nodes }) => {
+      const [{ lifetime, repair }] = nodes[0].failures
+      const formula = mean(repair.repair) / (mean(lifetime) + mean(repair.repair))
+      return Math.abs(service(r, 'site').unavailability.value / formula - 1) < 0.05
+    },
+    related: ['mttr: 10m', 'mttr: 20m'],
+    unrelated: [
+      ['lives', 'mtbf: 60d', 'mtbf: 30d', 'mtbf: 120d'],
+      ['repairs', 'mttr: 10m', 'mttr: 5m', 'mttr: 20m'],
+    ],
+  },
+  // Balancing by latency, or by requests in flight when clients cancel theirs, loses less than a third of what round robin does.
+  'slow-node': {
+    trials: 1,
+    holds: r => ['two-told', 'latency'].every(id => failed(r, id) < failed(r, 'turns') / 3),
+    related: ['exponential: 50ms', 'exponential: 100ms'],
+    unrelated: [
+      ['requests', 'poisson: 120/s', 'poisson: 60/s'],
+      ['patience', 'timeout: 1s', 'timeout: 500ms', 'timeout: 2s'],
+    ],
+  },
+  // A fast repair has less than half of the downtime, however often machines fail.
+  'slow-repair-fast-detection': {
+    solved: r => solved(r, 'fast-repair').unavailability < solved(r, 'fast-detection').unavailability / 2,
+    related: ['mean: 352m', 'mean: 704m'],
+    unrelated: [
+      ['crashes', 'mtbf: 294d', 'mtbf: 147d', 'mtbf: 588d'],
+      ['paging', 'detect: { exponential: 30s }', 'detect: { exponential: 15s }', 'detect: { exponential: 1m }'],
+    ],
+  },
+  'two-zones-or-three': {
+    solved: r => solved(r, 'over-two').total > 100 * solved(r, 'over-three').total,
+    related: ['mttr: 1h..6h', 'mttr: 2h..12h'],
+    unrelated: [
+      ['crashes', 'mtbf: 657d', 'mtbf: 328d', 'mtbf: 1314d'],
+      ['repairs', 'mttr: 1h }', 'mttr: 30m }', 'mttr: 2h }'],
+    ],
+  },
+  // In memory, too many crashes at once end the group; with disks, none does.
+  'vsr-without-disks': {
+    trials: 2,
+    holds: r => {
+      const ended = (id: string): number => service(r, id).outages.censored
+      return (
+        ended('three-in-memory') === r.trials.done &&
+        ended('five-in-memory') === r.trials.done &&
+        ended('three-on-disk') === 0 &&
+        charged(r, 'five-in-memory', /two/) < 0.1
+      )
+    },
+    related: ['for: 2m', 'for: 4m'],
+    unrelated: [
+      ['horizon', 'horizon: 19m', 'horizon: 38m'],
+      ['timeouts', 'view-timeout: 1s..2s', 'view-timeout: 500ms..1s', 'view-timeout: 2s..4s'],
+    ],
+  },
+  // The average year keeps the promise, more than one single year in ten breaks it, and zones take the shop down.
+  'web-shop': {
+    trials: 150,
+    holds: r => {
+      const { unavailability, years } = service(r, 'shop')
+      return unavailability.high < 0.0005 && years!.share.low > 0.1 && charged(r, 'shop', /^zone/) > 0.9
+    },
+    related: ['median: 40m, p99: 6h', 'median: 80m, p99: 12h'],
+    unrelated: [
+      ['crashes of databases', 'mtbf: 90d', 'mtbf: 45d', 'mtbf: 180d'],
+      ['repairs of databases', 'repair: { exponential: 20m }', 'repair: { exponential: 40m }'],
+    ],
+  },
+  // Only the storage that checks tokens accepts no stale write.
+  fencing: {
+    trials: 2,
+    holds: r => {
+      const [plain, fenced] = ['plain', 'fenced'].map(id => service(r, id).failoverData!)
+      return plain.staleWrites > 0 && fenced.staleWrites === 0 && fenced.fencedWrites > 0
+    },
+    related: ['ttl: 10s', 'ttl: 20s'],
+    unrelated: [
+      ['latency', '200us..800us', '100us..400us', '400us..1600us'],
+      ['pauses', 'for: 30s', 'for: 15s', 'for: 1m'],
+    ],
+  },
+  // A required replica trades lost writes for downtime.
+  'sentinel-stale-replica': {
+    trials: 4,
+    holds: r => {
+      const [careless, careful] = ['careless', 'careful'].map(id => service(r, id).failoverData?.lost ?? 0)
+      return careless > 4 * careful && down(r, 'careful') > 2 * down(r, 'careless')
+    },
+    related: ['down-after: 5s', 'down-after: 10s'],
+    unrelated: [
+      ['latency', '200us..800us', '100us..400us', '400us..1600us'],
+      ['repairs', 'for: 1m', 'for: 30s', 'for: 2m'],
+    ],
+  },
+  // A probe ends the outage, and a preStop hook the remaining failures.
+  'careful-rollout': {
+    trials: 6,
+    holds: r =>
+      down(r, 'careless') > 0 && down(r, 'probed') === 0 && failed(r, 'to-probed') > 0 && failed(r, 'to-careful') === 0,
+    related: ['pre-stop: 5s', 'pre-stop: 0s'],
+    unrelated: [
+      ['the start time', 'start: 15s', 'start: 7s', 'start: 30s'],
+      ['the number of pods', 'replicas: 4', 'replicas: 2', 'replicas: 8'],
+    ],
+  },
+  // The whole repair in one group, an election at most in the other.
+  'replaced-member': {
+    trials: 6,
+    holds: r => longest(r, 'still-counted') >= 20 * MINUTE && longest(r, 'removed') < 10 * SECOND,
+    related: ['remove: true', 'remove: false'],
+    unrelated: [['the wait before a replacement', 'after: 5m', 'after: 150s', 'after: 10m']],
+  },
+  // The Deployment waits for the eviction, the StatefulSet for the person.
+  'stateful-set-lost-node': {
+    trials: 20,
+    holds: r => longest(r, 'deployment') < 7 * MINUTE && service(r, 'stateful-set').failover!.p50 > 20 * MINUTE,
+    related: ['  delete-lost-node: 20m..40m\n', ''],
+    unrelated: [
+      ['the start time', 'start: 20s', 'start: 10s', 'start: 40s'],
+      ['the repair', 'for: 4h', 'for: 2h', 'for: 8h'],
+    ],
+  },
+  // The longer the silence it waits for, the longer the failover.
+  'zookeeper-sync-limit': {
+    trials: 2,
+    holds: r => {
+      const ids = ['sample', 'two-ticks', 'short-ticks']
+      const [sample, twoTicks, shortTicks] = ids.map(id => service(r, id).failover!.p90)
+      return sample > 2 * twoTicks && twoTicks > 2 * shortTicks
+    },
+    related: ['sync-limit: 2', 'sync-limit: 4'],
+    unrelated: [
+      ['latency', 'median: 500us, p99: 3ms', 'median: 250us, p99: 1.5ms', 'median: 1ms, p99: 6ms'],
+      ['repairs', 'for: 1m', 'for: 30s', 'for: 2m'],
+    ],
+  },
+}

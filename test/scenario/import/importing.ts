@@ -1,0 +1,33 @@
+import { expect } from 'vitest'
+import { parse } from 'yaml'
+import { fake, nines } from '../../app/cli/fake-world.js'
+
+type Files = Readonly<Record<string, string>>
+
+/** Runs `nines init` on the files that are `given`. Those `beside` them may be included. */
+export async function tried(given: Files, beside: Files = {}) {
+  const on = fake({ files: { ...given, ...beside } })
+  const code = await nines(['init -', ...Object.keys(given)].join(' --import '), on)
+  return { code, text: on.out(), err: on.err() }
+}
+
+/** The scenario as text and as data, and its comments in one line. The command validates what it writes. */
+export async function imported(given: Files, beside: Files = {}) {
+  const { code, text, err } = await tried(given, beside)
+  expect(code, err).toBe(0)
+  return { text, err, said: parse(text), comments: text.replace(/\n *# +/g, ' ') }
+}
+
+/** A Deployment `web`, with further keys of its specification, of its pod and of its container. */
+export const deployment = (spec = '', pod = '', container = ''): string => `---
+kind: Deployment
+metadata: { name: web }
+spec:
+  ${spec}
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      ${pod}
+      containers:
+        - { name: main, ${container} }
+`

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest'
+import { compile, startWorld, type World } from '../../../src/simulate/cluster/index.js'
+import { loadShipped } from '../../support/shipped.js'
+
+function worldAfter(events: number, name: string): World {
+  const scenario = loadShipped(name).scenario!
+  const world = startWorld(compile(scenario), scenario.seed, 1)
+  world.run(undefined, events)
+  return world
+}
+
+describe('a world that contradicts itself', () => {
+  const breaks: [what: string, shipped: string, wrong: (world: World) => void, message: RegExp][] = [
+    [
+      'fewer requests in flight than none',
+      'balancers',
+      ({ state }) => (state.pools[0].members[0].inFlight = -1),
+      /requests in flight to member 0/,
+    ],
+    [
+      'a member counted twice',
+      'web-shop',
+      ({ state }) => state.services[0].servingMembers++,
+      /number of members that serve/,
+    ],
+    ['a node that is said to serve', 'web-shop', ({ state }) => (state.nodes[0].serving = false), /whether .* serves/],
+    [
+      'a process on a node without power',
+      'raft-three-or-five',
+      ({ state }) => (state.processes[0].state = null),
+      /whether a process runs/,
+    ],
+    [
+      'a crash of a node that runs',
+      'web-shop',
+      ({ state }) => state.nodes[0].crashes.push(0),
+      /whether .* runs although a crash is active/,
+    ],
+  ]
+
+  it.each(breaks)('is refused when it is looked at: %s', (_, shipped, wrong, message) => {
+    const world = worldAfter(2000, shipped)
+    world.check()
+    wrong(world)
+    expect(() => world.check()).toThrow(message)
+    expect(() => world.snapshot()).toThrow(message)
+  })
+})

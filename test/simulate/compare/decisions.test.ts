@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest'
+import { metrics } from '../../../src/scenario/index.js'
+import { folder, server, trap } from '../../support/comparing.js'
+
+const everything = `version: 1
+name: Everything
+horizon: 1y
+nodes: { web: { count: 2, mtbf: 40d, mttr: 5d }, db: { count: 3, mtbf: 60d, mttr: 1h } }
+services:
+  shop: { on: web, depends-on: { lock: soft } }
+  lock: { on: db, protocol: { paxos: {} } }
+detectors: { watch: { on: web, heartbeat: 1s, timeout: 5s } }
+workload: { users: { to: shop, arrivals: { poisson: 1/w }, service: { exponential: 10ms } } }
+expect: [availability(shop) >= 99%]
+`
+const queue = `version: 1
+name: Idle servers
+horizon: 5s
+network: { default: { latency: 1ms } }
+nodes: { web: { count: 2 } }
+services: { shop: { on: web, concurrency: 100 } }
+workload: { users: { to: shop, arrivals: { poisson: 20/s }, service: { exponential: 10ms } } }
+`
+const { nines, json, files } = folder({
+  'one.yaml': server(),
+  'trap.yaml': trap,
+  'all.yaml': everything,
+  'queue.yaml': queue,
+})
+const u = (minutes: number) => minutes / (30 * 24 * 60 + minutes)
+const holds = ({ low, high }, truth: number) => low <= truth && truth <= high
+
+describe('a ranking', () => {
+  it('needs no trial where formulas are exact', async () => {
+    const { best, events, variants } = await json('compare one.yaml --vary mttr=1h,30m')
+    expect([best, events, variants[1].difference.finding]).toEqual(['mttr=30m', 0, 'worse'])
+    expect(variants[1].difference.estimate.low).toBeCloseTo(u(60) - u(30), 15)
+  })
+
+  it.each([
+    [`--vary start=new --vary 'mtbf={ weibull: { shape: 3, mean: 30d } }'`],
+    ['--vary start=new --vary horizon=1d'],
+    [`--vary 'faults.once={ at: 1d, for: 1h, crash: web }'`],
+    [`--vary nodes.web.count=3 --vary services.shop.protocol=raft --vary horizon=1w`],
+  ])('does not trust formulas with %s', async more => {
+    const { variants } = await json(`compare one.yaml --vary mttr=1h,30m ${more} --max-trials 2`)
+    expect(variants).toMatchObject([
+      { exact: false, trials: 2 },
+      { exact: false, trials: 2 },
+    ])
+  })
+
+  it('gives further trials only to variants that are close', async () => {
+    const { variants, stopped } = await json('compare one.yaml --vary mttr=5h,60m,59.7m --simulate')
+    expect([stopped, ...variants.map(({ name }) => name)]).toEqual(['decided', 'mttr=59.7m', 'mttr=60m', 'mttr=5h'])
+    expect(variants[2].trials).toBe(20)
+    expect(variants[1].trials).toBeGreaterThan(40)
+    expect(holds(variants[1].difference.estimate, u(60) - u(59.7))).toBe(true)
+    expect(variants[2].estimate.value - variants[0].estimate.value).toBeCloseTo(
+      variants[2].difference.estimate.value,
+      15,
+    )
+  })
+
+  it('ends early where the difference does not matter', async () => {
+    const { variants, matters, code } = await json(
+      'compare one.yaml --vary mttr=60m,59.7m --simulate --matters 3m/month',
+    )
+    expect([code, variants[1].trials]).toEqual([0, 20])
+    expect(matters).toBeCloseTo(3 / 43_200, 15)
+  })
+
+  it('prefers higher values where they are better, and subtracts the chosen reference', async () => {
+    const { variants } = await json('compare one.yaml --vary mtbf=10d,20d,30d --by mean-up(shop) --reference 20d')
+    expect(variants.map(({ name, difference }) => `${name} ${difference?.finding}`)).toEqual([
+      'mtbf=30d better',
+      'mtbf=20d undefined',
+      'mtbf=10d worse',
+    ])
+  })
+
+  it('says what it would have seen, in 80 columns', async () => {
+    const { out, code } = await nines('compare one.yaml --vary mtbf=30d,60d --with mttr=1h,2h --trials 30')
+    expect(code).toBe(0)
+    expect(out).toMatch(/no difference found \(one above [\d.]+ min a month would have been seen\)/)
+    expect(out.split('\n').filter(line => line.length > 80)).toEqual([])
+  })
+
+  it('is repeated by the command that it prints after --time', async () => {
+    const first = await json('compare one.yaml --vary mtbf=30d,60d --with mttr=1h,2h --simulate --time 1s', {
+      tick: 100,
+    })
+    expect(first).toMatchObject({ stopped: 'limit', reproduce: expect.stringContaining('--max-trials') })
+    expect(await json(first.reproduce.slice('nines '.length))).toEqual(first)
+  })
+
+  it('names the open variants in its progress, and reports the finished trials after Ctrl-C', async () => {
+    const line = 'compare one.yaml --vary mttr=9h,60m,59.99m --simulate'
+    const { code, out } = await nines(line, { tty: true, tick: 400 }, ({ world, interrupt }) => {
+      world.stderr.write = text => text.includes('2 of 3 open: mttr=60m, mttr=59.99m') && interrupt()
+    })
+    expect([code, out]).toEqual([130, expect.stringContaining('INCOMPLETE')])
+  })
+})
+
+describe('the guard', () => {
+  it.each(['', '--matters 10m/year'])('waits for ten of the rare outages %s', async matters => {
+    const { best, variants } = await json(`compare trap.yaml --simulate ${matters}`)
+    expect(best).toBe('often')
+    expect(variants[0].trials).toBeGreaterThan(500)
+  })
+
+  it('refuses a ranking that it cannot afford', async () => {
+    const { code, best, notes, variants } = await json('compare trap.yaml --trials 20')
+    expect([code, best, notes[0].code]).toEqual([3, null, 'R432'])
+    expect(notes[0].message).toContain('501 trials')
+    expect(variants.flatMap(({ difference }) => difference?.finding ?? [])).toEqual(['unknown'])
+  })
+
+  it('ignores a rare outage that all variants have', async () => {
+    const shared = `'nodes.web.failures.fire={ mtbf: 200y, mttr: 100d }'`
+    expect(await json(`compare one.yaml --vary web.mttr=1h,30m --vary ${shared} --trials 20`)).toMatchObject({
+      code: 0,
+      tied: [],
+    })
+  })
+})
+
+describe('shared draws', () => {
+  it('divide the variance by (1 + c²) / (1 - c)² where repairs are c times as long', async () => {
+    const { variants } = await json('compare one.yaml --vary mttr=2m,1m --trials 50')
+    expect(variants[1].difference.pairing).toBeCloseTo(5, 1)
+  })
+
+  it('give a request the same work behind every balancer, with any number of servers', async () => {
+    const vary = '--vary services.shop.balancer.policy=round-robin,random --vary count=2,5'
+    const { out } = await nines(`compare queue.yaml ${vary} --by goodput(users) --trials 2 --format csv`)
+    const rows = out.trim().split('\n').slice(1)
+    expect([rows.length, new Set(rows.map(row => row.replace(/^[^,]*/, ''))).size]).toEqual([8, 2])
+  })
+})
+
+it('every metric has the difference that two runs show', async () => {
+  const subjectOf = ({ name, subjects }) =>
+    ['failover', 'two-at-once', 'time-to-decide'].includes(name)
+      ? 'lock'
+      : { service: 'shop', workload: 'users', detector: 'watch' }[subjects[0]]
+  const texts = metrics.map(metric => `${metric.name}(${subjectOf(metric)}${metric.quantile ? ', p50' : ''})`)
+  const promises = texts.map((text, i) => `"${text} <= ${metrics[i].example.split(' ').at(-1)}"`)
+  files['a.yaml'] = everything.replace('99%]', `99%, ${promises}]`)
+  files['b.yaml'] = files['a.yaml']
+    .replace('mttr: 5d', 'mttr: 9d')
+    .replace('10ms', '30ms')
+    .replace('timeout: 5s', 'timeout: 9s')
+  const asked = texts.map(text => `--expect 'difference(${text}, b, a) <= 0'`).join(' ')
+  const { expectations } = await json(`compare a.yaml b.yaml --trials 14 ${asked}`)
+  const [a, b] = [await json('run a.yaml --trials 14'), await json('run b.yaml --trials 14')]
+  for (const [i, { name }] of metrics.entries()) {
+    const [x, y] = [a, b].map(run => run.expectations[i + 1].observed.value)
+    // A comparison counts failed requests in a latency, and has its own tests for that.
+    if (name === 'latency') continue
+    // Maxima are taken in each trial, and outages that the horizon cuts off are counted more simply.
+    const tolerance = { 'longest-outage': 1, imbalance: 0.2, 'mean-outage': 0.1, 'outage-length': 0.1 }[name] ?? 0.01
+    expect(Math.abs(expectations[i].observed.value - (y - x)), name).toBeLessThanOrEqual(tolerance * y)
+  }
+})
+
+it.each([
+  ['difference(downtime(shop), 30m, 1h) <= -6h', '', 0],
+  ['difference(downtime(shop), 30m, 1h) <= -7h', '', 1],
+  ['difference(downtime(shop), 30m, 1h) <= -6h', '--trials 20', 3],
+  ['difference(availability(shop), 30m, 1h) >= +0.06%', '', 0],
+  ['difference(availability(shop)) >= -0.06%', '', 1],
+  ['difference(availability(shop)) > 0', '--reference 1h', 0],
+])('%s %s ends with %s', async (promise, more, code) => {
+  expect((await nines(`compare one.yaml --vary mttr=1h,30m --expect '${promise}' ${more}`)).code).toBe(code)
+})
+
+describe('what matters', () => {
+  // Unavailability is nearly proportional to the sum of the phases, whose variances are as 9 to 1.
+  const phases =
+    'mtbf: 60d, speed: { uncertain: 1..2 }, repair: { detect: { uncertain: 1m..2m }, repair: { uncertain: 1m..4m } }'
+
+  it.each(['--points 100', '--points 40 --trials 2'])('has the shares of a sum, with %s', async more => {
+    files['sum.yaml'] = server('', phases)
+    const { inputs, fromTrials, trials } = await json(`compare sum.yaml --what-matters ${more}`)
+    expect(inputs.map(({ name }) => name.split('.').at(-1))).toEqual(['repair', 'detect', 'speed'])
+    expect([0.9, 0.1, 0].map((share, i) => holds(inputs[i].total, share))).toEqual([true, true, true])
+    expect(fromTrials > 0).toBe(trials > 0)
+  })
+
+  it('scales all times where the file has no ranges, and names inputs without influence', async () => {
+    files['slow.yaml'] = server('network: { default: { latency: { lognormal: { median: 1ms, p99: 2ms } } } }')
+    const { out } = await nines('compare slow.yaml --what-matters --factor 3 --points 30')
+    expect(out).toMatch(/network.default.latency +1\/3..3 times +no influence found/)
+  })
+})

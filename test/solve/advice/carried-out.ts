@@ -1,0 +1,155 @@
+import { readFileSync } from 'node:fs'
+import { parse, stringify } from 'yaml'
+import { type loadScenario, printResolved } from '../../../src/scenario/index.js'
+import { shippedFolder } from '../../support/shipped.js'
+
+/**
+ * Advice carried out as a user would: by editing the text of the file. Shares no code with the models, and knows of a change
+ * only what its words say.
+ */
+
+type Loaded = ReturnType<typeof loadScenario>
+type Value = string | number | boolean | null | Value[] | Body
+interface Body {
+  [key: string]: Value
+}
+
+interface File extends Body {
+  nodes: { [name: string]: Body }
+  services: { [name: string]: Body }
+  network: { [name: string]: Body }
+}
+
+/** The file with every default written out, and the advice taken. */
+export function carriedOut(loaded: Loaded, what: string): string {
+  const file: File = parse(printResolved(loaded))
+  delete file.expect
+  const failures = /^(.+) (repaired in half the time|half as often)$/.exec(what)
+  if (failures !== null) scaleFailures(file, failures[1], failures[2] === 'half as often')
+  else {
+    const [, service, change] = /^([^:]+): (.+)$/.exec(what) as RegExpExecArray
+    const wider = /^over \d+ (.+)s instead of \d+(?:, moving (.+))?$/.exec(change)
+    if (change === 'failover in half the time') halveFailover(file, service)
+    else if (wider !== null) widen(file, loaded, service, wider[1], moved(loaded, wider[2] ?? ''))
+    else grow(file, file.services[service], change)
+  }
+  return stringify(file)
+}
+
+/** Nodes by name, or the last so many of a group. */
+function moved({ scenario }: Loaded, said: string): string[] {
+  return said.split(' and ').flatMap(each => {
+    const [, count, group] = /^(\d+) of (.+)$/.exec(each) ?? []
+    const inGroup = scenario?.nodes.filter(node => node.group === group).map(({ id }) => id) ?? []
+    return count === undefined ? [each] : inGroup.slice(-Number(count))
+  })
+}
+
+/** One more member, or two: `count` of the group that is named, or of the only one; and `needs` as it says. */
+function grow({ nodes }: File, service: Body, change: string): void {
+  const on = [service.on].flat() as string[]
+  const groups = / in groups? (.+)$/.exec(change)?.[1].split(' and ') ?? [
+    on[0] in nodes ? on[0] : on[0].replace(/-\d+$/, ''),
+  ]
+  for (let i = 0; i < (change.startsWith('two') ? 2 : 1); i++) {
+    const group = groups[i % groups.length]
+    const count = ((nodes[group].count as number | undefined) ?? 1) + 1
+    nodes[group].count = count
+    if (!on.includes(group)) on.push(`${group}-${count}`)
+  }
+  service.on = on
+  const needs = /(\d+) of \d+/.exec(change)
+  if (needs !== null) service.needs = Number(needs[1])
+}
+
+/** Laws of one kind of failure: of a group of nodes, of all domains of a kind, or of a fault of the file's own. */
+function scaleFailures(file: File, family: string, rarer: boolean): void {
+  const scale = (of: Body): void => {
+    for (const key of rarer ? ['mtbf', 'every'] : ['mttr', 'repair', 'for'])
+      if (key in of) of[key] = scaled(of[key], rarer ? 2 : 0.5)
+  }
+  const faults = (file.faults ?? {}) as { [name: string]: Body }
+  if (Object.hasOwn(faults, family)) return scale(faults[family])
+  const [kind, name] = family.split(' ')
+  const parts = domainsOf(file).filter(domain => domain.kind === kind)
+  for (const body of [...parts.map(({ body }) => body), ...(kind in file.nodes ? [file.nodes[kind]] : [])]) {
+    if (name === (body.effect ?? 'crash')) scale(body)
+    const others = (body.failures ?? {}) as { [name: string]: Body }
+    if (Object.hasOwn(others, name)) scale(others[name])
+  }
+}
+
+/** Durations times a factor, those measured in a file among them. */
+function scaled(law: Value, factor: number): Value {
+  if (typeof law === 'string' && /^[\d.]+[a-z]/.test(law))
+    return law.replace(/\d+(\.\d+)?/g, digits => `${Number(digits) * factor}`)
+  if (Array.isArray(law)) return law.map(each => scaled(each, factor))
+  if (typeof law !== 'object' || law === null) return law
+  if (typeof law.csv === 'string') return measured(law).map(value => `${Number(value) * factor}${law.unit}`)
+  return Object.fromEntries(Object.entries(law).map(([key, value]) => [key, scaled(value, factor)]))
+}
+
+/** A column of a file beside the shipped scenarios, whose cells are plain numbers. */
+function measured({ csv, column }: Body): string[] {
+  const [head, ...rows] = readFileSync(new URL(csv as string, shippedFolder), 'utf8')
+    .trim()
+    .split('\n')
+    .filter(line => !line.startsWith('#'))
+    .map(line => line.trim().split(','))
+  return rows.map(row => row[head.indexOf(column as string)])
+}
+
+/** All that a failover waits for takes half the time: timeouts, messages and disks. */
+function halveFailover({ nodes, services, network }: File, service: string): void {
+  const { protocol, standby } = services[service] as { [key: string]: Body }
+  const settings = standby ?? (Object.values(protocol)[0] as Body)
+  for (const [key, value] of Object.entries(settings)) settings[key] = scaled(value, 0.5)
+  for (const link of Object.values(network)) link.latency = scaled(link.latency, 0.5)
+  for (const node of Object.values(nodes)) (node.disk as Body).sync = scaled((node.disk as Body).sync, 0.5)
+}
+
+interface Found {
+  readonly id: string
+  readonly kind: string
+  readonly body: Body
+  /** The map in which it stands, under its own name. */
+  readonly among: Body
+}
+
+function domainsOf(nested: Body, above = ''): Found[] {
+  return ['regions', 'zones', 'racks', 'domains'].flatMap(level => {
+    const among = (nested[level] ?? {}) as { [name: string]: Body }
+    return Object.entries(among).flatMap(([name, body]) => {
+      const id = above + name
+      return [{ id, kind: (body.kind as string) ?? level.slice(0, -1), body, among }, ...domainsOf(body, `${id}/`)]
+    })
+  })
+}
+
+/**
+ * A domain more, like the one that has most of the members, unless one beside it is free. Groups that are spread find it; else
+ * the advice says which nodes move: each to the same place in that domain, or the first where there is none.
+ */
+function widen(file: File, { scenario }: Loaded, name: string, kind: string, moving: readonly string[]): void {
+  const { domains, nodes, services } = scenario as NonNullable<Loaded['scenario']>
+  const members = services.find(({ id }) => id === name)?.members ?? []
+  const placeOf = (n: number): string => domains[nodes[n].domain]?.id ?? ''
+  const standsIn = (n: number, id: string): boolean => `${placeOf(n)}/`.startsWith(`${id}/`)
+  const inside = (id: string): number => members.filter(n => standsIn(n, id)).length
+  const all = domainsOf(file).filter(domain => domain.kind === kind)
+  const most = all.reduce((most, next) => (inside(next.id) > inside(most.id) ? next : most))
+  const free = all.find(({ id, among }) => among === most.among && inside(id) === 0)
+  const fresh = free?.id ?? `${most.id}-${all.length + 1}th`
+  if (free === undefined) most.among[fresh.slice(fresh.lastIndexOf('/') + 1)] = structuredClone(most.body)
+  const there = domainsOf(file).flatMap(({ id }) => (`${id}/`.startsWith(`${fresh}/`) ? [id] : []))
+  const places = nodes.map(({ id }, n) => {
+    if (!moving.includes(id)) return placeOf(n)
+    const home = all.find(domain => standsIn(n, domain.id)) as Found
+    const like = fresh + placeOf(n).slice(home.id.length)
+    return there.includes(like) ? like : (there[1] ?? fresh)
+  })
+  for (const group of new Set(nodes.flatMap(({ id, group }) => (moving.includes(id) ? [group] : [])))) {
+    file.nodes[group].in = places.filter((_, n) => nodes[n].group === group)
+    delete file.nodes[group].spread
+  }
+}
