@@ -24,7 +24,7 @@ const long = 'test/long/**'
 
 /**
  * Redirects imports of `src` to `dist`, which Node loads itself. In modules that vitest loads, every use of an import
- * calls a getter, and simulations are much slower. `cli` and `studio` are not redirected, because they are bundled.
+ * calls a getter, and simulations are much slower. `studio` is not redirected, because it exists only as a bundle.
  */
 const builtModules: Plugin = {
   name: 'built-modules',
@@ -32,14 +32,24 @@ const builtModules: Plugin = {
   resolveId(id, importer) {
     if (importer === undefined || !id.startsWith('.')) return null
     const [folder, ...path] = relative(import.meta.dirname, resolve(dirname(importer), id)).split(sep)
-    return folder === 'src' && !(path[0] === 'app' && ['cli', 'studio'].includes(path[1]))
-      ? join(import.meta.dirname, 'dist', ...path)
-      : null
+    return folder === 'src' && path[1] !== 'studio' ? join(import.meta.dirname, 'dist', ...path) : null
   },
 }
 
 // `npm test` builds first and uses the mode `built`. `npx vitest` runs the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
+  if (mode === 'long')
+    return {
+      plugins: [builtModules],
+      test: {
+        include: ['test/long/**/*.test.ts'],
+        testTimeout: 30 * 60_000,
+        hookTimeout: 30 * 60_000,
+        setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
+        maxWorkers: Math.max(2, availableParallelism() - 1),
+        server: { deps: { external: [/\/dist\/.*\.js$/] } },
+      },
+    }
   const plugins = mode === 'built' ? [builtModules] : []
   // House tests check the source text and the pages, like a linter. `npm run test:house` runs them.
   const house = mode === 'built' && process.env['NINES_FULL_SIZE'] !== '1' ? ['test/house/**'] : []

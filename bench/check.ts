@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { pathToFileURL } from 'node:url'
-import { checkProtocol } from '../src/app/testing/index.js'
+import { checkProtocol } from '../src/app/api/testing.js'
 import { type Case, check, finish } from '../src/check/protocols/index.js'
 import { prepare } from '../src/check/protocols/prepare.js'
 import { outcomesOf } from '../src/check/protocols/search/run.js'

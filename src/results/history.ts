@@ -1,4 +1,13 @@
-import type { HistoryModel } from '../check/histories/models.js'
+/** The sequential object that a history is compared with. */
+export type HistoryModel =
+  | 'register'
+  | 'cas-register'
+  | 'multi-register'
+  | 'append'
+  | 'queue'
+  | 'counter'
+  | 'set'
+  | 'lock'
 
 /** The verdict on one history, as plain data. `docs/histories.md` describes the fields. */
 export interface HistoryResult {

@@ -34,6 +34,7 @@ export type {
 } from './fault-tree.js'
 export { faultTreeResultSchema, writeFaultTreeResult } from './fault-tree-schema.js'
 export type { Forecast } from './forecast.js'
+export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './history.js'
 export { type JudgeContext, judge, type Threshold } from './judge.js'
 export { withLaterFields } from './later-fields.js'
 export { notesOnComparing } from './notes-on-comparing.js'

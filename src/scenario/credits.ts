@@ -1,11 +1,18 @@
 import { hasErrors, makeSource, type Problem, type Source, sortProblems } from '../base/diagnostics/index.js'
 import { BUDGET_WINDOWS, type BudgetWindow, parseRatio } from '../base/units/index.js'
-import type { CreditTier } from '../solve/calculator/budgets/index.js'
 import { listOf } from './shape/collection.js'
 import { object, preset, required } from './shape/object.js'
 import { readingAside } from './shape/reading.js'
 import { choice, scalar, share, text } from './shape/scalar.js'
 import { parseTree } from './text/parse.js'
+
+/** The credit that a provider owes for a broken promise. */
+export interface CreditTier {
+  /** The credit is due if the unavailability is above this: `below 99.9%` is above 0.001. */
+  readonly above: number
+  /** Share of the bill, from 0 to 1. */
+  readonly credit: number
+}
 
 /** The promise and credits of a provider, from a file of their own. */
 export interface Agreement {

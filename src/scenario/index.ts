@@ -1,7 +1,7 @@
 export { controllersOf, scalesWithLoad } from './assumptions/keys.js'
 export type { Call, Calls } from './calls.js'
 export { isAutoscaled, machinesOf } from './controllers.js'
-export { type Agreement, type LoadedAgreement, loadAgreement } from './credits.js'
+export { type Agreement, type CreditTier, type LoadedAgreement, loadAgreement } from './credits.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft } from './draft.js'
 export { ownersOf, presetOf } from './failover-owners.js'

@@ -1,6 +1,6 @@
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
-import { roomOf, sourcesUnder, visit } from '../support/sources.js'
+import { sourcesUnder, visit } from '../support/sources.js'
 
 // Below cli, a result is a function of scenario, seed and version. These are the doors through which the machine, the
 // clock, the locale or the engine's own mathematics could come in.
@@ -30,7 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 
 describe('below cli', () => {
   it('nothing is called that could differ between machines, moments or places', () => {
-    const sources = sourcesUnder('src').filter(file => !['cli', 'studio'].includes(roomOf(file.path)))
+    const sources = sourcesUnder('src').filter(file => !/^src\/app\/(cli|studio)\//.test(file.path))
     const used = new Set<string>()
     const breaches: string[] = []
     for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.text])))) {

@@ -9,6 +9,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { fake } from '../app/cli/fake-world.js'
 import { ROOT } from '../support/sources.js'
+import { packageExports } from './package-exports.js'
 
 /** What pages tell a reader to type: links, commands, scenarios and programs. */
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
@@ -218,7 +219,6 @@ async function run(program: string): Promise<void> {
 
 async function moduleOf(name: string): Promise<Record<string, unknown>> {
   if (name === 'node:fs/promises') return { readFile: async (path: string) => textOf(path) }
-  const room = /^nines(?:\/(\w+))?$/.exec(name)
-  if (room === null) return import(name)
-  return import(pathToFileURL(join(ROOT, 'src', room[1] ?? '', 'index.ts')).href)
+  const entry = packageExports().find(entry => entry.name === name)
+  return import(entry === undefined ? name : pathToFileURL(join(ROOT, entry.source)).href)
 }

@@ -16,7 +16,7 @@ import { ofService, trialsOf, unavailability } from '../support/trials.js'
 
 const page = measuredPage(
   'The simulated world beside formulas',
-  `Made by \`npx vitest run -c vitest.long.config.ts test/long/cluster-formulas.test.ts\`. Each row has an exact value in the steady state, the estimate of
+  `Made by \`npx vitest run --mode long test/long/cluster-formulas.test.ts\`. Each row has an exact value in the steady state, the estimate of
 the simulation with its relative half-width at 95 %, and the difference in standard errors.`,
 )
 

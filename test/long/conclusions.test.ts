@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
-import { solveScenario } from '../../src/solve/model/index.js'
+import { solveScenario } from '../../src/solve/result/index.js'
 import { loadShipped, shippedNames } from '../support/shipped.js'
 import { conclusions } from './support/conclusions.js'
 

@@ -18,7 +18,7 @@ const factor = kolmogorovCritical(alpha)
 
 const page = measuredPage(
   'Leap against full fidelity',
-  `Made by \`npx vitest run -c vitest.long.config.ts test/long/leap-against-full.test.ts\`. Each system runs twice, leapt and message by message, with
+  `Made by \`npx vitest run --mode long test/long/leap-against-full.test.ts\`. Each system runs twice, leapt and message by message, with
 different seeds. Faults are frequent, so that there is much to compare.
 
 - Outages, failovers, decisions, detections, false suspicions, and the times between them are compared by two-sample Kolmogorov–Smirnov tests.

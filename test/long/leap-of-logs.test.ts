@@ -13,7 +13,7 @@ const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(
   'Leap against full fidelity: protocols that keep logs',
-  `Made by \`npx vitest run -c vitest.long.config.ts test/long/leap-of-logs.test.ts\`. This is the comparison of [leap-against-full](leap-against-full.md)
+  `Made by \`npx vitest run --mode long test/long/leap-of-logs.test.ts\`. This is the comparison of [leap-against-full](leap-against-full.md)
 for Raft with its options, Multi-Paxos, Viewstamped Replication and ZAB. Each system runs leapt and message by message, with different seeds.
 
 All comparisons together, at most ${comparisons}, have a level of 0.001, so each has ${alpha.toExponential(2)}. The critical Kolmogorov distance is ${kolmogorovCritical(alpha).toFixed(3)} over the root of n m / (n + m).

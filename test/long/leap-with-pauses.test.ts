@@ -13,7 +13,7 @@ const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(
   'Leap against full fidelity: nodes that pause',
-  `Made by \`npx vitest run -c vitest.long.config.ts test/long/leap-with-pauses.test.ts\`. This is the comparison of
+  `Made by \`npx vitest run --mode long test/long/leap-with-pauses.test.ts\`. This is the comparison of
 [leap-against-full](leap-against-full.md) for nodes that pause. There are also crashes, drifting clocks, lost messages and other groups on the same
 nodes. Each system runs leapt and message by message, with different seeds.
 

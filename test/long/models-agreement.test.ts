@@ -56,7 +56,7 @@ it('agrees with simulation in every shipped scenario', async () => {
   }
   const page = measuredPage(
     'Formula against simulation',
-    `Made by \`npx vitest run -c vitest.long.config.ts test/long/models-agreement.test.ts\`. It compares \`nines solve\` with \`nines run\` on every shipped
+    `Made by \`npx vitest run --mode long test/long/models-agreement.test.ts\`. It compares \`nines solve\` with \`nines run\` on every shipped
 scenario, from the steady state, with the seed \`agreement\`. Some structures fail too rarely to be seen. For those, all lifetimes are also shortened by
 a factor, except lifetimes that end in pauses. That changes the numbers and not the structure.`,
   )

@@ -8,7 +8,7 @@ import { measuredPage } from '../support/measured-page.js'
 
 const page = measuredPage(
   'Sampled traffic',
-  `Made by \`npx vitest run -c vitest.long.config.ts test/long/sampled-traffic.test.ts\`. It compares [sampled traffic](../sampled-traffic.md) with the
+  `Made by \`npx vitest run --mode long test/long/sampled-traffic.test.ts\`. It compares [sampled traffic](../sampled-traffic.md) with the
 simulation of every request, where that is affordable, and with a closed form.`,
 )
 

@@ -31,12 +31,6 @@ function parse(path: string): SourceFile {
   return file
 }
 
-/** The folder right below src, or '' for files that lie in src itself. */
-export function roomOf(path: string): string {
-  const parts = path.split('/')
-  return parts.length > 2 ? parts[1] : ''
-}
-
 export interface Import {
   readonly specifier: string
   readonly line: number

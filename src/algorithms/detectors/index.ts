@@ -1,17 +1,15 @@
 export type { Beat } from './beat-law.js'
-export type { Detector } from './contract.js'
+
 export type { DetectorConfig, DetectorState } from './detector-for.js'
 export { detectorFor, detectors } from './detector-for.js'
 export type { LossyLink } from './link-delay.js'
-export type { MissedBeatsConfig, MissedBeatsState } from './missed-beats.js'
-export { missedBeats } from './missed-beats.js'
+
 export type { PhiState } from './phi-accrual.js'
 export { phi, phiAccrual } from './phi-accrual.js'
 export type { PhiConfig } from './phi-config.js'
-export type { PhiTail } from './phi-tail.js'
+
 export type { RunChain } from './run-chain.js'
 export { candidateRate, firstPassage, meanPassage, nextBeat, runAfter, runChain } from './run-chain.js'
-export type { TimeoutConfig, TimeoutState } from './timeout.js'
-export { fixedTimeout } from './timeout.js'
+
 export type { TimeoutQuality } from './timeout-quality.js'
 export { DETECTED_SHARE, MOST_BEATS, settingFor, timeoutCurve, timeoutFor, timeoutQuality } from './timeout-quality.js'

@@ -35,9 +35,9 @@ export interface BuiltInProtocol<C, S extends BuiltInSettings> {
   /** Of a preset: the members of which a failover needs a majority. */
   voters?(config: C): readonly number[]
   /** Errors: settings that cannot be used together. */
-  conflicts?(config: C): readonly Doubt[]
+  conflicts?(config: C): readonly ConfigWarning[]
   /** Warnings about settings that can be used but rarely are what the author wants. */
-  doubts?(config: C, group: Group): readonly Doubt[]
+  doubts?(config: C, group: Group): readonly ConfigWarning[]
 }
 
 /** A built-in protocol for callers that know neither its configuration nor its settings. */
@@ -61,7 +61,7 @@ export interface Group {
   readonly hasClients: boolean
 }
 
-export interface Doubt {
+export interface ConfigWarning {
   readonly code: string
   /** The setting in question; the protocol as a whole unless given. */
   readonly at?: string

@@ -1,5 +1,5 @@
 export { type BuiltInConfig, type BuiltInKind, builtIn, type WatchedKind } from './built-in.js'
-export type { AnyBuiltInProtocol, BuiltInProtocol, Doubt, Group } from './built-in-protocol.js'
+export type { AnyBuiltInProtocol, BuiltInProtocol, ConfigWarning, Group } from './built-in-protocol.js'
 export type {
   Decisions,
   Effects,

@@ -1,13 +1,13 @@
-/** Answers by formula, without the simulator: promises, availability, fault trees and queues. */
+/** `nines/analysis`: error budgets, expressions of parts, fault trees and queues, by formula. */
 
-export { type AnalysisLimit, AnalysisLimitError } from '../../solve/bdd/limit-error.js'
+export type { CreditTier } from '../../scenario/index.js'
+export { type AnalysisLimit, AnalysisLimitError } from '../../solve/bdd/index.js'
 export {
   allowedUnavailability,
   type Budget,
   type BurnAlert,
   burnAlerts,
   burnRate,
-  type CreditTier,
   type CreditTiers,
   type Cycle,
   creditFor,

@@ -1,4 +1,5 @@
-/** The exports of the package from this room. The index also exports what only the scenario language needs. */
+/** `nines/units`: durations, rates, availabilities and calendars. */
+
 export {
   type Allowance,
   addMonths,

@@ -1,7 +1,7 @@
 import { operand, plain, shellCommand } from '../../base/diagnostics/index.js'
 import type { SolveResult } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
-import { solveScenario } from '../../solve/model/index.js'
+import { solveScenario } from '../../solve/result/index.js'
 import { checkOptions, type Rule, wholeFrom } from './check-options.js'
 
 export interface SolveOptions {

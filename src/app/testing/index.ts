@@ -1,15 +1,4 @@
-/** `nines/testing`: checks of protocols for test runners. */
-
-export { type HistoryEvent, type HistoryResult, type JudgeOptions, judgeHistory } from '../../check/histories/index.js'
-export {
-  CheckError,
-  type FaultKind,
-  HandHost,
-  type HandOptions,
-  type InFlight,
-  MemoryStorage,
-} from '../../check/protocols/index.js'
-export type { CheckResult, Counterexample, Scope } from '../../results/index.js'
+/** Checks of protocols for test runners, and adapters for foreign code. */
 export {
   type AdaptedProtocol,
   type Batch,

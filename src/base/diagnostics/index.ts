@@ -1,9 +1,9 @@
 export { explain, pages, renderPage } from './codes.js'
 export { operand, shellCommand } from './command.js'
-export { type DecodedText, decodeText } from './decode-text.js'
+export { decodeText } from './decode-text.js'
 export { displayWidth } from './display-width.js'
 export { escapeControls } from './escape.js'
-export type { Paint, Role } from './frame.js'
+export type { Paint } from './frame.js'
 export { commentInJson } from './json-comment.js'
 export type { Example, Page } from './page.js'
 export { listing, type Phrase, plain, say, words } from './phrase.js'
@@ -15,13 +15,11 @@ export {
   messageOf,
   type Problem,
   problem,
-  type Severity,
-  type Suggestion,
   sortProblems,
 } from './problem.js'
 export { renderGithub } from './render-github.js'
-export { type ProblemJson, problemJson, renderJson } from './render-json.js'
-export { renderConcise, renderText, type Sources, type TextOptions, wrap } from './render-text.js'
+export { renderJson } from './render-json.js'
+export { renderConcise, renderText, wrap } from './render-text.js'
 export { lineAt, lineText, makeSource, type Source, type Span, spanIn } from './source.js'
 export { distance, suggest } from './suggest.js'
 export { reasonOf } from './system-error.js'

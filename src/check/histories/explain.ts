@@ -1,5 +1,5 @@
 import { lineAt, type Source } from '../../base/diagnostics/index.js'
-import type { HistoryFailure, HistoryOperation } from '../../results/history.js'
+import type { HistoryFailure, HistoryOperation } from '../../results/index.js'
 import { differenceOf } from './difference.js'
 import type { Impasse } from './locate.js'
 import { countWhile } from './machines/machine.js'

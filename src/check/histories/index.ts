@@ -1,7 +1,6 @@
-export type { HistoryFailure, HistoryOperation, HistoryResult } from '../../results/history.js'
 export { judge, SEARCH_MEMORY } from './judge.js'
 export { type HistoryEvent, type JudgeOptions, judgeHistory } from './judge-history.js'
-export { type HistoryModel, historyModels, isHistoryModel, modelHelp } from './models.js'
+export { isHistoryModel, modelHelp } from './models.js'
 export { resemblesHistory } from './reading/events.js'
 export { type History, readHistory, type Stated } from './reading/history.js'
 export { valueIn } from './reading/notation.js'

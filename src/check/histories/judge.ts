@@ -1,5 +1,5 @@
 import { lineAt } from '../../base/diagnostics/index.js'
-import type { HistoryResult } from '../../results/history.js'
+import type { HistoryResult } from '../../results/index.js'
 import { explain, hintsFor } from './explain.js'
 import { linearize } from './linearize.js'
 import { type Bracket, type Impasse, locate } from './locate.js'

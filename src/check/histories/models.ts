@@ -1,4 +1,5 @@
 import { suggest } from '../../base/diagnostics/index.js'
+import type { HistoryModel } from '../../results/index.js'
 
 /** The operations of each model. Without a stated model, the first one that fits is used. */
 export const OPERATIONS = {
@@ -10,10 +11,7 @@ export const OPERATIONS = {
   counter: ['read', 'add', 'increment', 'decrement'],
   set: ['read', 'add', 'remove', 'delete'],
   lock: ['acquire', 'release'],
-}
-
-/** The sequential object that a history is compared with. */
-export type HistoryModel = keyof typeof OPERATIONS
+} satisfies Record<HistoryModel, string[]>
 
 export const historyModels = Object.keys(OPERATIONS) as readonly HistoryModel[]
 

@@ -1,26 +1,20 @@
-export { type Answer, type AnswerFormat, renderAnswer } from './calc/answer.js'
+export { type Answer, renderAnswer } from './calc/answer.js'
 export {
-  type AlertFacts,
   alertAnswer,
-  type BudgetFacts,
   budgetAnswer,
-  type CreditFacts,
   creditAnswer,
 } from './calc/budget.js'
 export { type DetectorFacts, detectorAnswer } from './calc/detector.js'
-export { type ExpressionFacts, expressionAnswer, type RequirementFacts, requirementAnswer } from './calc/expression.js'
-export type { CalculatedCycle, Calculation } from './calc/facts.js'
+export { expressionAnswer, requirementAnswer } from './calc/expression.js'
+export type { Calculation } from './calc/facts.js'
 export { renderCalcJson } from './calc/json.js'
 export { renderCalcMarkdown } from './calc/markdown.js'
 export {
-  type ErlangFacts,
   erlangAnswer,
-  type QueueFacts,
   queueAnswer,
-  type SupermarketFacts,
   supermarketAnswer,
 } from './calc/queues.js'
-export { type ReplicaFacts, replicasAnswer } from './calc/replicas.js'
+export { replicasAnswer } from './calc/replicas.js'
 export { renderCalcText } from './calc/text.js'
 export { bugCostRows } from './check/bug-cost.js'
 export { renderInfluenceMarkdown, renderInfluenceText } from './compare/influence.js'
@@ -36,7 +30,7 @@ export { renderForecast } from './run/forecast-text.js'
 export { renderJunit } from './run/junit.js'
 export { renderMarkdown } from './run/markdown.js'
 export { limitedTo } from './run/one-service.js'
-export { type ProgressFacts, progressLine } from './run/progress-text.js'
+export { progressLine } from './run/progress-text.js'
 export { renderStudies } from './run/studies.js'
 export { renderText, renderVerdict } from './run/text.js'
 export { renderFaultTreeMarkdown } from './solve/fault-tree-markdown.js'

@@ -1,4 +1,4 @@
-import type { AnyBuiltInProtocol, Doubt } from '../../algorithms/protocols/index.js'
+import type { AnyBuiltInProtocol, ConfigWarning } from '../../algorithms/protocols/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { SaidSettings } from '../language/protocol-settings.js'
@@ -10,20 +10,20 @@ export function presetDoubts(
   said: SaidSettings,
   scenario: Scenario,
   service: Service,
-): Doubt[] {
+): ConfigWarning[] {
   const { id, redundancy, members } = service
   const voters = ('config' in redundancy && protocol.voters?.(redundancy.config).map(m => members[m])) || []
   return [...evenVoters(id, voters.length), ...crowdedZone(scenario, id, voters), ...unrecorded(protocol, said)]
 }
 
-function evenVoters(id: string, n: number): Doubt[] {
+function evenVoters(id: string, n: number): ConfigWarning[] {
   if (n === 0 || n % 2 === 1) return []
   const help = [say`with one voter less it tolerates the same number of failures, ${n / 2 - 1}`]
   return [{ code: 'S304', message: say`${id} has ${n} voters, whose majority is ${n / 2 + 1}`, help }]
 }
 
 /** A scenario with a single zone does not expect to survive its loss. */
-function crowdedZone({ nodes, domains }: Scenario, id: string, voters: readonly number[]): Doubt[] {
+function crowdedZone({ nodes, domains }: Scenario, id: string, voters: readonly number[]): ConfigWarning[] {
   if (voters.length < 2 || domains.filter(({ kind }) => kind === 'zone').length < 2) return []
   const zoneOf = (d: number): number => (d < 0 || domains[d].kind === 'zone' ? d : zoneOf(domains[d].parent))
   const zones = voters.map(n => zoneOf(nodes[nodes[n].pod?.home ?? n].domain))
@@ -40,9 +40,9 @@ function crowdedZone({ nodes, domains }: Scenario, id: string, voters: readonly 
   ]
 }
 
-function unrecorded({ preset, settings }: AnyBuiltInProtocol, said: SaidSettings): Doubt[] {
+function unrecorded({ preset, settings }: AnyBuiltInProtocol, said: SaidSettings): ConfigWarning[] {
   if (preset === undefined) return []
-  return Object.entries(preset.recorded).flatMap(([at, [least, most]]): Doubt[] => {
+  return Object.entries(preset.recorded).flatMap(([at, [least, most]]): ConfigWarning[] => {
     const value = said[at]?.value as number
     if (value >= least && value <= most) return []
     const shown = (one: number): string => (settings[at].is === 'duration' ? formatDuration(one) : String(one))

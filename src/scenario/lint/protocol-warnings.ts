@@ -1,4 +1,4 @@
-import { type AnyBuiltInProtocol, builtIn, type Doubt, type Group } from '../../algorithms/protocols/index.js'
+import { type AnyBuiltInProtocol, builtIn, type ConfigWarning, type Group } from '../../algorithms/protocols/index.js'
 import { type Details, type Label, type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { type Law, mean, quantile } from '../../base/laws/index.js'
 import { formatDuration } from '../../base/units/index.js'
@@ -78,7 +78,7 @@ function groupOf(root: Root, { services, nodes, faults, workloads, horizon }: Sc
 }
 
 function detailsOf(
-  { at, help = [], beside = [], instead }: Doubt,
+  { at, help = [], beside = [], instead }: ConfigWarning,
   place: Place,
   body: BuiltInBody,
   root: Root,

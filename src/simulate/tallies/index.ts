@@ -14,16 +14,14 @@ export { closePair, observePair, openDetection, openPair } from './detection.js'
 export type { Exposure } from './exposure.js'
 export type { HealthTally, HealthWatch } from './health.js'
 export { closeHealth, observeHealth, openHealth, openHealthWatch, sentUnderChecks } from './health.js'
-export type { CauseOutages, CauseTally, Condition, LedgerOptions, OutageRecord, ServiceLedger } from './ledger.js'
+export type { Condition, LedgerOptions, OutageRecord, ServiceLedger } from './ledger.js'
 export { closeLedger, observe, openLedger } from './ledger.js'
 export type { ClassTally, RequestTally } from './requests.js'
 export { answered, chargeRequest, failed, openRequests, wasCancelled } from './requests.js'
 export { summariseComponent, summariseDetection, summariseLedger, summariseRequests } from './summarise.js'
 export type {
-  CauseSummary,
   ComponentSummary,
   DataTally,
-  DetectionSummary,
   GroupSummary,
   LedgerSummary,
   ServiceSummary,

@@ -1,6 +1,5 @@
 import type { Draft, Scenario } from '../../scenario/index.js'
-import { layoutOf } from '../model/layout.js'
-import { byText } from '../model/order.js'
+import { byText, layoutOf } from '../model/index.js'
 import type { Revision } from './design.js'
 
 /**

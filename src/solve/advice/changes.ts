@@ -1,6 +1,5 @@
 import type { Draft, Scenario, Service } from '../../scenario/index.js'
-import type { Model } from '../model/model.js'
-import { byText } from '../model/order.js'
+import { byText, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import type { Candidate, Design, Revision } from './design.js'
 import { moreMembers } from './more-members.js'

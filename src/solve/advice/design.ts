@@ -1,5 +1,5 @@
 import type { Draft, Scenario } from '../../scenario/index.js'
-import type { Tuning } from '../model/component.js'
+import type { Tuning } from '../model/index.js'
 
 /** A scenario with the tuning of its components. A change produces another design. */
 export interface Design {

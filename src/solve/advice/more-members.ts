@@ -1,6 +1,6 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
 import { type Draft, firstQuorums, needsQuorum, type Scenario, type Service } from '../../scenario/index.js'
-import { Model } from '../model/model.js'
+import { Model } from '../model/index.js'
 import type { Revision } from './design.js'
 
 /**

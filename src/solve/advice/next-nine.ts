@@ -1,9 +1,6 @@
-import { AnalysisLimitError } from '../../app/api/analysis.js'
 import type { Change, NextNine } from '../../results/index.js'
-import { leftOutOf } from '../model/left-out.js'
-import { Model } from '../model/model.js'
-import { byText, nearly } from '../model/order.js'
-import { runningCost } from '../model/running-cost.js'
+import { AnalysisLimitError } from '../bdd/index.js'
+import { byText, leftOutOf, Model, nearly, runningCost } from '../model/index.js'
 import { candidatesFor } from './changes.js'
 import type { Candidate, Design } from './design.js'
 

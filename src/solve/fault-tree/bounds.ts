@@ -1,4 +1,4 @@
-import { AnalysisLimitError, tooManyNodes } from '../bdd/limit-error.js'
+import { AnalysisLimitError, tooManyNodes } from '../bdd/index.js'
 import { ANY_CHANCE, type Chance, type ChanceRange, closeness, diagramRange, intersection } from './chance-range.js'
 import { DEFAULT_MAX_NODES, sizedSection } from './compile.js'
 import { countedChance } from './counted-chances.js'

@@ -1,5 +1,5 @@
 import type { BddManager, LinearDiagram } from '../bdd/index.js'
-import { tooManyNodes } from '../bdd/limit-error.js'
+import { tooManyNodes } from '../bdd/index.js'
 import { type CountedGate, countedGate } from './counted-gate.js'
 import type { FaultTree } from './fault-tree.js'
 import { type LargeGate, largestGate, pivotOf, withKnown } from './large-gate.js'

@@ -1,4 +1,4 @@
-import { LevelSums } from '../bdd/level-sums.js'
+import { LevelSums } from '../bdd/index.js'
 import type { CompiledModule, Diagram, DiagramModule } from './compile.js'
 import { countedInfluence, type Local, localOf } from './counted-chances.js'
 import { type Chances, chancesOf, leavesOf, literalChance } from './probability.js'

@@ -1,5 +1,5 @@
 import type { LinearFamily } from '../bdd/index.js'
-import { tooManyNodes } from '../bdd/limit-error.js'
+import { tooManyNodes } from '../bdd/index.js'
 import type { CountedGate } from './counted-gate.js'
 
 /** Above this size, building and counting the diagram of sets takes too long. */

@@ -1,4 +1,4 @@
-import { AnalysisLimitError } from '../bdd/limit-error.js'
+import { AnalysisLimitError } from '../bdd/index.js'
 import { binomialLaw } from './binomial.js'
 
 /**

@@ -1,5 +1,6 @@
 /** Fault trees: their probability, cut sets and importance measures. */
 
+export { binomial, binomialTail } from './binomial.js'
 export { type BoundLimits, type ProbabilityBounds, probabilityBounds } from './bounds.js'
 export { type AnalysisLimits, compileDiagram, type Diagram } from './compile.js'
 export { conditionals } from './conditionals.js'

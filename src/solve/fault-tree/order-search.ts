@@ -1,4 +1,4 @@
-import { tooManyNodes } from '../bdd/limit-error.js'
+import { tooManyNodes } from '../bdd/index.js'
 import type { Section } from './section.js'
 import { type SectionDiagram, sectionDiagram, type Unfinished } from './section-diagram.js'
 import type { Structure } from './structure.js'

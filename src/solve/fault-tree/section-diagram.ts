@@ -1,5 +1,4 @@
-import { BddManager, FALSE, type SiftOptions } from '../bdd/index.js'
-import { AnalysisLimitError } from '../bdd/limit-error.js'
+import { AnalysisLimitError, BddManager, FALSE, type SiftOptions } from '../bdd/index.js'
 import type { Gate } from './fault-tree.js'
 import { lastUses, type Section } from './section.js'
 import type { Structure } from './structure.js'

@@ -1,4 +1,4 @@
-import { AnalysisLimitError } from '../bdd/limit-error.js'
+import { AnalysisLimitError } from '../bdd/index.js'
 import type { FaultTree, Gate, GateOp } from './fault-tree.js'
 import { FALSE, flatten, putKnownValues, TRUE } from './known-values.js'
 import { isCoherent, pushNegations } from './negations.js'

@@ -1,6 +1,5 @@
 import { expm1, log1p } from '../../base/numerics/index.js'
-import { LikelySets, type LinearFamily } from '../bdd/index.js'
-import { AnalysisLimitError } from '../bdd/limit-error.js'
+import { AnalysisLimitError, LikelySets, type LinearFamily } from '../bdd/index.js'
 import type { CutSets } from './cut-sets.js'
 
 /** Maximum number of powers to sum, more than enough for sets with a probability of one half. */

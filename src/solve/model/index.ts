@@ -3,10 +3,16 @@
  * simulator.
  */
 
-export { type FaultTreeOptions, solveFaultTrees } from '../result/fault-tree.js'
-export { type SolveOptions, solveScenario } from '../result/scenario.js'
-export type { Component } from './component.js'
-export { type Formula, formulaFor } from './formula.js'
+export { assumptionsOf } from './assumptions.js'
+export type { Tuning } from './component.js'
+export { judged, overall } from './expectations.js'
+export { formulaFor } from './formula.js'
+export type { ComponentWorth } from './importance.js'
+export { componentWorths, groupWorth } from './importance.js'
+export { layoutOf } from './layout.js'
+export { leftOutOf } from './left-out.js'
 export { Model } from './model.js'
-export type { CutSetsAsked } from './question.js'
+export { byText, nearly } from './order.js'
+export type { CutSetsAsked, Question } from './question.js'
 export { outagePrices, runningCost } from './running-cost.js'
+export { outlastingService } from './short-store-outages.js'

@@ -1,3 +1,4 @@
+import type { RankedSet, SolvedCutSets } from '../../results/index.js'
 import {
   compileDiagram,
   conditionals,
@@ -5,8 +6,7 @@ import {
   minimalCutSets,
   mostProbable,
   topProbability,
-} from '../../app/api/analysis.js'
-import type { RankedSet, SolvedCutSets } from '../../results/index.js'
+} from '../fault-tree/index.js'
 import type { Component } from './component.js'
 import type { Structure } from './structure.js'
 

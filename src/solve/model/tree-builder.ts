@@ -1,4 +1,4 @@
-import type { BasicEvent, FaultTree, Gate, GateOp } from '../../app/api/analysis.js'
+import type { BasicEvent, FaultTree, Gate, GateOp } from '../fault-tree/index.js'
 
 /**
  * Builds a formula. Equal gates are created once. Literals are positive for events (index + 1) and gates, and negative

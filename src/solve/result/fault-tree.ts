@@ -1,24 +1,3 @@
-import {
-  AnalysisLimitError,
-  type CutOut,
-  type CutSet,
-  type CutSets,
-  compileDiagram,
-  type Diagram,
-  type FaultTree,
-  importance,
-  minCutUpperBound,
-  minimalCutSets,
-  mostProbable,
-  type OpenPsaModel,
-  primeImplicants,
-  probabilityBounds,
-  rareEvent,
-  sampler,
-  topProbability,
-  treeOf,
-  uncertainty,
-} from '../../app/api/analysis.js'
 import { SeedTree } from '../../base/random/index.js'
 import type {
   EventImportance,
@@ -29,7 +8,25 @@ import type {
   SolvedUncertainty,
 } from '../../results/index.js'
 import { version } from '../../results/index.js'
-import type { CutSetsAsked } from '../model/question.js'
+import { AnalysisLimitError } from '../bdd/index.js'
+import {
+  type CutSet,
+  type CutSets,
+  compileDiagram,
+  type Diagram,
+  type FaultTree,
+  importance,
+  minCutUpperBound,
+  minimalCutSets,
+  mostProbable,
+  primeImplicants,
+  probabilityBounds,
+  rareEvent,
+  topProbability,
+  uncertainty,
+} from '../fault-tree/index.js'
+import type { CutSetsAsked } from '../model/index.js'
+import { type CutOut, type OpenPsaModel, sampler, treeOf } from '../open-psa/index.js'
 
 export interface FaultTreeOptions {
   readonly files: readonly string[]

@@ -9,15 +9,22 @@ import {
 } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
 import { type Draft, kindOf, type Scenario, scenarioDigest } from '../../scenario/index.js'
-import { improvements } from '../advice/next-nine.js'
-import { assumptionsOf } from '../model/assumptions.js'
-import { judged, overall } from '../model/expectations.js'
-import { type ComponentWorth, componentWorths, groupWorth } from '../model/importance.js'
-import { leftOutOf } from '../model/left-out.js'
-import { Model } from '../model/model.js'
-import { byText, nearly } from '../model/order.js'
-import type { CutSetsAsked, Question } from '../model/question.js'
-import { outlastingService } from '../model/short-store-outages.js'
+import { improvements } from '../advice/index.js'
+import {
+  assumptionsOf,
+  byText,
+  type ComponentWorth,
+  type CutSetsAsked,
+  componentWorths,
+  groupWorth,
+  judged,
+  leftOutOf,
+  Model,
+  nearly,
+  outlastingService,
+  overall,
+  type Question,
+} from '../model/index.js'
 
 export interface SolveOptions {
   /** The file as given on the command line. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { CheckFailure, type CheckProtocolOptions, checkProtocol } from '../../../src/app/testing/index.js'
+import { CheckFailure, type CheckProtocolOptions, checkProtocol } from '../../../src/app/api/testing.js'
 import { FULL_SIZE } from '../../support/effort.js'
 import { ROOT } from '../../support/sources.js'
 

@@ -1,5 +1,6 @@
 import type { Stream } from '../../../src/base/random/index.js'
-import type { HistoryEvent, HistoryModel } from '../../../src/check/histories/index.js'
+import type { HistoryEvent } from '../../../src/check/histories/index.js'
+import type { HistoryModel } from '../../../src/results/index.js'
 import { apply, type Call, type Kind, type Store } from './sequential.js'
 
 export const KINDS: readonly Kind[] = [

@@ -63,7 +63,7 @@ describe.runIf(FULL_SIZE && process.platform !== 'win32').concurrent('code that 
   })
 
   it('ends a program that calls `checkProtocol`', async () => {
-    const testing = pathToFileURL(join(ROOT, 'dist/app/testing/index.js'))
+    const testing = pathToFileURL(join(ROOT, 'dist/app/api/testing.js'))
     const call = `;(await import('${testing}')).checkProtocol(protocol)`
     writeFileSync(join(cwd, 'program.mjs'), moduleText({ request: 'block()' }) + call)
     expect(await node('program.mjs')).toEqual({ code: 2, err: expect.stringContaining('does not return') })

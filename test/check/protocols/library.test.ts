@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import * as lease from '../../../docs/own-protocol/majority-lease.mjs'
-import { CheckFailure, checkProtocol, HandHost, MemoryStorage } from '../../../src/app/testing/index.js'
+import { CheckFailure, checkProtocol, HandHost, MemoryStorage } from '../../../src/app/api/testing.js'
 import { idle, toy } from '../../support/checking.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CheckFailure, checkProtocol, judgeHistory, tickProtocol } from '../../../src/app/testing/index.js'
+import { CheckFailure, checkProtocol, judgeHistory, tickProtocol } from '../../../src/app/api/testing.js'
 import { example, group, idle, moduleOf, repairedLock, toy } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'

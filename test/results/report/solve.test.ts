@@ -11,7 +11,7 @@ import {
   renderSolveVerdict,
 } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { loadShipped } from '../../support/shipped.js'
 
 /** The whole output stands in a file that is read in review; `UPDATE=1 npx vitest run test/results/report` writes it anew. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile, type HostedService, runTrial } from '../../../src/simulate/cluster/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { average, stories, story, written } from '../../support/stories.js'
 
 const one = (settings: string, faults: string, more = '') =>

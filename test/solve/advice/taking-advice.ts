@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { Model, solveScenario } from '../../../src/solve/model/index.js'
+import { Model } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { carriedOut } from './carried-out.js'
 
 export type Loaded = ReturnType<typeof loadScenario>

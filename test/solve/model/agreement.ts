@@ -1,7 +1,7 @@
 import { mean } from '../../../src/base/laws/index.js'
 import type { SolvedService } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { loadShipped } from '../../support/shipped.js'
 
 // The built package runs faster than its source under vitest.

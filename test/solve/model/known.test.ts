@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderSolveText } from '../../../src/results/report/index.js'
 import type { Scenario, Service } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { constant, domain, exponential, mode, node, nodes, scenario, service, YEAR } from '../../support/scenarios.js'
 
 /** Up 1 - u of the time, in cycles of a day. */

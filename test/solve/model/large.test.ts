@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 
 const solved = (text: string, cutSets: { most: number; maxOrder: number | null } | null = null) => {
   const { scenario, draft } = loadScenario(`version: 1\nname: fleet\nhorizon: 1y\n${text}`, 'fleet.yaml')

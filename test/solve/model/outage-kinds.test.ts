@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
 import { type OutageKind, OutageKinds } from '../../../src/solve/model/outage-kinds/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { loadShipped } from '../../support/shipped.js'
 import { randomDesign } from '../advice/random-designs.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { written } from '../../support/stories.js'
 
 const solved = (text: string) => solveScenario(written(text), { file: '', cutSets: null, reproduce: '' }).services[0]

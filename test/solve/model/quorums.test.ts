@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** Each node is up half of the time, so that a state of n nodes has the share 2⁻ⁿ and nothing rounds. */
 function unavailability(protocol: string, members: number): number {

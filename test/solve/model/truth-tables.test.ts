@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
 import { randomDesign, withoutStandstill } from '../advice/random-designs.js'
 import { everyState, givenState, type Part, partsOf } from './every-state.js'

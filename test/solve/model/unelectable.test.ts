@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { solveScenario } from '../../../src/solve/model/index.js'
 import { lostShare } from '../../../src/solve/model/unelectable.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** Members that fail and are repaired one by one, and a leader among them, played out. */
 function played(members: number, elect: number, commit: number, ratio: number, patient: boolean): number {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { solveScenario } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { story, written } from '../../support/stories.js'
 
 const DAY = 86_400

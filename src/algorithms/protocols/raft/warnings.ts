@@ -1,24 +1,24 @@
 import { say, words } from '../../../base/diagnostics/index.js'
 import { quantile } from '../../../base/laws/index.js'
 import { formatDuration } from '../../../base/units/index.js'
-import type { Doubt, Group } from '../built-in-protocol.js'
+import type { ConfigWarning, Group } from '../built-in-protocol.js'
 import { firstVoters, type RaftConfig } from './config.js'
 
 /** Warns of options of Raft with a disadvantage that affects the scenario. The table in `config.ts` lists the options. */
-export function doubts(config: RaftConfig, group: Group): readonly Doubt[] {
+export function doubts(config: RaftConfig, group: Group): readonly ConfigWarning[] {
   return [stickyLease, equalTimeouts, appliedChanges, starvedElections, unguardedLease].flatMap(
     doubt => doubt(config, group) ?? [],
   )
 }
 
 /** Warns of leases without the rule that members refuse to vote while they hear from a leader. */
-function stickyLease({ reads, stickiness }: RaftConfig, { service }: Group): Doubt | null {
+function stickyLease({ reads, stickiness }: RaftConfig, { service }: Group): ConfigWarning | null {
   if (reads !== 'lease' || stickiness !== false) return null
   return { code: 'S309', message: say`members of ${service} may elect another leader while a lease is valid` }
 }
 
 /** Members with equal timeouts start elections together. Each votes for itself, and all wait equally long again. */
-function equalTimeouts(config: RaftConfig, { service }: Group): Doubt | null {
+function equalTimeouts(config: RaftConfig, { service }: Group): ConfigWarning | null {
   const law = config.electionTimeout
   const [least, most] = [quantile(law, 0), quantile(law, 1)]
   if (least !== most || firstVoters(config).length < 3) return null
@@ -36,7 +36,7 @@ function equalTimeouts(config: RaftConfig, { service }: Group): Doubt | null {
  * A change of members that takes effect when it is applied. The member with the longest log may have applied its own
  * removal, and the others, which do not know of it, vote for no other member.
  */
-function appliedChanges({ configurationWhen }: RaftConfig, { service, orders }: Group): Doubt | null {
+function appliedChanges({ configurationWhen }: RaftConfig, { service, orders }: Group): ConfigWarning | null {
   const changes = orders.filter(({ kind }) => kind === 'members')
   if (configurationWhen !== 'applied' || changes.length === 0) return null
   return {
@@ -53,7 +53,7 @@ function appliedChanges({ configurationWhen }: RaftConfig, { service, orders }: 
  * to win. The slowest member never becomes a candidate if its minimum timeout, with the sync of its own vote, is at
  * least the maximum of the fastest one. With PreVote a member that cannot win does not raise the term.
  */
-function starvedElections(config: RaftConfig, { members }: Group): Doubt | null {
+function starvedElections(config: RaftConfig, { members }: Group): ConfigWarning | null {
   if (config.redraw !== 'each-term' || config.preVote === true) return null
   const voters = firstVoters(config).map(voter => members[voter])
   if (voters.length < 2) return null
@@ -83,7 +83,7 @@ function starvedElections(config: RaftConfig, { members }: Group): Doubt | null 
 }
 
 /** In etcd a lease is valid only while CheckQuorum confirms the leader. Without CheckQuorum reads ask a quorum. */
-function unguardedLease({ reads, ways, checkQuorum }: RaftConfig, { service }: Group): Doubt | null {
+function unguardedLease({ reads, ways, checkQuorum }: RaftConfig, { service }: Group): ConfigWarning | null {
   if (reads !== 'lease' || ways !== 'etcd' || checkQuorum === true) return null
   return {
     code: 'S309',

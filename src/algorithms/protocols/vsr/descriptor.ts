@@ -1,6 +1,6 @@
 import { say, words } from '../../../base/diagnostics/index.js'
 import { majority } from '../../quorum/index.js'
-import type { BuiltInProtocol, Doubt, Group } from '../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning, Group } from '../built-in-protocol.js'
 import type { Traits } from '../contract.js'
 import { electionTimer } from '../failover.js'
 import { usualTraits } from '../traits.js'
@@ -22,7 +22,7 @@ const traits: Traits<VsrConfig> = {
 }
 
 /** Warns of the recovery of the 2012 report, which can lose acknowledged operations (Michael et al., DISC 2017). */
-function doubts({ keeps, recovery }: VsrConfig, { service }: Group): readonly Doubt[] {
+function doubts({ keeps, recovery }: VsrConfig, { service }: Group): readonly ConfigWarning[] {
   if (keeps === 'disk' || recovery !== 'liskov') return []
   return [
     {

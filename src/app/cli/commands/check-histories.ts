@@ -12,7 +12,6 @@ import {
 import {
   type Effort,
   type History,
-  type HistoryResult,
   isHistoryModel,
   judge,
   modelHelp,
@@ -22,6 +21,7 @@ import {
   type Stated,
   valueIn,
 } from '../../../check/histories/index.js'
+import type { HistoryResult } from '../../../results/index.js'
 import {
   type BrokenHistory,
   type HistoryFormat,

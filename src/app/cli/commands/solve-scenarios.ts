@@ -1,6 +1,6 @@
 import { exitCode, type SolveResult, worst } from '../../../results/index.js'
 import { renderSolutions } from '../../../results/report/index.js'
-import { solveScenario } from '../../../solve/model/index.js'
+import { solveScenario } from '../../../solve/result/index.js'
 import type { World } from '../environment.js'
 import { usageError } from '../failure.js'
 import type { Input } from '../input.js'

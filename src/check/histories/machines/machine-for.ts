@@ -1,4 +1,4 @@
-import type { HistoryModel } from '../models.js'
+import type { HistoryModel } from '../../../results/index.js'
 import type { Operation } from '../operation.js'
 import type { History } from '../reading/history.js'
 import { counter } from './counter.js'

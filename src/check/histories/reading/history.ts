@@ -1,6 +1,6 @@
 import { type Problem, type Source, say } from '../../../base/diagnostics/index.js'
+import type { HistoryModel } from '../../../results/index.js'
 import { Flaw } from '../history-error.js'
-import type { HistoryModel } from '../models.js'
 import { keysOf, type Operation } from '../operation.js'
 import { entriesOf, isMap, nameOf, print, type Value } from '../value.js'
 import { type Event, eventsIn } from './events.js'

@@ -1,6 +1,7 @@
 import { type Phrase, say, suggest, words } from '../../../base/diagnostics/index.js'
+import type { HistoryModel } from '../../../results/index.js'
 import { Flaw } from '../history-error.js'
-import { type HistoryModel, historyModels, OPERATIONS } from '../models.js'
+import { historyModels, OPERATIONS } from '../models.js'
 import type { Action, Operation } from '../operation.js'
 import { elementsOf, isList, isPair, print, type Value } from '../value.js'
 import type { Request, Step } from './requests.js'

@@ -1,6 +1,7 @@
 import { say } from '../../../base/diagnostics/index.js'
+import type { HistoryModel } from '../../../results/index.js'
 import { Flaw } from '../history-error.js'
-import { type HistoryModel, standardName } from '../models.js'
+import { standardName } from '../models.js'
 import { entriesOf, isList, isMap, isPair, nameOf, print, type Value } from '../value.js'
 import { EXAMPLE } from './events.js'
 import { type Exchange, mismatch } from './exchanges.js'

@@ -1,4 +1,4 @@
-import type { HistoryFailure, HistoryOperation, HistoryResult } from '../../../check/histories/index.js'
+import type { HistoryFailure, HistoryOperation, HistoryResult } from '../../index.js'
 import type { Table } from '../document/text-table.js'
 import { counted, grouped } from '../format/numbers.js'
 import type { Fact } from '../run/facts.js'

@@ -1,10 +1,4 @@
-/** The credit that a provider owes for a broken promise. */
-export interface CreditTier {
-  /** The credit is due if the unavailability is above this: `below 99.9%` is above 0.001. */
-  readonly above: number
-  /** Share of the bill, from 0 to 1. */
-  readonly credit: number
-}
+import type { CreditTier } from '../../../scenario/index.js'
 
 /** Tiers in ascending order. Each has a higher credit than the one before. */
 export type CreditTiers = readonly CreditTier[]

@@ -2,7 +2,7 @@
  * The expression language of the calculator: parts in series and in parallel, k of n, names, repair and failover. It
  * also solves for unknown values.
  */
-export { AnalysisLimitError } from '../../bdd/limit-error.js'
+export { AnalysisLimitError } from '../../bdd/index.js'
 export { evaluate, FrequencyUnknownError } from './evaluate.js'
 export { childrenOf, type Expression, type Unknown } from './expression.js'
 export { type ParsedExpression, parseExpression } from './parse.js'

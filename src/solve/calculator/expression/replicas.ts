@@ -1,4 +1,4 @@
-import { binomialTail } from '../../fault-tree/binomial.js'
+import { binomialTail } from '../../fault-tree/index.js'
 
 /** The availability of k of n replicas with a common cause. */
 export interface Replicas {

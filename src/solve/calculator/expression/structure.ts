@@ -1,4 +1,4 @@
-import { AnalysisLimitError } from '../../bdd/limit-error.js'
+import { AnalysisLimitError } from '../../bdd/index.js'
 import { compileDiagram, conditionals, type FaultTree } from '../../fault-tree/index.js'
 import type { Expression, Failover } from './expression.js'
 import type { Reliability } from './redundancy.js'

@@ -1,7 +1,7 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
 import { mean } from '../../../../base/laws/index.js'
 import { formatDuration } from '../../../../base/units/index.js'
-import type { BuiltInProtocol, Doubt, Group } from '../../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning, Group } from '../../built-in-protocol.js'
 import type { Traits } from '../../contract.js'
 import { electionTimer } from '../../failover.js'
 import { usualTraits } from '../../traits.js'
@@ -20,7 +20,7 @@ const traits: Traits<MultiPaxosConfig> = {
 }
 
 /** Warns of members that start elections while all others still refuse to promise anything. */
-function doubts({ reads, lease, electionTimeout }: MultiPaxosConfig, { service }: Group): readonly Doubt[] {
+function doubts({ reads, lease, electionTimeout }: MultiPaxosConfig, { service }: Group): readonly ConfigWarning[] {
   const wait = mean(electionTimeout)
   if (reads !== 'lease' || lease === undefined || lease <= wait) return []
   return [

@@ -1,5 +1,5 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
-import type { BuiltInProtocol, Doubt, Group } from '../../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning, Group } from '../../built-in-protocol.js'
 import type { Traits } from '../../contract.js'
 import { many, positive, type ValuesOf } from '../../settings.js'
 import { usualTraits } from '../../traits.js'
@@ -35,7 +35,7 @@ function configure(said: ValuesOf<typeof settings>, members: number): SinglePaxo
 }
 
 /** Clients that wait for a decision repeat their question, which fills a long trial without a proposal. */
-function doubts(_: SinglePaxosConfig, { service, orders, hasClients }: Group): readonly Doubt[] {
+function doubts(_: SinglePaxosConfig, { service, orders, hasClients }: Group): readonly ConfigWarning[] {
   if (hasClients || orders.some(({ kind, inTime }) => kind === 'propose' && inTime)) return []
   const order = `operations: { red: { at: 1s, service: ${service}, propose: red, by: … } }`
   return [

@@ -2,7 +2,7 @@ import { words } from '../../../../base/diagnostics/index.js'
 import { constant } from '../../../../base/laws/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf, type Quorum } from '../../../quorum/index.js'
-import type { Doubt } from '../../built-in-protocol.js'
+import type { ConfigWarning } from '../../built-in-protocol.js'
 import type { Traits } from '../../contract.js'
 import { type Owner, type Owners, waitsFor } from '../../failover.js'
 import type { ValuesOf } from '../../settings.js'
@@ -104,7 +104,7 @@ const traits: Traits<LockConfig> = {
   invariants: ({ resource }) => resource.map(place => ['no-stale-write', members => noStaleWrite(members, place)]),
 }
 
-export function lockConflicts({ resource, fencing, contenders, store }: LockConfig): Doubt[] {
+export function lockConflicts({ resource, fencing, contenders, store }: LockConfig): ConfigWarning[] {
   const help = [words('add a node for the storage, and name it as `resource`')]
   if (fencing && resource.length === 0)
     return [

@@ -1,5 +1,5 @@
 import { words } from '../../../../base/diagnostics/index.js'
-import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import type { Owners } from '../../failover.js'
 import { positive } from '../../settings.js'
 import { consulConfig, multiplierSetting } from '../consul.js'
@@ -74,7 +74,7 @@ const ofKubernetes = {
   ...lockSettings,
 } as const
 
-function leaseConflicts(config: LockConfig): Doubt[] {
+function leaseConflicts(config: LockConfig): ConfigWarning[] {
   const { ttl, period, givesUp } = config
   // `ranges` reports times in the wrong order.
   const isTight = givesUp === ttl || (givesUp >= period && givesUp <= JITTER * period)

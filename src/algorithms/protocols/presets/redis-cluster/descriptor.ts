@@ -1,7 +1,7 @@
 import { words } from '../../../../base/diagnostics/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
-import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { waitsFor } from '../../failover.js'
 import { manyOrNone, positive, type ValuesOf } from '../../settings.js'
 import { usualTraits } from '../../traits.js'
@@ -51,7 +51,7 @@ function configure(said: ValuesOf<typeof settings>, members: number, own: number
   }
 }
 
-function conflicts({ members, shard, masters, replicas }: ShardConfig): Doubt[] {
+function conflicts({ members, shard, masters, replicas }: ShardConfig): ConfigWarning[] {
   const at = 'other-masters'
   const help = [words('`on` has the nodes of one shard, and `other-masters` one node for each other shard')]
   if (masters.length < 2)

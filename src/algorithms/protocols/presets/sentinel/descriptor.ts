@@ -1,6 +1,6 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
-import type { BuiltInProtocol, Doubt } from '../../built-in-protocol.js'
+import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { waitsFor } from '../../failover.js'
 import { many, manyOrNone, positive, type ValuesOf } from '../../settings.js'
 import { usualTraits } from '../../traits.js'
@@ -69,7 +69,7 @@ function configure(said: ValuesOf<typeof settings>, members: number, own: number
   }
 }
 
-function conflicts({ votes, quorum, sentinels, minReplicas, servers }: SentinelConfig): Doubt[] {
+function conflicts({ votes, quorum, sentinels, minReplicas, servers }: SentinelConfig): ConfigWarning[] {
   if (votes > sentinels.length) {
     const at = quorum > sentinels.length ? 'quorum' : 'gone'
     const message = say`a failover needs the votes of ${votes} sentinels, but the service has ${sentinels.length}`

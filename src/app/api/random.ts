@@ -1,0 +1,3 @@
+/** `nines/random`: seeded, named random streams. */
+
+export { SeedTree, Stream, type StreamState, sample, sampleEquilibrium } from '../../base/random/index.js'
