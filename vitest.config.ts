@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
 
 /** These tests replace modules, which requires that vitest loads the source. */
-const mocking = ['test/simulate/cluster/{clocks,disk,network,restarts}.test.ts', 'test/simulate/study/traces.test.ts']
+const mocking = ['test/simulate/study/traces.test.ts']
 
 /** These tests load protocols for the whole process, or are slowed by V8's optimisations for other code. */
 const isolated = [

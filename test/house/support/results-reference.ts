@@ -19,10 +19,10 @@ const FILES = [
     'space-time',
     'forecast',
   ].map(name => `results/${name}`),
-  ...['interval', 'quantile'].map(name => `statistics/${name}`),
-  'kernel/trace',
+  ...['interval', 'quantile'].map(name => `base/statistics/${name}`),
+  'simulate/kernel/trace',
 ]
-/** Names under which a type of another room is handed on. */
+/** Names under which a type of another folder is handed on. */
 const ALIASES: { readonly [name: string]: string } = { Interval: 'Estimate' }
 
 type Shape = ts.InterfaceDeclaration | ts.TypeAliasDeclaration

@@ -1,13 +1,11 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { Plain } from '../../../src/algorithms/protocols/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, nodes } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
-import { actors, noted, script, scriptedProtocols } from './support/scripted.js'
-
-vi.mock('../../../src/simulate/cluster/services/protocols.js', () => scriptedProtocols)
+import { actors, noted, script } from './support/scripted.js'
 
 const period = 50 * MS
 

@@ -1,13 +1,11 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { Plain } from '../../../src/algorithms/protocols/index.js'
 import { exponential, type Law } from '../../../src/base/laws/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Disk, Scenario } from '../../../src/scenario/index.js'
 import { constant, nodes, nothing } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
-import { actors, noted, script, scriptedProtocols } from './support/scripted.js'
-
-vi.mock('../../../src/simulate/cluster/services/protocols.js', () => scriptedProtocols)
+import { actors, noted, script } from './support/scripted.js'
 
 /**
  * Every 10 ms, or after gaps of a law, the member appends to its log the next number and how long the log was when it came

@@ -1,13 +1,11 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { cdf, lognormal } from '../../../src/base/laws/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Fault, FaultEffect, LinkClass, Scenario } from '../../../src/scenario/index.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, domain, link, node } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
-import { actors, noted, script, scriptedProtocols } from './support/scripted.js'
-
-vi.mock('../../../src/simulate/cluster/services/protocols.js', () => scriptedProtocols)
+import { actors, noted, script } from './support/scripted.js'
 
 /** Level of every test; two-sided critical value of the normal ones. */
 const ALPHA = 1e-4

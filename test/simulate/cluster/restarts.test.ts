@@ -1,11 +1,9 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import { Trace } from '../../../src/simulate/kernel/index.js'
 import { constant, link, nodes } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
-import { actors, noted, script, scriptedProtocols } from './support/scripted.js'
-
-vi.mock('../../../src/simulate/cluster/services/protocols.js', () => scriptedProtocols)
+import { actors, noted, script } from './support/scripted.js'
 
 describe('a node that crashes', () => {
   it('starts with an idle disk, and never finds what was not synced before', () => {

@@ -1,13 +1,11 @@
 import type { Effects, Input, Plain, Status, Stored } from '../../../../src/algorithms/protocols/index.js'
-import type { Scenario, Service } from '../../../../src/scenario/index.js'
+import type { Scenario } from '../../../../src/scenario/index.js'
 import type { TraceRecord } from '../../../../src/simulate/kernel/index.js'
 import { constant, nodes, scenario, service } from '../../../support/scenarios.js'
 
 /**
  * A protocol for tests of the world itself: what a member does is a function of the test's own, and everything it is told
- * can be noted with the time it was told. Test files put it in the place of the real ones:
- *
- *     vi.mock('../../../../src/simulate/cluster/services/protocols.js', () => scriptedProtocols)
+ * can be noted with the time it was told.
  */
 export interface Member {
   readonly self: number
@@ -44,18 +42,13 @@ const protocol = {
   describe: (message: Plain) => JSON.stringify(message),
 }
 
-export const scriptedProtocols = {
-  protocolOf: () => protocol,
-  configOf: (service: Service) => ({ members: service.members.length }),
-}
-
 /** A service of scripted members, one on each node. */
 export function actors(count: number, more: Partial<Scenario> = {}): Scenario {
   const config = { members: count, electionTimeout: constant(1), heartbeat: 1 }
   const all = Array.from({ length: count }, (_, i) => i)
   return scenario({
     nodes: nodes(count),
-    services: [service('s', all, { redundancy: { kind: 'raft', config } })],
+    services: [{ ...service('s', all, { redundancy: { kind: 'raft', config } }), substitute: protocol }],
     ...more,
   })
 }
