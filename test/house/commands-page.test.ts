@@ -2,14 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { EXIT } from '../../src/app/cli/io.js'
 import { main } from '../../src/app/cli/program.js'
-import { fake } from '../app/cli/fake-world.js'
+import { fake } from '../app/cli/fake-environment.js'
 
 /** Rewritten by `UPDATE=1 npx vitest run test/house/commands-page.test.ts`. */
 const FILE = new URL('../../docs/commands.md', import.meta.url)
 
 async function helpOf(words: readonly string[]): Promise<string> {
-  const { world, out } = fake()
-  expect(await main([...words, '--help'], world)).toBe(EXIT.ok)
+  const { environment, out } = fake()
+  expect(await main([...words, '--help'], environment)).toBe(EXIT.ok)
   return out().trimEnd()
 }
 

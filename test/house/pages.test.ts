@@ -7,7 +7,7 @@ import { main } from '../../src/app/cli/program.js'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import * as experiments from '../../src/simulate/study/index.js'
-import { fake } from '../app/cli/fake-world.js'
+import { fake } from '../app/cli/fake-environment.js'
 import { ROOT } from '../support/sources.js'
 import { packageExports } from './package-exports.js'
 
@@ -199,7 +199,7 @@ async function understood(command: string): Promise<string> {
     if (rest[0] === 'studio') setImmediate(handler)
     return () => {}
   }
-  const code = await main(rest, { ...on.world, cpus: 1, onInterrupt })
+  const code = await main(rest, { ...on.environment, cpus: 1, onInterrupt })
   return code === 2 || code === 70 ? on.err() : ''
 }
 

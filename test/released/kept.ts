@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
-import type { World } from '../../src/app/cli/environment.js'
+import type { Environment } from '../../src/app/cli/environment.js'
 import { machine } from '../../src/app/cli/machine.js'
 import { main } from '../../src/app/cli/program.js'
 import { fieldsMissing } from './support/fields.js'
@@ -23,7 +23,7 @@ export async function nines(args: readonly string[]): Promise<{ code: number; ou
   const texts = { out: '', err: '' }
   const real = machine()
   const at = (path: string): string => (path === '-' ? path : join(folder, path))
-  const world: World = {
+  const environment: Environment = {
     ...real,
     stdout: { write: text => (texts.out += text) },
     stderr: { write: text => (texts.err += text) },
@@ -33,7 +33,7 @@ export async function nines(args: readonly string[]): Promise<{ code: number; ou
       readNow: (path, limit) => real.files.readNow(at(path), limit),
     },
   }
-  return { code: await main(args, world), ...texts }
+  return { code: await main(args, environment), ...texts }
 }
 
 export const keptScenarios = readdirSync(join(folder, 'scenarios')).filter(file => file.endsWith('.yaml'))

@@ -4,7 +4,7 @@ import { nextLook, pooledRatio } from '../../src/base/statistics/decisions/index
 import { Evidence } from '../../src/simulate/compare/evidence.js'
 import { isDropped, leaderOf } from '../../src/simulate/compare/ranking.js'
 import * as experiments from '../../src/simulate/study/index.js'
-import { type FakeOptions, fake } from '../app/cli/fake-world.js'
+import { type FakeOptions, fake } from '../app/cli/fake-environment.js'
 
 /** One server, whose unavailability is mttr / (mtbf + mttr). */
 export const server = (more = '', node = 'mtbf: 30d, mttr: 1h') => `version: 1
@@ -30,7 +30,7 @@ export function folder(given: Record<string, string>) {
     const on = fake({ ...options, files, experiments })
     const words = [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain)
     during(on)
-    const code = await main(words, { ...on.world, cpus: 1 })
+    const code = await main(words, { ...on.environment, cpus: 1 })
     Object.assign(files, Object.fromEntries(on.files))
     return { code, out: on.out(), err: on.err() }
   }

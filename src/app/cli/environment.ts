@@ -2,7 +2,7 @@ import type { Experiments } from './experiments.js'
 import type { CliIo } from './io.js'
 
 /** What commands know of the machine beyond their streams. `main` passes the real one, tests a small one. */
-export interface World extends CliIo {
+export interface Environment extends CliIo {
   readonly version: string
   /** The folder of this package, with the shipped files. */
   readonly home: string

@@ -3,7 +3,7 @@ import { counted } from '../../results/report/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
 import { STDIN } from '../library/files/index.js'
 import { type ColorChoice, framePaintFor } from './appearance.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
 
 /** The content of a file on the command line. */
@@ -16,26 +16,26 @@ export interface Input {
 }
 
 /** Reads at most `most` bytes of a file. If the file does not exist, the shipped scenario of that name is read. */
-export async function readInput(world: World, file: string, most: number): Promise<Input> {
+export async function readInput(environment: Environment, file: string, most: number): Promise<Input> {
   try {
-    return { file, at: file, bytes: await world.files.read(file, most) }
+    return { file, at: file, bytes: await environment.files.read(file, most) }
   } catch (error) {
-    if (!isMissing(error)) throw fileError(world, 'read', file, error)
+    if (!isMissing(error)) throw fileError(environment, 'read', file, error)
     const { inPlaceOf } = await import('./shipped.js')
-    const found = await inPlaceOf(world, file)
-    if ('help' in found) throw fileError(world, 'read', file, error, found.help)
-    return { file, at: found.at, bytes: await readBytes(world, found.at, most) }
+    const found = await inPlaceOf(environment, file)
+    if ('help' in found) throw fileError(environment, 'read', file, error, found.help)
+    return { file, at: found.at, bytes: await readBytes(environment, found.at, most) }
   }
 }
 
 const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT'
 
 /** Reads at most `most` bytes of a file. Ends the command when the file cannot be read. */
-export async function readBytes(world: World, file: string, most: number): Promise<Uint8Array> {
+export async function readBytes(environment: Environment, file: string, most: number): Promise<Uint8Array> {
   try {
-    return await world.files.read(file, most)
+    return await environment.files.read(file, most)
   } catch (error) {
-    throw fileError(world, 'read', file, error)
+    throw fileError(environment, 'read', file, error)
   }
 }
 
@@ -44,14 +44,14 @@ export const nameOf = (file: string): string => (file === '-' ? STDIN : file)
 
 /** Prints problems on standard error with their source lines, and a count when there are several. */
 export function showProblems(
-  world: World,
+  environment: Environment,
   read: Pick<LoadedScenario, 'problems' | 'sources'>,
   color: ColorChoice,
 ): void {
   if (read.problems.length === 0) return
-  const paint = framePaintFor(color, world.stderr, world.env)
-  world.stderr.write(renderText(read.problems, { sources: read.sources, paint }) + '\n')
-  if (read.problems.length > 1) world.stderr.write(`${tally(read.problems)}\n`)
+  const paint = framePaintFor(color, environment.stderr, environment.env)
+  environment.stderr.write(renderText(read.problems, { sources: read.sources, paint }) + '\n')
+  if (read.problems.length > 1) environment.stderr.write(`${tally(read.problems)}\n`)
 }
 
 /** `2 errors, 1 warning` */

@@ -1,4 +1,4 @@
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { EXIT } from './io.js'
 
 /**
@@ -10,13 +10,13 @@ export interface Interruption {
   release(): void
 }
 
-export function listenForInterrupt(world: World, clear: () => void): Interruption {
+export function listenForInterrupt(environment: Environment, clear: () => void): Interruption {
   const stop = { requested: false }
-  const release = world.onInterrupt(() => {
+  const release = environment.onInterrupt(() => {
     clear()
-    if (stop.requested) return world.abort(EXIT.interrupted)
+    if (stop.requested) return environment.abort(EXIT.interrupted)
     stop.requested = true
-    world.stderr.write('stopping after the running trials; press Ctrl-C again to stop at once\n')
+    environment.stderr.write('stopping after the running trials; press Ctrl-C again to stop at once\n')
   })
   return { stop, release }
 }

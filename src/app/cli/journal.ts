@@ -3,7 +3,7 @@ import { counted } from '../../results/report/index.js'
 import { digestsOfReleases } from '../../scenario/variants/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import type { TrialStore } from '../../simulate/study/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { fileError, usageError } from './failure.js'
 import { readBytes } from './input.js'
 import { KnownTrials } from './known-trials.js'
@@ -24,46 +24,46 @@ const RETURN = 0x0d
  * @param seed the seed of all files, if it is not their own
  */
 export async function openJournal(
-  world: World,
+  environment: Environment,
   file: string,
   files: readonly ComparedFile[],
   seed: string | undefined,
 ): Promise<TrialStore> {
-  if (file === '-') throw usageError(world, '--resume needs the name of a file')
+  if (file === '-') throw usageError(environment, '--resume needs the name of a file')
   const studies = studiesOf(files, seed)
-  const header = { format: FORMAT, version: world.version, study: studies[0] }
+  const header = { format: FORMAT, version: environment.version, study: studies[0] }
   const append = (text: string): void => {
     try {
-      world.files.append(file, text)
+      environment.files.append(file, text)
     } catch (error) {
-      throw fileError(world, 'write', file, error)
+      throw fileError(environment, 'write', file, error)
     }
   }
   // Once the file has been read, it is refused as an output.
   append('')
-  const read = await readBytes(world, file, MOST_BYTES)
+  const read = await readBytes(environment, file, MOST_BYTES)
   const [first, ...lines] = linesOf(Buffer.from(read.buffer, read.byteOffset, read.length))
   const head = new TextDecoder().decode(read.subarray(0, MOST_HEADER))
   const found = first === undefined ? header : objectIn(head.split('\n', 1)[0])
   const refuse = (why: string) =>
-    usageError(world, `cannot resume from \`${file}\`: ${why}`, 'name another file to start again')
+    usageError(environment, `cannot resume from \`${file}\`: ${why}`, 'name another file to start again')
   if (found?.format !== FORMAT || typeof found.version !== 'string')
     throw refuse(commentInJson(head)?.why ?? '--resume did not write it')
-  const isOwn = found.version === world.version
+  const isOwn = found.version === environment.version
   if (!(isOwn ? [header.study] : studies).some(study => study === found.study))
     throw refuse('it belongs to another scenario or seed')
   append(first === undefined ? `${JSON.stringify(header)}\n` : read.at(-1) === NEWLINE ? '' : '\n')
-  const known = new KnownTrials(found.version, world.version)
+  const known = new KnownTrials(found.version, environment.version)
   let damaged = 0
   for (const line of lines) if (line.length > 0 && !addEntry(line, known)) damaged++
   if (damaged > 0)
-    world.stderr.write(`note: ${counted(damaged, 'damaged line')} of the file of --resume cannot be used\n`)
+    environment.stderr.write(`note: ${counted(damaged, 'damaged line')} of the file of --resume cannot be used\n`)
   const origin = isOwn ? '' : `, from a file that nines ${escapeControls(found.version)} began`
-  if (known.size > 0) world.stderr.write(`resuming with ${known.size} finished trials${origin}\n`)
+  if (known.size > 0) environment.stderr.write(`resuming with ${known.size} finished trials${origin}\n`)
   return {
     get: (digest, trial, scenario) => known.get(digest, trial, scenario),
     put(digest, trials) {
-      const signed = isOwn ? trials : trials.map(summary => ({ ...summary, simulatedBy: world.version }))
+      const signed = isOwn ? trials : trials.map(summary => ({ ...summary, simulatedBy: environment.version }))
       const entries = signed.map(summary => `${digest} ${summary.trial} ${JSON.stringify(summary)}`)
       append(entries.map(entry => `${checksumOf(entry)} ${entry}\n`).join(''))
     },

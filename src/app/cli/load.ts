@@ -3,7 +3,7 @@ import { type LoadedScenario, mostBytes, requestExpectations, scalesWithLoad, un
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { scenarioIn } from '../library/files/index.js'
 import type { ColorChoice } from './appearance.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 import { type Input, nameOf, readInput, showProblems } from './input.js'
 import { CliExit, EXIT } from './io.js'
@@ -31,21 +31,25 @@ export interface Read extends LoadedScenario {
 }
 
 /** Reads a scenario with all its problems. Only a file that cannot be read at all ends the command. */
-export async function readScenario(world: World, file: string): Promise<Read> {
-  return scenarioFrom(world, await readInput(world, file, MOST_READ))
+export async function readScenario(environment: Environment, file: string): Promise<Read> {
+  return scenarioFrom(environment, await readInput(environment, file, MOST_READ))
 }
 
 /** Parses the scenario in the content of a file. */
-export function scenarioFrom(world: World, { file, at, bytes }: Input): Read {
-  return { file, ...scenarioIn(bytes, nameOf(at), world.files.readNow) }
+export function scenarioFrom(environment: Environment, { file, at, bytes }: Input): Read {
+  return { file, ...scenarioIn(bytes, nameOf(at), environment.files.readNow) }
 }
 
 /** Reads all scenarios and prints their problems. Ends the command when none can run. */
-export async function loadAll(world: World, files: readonly string[], color: ColorChoice): Promise<LoadedFiles> {
+export async function loadAll(
+  environment: Environment,
+  files: readonly string[],
+  color: ColorChoice,
+): Promise<LoadedFiles> {
   const loaded: (Loaded | Refused)[] = []
   for (const file of files) {
     try {
-      loaded.push(shown(world, await readScenario(world, file), color))
+      loaded.push(shown(environment, await readScenario(environment, file), color))
     } catch (error) {
       // The reason has been printed.
       if (!(error instanceof CliExit)) throw error
@@ -56,8 +60,8 @@ export async function loadAll(world: World, files: readonly string[], color: Col
 }
 
 /** A scenario that can run, or the reason why it cannot. Its problems are printed in both cases. */
-export function shown(world: World, read: Read, color: ColorChoice): Loaded | Refused {
-  showProblems(world, read, color)
+export function shown(environment: Environment, read: Read, color: ColorChoice): Loaded | Refused {
+  showProblems(environment, read, color)
   const { file, scenario, original, problems } = read
   if (scenario !== null && original !== undefined) return { ...read, scenario, original }
   const error = problems.find(({ severity }) => severity === 'error')
@@ -72,21 +76,21 @@ export function withoutRefused(loaded: readonly (Loaded | Refused)[]): LoadedFil
 }
 
 /** Ends the command for a scenario with expectations about requests, which `--time-only` leaves out. */
-export function refuseRequests({ file, scenario }: Loaded, world: World): void {
+export function refuseRequests({ file, scenario }: Loaded, environment: Environment): void {
   if (scalesWithLoad(scenario))
-    throw usageError(world, `${file} has an autoscaler, which needs requests`, 'leave out --time-only')
+    throw usageError(environment, `${file} has an autoscaler, which needs requests`, 'leave out --time-only')
   const asked = requestExpectations(scenario).map(({ text }) => `\`${text}\``)
   if (asked.length === 0) return
   const help = '--time-only simulates no requests; leave it out, or remove that expectation'
-  throw usageError(world, `${file} expects ${asked.join(' and ')}`, help)
+  throw usageError(environment, `${file} expects ${asked.join(' and ')}`, help)
 }
 
 /** Ends the command for a scenario that `--traffic sampled` does not support. */
-export function refuseUnsampled({ file, scenario }: Loaded, world: World): void {
+export function refuseUnsampled({ file, scenario }: Loaded, environment: Environment): void {
   const [refused] = unsampled(scenario)
   if (refused === undefined) return
   throw usageError(
-    world,
+    environment,
     `${file}: --traffic sampled does not support ${refused.of}: ${refused.why}`,
     '--traffic full simulates every request',
   )

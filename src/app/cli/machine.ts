@@ -1,11 +1,11 @@
 import { availableParallelism, totalmem } from 'node:os'
 import { version } from '../../results/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { realFiles } from './files.js'
 import { packageRoot } from './package-root.js'
 
 /** The real machine. */
-export function machine(): World {
+export function machine(): Environment {
   // This program obeys NO_COLOR before FORCE_COLOR. With both set, Node would print a warning.
   if (process.env.NO_COLOR) delete process.env.FORCE_COLOR
   return {

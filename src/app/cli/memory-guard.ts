@@ -1,4 +1,4 @@
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { limitReached, trialTooLarge } from './failure.js'
 
 /**
@@ -12,12 +12,12 @@ const FIRST_LOOK = 0.7
 const BETWEEN_LOOKS = 0.05
 
 /** Ends the command when a trial on this thread is about to use all memory. It must be called often. */
-export function memoryGuard(world: World): () => void {
+export function memoryGuard(environment: Environment): () => void {
   let nextLook = FIRST_LOOK
   return () => {
-    if (world.memory() < nextLook) return
-    const inUse = world.memoryInUse()
-    if (inUse > MOST_IN_USE) throw limitReached(world, trialTooLarge)
+    if (environment.memory() < nextLook) return
+    const inUse = environment.memoryInUse()
+    if (inUse > MOST_IN_USE) throw limitReached(environment, trialTooLarge)
     nextLook = Math.max(FIRST_LOOK, inUse + BETWEEN_LOOKS)
   }
 }

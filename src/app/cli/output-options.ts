@@ -1,6 +1,6 @@
 import { extname, resolve } from 'node:path'
 import type { Command } from 'commander'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 
 /**
@@ -36,18 +36,18 @@ const FIXED: { readonly [command: string]: readonly string[] | undefined } = {
 const WRITTEN = ['--trace', '--story', '--save-baseline', '--resume', '--output']
 
 /** Sets the format of a command and checks its outputs. This runs before any work, so that a mistake costs no time. */
-export function settleOutputs(command: Command, world: World): void {
-  const format = formatOf(command, world)
+export function settleOutputs(command: Command, environment: Environment): void {
+  const format = formatOf(command, environment)
   if (command.getOptionValue('format') !== undefined) command.setOptionValue('format', format)
   const { light, output } = command.opts()
-  if (light && format !== 'html') throw usageError(world, '--light needs --format html')
-  if (format === 'html' && output === undefined && world.stdout.isTTY)
-    throw usageError(world, 'a web page is not written to a terminal', 'add -o report.html')
-  requireDistinct(command, world)
+  if (light && format !== 'html') throw usageError(environment, '--light needs --format html')
+  if (format === 'html' && output === undefined && environment.stdout.isTTY)
+    throw usageError(environment, 'a web page is not written to a terminal', 'add -o report.html')
+  requireDistinct(command, environment)
 }
 
 /** That of `--format`, or else that of the extension of `--output`, or else the default. */
-function formatOf(command: Command, world: World): string | undefined {
+function formatOf(command: Command, environment: Environment): string | undefined {
   const fixed = FIXED[command.name()]
   const { format = fixed?.[0], output = '' } = command.opts()
   const extension = extname(output)
@@ -57,18 +57,18 @@ function formatOf(command: Command, world: World): string | undefined {
   if (formats.includes(named)) return named
   const own = formats.flatMap(one => [...EXTENSIONS].find(([, of]) => of === one)?.[0] ?? [])
   const help = `end the name with ${own.join(', ')} or .txt${fixed === undefined ? ', or add --format' : ''}`
-  throw usageError(world, `\`nines ${command.name()}\` writes no ${extension} file, as in \`${output}\``, help)
+  throw usageError(environment, `\`nines ${command.name()}\` writes no ${extension} file, as in \`${output}\``, help)
 }
 
 /** One output would replace the other. */
-function requireDistinct(command: Command, world: World): void {
+function requireDistinct(command: Command, environment: Environment): void {
   const flags = new Map<string, string>()
   for (const flag of WRITTEN) {
     const option = command.options.find(({ long }) => long === flag)
     const file: string | undefined = option && command.getOptionValue(option.attributeName())
     if (file === undefined || file === '/dev/null') continue
     const other = flags.get(resolve(file))
-    if (other !== undefined) throw usageError(world, `${other} and ${flag} name the same file`)
+    if (other !== undefined) throw usageError(environment, `${other} and ${flag} name the same file`)
     flags.set(resolve(file), flag)
   }
 }

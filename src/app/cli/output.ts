@@ -1,7 +1,7 @@
 import type { RunResult, TrialRow } from '../../results/index.js'
 import { renderStudies, renderTrialsCsv, type TextOptions } from '../../results/report/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
 import type { Format } from './formats.js'
 import type { Loaded, Refused } from './load.js'
@@ -26,7 +26,7 @@ export interface Outcome {
 
 /** All results as one document in the format asked for. */
 export async function renderResults(
-  world: World,
+  environment: Environment,
   { results, files, rows, refused }: Outcome,
   options: OutputOptions,
 ): Promise<string> {
@@ -37,12 +37,12 @@ export async function renderResults(
       return writeResult(results.length + refused.length === 1 ? results[0] : results)
     }
     case 'html':
-      return renderPage(world, results, { files, light: options.light, refused })
+      return renderPage(environment, results, { files, light: options.light, refused })
     case 'csv':
       return renderTrialsCsv(rows)
     default:
       return renderStudies(results, options.format, {
-        ...lookFor(world, options.color, options.output),
+        ...lookFor(environment, options.color, options.output),
         quiet: options.quiet,
         refused,
       })
@@ -54,30 +54,32 @@ export const renderPage: typeof import('./pages.js').renderPage = async (...args
   (await import('./pages.js')).renderPage(...args)
 
 /** Colours and symbols of text output. A file gets the same text on every terminal. */
-export function lookFor(world: World, color: ColorChoice, output: string | null): TextOptions {
-  return toFile(output) ? {} : { paint: paintFor(color, world.stdout, world.env), glyphs: glyphsFor(world.env) }
+export function lookFor(environment: Environment, color: ColorChoice, output: string | null): TextOptions {
+  return toFile(output)
+    ? {}
+    : { paint: paintFor(color, environment.stdout, environment.env), glyphs: glyphsFor(environment.env) }
 }
 
 /** Ends the command early if its results could not be written later. */
-export async function checkOutput(world: World, output: string | null): Promise<void> {
+export async function checkOutput(environment: Environment, output: string | null): Promise<void> {
   if (!toFile(output)) return
   try {
-    await world.files.check(output)
+    await environment.files.check(output)
   } catch (error) {
-    throw fileError(world, 'write', output, error)
+    throw fileError(environment, 'write', output, error)
   }
 }
 
 /** Writes to the file named, or to standard output. */
-export async function emit(world: World, text: string, output: string | null): Promise<void> {
+export async function emit(environment: Environment, text: string, output: string | null): Promise<void> {
   if (!toFile(output)) {
-    world.stdout.write(text)
+    environment.stdout.write(text)
     return
   }
   try {
-    await world.files.write(output, text)
+    await environment.files.write(output, text)
   } catch (error) {
-    throw fileError(world, 'write', output, error)
+    throw fileError(environment, 'write', output, error)
   }
 }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { adoptProtocol, readOwnProtocol } from '../../algorithms/protocols/index.js'
 import { wrongDefault } from '../../scenario/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 import { readBytes } from './input.js'
 import type { CliExit } from './io.js'
@@ -17,48 +17,64 @@ const HELP = 'docs/own-protocol.md describes what a module must export'
  *
  * @throws CliExit when a module cannot be loaded or is not a protocol
  */
-export async function adoptProtocols(world: World, files: readonly string[], checks = false): Promise<void> {
+export async function adoptProtocols(
+  environment: Environment,
+  files: readonly string[],
+  checks = false,
+): Promise<void> {
   const checking = checks ? await import('../../check/protocols/index.js') : null
   checking?.watchThisThread()
   for (const file of files) {
-    const bytes = await readBytes(world, file, MOST_BYTES)
+    const bytes = await readBytes(environment, file, MOST_BYTES)
     const url = pathToFileURL(resolve(file)).href
     const source = { file, url, digest: createHash('sha256').update(bytes).digest('hex') }
-    const loading = (): ReturnType<typeof load> => load(world, file, url)
+    const loading = (): ReturnType<typeof load> => load(environment, file, url)
     const exported = await (checking?.watched(`${file}: loading the module`, loading) ?? loading())
     const own = readOwnProtocol(exported, source)
-    if (typeof own === 'string') throw usageError(world, `${file} is not a protocol: ${own}`, HELP)
+    if (typeof own === 'string') throw usageError(environment, `${file} is not a protocol: ${own}`, HELP)
     const misspelt = checking?.misspeltExport(exported)
-    if (misspelt) throw usageError(world, `${file}: ${misspelt}`, 'docs/check.md describes these exports')
+    if (misspelt) throw usageError(environment, `${file}: ${misspelt}`, 'docs/check.md describes these exports')
     const wrong = wrongDefault(own)
     if (wrong !== null) {
-      throw usageError(world, `${file}: the default of setting \`${wrong}\` must be a ${own.settings[wrong].is}`, HELP)
+      throw usageError(
+        environment,
+        `${file}: the default of setting \`${wrong}\` must be a ${own.settings[wrong].is}`,
+        HELP,
+      )
     }
     adoptProtocol(own)
   }
 }
 
 /** An error in the module itself is reported with the module's own message. */
-async function load(world: World, file: string, url: string): Promise<{ readonly [name: string]: unknown }> {
+async function load(
+  environment: Environment,
+  file: string,
+  url: string,
+): Promise<{ readonly [name: string]: unknown }> {
   try {
-    return await world.module(url)
+    return await environment.module(url)
   } catch (error) {
-    throw usageError(world, `${file} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`, HELP)
+    throw usageError(
+      environment,
+      `${file} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`,
+      HELP,
+    )
   }
 }
 
 /**
  * Ends a command for an error that was thrown through one of its modules, with the place there; null for other errors.
  */
-export function moduleError(world: World, files: readonly string[], error: unknown): CliExit | null {
+export function moduleError(environment: Environment, files: readonly string[], error: unknown): CliExit | null {
   if (!(error instanceof Error)) return null
   const { name, message, stack = '' } = error
   for (const file of files) {
     const [, rest] = stack.split(`${pathToFileURL(resolve(file)).href}:`, 2)
     const place = /^\d+:\d+/.exec(rest ?? '')
     if (place === null) continue
-    const exit = usageError(world, `${file}:${place[0]}: ${name}: ${message}`, 'NINES_DEBUG=1 adds the stack')
-    if (world.env.NINES_DEBUG) world.stderr.write(`${stack}\n`)
+    const exit = usageError(environment, `${file}:${place[0]}: ${name}: ${message}`, 'NINES_DEBUG=1 adds the stack')
+    if (environment.env.NINES_DEBUG) environment.stderr.write(`${stack}\n`)
     return exit
   }
   return null

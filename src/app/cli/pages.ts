@@ -9,7 +9,7 @@ import {
   studyOf,
 } from '../../results/report/html/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import type { Refused } from './load.js'
 import { packageRoot } from './package-root.js'
 
@@ -25,16 +25,16 @@ export async function assetsOf(withSimulator: boolean): Promise<Assets> {
 export function carriedOf(
   { file, scenario, original }: ComparedFile,
   light: boolean | undefined,
-  world: World,
+  environment: Environment,
 ): Carried | undefined {
   if (light) return undefined
   if (scenario.services.some(({ redundancy }) => redundancy.kind === 'own')) {
-    world.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
+    environment.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
     return undefined
   }
   // An export of incidents may have columns that the readers of a report should not see.
   if (original.tables.size > 0)
-    world.stderr.write('note: the page contains the CSV files with all columns; --light leaves them out\n')
+    environment.stderr.write('note: the page contains the CSV files with all columns; --light leaves them out\n')
   return { file, text: original.text, files: [...original.tables].map(([path, text]) => ({ path, file: path, text })) }
 }
 
@@ -47,14 +47,14 @@ interface PageOptions {
 
 /** Results as one HTML file. */
 export async function renderPage(
-  world: World,
+  environment: Environment,
   results: readonly Drawable[],
   { files = [], light, refused }: PageOptions = {},
 ): Promise<string> {
   const all: Shown[] = []
   for (const [i, given] of results.entries()) {
     const [result, file] = [await inOrder(given), files[i]]
-    const carried = file && carriedOf(file, light, world)
+    const carried = file && carriedOf(file, light, environment)
     // After Ctrl-C no trial runs again. Trials of another version might run to other events.
     if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy)
       all.push({ result, carried })

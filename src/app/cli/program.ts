@@ -5,7 +5,7 @@ import { addCheck } from './commands/check-forms.js'
 import { addCompare, addMerge } from './commands/compare-forms.js'
 import type { Shell } from './commands/completion.js'
 import { addPages } from './commands/page-forms.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { limitIn, limitReached } from './failure.js'
 import { FORMATS, PROBLEM_FORMATS } from './formats.js'
 import { CliExit, EXIT } from './io.js'
@@ -17,13 +17,13 @@ import { fidelity, format, light, listed, output, resume, shard, TIME_ONLY, traf
  * Runs a command line and returns its exit code. Commands are loaded when they are called, so a calculation does not
  * load the simulator.
  */
-export async function main(args: readonly string[], world: World): Promise<number> {
+export async function main(args: readonly string[], environment: Environment): Promise<number> {
   if (args.length === 0) {
-    world.stderr.write(SHORT_HELP)
+    environment.stderr.write(SHORT_HELP)
     return EXIT.usage
   }
   let code: number = EXIT.ok
-  const program = commandLine(world, result => {
+  const program = commandLine(environment, result => {
     code = result
   })
   try {
@@ -33,15 +33,15 @@ export async function main(args: readonly string[], world: World): Promise<numbe
     if (error instanceof CliExit) return error.code
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage
     const limit = limitIn(error)
-    if (limit !== null) return limitReached(world, limit).code
+    if (limit !== null) return limitReached(environment, limit).code
     const modules: readonly string[] = program.opts().protocol
     if (modules.length > 0) {
       const { moduleError } = await import('./own-protocols.js')
-      const exit = moduleError(world, modules, error)
+      const exit = moduleError(environment, modules, error)
       if (exit !== null) return exit.code
     }
     const { reportInternal } = await import('./internal-error.js')
-    return reportInternal(error, args, world)
+    return reportInternal(error, args, environment)
   }
 }
 
@@ -75,10 +75,10 @@ standard output, everything else to standard error.`
 
 type Report = (code: number) => void
 
-function commandLine(world: World, report: Report): Command {
+function commandLine(environment: Environment, report: Report): Command {
   const program = new Command('nines')
     .description('Simulates a cluster from a scenario file: its availability, and the causes of its downtime.')
-    .version(world.version)
+    .version(environment.version)
     .addOption(
       new Option('--color <when>', 'colours in text output').choices(['auto', 'always', 'never']).default('auto'),
     )
@@ -88,34 +88,34 @@ function commandLine(world: World, report: Report): Command {
     .showHelpAfterError('(add --help for what is understood)')
     .exitOverride()
     .configureOutput({
-      writeOut: text => world.stdout.write(text),
-      writeErr: text => world.stderr.write(text),
+      writeOut: text => environment.stdout.write(text),
+      writeErr: text => environment.stderr.write(text),
       getOutHelpWidth: () => 80,
       getErrHelpWidth: () => 80,
     })
   const color = (): ColorChoice => program.opts().color
   program.hook('preAction', async (_, command) => {
-    settleOutputs(command, world)
+    settleOutputs(command, environment)
     const modules: readonly string[] = program.opts().protocol
     if (modules.length === 0) return
     const { adoptProtocols } = await import('./own-protocols.js')
-    await adoptProtocols(world, modules, command.name() === 'check')
+    await adoptProtocols(environment, modules, command.name() === 'check')
   })
-  addRun(program, world, report, color)
-  addSolve(program, world, report, color)
-  addCompare(program, world, report)
-  addCheck(program, world, report)
-  addTrace(program, world, report, color)
-  program.addCommand(calcCommand(world, color))
-  addPages(program, world, report)
-  addMerge(program, world, report)
-  addScenarioCommands(program, world, report, color)
+  addRun(program, environment, report, color)
+  addSolve(program, environment, report, color)
+  addCompare(program, environment, report)
+  addCheck(program, environment, report)
+  addTrace(program, environment, report, color)
+  program.addCommand(calcCommand(environment, color))
+  addPages(program, environment, report)
+  addMerge(program, environment, report)
+  addScenarioCommands(program, environment, report, color)
   return program
 }
 
 type Color = () => ColorChoice
 
-function addRun(program: Command, world: World, report: Report, color: Color): void {
+function addRun(program: Command, environment: Environment, report: Report, color: Color): void {
   program
     .command('run')
     .summary('simulate scenarios and check their promises')
@@ -158,11 +158,11 @@ Variants and baselines: nines compare --help
     )
     .action(async (files: string[], options) => {
       const { run } = await import('./commands/run.js')
-      report(await run(files, { ...options, color: color() }, world))
+      report(await run(files, { ...options, color: color() }, environment))
     })
 }
 
-function addSolve(program: Command, world: World, report: Report, color: Color): void {
+function addSolve(program: Command, environment: Environment, report: Report, color: Color): void {
   program
     .command('solve')
     .summary('solve scenarios by formula, with importances and improvements')
@@ -196,11 +196,11 @@ function addSolve(program: Command, world: World, report: Report, color: Color):
     )
     .action(async (files: string[], options) => {
       const { solve } = await import('./commands/solve.js')
-      report(await solve(files, { ...options, color: color() }, world))
+      report(await solve(files, { ...options, color: color() }, environment))
     })
 }
 
-function addTrace(program: Command, world: World, report: Report, color: Color): void {
+function addTrace(program: Command, environment: Environment, report: Report, color: Color): void {
   program
     .command('trace')
     .summary('print the timeline of one outage, or of an interval of time')
@@ -234,11 +234,11 @@ function addTrace(program: Command, world: World, report: Report, color: Color):
     )
     .action(async (file: string, options) => {
       const { trace } = await import('./commands/trace.js')
-      report(await trace(file, { ...options, color: color() }, world))
+      report(await trace(file, { ...options, color: color() }, environment))
     })
 }
 
-function addScenarioCommands(program: Command, world: World, report: Report, color: Color): void {
+function addScenarioCommands(program: Command, environment: Environment, report: Report, color: Color): void {
   program
     .command('validate')
     .summary('check scenarios and print all problems')
@@ -247,7 +247,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .addOption(format(PROBLEM_FORMATS))
     .action(async (files: string[], options) => {
       const { validate } = await import('./commands/validate.js')
-      report(await validate(files, { ...options, color: color() }, world))
+      report(await validate(files, { ...options, color: color() }, environment))
     })
   program
     .command('print')
@@ -258,7 +258,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .option('-o, --output <file>', 'write to a file instead of standard output')
     .action(async (file: string, options) => {
       const { print } = await import('./commands/print.js')
-      report(await print(file, { ...options, color: color() }, world))
+      report(await print(file, { ...options, color: color() }, environment))
     })
   program
     .command('schema')
@@ -266,7 +266,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .option('-o, --output <file>', 'write to a file instead of standard output')
     .action(async options => {
       const { schema } = await import('./commands/print.js')
-      report(await schema(options, world))
+      report(await schema(options, environment))
     })
   program
     .command('explain')
@@ -274,7 +274,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .argument('[code]', 'such as S101 (default: list all codes)')
     .action(async (code: string | undefined) => {
       const { explain } = await import('./commands/explain.js')
-      report(explain(code, world))
+      report(explain(code, environment))
     })
   program
     .command('init')
@@ -290,7 +290,7 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     .option('--force', 'replace existing files')
     .action(async (file: string | undefined, _options, command) => {
       const { init } = await import('./commands/init.js')
-      report(await init(file, command.optsWithGlobals(), world))
+      report(await init(file, command.optsWithGlobals(), environment))
     })
   program
     .command('completion')
@@ -306,6 +306,6 @@ function addScenarioCommands(program: Command, world: World, report: Report, col
     )
     .action(async (shell: Shell) => {
       const { completion } = await import('./commands/completion.js')
-      report(await completion(shell, program, world))
+      report(await completion(shell, program, environment))
     })
 }

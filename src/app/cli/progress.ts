@@ -1,7 +1,7 @@
 import { escapeControls } from '../../base/diagnostics/index.js'
 import { cut, progressLine } from '../../results/report/index.js'
 import { glyphsFor } from './appearance.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import type { Progress } from './experiments.js'
 
 const LINE_EVERY = 100
@@ -18,11 +18,11 @@ export interface ProgressLine {
   clear(): void
 }
 
-export function progressOn(world: World, label: string): ProgressLine {
-  const { stderr, now } = world
-  const glyphs = glyphsFor(world.env)
+export function progressOn(environment: Environment, label: string): ProgressLine {
+  const { stderr, now } = environment
+  const glyphs = glyphsFor(environment.env)
   const began = now()
-  const live = stderr.isTTY === true && world.env.TERM !== 'dumb'
+  const live = stderr.isTTY === true && environment.env.TERM !== 'dumb'
   const every = live ? LINE_EVERY : LOG_EVERY
   let due = began + (live ? QUIET_FOR : LOG_EVERY)
   let shown = false

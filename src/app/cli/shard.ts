@@ -2,7 +2,7 @@ import { type Part, partOptions } from '../../results/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { Batches, type TrialStore } from '../../simulate/study/index.js'
 import type { TrialSummary } from '../../simulate/tallies/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { executing } from './executing.js'
 import { limitReached, usageError } from './failure.js'
 import { EXIT } from './io.js'
@@ -29,13 +29,17 @@ interface ShardOptions {
 }
 
 /** Runs a share of the trials, and writes them with all that `nines merge` needs to finish the study. */
-export async function writePart(share: Share, options: ShardOptions, world: World): Promise<number> {
+export async function writePart(share: Share, options: ShardOptions, environment: Environment): Promise<number> {
   if (options.format !== 'text' && options.format !== 'json')
-    throw usageError(world, 'a shard writes trials and no report', `give --format ${options.format} to \`nines merge\``)
+    throw usageError(
+      environment,
+      'a shard writes trials and no report',
+      `give --format ${options.format} to \`nines merge\``,
+    )
   const { command, shard, scenarios } = share
-  const done = await runShare(share, options, world)
+  const done = await runShare(share, options, environment)
   if (done === null) {
-    world.stderr.write('interrupted; no part was written\n')
+    environment.stderr.write('interrupted; no part was written\n')
     return EXIT.interrupted
   }
   const digests = scenarios.map(scenarioDigest)
@@ -43,8 +47,8 @@ export async function writePart(share: Share, options: ShardOptions, world: Worl
   const study = { command, options: partOptions(options), files, digests }
   const trials = done.flatMap((all, v) => all.map((trial): Part['trials'][number] => [digests[v], { ...trial }]))
   await emit(
-    world,
-    sealed({ format: 'nines.part/1', version: world.version, shard, study, trials }),
+    environment,
+    sealed({ format: 'nines.part/1', version: environment.version, shard, study, trials }),
     options.output ?? null,
   )
   return EXIT.ok
@@ -54,18 +58,18 @@ export async function writePart(share: Share, options: ShardOptions, world: Worl
 function runShare(
   { shard, scenarios, seed, store }: Share,
   options: ShardOptions,
-  world: World,
+  environment: Environment,
 ): Promise<TrialSummary[][] | null> {
   const [before, until] = [shard.index - 1, shard.index].map(index => Math.floor((options.trials * index) / shard.of))
   const done = scenarios.map((): TrialSummary[] => [])
   let bytes = 0
-  return executing(world, options, async execution => {
+  return executing(environment, options, async execution => {
     const keep = (v: number, trials: readonly TrialSummary[]): void => {
       for (const trial of trials) done[v][trial.trial - before - 1] = trial
       bytes += JSON.stringify(trials).length
       // The rest of the limit is for the scenario and its CSV files.
       if (bytes > MOST_STORED / 2)
-        throw limitReached(world, {
+        throw limitReached(environment, {
           message: `the trials of a part may take ${MOST_STORED / 2e6} MB`,
           help: 'more shards',
         })

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import { escapeControls, reasonOf, suggest } from '../../base/diagnostics/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 
 /** A scenario that comes with the package. */
 export interface Shipped {
@@ -13,16 +13,16 @@ export interface Shipped {
 const SCENARIO = /\.ya?ml$/
 
 /** All shipped scenarios, by name. */
-export async function shippedScenarios(world: World): Promise<Shipped[]> {
+export async function shippedScenarios(environment: Environment): Promise<Shipped[]> {
   const folders = [
-    { folder: join(world.home, 'scenarios'), ownProtocol: false },
-    { folder: join(world.home, 'scenarios', 'compare'), ownProtocol: false },
-    { folder: join(world.home, 'scenarios', 'check'), ownProtocol: false },
-    { folder: join(world.home, 'docs', 'own-protocol'), ownProtocol: true },
+    { folder: join(environment.home, 'scenarios'), ownProtocol: false },
+    { folder: join(environment.home, 'scenarios', 'compare'), ownProtocol: false },
+    { folder: join(environment.home, 'scenarios', 'check'), ownProtocol: false },
+    { folder: join(environment.home, 'docs', 'own-protocol'), ownProtocol: true },
   ]
   const found = await Promise.all(
     folders.map(async ({ folder, ownProtocol }) => {
-      const files = (await listed(world, folder)).filter(file => SCENARIO.test(file))
+      const files = (await listed(environment, folder)).filter(file => SCENARIO.test(file))
       return files.map(file => ({ name: file.replace(SCENARIO, ''), path: join(folder, file), ownProtocol }))
     }),
   )
@@ -36,11 +36,11 @@ export type InPlace = { readonly at: string } | { readonly help: string }
  * What a missing file may stand for. Only a bare name leads to a shipped scenario. If adding an extension gives an
  * existing file, that file was probably meant.
  */
-export async function inPlaceOf(world: World, file: string): Promise<InPlace> {
-  const beside = (await listed(world, dirname(file))).filter(name => SCENARIO.test(name))
+export async function inPlaceOf(environment: Environment, file: string): Promise<InPlace> {
+  const beside = (await listed(environment, dirname(file))).filter(name => SCENARIO.test(name))
   const own = beside.find(name => join(dirname(file), name.replace(SCENARIO, '')) === join(file))
   if (own !== undefined) return { help: meant(join(dirname(file), own)) }
-  const shipped = await shippedScenarios(world)
+  const shipped = await shippedScenarios(environment)
   const named = shipped.find(({ name }) => name === file)
   if (named !== undefined && !named.ownProtocol) return { at: named.path }
   if (named !== undefined) return { help: `it needs a protocol module: \`nines init --from ${file}\` writes both` }
@@ -56,9 +56,9 @@ export async function inPlaceOf(world: World, file: string): Promise<InPlace> {
 /** Names of files may contain control characters. */
 const meant = (file: string): string => `did you mean ${escapeControls(file)}?`
 
-async function listed(world: World, folder: string): Promise<readonly string[]> {
+async function listed(environment: Environment, folder: string): Promise<readonly string[]> {
   try {
-    return await world.files.list(folder)
+    return await environment.files.list(folder)
   } catch (error) {
     if (reasonOf(error) === null) throw error
     return []

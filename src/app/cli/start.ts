@@ -15,13 +15,13 @@ export async function start(): Promise<void> {
       process.exitCode = EXIT.usage
     } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) process.exitCode = EXIT.usage
   })
-  const world = { ...machine(), stdout, stderr }
+  const environment = { ...machine(), stdout, stderr }
   let hasModules = false
-  const module: typeof world.module = url => {
+  const module: typeof environment.module = url => {
     hasModules = true
-    return world.module(url)
+    return environment.module(url)
   }
-  code = await main(process.argv.slice(2), { ...world, module })
+  code = await main(process.argv.slice(2), { ...environment, module })
   process.exitCode = code
   if (hasModules) await leave(code)
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { commentInJson, decodeText } from '../../base/diagnostics/index.js'
 import type { Baseline, Part } from '../../results/index.js'
-import type { World } from './environment.js'
+import type { Environment } from './environment.js'
 import { fileError, usageError } from './failure.js'
 
 /** JSON is parsed from one string, and V8 limits those to 512 MiB. */
@@ -34,11 +34,15 @@ const KINDS = {
 } as const
 
 /** Reads what `sealed` wrote. Ends the command for any other file. */
-export async function readStored<F extends keyof Stored>(world: World, file: string, format: F): Promise<Stored[F]> {
+export async function readStored<F extends keyof Stored>(
+  environment: Environment,
+  file: string,
+  format: F,
+): Promise<Stored[F]> {
   const { noun, help } = KINDS[format]
-  const refuse = (why: string) => usageError(world, `\`${file}\` is not a usable ${noun}: ${why}`, help)
-  const bytes = await world.files.read(file, MOST_STORED + 1).catch((error: unknown) => {
-    throw fileError(world, 'read', file, error, help)
+  const refuse = (why: string) => usageError(environment, `\`${file}\` is not a usable ${noun}: ${why}`, help)
+  const bytes = await environment.files.read(file, MOST_STORED + 1).catch((error: unknown) => {
+    throw fileError(environment, 'read', file, error, help)
   })
   if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
   const decoded = decodeText(bytes)

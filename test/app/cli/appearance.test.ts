@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { glyphsFor, paintFor, wantsColor } from '../../../src/app/cli/appearance.js'
 import { progressOn } from '../../../src/app/cli/progress.js'
 import { ascii, unicode } from '../../../src/results/report/index.js'
-import { fake } from './fake-world.js'
+import { fake } from './fake-environment.js'
 
 const stream = (isTTY: boolean) => ({ isTTY, write: () => true })
 
@@ -46,7 +46,7 @@ describe('progress', () => {
 
   it('is one line on a terminal, rewritten ten times a second at most, and cleared', () => {
     const on = fake({ tty: true, tick: 40 })
-    const line = progressOn(on.world, '')
+    const line = progressOn(on.environment, '')
     for (let i = 0; i < 50; i++) line.show(at)
     line.clear()
     // biome-ignore lint/suspicious/noControlCharactersInRegex: how a line is rewritten
@@ -62,14 +62,14 @@ describe('progress', () => {
     const on = fake({ tty: true, tick: 1000 })
     const unavailability = { value: 1e-3, low: 0.8e-3, high: 1.2e-3, level: 0.95, method: 'by hand' }
     // ±20 % after 100 trials is ±10 % after 400: three times the two seconds that the first hundred took.
-    progressOn(on.world, '').show({ ...at, done: 100, asked: 10_000, precision: 0.1, unavailability })
+    progressOn(on.environment, '').show({ ...at, done: 100, asked: 10_000, precision: 0.1, unavailability })
     expect(on.err()).toContain('100/≤10,000 trials · [99.88% 99.90% 99.92%] · 3s left')
   })
 
   it('is ASCII where the locale is', () => {
     const on = fake({ tty: true, tick: 1000, env: { LC_ALL: 'C' } })
     const none = { value: 0, low: 0, high: 1e-4, level: 0.95, method: 'none seen' }
-    progressOn(on.world, '').show({ ...at, precision: 0.1, unavailability: none })
+    progressOn(on.environment, '').show({ ...at, precision: 0.1, unavailability: none })
     expect(on.err()).toContain('57/<=200 trials - >= 99.99%')
     // biome-ignore lint/suspicious/noControlCharactersInRegex: all of ASCII
     expect(on.err()).toMatch(/^[\x00-\x7f]+$/)
@@ -77,7 +77,7 @@ describe('progress', () => {
 
   it('is a line every half minute elsewhere', () => {
     const on = fake({ tick: 1000 })
-    const line = progressOn(on.world, 'shop')
+    const line = progressOn(on.environment, 'shop')
     for (let i = 0; i < 95; i++) line.show(at)
     line.clear()
     expect(on.err().trim().split('\n')).toHaveLength(3)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { TEMPLATE } from '../../../src/app/cli/commands/init.js'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 const lines = TEMPLATE.split('\n')
 const piece = fc.oneof(

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { main } from '../../../src/app/cli/program.js'
-import { fake } from './fake-world.js'
+import { fake } from './fake-environment.js'
 import { transcript } from './transcript.js'
 
 const files = {
@@ -29,13 +29,13 @@ describe('nines calc', () => {
 
   it('has Erlang C of 14 servers and 10 erlangs to twelve digits', async () => {
     const machine = fake({ files })
-    expect(await main(['calc', 'erlang-c', '14', '10', '--format', 'json'], machine.world)).toBe(0)
+    expect(await main(['calc', 'erlang-c', '14', '10', '--format', 'json'], machine.environment)).toBe(0)
     expect(JSON.parse(machine.out()).probability.toFixed(12)).toBe('0.174131933595')
   })
 
   it.each(['60d', '60 days', 'PT90M'])('tells a duration alone from a promise: %s', async typed => {
     const machine = fake({ files })
-    expect(await main(['calc', typed], machine.world)).toBe(2)
+    expect(await main(['calc', typed], machine.environment)).toBe(2)
     expect(machine.err()).toContain('this is a duration; a downtime is per day, month or year')
   })
 
@@ -63,7 +63,7 @@ describe('nines calc', () => {
     for (const [form, arguments_] of Object.entries(wrong)) {
       const run = async (text: string) => {
         const machine = fake({ files })
-        const code = await main(['calc', ...form.split(' ').filter(Boolean), text], machine.world)
+        const code = await main(['calc', ...form.split(' ').filter(Boolean), text], machine.environment)
         return { code, told: machine.err() }
       }
       for (const text of arguments_) {
@@ -112,7 +112,7 @@ describe('nines calc', () => {
         const machine = fake({ files })
         const code = await main(
           ['calc', form, ...options.map(([name, value]) => `--${name}=${value}`), ...operands],
-          machine.world,
+          machine.environment,
         )
         expect([0, 2]).toContain(code)
         expect(machine.err() === '').toBe(code === 0)
@@ -137,7 +137,7 @@ describe('nines calc', () => {
         for (const name of ['mtbf', 'mttr'] as const)
           if (given[name] !== undefined) args.push(`--${name}=${join(given[name])}`)
         if (given.promise !== undefined) args.push('--', join(given.promise))
-        const code = await main(args, machine.world)
+        const code = await main(args, machine.environment)
         expect([0, 2]).toContain(code)
         expect(machine.err() === '').toBe(code === 0)
         expect(machine.err()).not.toContain('\u001b')

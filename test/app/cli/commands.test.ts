@@ -5,7 +5,7 @@ import { exitCode, type OutageStory } from '../../../src/results/index.js'
 import { KernelLimitError } from '../../../src/simulate/kernel/index.js'
 import type { Variation } from '../../../src/simulate/study/index.js'
 import { interrupted, webShop } from '../../results/report/fixtures.js'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 const busy = `version: 1
 name: busy
@@ -128,7 +128,7 @@ describe('nines run', () => {
           return answer
         }
       }
-      const told = await (await fake().world.experiments()).forecast(null!, null!)
+      const told = await (await fake().environment.experiments()).forecast(null!, null!)
       const experiments: Partial<Experiments> = {
         runStudy: hear(Promise.resolve(webShop)),
         forecast: hear(told),
@@ -282,8 +282,8 @@ describe('an internal error', () => {
 
   it('shows the stack to those who ask', async () => {
     const on = broken()
-    const world = { ...on.world, env: { NINES_DEBUG: '1' } }
-    await nines('run shop.yaml', { ...on, world })
+    const environment = { ...on.environment, env: { NINES_DEBUG: '1' } }
+    await nines('run shop.yaml', { ...on, environment })
     expect(on.err()).toMatch(/^ +at /m)
   })
 })
@@ -325,8 +325,8 @@ it('ends a trial on its own thread before it takes all memory, and lets one go o
   expect(on.err()).toMatch(/^error\[R410\]: a trial needs more memory/)
   let collected = 0
   const garbage = fake({ files, memory: () => 0.9, experiments: { runStudy } })
-  const world = { ...garbage.world, memoryInUse: () => 0.9 - 0.4 * ++collected }
-  expect(await nines('run shop.yaml --workers 1', { ...garbage, world })).toBe(exitCode(webShop.verdict))
+  const environment = { ...garbage.environment, memoryInUse: () => 0.9 - 0.4 * ++collected }
+  expect(await nines('run shop.yaml --workers 1', { ...garbage, environment })).toBe(exitCode(webShop.verdict))
   expect(collected).toBe(3)
 })
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 /** Words of a command line up to the one that is completed, and some of what must be offered. */
 const CASES: readonly (readonly [line: string, offered: readonly string[], not?: readonly string[]])[] = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
@@ -8,8 +8,11 @@ const latin1 = (text: string) => Buffer.from(text, 'latin1')
 async function onBytes(command: string, files: Readonly<Record<string, Uint8Array>>) {
   const on = fake()
   const bytes = (path: string) => files[path]
-  const world = { ...on.world, files: { ...on.world.files, read: async (path: string) => bytes(path), readNow: bytes } }
-  const code = await nines(command, { ...on, world })
+  const environment = {
+    ...on.environment,
+    files: { ...on.environment.files, read: async (path: string) => bytes(path), readNow: bytes },
+  }
+  const code = await nines(command, { ...on, environment })
   return { code, out: on.out(), err: on.err() }
 }
 

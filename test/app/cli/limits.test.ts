@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 // A total outage of a service that promises 99.9 % burns its budget a thousand times as fast as is allowed.
 it.each([

@@ -9,7 +9,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy, traceWindow } from '../../../src/simulate/study/index.js'
 import { FULL_SIZE } from '../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../support/fidelities.js'
-import { type Fake, fake, nines } from './fake-world.js'
+import { type Fake, fake, nines } from './fake-environment.js'
 
 const text = readFileSync(new URL('../../../docs/own-protocol/lease.yaml', import.meta.url), 'utf8')
 const { protocol } = lease
@@ -44,7 +44,7 @@ describe('--protocol', () => {
   })
 
   it('names the module whose code threw, and its line', async () => {
-    const stack = `TypeError: boom\n    at Object.init (${pathToFileURL(resolve('own.mjs')).href}:51:11)\n    at World.start`
+    const stack = `TypeError: boom\n    at Object.init (${pathToFileURL(resolve('own.mjs')).href}:51:11)\n    at Environment.start`
     const on = fake({
       files: { 'lease.yaml': text, 'own.mjs': 'its text' },
       modules: { 'own.mjs': lease },

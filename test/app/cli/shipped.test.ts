@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { shippedNames, shippedQuestion } from '../../support/shipped.js'
-import { type Fake, type FakeOptions, fake, nines } from './fake-world.js'
+import { type Fake, type FakeOptions, fake, nines } from './fake-environment.js'
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(

@@ -7,7 +7,7 @@ import { limitIn } from '../../../src/app/cli/failure.js'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { faultTreeResultSchema, solveResultSchema } from '../../../src/results/index.js'
 import { sized } from '../../support/effort.js'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 
 const one = (promise: string): string => `version: 1
 name: one

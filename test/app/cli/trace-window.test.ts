@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
-import { fake, nines } from './fake-world.js'
+import { fake, nines } from './fake-environment.js'
 import { transcript } from './transcript.js'
 
 const three = `version: 1

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Experiments } from '../../../src/app/cli/experiments.js'
 import { main } from '../../../src/app/cli/program.js'
-import { fake } from './fake-world.js'
+import { fake } from './fake-environment.js'
 
 /**
  * A transcript is a text file of commands with all that they print: `$ ` before a command, `! ` before a line on
@@ -33,7 +33,7 @@ export async function played(
   experiments: Partial<Experiments> = {},
 ): Promise<string> {
   const machine = fake({ files, experiments })
-  const code = await main(words(line.slice('$ nines '.length)), machine.world)
+  const code = await main(words(line.slice('$ nines '.length)), machine.environment)
   const errors = machine.err().replace(/^(?=.)/gm, '! ')
   return `${line}\n${machine.out()}${errors}${code === 0 ? '' : `[exit ${code}]\n`}`
 }

@@ -19,7 +19,9 @@ function place(given = {}) {
   return {
     files,
     nines: (line, tty = false) =>
-      nines(line, {}, on => Object.assign(on.world, { version, stdout: { ...on.world.stdout, isTTY: tty } })),
+      nines(line, {}, on =>
+        Object.assign(on.environment, { version, stdout: { ...on.environment.stdout, isTTY: tty } }),
+      ),
   }
 }
 

@@ -10,7 +10,7 @@ import {
 import type { Input } from '../../../src/app/cli/load.js'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { type HistoryEvent, judgeHistory } from '../../../src/check/histories/index.js'
-import { fake } from '../../app/cli/fake-world.js'
+import { fake } from '../../app/cli/fake-environment.js'
 
 const page = readFileSync(new URL('../../../docs/histories.md', import.meta.url), 'utf8')
 const stale = /```edn\n([^`]*)```/.exec(page)![1]
@@ -37,7 +37,7 @@ async function check(
   on = fake({ tick: 20 }),
 ) {
   const inputs = Object.entries(files).map(([file, text]) => input(file, text))
-  const code = await checkHistories(inputs, { format: 'text', color: 'never', ...options }, on.world)
+  const code = await checkHistories(inputs, { format: 'text', color: 'never', ...options }, on.environment)
   return { code, out: on.out(), err: on.err() }
 }
 
@@ -131,7 +131,7 @@ describe('limits', () => {
   it('of size refuse a file that may have been cut', async () => {
     const on = fake()
     const large = { file: 'large', at: 'large', bytes: new Uint8Array(MOST_HISTORY_BYTES) }
-    expect(await checkHistories([large], { format: 'text', color: 'never' }, on.world)).toBe(2)
+    expect(await checkHistories([large], { format: 'text', color: 'never' }, on.environment)).toBe(2)
     expect(on.err()).toContain('64 MiB')
   })
 })

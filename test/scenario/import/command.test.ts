@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
-import { fake, nines } from '../../app/cli/fake-world.js'
+import { fake, nines } from '../../app/cli/fake-environment.js'
 import { deployment, imported, tried } from './importing.js'
 
 const withSecrets = [

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { parse } from 'yaml'
-import { fake, nines } from '../../app/cli/fake-world.js'
+import { fake, nines } from '../../app/cli/fake-environment.js'
 
 type Files = Readonly<Record<string, string>>
 

@@ -3,7 +3,7 @@ import { type Answer, creditAnswer } from '../../../results/report/index.js'
 import { type Agreement, decodeScenario, loadAgreement, mostBytes } from '../../../scenario/index.js'
 import { creditFor, lengthFrom } from '../../../solve/calculator/budgets/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { nameOf, readBytes, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { type CalendarOptions, readPromise, readStart } from './reading.js'
@@ -17,12 +17,12 @@ export async function calcCredit(
   promise: string,
   options: CreditOptions,
   color: ColorChoice,
-  world: World,
+  environment: Environment,
 ): Promise<Answer> {
   const { calendar } = options
-  const start = readStart(options, world)
-  const unavailability = readPromise({ before: ' credit', text: promise }, world, calendar, start)
-  const { name, per, tiers } = await agreementIn(options.tiers, color, world)
+  const start = readStart(options, environment)
+  const unavailability = readPromise({ before: ' credit', text: promise }, environment, calendar, start)
+  const { name, per, tiers } = await agreementIn(options.tiers, color, environment)
   return creditAnswer({
     name,
     unavailability,
@@ -41,13 +41,13 @@ function dependsOnMonth(promise: string, tiers: Agreement['tiers']): boolean {
   return creditFor(tiers, downtime / (28 * DAY)) !== creditFor(tiers, downtime / (31 * DAY))
 }
 
-async function agreementIn(file: string, color: ColorChoice, world: World): Promise<Agreement> {
+async function agreementIn(file: string, color: ColorChoice, environment: Environment): Promise<Agreement> {
   const name = nameOf(file)
-  const decoded = decodeScenario(await readBytes(world, file, mostBytes + 1), name)
+  const decoded = decodeScenario(await readBytes(environment, file, mostBytes + 1), name)
   const loaded = decoded.ok
     ? loadAgreement(decoded.text, name)
     : { agreement: null, problems: [decoded.problem], sources: () => undefined }
-  showProblems(world, loaded, color)
+  showProblems(environment, loaded, color)
   if (loaded.agreement === null) throw new CliExit(EXIT.usage)
   return loaded.agreement
 }

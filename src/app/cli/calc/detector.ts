@@ -12,7 +12,7 @@ import { type Answer, type DetectorFacts, detectorAnswer } from '../../../result
 import { readLawOption } from '../../../scenario/variants/index.js'
 import { readBeside } from '../../library/files/index.js'
 import { type ColorChoice, glyphsFor } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { showProblems } from '../input.js'
 import { CliExit, type CliIo, EXIT } from '../io.js'
@@ -34,14 +34,14 @@ const MOST_LOSS = 0.9
 const option = (name: string, text: string): Written => ({ before: ` detector --${name}`, text })
 
 /** `nines calc detector --latency 1ms..5ms --loss 1% --within 2s --mistakes 1/month` */
-export function calcDetector(options: DetectorOptions, color: ColorChoice, world: World): Answer {
-  const latency = readLatency(options.latency, color, world)
-  const loss = readShare(option('loss', options.loss), world)
-  if (loss > MOST_LOSS) refuse('the loss must be at most 90%', option('loss', options.loss), world)
+export function calcDetector(options: DetectorOptions, color: ColorChoice, environment: Environment): Answer {
+  const latency = readLatency(options.latency, color, environment)
+  const loss = readShare(option('loss', options.loss), environment)
+  if (loss > MOST_LOSS) refuse('the loss must be at most 90%', option('loss', options.loss), environment)
   // A document has the same bytes in every locale.
   return detectorAnswer(
-    factsOf({ latency, loss }, options, world),
-    glyphsFor(options.format === 'text' ? world.env : {}),
+    factsOf({ latency, loss }, options, environment),
+    glyphsFor(options.format === 'text' ? environment.env : {}),
   )
 }
 
@@ -84,14 +84,14 @@ function readBetween(written: Written, io: CliIo): number {
   return refuse('this must be a rate above zero, such as `1/month`, `2/y` or `1/90d`', written, io)
 }
 
-function readLatency(text: string, color: ColorChoice, world: World): Law {
+function readLatency(text: string, color: ColorChoice, environment: Environment): Law {
   const written = option('latency', text)
-  if (text.trim() === '') refuse('this must be a law of time, such as `5ms` or `1ms..40ms`', written, world)
-  if (text.split('{').length > text.split('}').length) refuse('a brace of this law is not closed', written, world)
+  if (text.trim() === '') refuse('this must be a law of time, such as `5ms` or `1ms..40ms`', written, environment)
+  if (text.split('{').length > text.split('}').length) refuse('a brace of this law is not closed', written, environment)
   const source = makeSource('<option>', `--latency ${text.replace(/\s/g, ' ')}`)
   const problems: Problem[] = []
-  const law = readLawOption(source, (path, from) => readBeside(path, from, world.files.readNow), problems)
-  showProblems(world, { problems, sources: file => (file === source.file ? source : undefined) }, color)
+  const law = readLawOption(source, (path, from) => readBeside(path, from, environment.files.readNow), problems)
+  showProblems(environment, { problems, sources: file => (file === source.file ? source : undefined) }, color)
   if (law === null) throw new CliExit(EXIT.usage)
-  return mean(law) <= DAY ? law : refuse('the mean latency must be at most 1d', written, world)
+  return mean(law) <= DAY ? law : refuse('the mean latency must be at most 1d', written, environment)
 }

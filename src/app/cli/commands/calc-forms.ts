@@ -6,7 +6,7 @@ import type { CreditOptions } from '../calc/credit.js'
 import type { DetectorOptions } from '../calc/detector.js'
 import type { QueueOptions } from '../calc/queues.js'
 import type { ReplicasOptions } from '../calc/replicas.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 
 interface Formatted {
   readonly format: 'text' | 'json' | 'markdown'
@@ -40,7 +40,7 @@ function optionsOf(calc: Command, form: Command): Formatted {
 }
 
 /** The subcommands of `nines calc`. The code that calculates is loaded when one runs. */
-export function addForms(calc: Command, world: World, color: () => ColorChoice): void {
+export function addForms(calc: Command, environment: Environment, color: () => ColorChoice): void {
   const form = (name: string, summary: string, examples: readonly string[]): Command =>
     calc
       .command(name)
@@ -53,7 +53,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       const options = optionsOf(calc, command)
       const made = await answer(command.args, options as never)
       const { renderAnswer } = await import('../../../results/report/index.js')
-      world.stdout.write(renderAnswer(made, options.format))
+      environment.stdout.write(renderAnswer(made, options.format))
     })
   }
 
@@ -71,7 +71,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .option('--window <duration>', 'window of the budget', '30d'),
     async ([promise], options: BudgetOptions) => {
       const { calcBudget } = await import('../calc/budgets.js')
-      return calcBudget(promise, options, world)
+      return calcBudget(promise, options, environment)
     },
   )
 
@@ -88,7 +88,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .option('--requests <rate>', 'request rate, e.g. 10/h: shows how many failures fire an alert'),
     async ([promise], options: AlertOptions) => {
       const { calcAlert } = await import('../calc/budgets.js')
-      return calcAlert(promise, options, world)
+      return calcAlert(promise, options, environment)
     },
   )
 
@@ -103,7 +103,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .addOption(startOption()),
     async ([promise], options: CreditOptions) => {
       const { calcCredit } = await import('../calc/credit.js')
-      return calcCredit(promise, options, color(), world)
+      return calcCredit(promise, options, color(), environment)
     },
   )
 
@@ -119,7 +119,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .option('--target <availability>', 'availability to reach: adds the number of replicas'),
     async ([promise], options: ReplicasOptions) => {
       const { calcReplicas } = await import('../calc/replicas.js')
-      return calcReplicas(promise, options, world)
+      return calcReplicas(promise, options, environment)
     },
   )
 
@@ -136,7 +136,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .option('--within <duration>', 'detection time to reach, with --mistakes: finds the heartbeat too'),
     async (_, options: DetectorOptions) => {
       const { calcDetector } = await import('../calc/detector.js')
-      return calcDetector(options, color(), world)
+      return calcDetector(options, color(), environment)
     },
   )
 
@@ -151,7 +151,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
         .option('--target <share>', 'maximum of that share'),
       async ([servers, erlangs], options: { readonly target?: string }) => {
         const { calcErlang } = await import('../calc/queues.js')
-        return calcErlang(name, servers, erlangs, options, world)
+        return calcErlang(name, servers, erlangs, options, environment)
       },
     )
   }
@@ -169,7 +169,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .option('--variation <x>', 'squared coefficient of variation of service: 0 constant, 1 exponential'),
     async (_, options: QueueOptions) => {
       const { calcQueue } = await import('../calc/queues.js')
-      return calcQueue(options, world)
+      return calcQueue(options, environment)
     },
   )
 
@@ -179,7 +179,7 @@ export function addForms(calc: Command, world: World, color: () => ColorChoice):
       .argument('<choices>', 'number of queues that an arrival compares'),
     async ([utilisation, choices]) => {
       const { calcSupermarket } = await import('../calc/queues.js')
-      return calcSupermarket(utilisation, choices, world)
+      return calcSupermarket(utilisation, choices, environment)
     },
   )
 }

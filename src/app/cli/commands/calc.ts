@@ -2,7 +2,7 @@ import { Command } from 'commander'
 import { suggest } from '../../../base/diagnostics/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { CalcOptions } from '../calc/reading.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { addForms, calendarOption, formatOption, startOption } from './calc-forms.js'
 
 const EXAMPLES = `Examples:
@@ -33,7 +33,7 @@ is solved for --target: an availability, mtbf ?, mttr ? or takes ?.`
  *
  * @throws CliExit (from its action) with exit code 2 for input that cannot be parsed, after printing the diagnostic
  */
-export function calcCommand(world: World, color: () => ColorChoice): Command {
+export function calcCommand(environment: Environment, color: () => ColorChoice): Command {
   const calc = new Command('calc')
     .summary('availabilities, budgets, replicas and queues by formula')
     .description(
@@ -55,8 +55,8 @@ export function calcCommand(world: World, color: () => ColorChoice): Command {
     .configureHelp({ subcommandTerm: command => command.name() })
     .exitOverride()
     .configureOutput({
-      writeOut: text => world.stdout.write(text),
-      writeErr: text => world.stderr.write(text),
+      writeOut: text => environment.stdout.write(text),
+      writeErr: text => environment.stderr.write(text),
       getOutHelpWidth: () => 80,
       getErrHelpWidth: () => 80,
     })
@@ -65,9 +65,9 @@ export function calcCommand(world: World, color: () => ColorChoice): Command {
     .action(async (promise: string | undefined, options: Omit<CalcOptions, 'color'>) => {
       refuseExcess(calc)
       const { calc: calculate } = await import('../calculation.js')
-      await calculate(promise, { ...options, color: color() }, world)
+      await calculate(promise, { ...options, color: color() }, environment)
     })
-  addForms(calc, world, color)
+  addForms(calc, environment, color)
   return calc
 }
 

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Scope } from '../../../results/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { positiveInteger, timeLimit } from '../options.js'
 import { format, output, workers } from '../study-options.js'
 
@@ -37,7 +37,7 @@ function scope(text: string, before: Partial<Scope> = {}): Partial<Scope> {
   return { ...before, ...Object.fromEntries(bounds) }
 }
 
-export function addCheck(program: Command, world: World, report: (code: number) => void): void {
+export function addCheck(program: Command, environment: Environment, report: (code: number) => void): void {
   program
     .command('check')
     .summary('search for bugs of a protocol, or judge recorded histories')
@@ -88,6 +88,6 @@ export function addCheck(program: Command, world: World, report: (code: number) 
     .action(async (files: string[], options) => {
       const { checkFiles } = await import('./check.js')
       const { color, protocol } = program.opts()
-      report(await checkFiles(files, { ...options, color, modules: protocol }, world))
+      report(await checkFiles(files, { ...options, color, modules: protocol }, environment))
     })
 }

@@ -30,7 +30,7 @@ import {
 } from '../../../results/report/histories/index.js'
 import { counted } from '../../../results/report/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { type Input, nameOf, showProblems } from '../input.js'
 import { EXIT } from '../io.js'
@@ -70,21 +70,25 @@ export function looksLikeHistory({ file, bytes }: Input): boolean {
 }
 
 /** Judges each file, prints the verdicts and returns the exit code. */
-export async function checkHistories(inputs: readonly Input[], options: HistoryOptions, world: World): Promise<number> {
+export async function checkHistories(
+  inputs: readonly Input[],
+  options: HistoryOptions,
+  environment: Environment,
+): Promise<number> {
   const { format, color, quiet, output = null } = options
-  const stated = statedIn(options, world)
-  await checkOutput(world, output)
+  const stated = statedIn(options, environment)
+  await checkOutput(environment, output)
   let interrupted = false
-  const release = world.onInterrupt(() => {
-    if (interrupted) world.abort(EXIT.interrupted)
+  const release = environment.onInterrupt(() => {
+    if (interrupted) environment.abort(EXIT.interrupted)
     interrupted = true
   })
   const all: Judged[] = []
   try {
     for (const input of inputs) {
       if (interrupted) break
-      const history = historyOf(input, stated, color, world)
-      all.push('error' in history ? history : await judged(history, options, world, () => interrupted))
+      const history = historyOf(input, stated, color, environment)
+      all.push('error' in history ? history : await judged(history, options, environment, () => interrupted))
       await setImmediate()
     }
   } finally {
@@ -92,31 +96,40 @@ export async function checkHistories(inputs: readonly Input[], options: HistoryO
   }
   const text =
     format === 'html'
-      ? await renderPage(world, all)
-      : renderHistories(all, format, { ...lookFor(world, color, output), quiet })
-  await emit(world, text, output)
+      ? await renderPage(environment, all)
+      : renderHistories(all, format, { ...lookFor(environment, color, output), quiet })
+  await emit(environment, text, output)
   if (all.length < inputs.length)
-    world.stderr.write(`interrupted: ${counted(inputs.length - all.length, 'file')} not checked\n`)
+    environment.stderr.write(`interrupted: ${counted(inputs.length - all.length, 'file')} not checked\n`)
   const some = (verdict: Judged['verdict']): boolean => all.some(one => one.verdict === verdict)
   if (interrupted) return EXIT.interrupted
   if (some('error')) return EXIT.usage
   return some('fail') ? EXIT.failed : some('unknown') ? EXIT.inconclusive : EXIT.ok
 }
 
-function statedIn({ model, initial }: HistoryOptions, world: World): Stated {
+function statedIn({ model, initial }: HistoryOptions, environment: Environment): Stated {
   if (model !== undefined && !isHistoryModel(model))
-    throw usageError(world, `unknown model \`${model}\``, modelHelp(model))
+    throw usageError(environment, `unknown model \`${model}\``, modelHelp(model))
   if (initial === undefined) return { model }
   const value = valueIn(initial)
   if (value !== undefined) return { model, initial: value }
-  throw usageError(world, `--initial \`${initial}\` is not one value`, "write EDN or JSON, such as 0 or '{:x 0, :y 1}'")
+  throw usageError(
+    environment,
+    `--initial \`${initial}\` is not one value`,
+    "write EDN or JSON, such as 0 or '{:x 0, :y 1}'",
+  )
 }
 
 /** Prints the problem of a broken file. */
-function historyOf(input: Input, stated: Stated, color: ColorChoice, world: World): History | BrokenHistory {
+function historyOf(
+  input: Input,
+  stated: Stated,
+  color: ColorChoice,
+  environment: Environment,
+): History | BrokenHistory {
   const file = nameOf(input.file)
   const broken = (found: Problem, source?: Source): BrokenHistory => {
-    showProblems(world, { problems: [found], sources: () => source }, color)
+    showProblems(environment, { problems: [found], sources: () => source }, color)
     const { code, span } = found
     const error = { code, message: messageOf(found), line: span?.line ?? null, column: span?.column ?? null }
     return { format: 'nines.history/1', file, verdict: 'error', error }
@@ -134,24 +147,24 @@ function historyOf(input: Input, stated: Stated, color: ColorChoice, world: Worl
 async function judged(
   history: History,
   { time = DEFAULT_TIME, quiet }: HistoryOptions,
-  world: World,
+  environment: Environment,
   isInterrupted: () => boolean,
 ): Promise<HistoryResult> {
   const effort: Effort = { memory: SEARCH_MEMORY, stopped: null, states: 0 }
-  const progress = progressOn(world, '')
-  const began = world.now()
+  const progress = progressOn(environment, '')
+  const began = environment.now()
   const work = judge(history, effort)
   let turned = began
   let step = work.next()
   for (; !step.done; step = work.next()) {
-    const now = world.now()
+    const now = environment.now()
     if (now - began >= time / 1000) effort.stopped ??= 'time'
     if (now - turned < TURN) continue
     turned = now
     if (!quiet) progress.say(() => `${counted(effort.states, 'state')}  ${history.source.file}`)
     await setImmediate()
     if (isInterrupted()) effort.stopped ??= 'interrupt'
-    if (world.memory() > MOST_HEAP + 0.1 && world.memoryInUse() > MOST_HEAP) effort.stopped ??= 'memory'
+    if (environment.memory() > MOST_HEAP + 0.1 && environment.memoryInUse() > MOST_HEAP) effort.stopped ??= 'memory'
   }
   progress.clear()
   return step.value

@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../../../check/protocols/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 
 export interface Options extends Omit<CheckOptions, 'file'> {
@@ -40,11 +40,11 @@ const unused = {
 } as const
 
 /** Ends the command for an option that would be ignored. */
-export function refuseUnused(world: World, options: Options, use: keyof typeof unused): void {
+export function refuseUnused(environment: Environment, options: Options, use: keyof typeof unused): void {
   const given = unused[use].find(name => options[name] !== undefined)
   if (given !== undefined)
     throw usageError(
-      world,
+      environment,
       `--${given} does not apply to ${use}`,
       'leave it out; `nines check --help` says what each option is for',
     )

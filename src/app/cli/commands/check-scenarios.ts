@@ -18,7 +18,7 @@ import {
 } from '../../../check/protocols/index.js'
 import { type CheckResult, exitCode, worst } from '../../../results/index.js'
 import { type Checked, renderChecks } from '../../../results/report/check/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { executing } from '../executing.js'
 import { usageError } from '../failure.js'
 import { type Input, showProblems } from '../input.js'
@@ -34,38 +34,46 @@ const UNLIMITED = 1_000_000_000
 const COST_LIMIT = 60_000
 
 /** Searches or replays scenarios. A file or service that cannot be checked does not stop the others. */
-export async function checkScenarios(inputs: readonly Input[], given: Options, world: World): Promise<number> {
+export async function checkScenarios(
+  inputs: readonly Input[],
+  given: Options,
+  environment: Environment,
+): Promise<number> {
   const { output = null, format, color, time, quiet = false } = given
   // Reading a scenario calls `budget` and the traits of a module.
   const read: ReturnType<typeof shown>[] = []
   for (const input of inputs)
     read.push(
-      shown(world, await watched(`${input.file}: a function of the module`, () => scenarioFrom(world, input)), color),
+      shown(
+        environment,
+        await watched(`${input.file}: a function of the module`, () => scenarioFrom(environment, input)),
+        color,
+      ),
     )
   const files = withoutRefused(read)
-  refuseUnused(world, given, `${given.strategy ?? 'guided'} search`)
-  if (given.mutants) refuseUnused(world, given, '--mutants')
+  refuseUnused(environment, given, `${given.strategy ?? 'guided'} search`)
+  if (given.mutants) refuseUnused(environment, given, '--mutants')
   const schedules = files.scenarios.filter(({ scenario }) => scenario.schedule !== undefined).length
-  if (schedules === files.scenarios.length) refuseUnused(world, given, 'a file with a schedule')
-  else refuseUnused(world, given, 'a file without a schedule')
+  if (schedules === files.scenarios.length) refuseUnused(environment, given, 'a file with a schedule')
+  else refuseUnused(environment, given, 'a file without a schedule')
   if (files.scenarios.every(({ scenario }) => scenario.schedule?.breaks === ''))
-    refuseUnused(world, given, 'a schedule without `breaks`')
-  for (const file of [output, given.story ?? null]) await checkOutput(world, file)
+    refuseUnused(environment, given, 'a schedule without `breaks`')
+  for (const file of [output, given.story ?? null]) await checkOutput(environment, file)
 
   const options = { ...given, runs: given.runs ?? (time === undefined ? DEFAULT_RUNS : UNLIMITED) }
   const results: Checked[] = []
   const refused: Refused[] = [...files.refused]
   const errors: (() => void)[] = []
-  const interrupted = await executing(world, options, async execution => {
-    const team = new Team({ ...execution, now: () => world.now() / 1000, time: time && time / 1_000_000 })
+  const interrupted = await executing(environment, options, async execution => {
+    const team = new Team({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
     try {
       for (const loaded of files.scenarios) {
         const refuse = (error: unknown): void => {
           if (!(error instanceof CheckError)) throw error
           refused.push({ file: loaded.file, why: error.message })
-          errors.push(() => showError(world, loaded, error, options))
+          errors.push(() => showError(environment, loaded, error, options))
         }
-        await checkFile(loaded, { world, team, options, results, refuse, stop: execution.stop }).catch(refuse)
+        await checkFile(loaded, { environment, team, options, results, refuse, stop: execution.stop }).catch(refuse)
       }
     } finally {
       await team.close()
@@ -75,9 +83,9 @@ export async function checkScenarios(inputs: readonly Input[], given: Options, w
   if (results.length > 0 || format === 'junit') {
     const text =
       format === 'html'
-        ? await renderPage(world, results, { refused })
-        : renderChecks(results, format, { ...lookFor(world, color, output), quiet, refused })
-    await emit(world, text, output)
+        ? await renderPage(environment, results, { refused })
+        : renderChecks(results, format, { ...lookFor(environment, color, output), quiet, refused })
+    await emit(environment, text, output)
   }
   for (const show of errors) show()
   if (interrupted) return EXIT.interrupted
@@ -88,7 +96,7 @@ export async function checkScenarios(inputs: readonly Input[], given: Options, w
 }
 
 interface Session {
-  readonly world: World
+  readonly environment: Environment
   readonly team: Team
   readonly options: Options & { readonly runs: number }
   readonly results: Checked[]
@@ -97,7 +105,7 @@ interface Session {
 }
 
 async function checkFile(loaded: Loaded, session: Session): Promise<void> {
-  const { world, team, options, results, stop, refuse } = session
+  const { environment, team, options, results, stop, refuse } = session
   const { file, scenario } = loaded
   const cases = casesOf(loaded, options)
   const scores = options.mutants === true && scenario.schedule === undefined
@@ -105,7 +113,7 @@ async function checkFile(loaded: Loaded, session: Session): Promise<void> {
   for (const of of cases) {
     if (stop.requested) return
     try {
-      const refit = options.refit ? await refitted(world, file, of) : null
+      const refit = options.refit ? await refitted(environment, file, of) : null
       const result = await checkCase(refit?.of ?? of, file, session)
       // If only other runs show the bug, the marks would leave a story that no longer shows it.
       if (result.verdict === 'pass' || (result.verdict === 'fail' && result.explored.runs === 1)) await refit?.save()
@@ -133,13 +141,13 @@ async function checkFile(loaded: Loaded, session: Session): Promise<void> {
 async function checkCase(
   of: Case,
   file: string,
-  { world, team, options, results, stop }: Session,
+  { environment, team, options, results, stop }: Session,
 ): Promise<CheckResult> {
   const result = await team.finish(check(of, { ...options, file }))
   const isFirst = results.every(one => !('replay' in one))
   if (result.strategy === 'replay') {
     const isNew = result.counterexample !== null && result.explored.runs > 1
-    const story = isNew ? await saveStory(world, result, options.story, isFirst) : null
+    const story = isNew ? await saveStory(environment, result, options.story, isFirst) : null
     return story === null ? result : { ...result, replay: replayCommand(story, of, options.modules) }
   }
   const reproduce = searchCommand(
@@ -150,7 +158,7 @@ async function checkCase(
     result.verdict === 'unknown',
   )
   if (result.counterexample === null) return { ...result, reproduce }
-  const story = await saveStory(world, result, options.story, isFirst)
+  const story = await saveStory(environment, result, options.story, isFirst)
   const isPriced = options.cost && !options.quiet && !stop.requested && result.counterexample.property !== CONTRACT
   return {
     ...result,
@@ -196,11 +204,16 @@ function casesOf({ file, scenario, original }: Loaded, { service: id, faults, pr
   return [caseOf(all.find(s => has(s) && matters(has(s)!, services[s])) ?? all.find(has) ?? all[0])]
 }
 
-function showError(world: World, { sources }: Loaded, { message, help, span }: CheckError, { color }: Options): void {
-  if (span === undefined) usageError(world, message, help)
+function showError(
+  environment: Environment,
+  { sources }: Loaded,
+  { message, help, span }: CheckError,
+  { color }: Options,
+): void {
+  if (span === undefined) usageError(environment, message, help)
   else
     showProblems(
-      world,
+      environment,
       { sources, problems: [problem('S243', 'error', words(message), { span, help: [words(help)] })] },
       color,
     )

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { type Case, CheckError, misfits } from '../../../check/protocols/index.js'
 import type { CheckResult } from '../../../results/index.js'
 import { loadScenario, mostBytes } from '../../../scenario/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { fileError } from '../failure.js'
 
 /**
@@ -10,7 +10,7 @@ import { fileError } from '../failure.js'
  * test by now. So only a file that the user named is replaced, and only by the first failure.
  */
 export async function saveStory(
-  world: World,
+  environment: Environment,
   { file, counterexample }: CheckResult,
   named: string | undefined,
   isFirst: boolean,
@@ -18,18 +18,19 @@ export async function saveStory(
   const text = counterexample!.scenario
   const stem = (named ?? (file === '-' ? 'scenario' : basename(file))).replace(/(\.story)?\.(ya?ml|json)$/i, '')
   const isTaken = async (path: string): Promise<boolean> =>
-    (await world.files.exists(path)) && new TextDecoder().decode(await world.files.read(path, mostBytes)) !== text
+    (await environment.files.exists(path)) &&
+    new TextDecoder().decode(await environment.files.read(path, mostBytes)) !== text
   let path = named ?? `${stem}.story.yaml`
   try {
-    if (named !== undefined && isFirst) await world.files.write(path, text)
+    if (named !== undefined && isFirst) await environment.files.write(path, text)
     else {
       for (let n = 2; await isTaken(path); n++) path = `${stem}-${n}.story.yaml`
-      if (!(await world.files.exists(path))) await world.files.write(path, text)
+      if (!(await environment.files.exists(path))) await environment.files.write(path, text)
     }
     return path
   } catch (error) {
     // The report is still worth printing.
-    fileError(world, 'write', path, error, '--story names another file')
+    fileError(environment, 'write', path, error, '--story names another file')
     return null
   }
 }
@@ -44,7 +45,7 @@ export interface Refit {
  * Marks the steps that no longer happen as optional; null if there are none. The rest of the file keeps its text, with
  * all comments.
  */
-export async function refitted(world: World, file: string, of: Case): Promise<Refit | null> {
+export async function refitted(environment: Environment, file: string, of: Case): Promise<Refit | null> {
   const schedule = of.scenario.schedule!
   const missed = misfits(of, schedule).filter(i => !schedule.steps[i].optional)
   if (missed.length === 0) return null
@@ -67,13 +68,13 @@ export async function refitted(world: World, file: string, of: Case): Promise<Re
   const isExact = scenario?.schedule?.steps.every(
     ({ optional = false }, i) => optional === (schedule.steps[i].optional || missed.includes(i)),
   )
-  if (scenario === null || !isExact || !(await world.files.exists(file)))
+  if (scenario === null || !isExact || !(await environment.files.exists(file)))
     throw new CheckError(`--refit cannot change ${file}`, `add \`optional: true\` to the steps ${numbers}`)
   const save = async (): Promise<void> => {
     try {
-      await world.files.rewrite(file, text)
+      await environment.files.rewrite(file, text)
     } catch (error) {
-      throw fileError(world, 'write', file, error)
+      throw fileError(environment, 'write', file, error)
     }
   }
   return { of: { ...of, scenario, original: original! }, save }

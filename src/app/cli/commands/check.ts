@@ -1,4 +1,4 @@
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { type Input, readInput } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
@@ -6,36 +6,40 @@ import { checkHistories, looksLikeHistory, MOST_HISTORY_BYTES } from './check-hi
 import { type Options, refuseUnused } from './check-options.js'
 
 /** Checks scenarios or histories, which it tells apart by their content. */
-export async function checkFiles(files: readonly string[], options: Options, world: World): Promise<number> {
+export async function checkFiles(
+  files: readonly string[],
+  options: Options,
+  environment: Environment,
+): Promise<number> {
   const inputs: Input[] = []
   for (const file of files) {
     try {
-      inputs.push(await readInput(world, file, MOST_HISTORY_BYTES + 1))
+      inputs.push(await readInput(environment, file, MOST_HISTORY_BYTES + 1))
     } catch (error) {
       // The reason has been printed.
       if (!(error instanceof CliExit)) throw error
     }
   }
   if (inputs.length === 0) return EXIT.usage
-  const code = await checkInputs(inputs, options, world)
+  const code = await checkInputs(inputs, options, environment)
   return inputs.length < files.length && code !== EXIT.interrupted ? EXIT.usage : code
 }
 
-async function checkInputs(inputs: readonly Input[], options: Options, world: World): Promise<number> {
+async function checkInputs(inputs: readonly Input[], options: Options, environment: Environment): Promise<number> {
   const history = inputs.find(looksLikeHistory)
   if (history === undefined && options.model === undefined) {
     const { checkScenarios } = await import('./check-scenarios.js')
-    return checkScenarios(inputs, options, world)
+    return checkScenarios(inputs, options, environment)
   }
   const scenario = inputs.find(input => /\.ya?ml$/i.test(input.at) && !looksLikeHistory(input))
   if (scenario !== undefined) {
     const other = history === undefined ? '--model is for histories' : `${history.file} is a history`
     throw usageError(
-      world,
+      environment,
       `${scenario.file} is a scenario, but ${other}`,
       'check scenarios and histories in separate commands',
     )
   }
-  refuseUnused(world, options, 'histories')
-  return checkHistories(inputs, options, world)
+  refuseUnused(environment, options, 'histories')
+  return checkHistories(inputs, options, environment)
 }

@@ -3,31 +3,31 @@ import { formatDuration, SECOND } from '../../../base/units/index.js'
 import { counted } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { affordableTrials, type Design, unsolved } from '../../../simulate/compare/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { secondsFor } from '../probe.js'
 
 /** Measures a scenario on this machine: the events of a trial, and a function for the time of so many trials. */
 export async function paceOf(
   scenario: Scenario,
   workers: number,
-  world: World,
+  environment: Environment,
 ): Promise<{ readonly events: number; timeOf(trials: number): string }> {
-  const experiments = await world.experiments()
+  const experiments = await environment.experiments()
   const options = { workers, file: '', precision: 0, trials: 1000 }
   const forecast = await experiments.forecast(scenario, options)
-  const each = ((await secondsFor(scenario, forecast, options, experiments, world.now)) ?? 0) / options.trials
+  const each = ((await secondsFor(scenario, forecast, options, experiments, environment.now)) ?? 0) / options.trials
   const timeOf = (trials: number): string =>
     `about ${formatDuration(SECOND * Math.ceil(Number((each * trials).toPrecision(2))) || SECOND)}`
   return { events: forecast.eventsPerTrial, timeOf }
 }
 
 /** The text of `--dry-run`. The first simulated variant stands for all. */
-export async function forecastOf(design: Design, workers: number, world: World): Promise<string> {
+export async function forecastOf(design: Design, workers: number, environment: Environment): Promise<string> {
   const { contenders, trials, inquiry } = design
   const open = unsolved(design)
   const head = `${counted(contenders.length, 'variant')}: ${contenders.length - open.length} by formula, ${open.length} to simulate\n`
   if (open.length === 0) return head
-  const { events, timeOf } = await paceOf(contenders[open[0]].simulated, workers, world)
+  const { events, timeOf } = await paceOf(contenders[open[0]].simulated, workers, environment)
   const line = (each: number): string => `${counted(each, 'trial')} each, ${timeOf(each * open.length)}\n`
   if (trials !== null) return head + line(trials)
   const most = inquiry.request.maxTrials ?? affordableTrials(design, events)

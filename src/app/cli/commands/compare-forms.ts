@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { COMPARE_FORMATS, FORMATS } from '../formats.js'
 import { factor, timeLimit, twoUpTo } from '../options.js'
 import {
@@ -28,7 +28,7 @@ const EXAMPLES = `Examples:
 /** The observations of all trials are kept in memory. */
 const trials = twoUpTo(1_000_000)
 
-export function addCompare(program: Command, world: World, report: Report): void {
+export function addCompare(program: Command, environment: Environment, report: Report): void {
   const command = program.command('compare')
   const together = (text: string): string => {
     const axes: string[] | undefined = command.getOptionValue('vary')
@@ -86,11 +86,11 @@ export function addCompare(program: Command, world: World, report: Report): void
     .addHelpText('before', EXAMPLES)
     .action(async (files: string[], options) => {
       const { compareFiles } = await import('./compare.js')
-      report(await compareFiles(files, { ...options, color: program.opts().color }, world))
+      report(await compareFiles(files, { ...options, color: program.opts().color }, environment))
     })
 }
 
-export function addMerge(program: Command, world: World, report: Report): void {
+export function addMerge(program: Command, environment: Environment, report: Report): void {
   program
     .command('merge')
     .summary('join the parts of a study that ran in shards')
@@ -103,6 +103,6 @@ export function addMerge(program: Command, world: World, report: Report): void {
     .option('-q, --quiet', 'print only the verdict; in Markdown, ten lines')
     .action(async (files: string[], options) => {
       const { merge } = await import('./merge.js')
-      report(await merge(files, { ...options, color: program.opts().color }, world))
+      report(await merge(files, { ...options, color: program.opts().color }, environment))
     })
 }

@@ -1,7 +1,7 @@
 import type { Part } from '../../../results/index.js'
 import type { CompareRequest } from '../../../simulate/compare/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import type { CompareFormat } from '../formats.js'
 
@@ -41,20 +41,20 @@ const CONFLICTS: readonly (readonly [Name, readonly Name[], string])[] = [
 const flagOf = (name: Name): string => `--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 
 /** Ends the command for options that would be ignored or cannot work. */
-export function checkOptions(options: CompareOptions, files: number, world: World): void {
+export function checkOptions(options: CompareOptions, files: number, environment: Environment): void {
   const has = (name: Name): boolean => options[name] !== undefined
   for (const [one, others, why] of CONFLICTS) {
     const other = others.find(has)
     if (has(one) && other !== undefined)
-      throw usageError(world, `${flagOf(one)} cannot be combined with ${flagOf(other)}`, why)
+      throw usageError(environment, `${flagOf(one)} cannot be combined with ${flagOf(other)}`, why)
   }
   if (has('shard') && !has('trials'))
     throw usageError(
-      world,
+      environment,
       '--shard needs --trials',
       'a selection chooses trials by the results so far, which one shard does not have',
     )
-  if (has('factor') && !has('whatMatters')) throw usageError(world, '--factor needs --what-matters')
-  if (has('whatMatters') && files > 1) throw usageError(world, '--what-matters takes a single scenario')
-  if (has('dryRun') && options.format !== 'text') throw usageError(world, '--dry-run supports only --format text')
+  if (has('factor') && !has('whatMatters')) throw usageError(environment, '--factor needs --what-matters')
+  if (has('whatMatters') && files > 1) throw usageError(environment, '--what-matters takes a single scenario')
+  if (has('dryRun') && options.format !== 'text') throw usageError(environment, '--dry-run supports only --format text')
 }

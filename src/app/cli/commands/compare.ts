@@ -20,7 +20,7 @@ import {
   whatMatters,
 } from '../../../simulate/compare/index.js'
 import { type TrialStore, VersionCount } from '../../../simulate/study/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { executing, workersOf } from '../executing.js'
 import { usageError } from '../failure.js'
 import { showProblems } from '../input.js'
@@ -33,50 +33,61 @@ import { forecastOf, paceOf } from './compare-forecast.js'
 import { type CompareOptions, checkOptions } from './compare-options.js'
 
 /** Compares the variants of the files. A comparison without one of its files would mislead, so all must be valid. */
-export async function compareFiles(files: readonly string[], options: CompareOptions, world: World): Promise<number> {
-  checkOptions(options, files.length, world)
-  const { scenarios, refused } = await loadAll(world, files, options.color)
-  return refused.length > 0 ? EXIT.usage : compareLoaded(scenarios, options, world)
+export async function compareFiles(
+  files: readonly string[],
+  options: CompareOptions,
+  environment: Environment,
+): Promise<number> {
+  checkOptions(options, files.length, environment)
+  const { scenarios, refused } = await loadAll(environment, files, options.color)
+  return refused.length > 0 ? EXIT.usage : compareLoaded(scenarios, options, environment)
 }
 
 /** @param parts the trials of all shards */
 export async function compareLoaded(
   files: readonly Loaded[],
   options: CompareOptions,
-  world: World,
+  environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
   const inquiry = new Inquiry(files, options)
   let shown = inquiry.problems.length
   const show = (): void => {
-    showProblems(world, { problems: inquiry.problems.slice(shown), sources: inquiry.sources }, options.color)
+    showProblems(environment, { problems: inquiry.problems.slice(shown), sources: inquiry.sources }, options.color)
     shown = inquiry.problems.length
   }
   try {
-    if (options.whatMatters) return await influence(inquiry, options, world)
+    if (options.whatMatters) return await influence(inquiry, options, environment)
     const file = options.baseline
     const against =
-      file === undefined ? undefined : { file, baseline: await readStored(world, file, 'nines.baseline/1') }
+      file === undefined ? undefined : { file, baseline: await readStored(environment, file, 'nines.baseline/1') }
     const design = designOf(inquiry, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
-    return await carryOut(design, files, options, world, parts)
+    return await carryOut(design, files, options, environment, parts)
   } catch (error) {
     if (!(error instanceof CannotCompare)) throw error
     show()
     if (error.message === '') throw new CliExit(EXIT.usage)
-    const exit = usageError(world, error.message, error.help)
+    const exit = usageError(environment, error.message, error.help)
     if (error.variants === null) throw exit
     const { trials = files[0].scenario.trials } = options
-    const { timeOf } = await paceOf(files[0].scenario, workersOf(world, options.workers), world)
-    world.stderr.write(`  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}\n`)
+    const { timeOf } = await paceOf(files[0].scenario, workersOf(environment, options.workers), environment)
+    environment.stderr.write(
+      `  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}\n`,
+    )
     throw exit
   }
 }
 
 /** Opens the file of `--resume`, and checks that the outputs can be written. */
-async function openFiles({ files }: Inquiry, seed: string | undefined, options: CompareOptions, world: World) {
-  const store = options.resume === undefined ? undefined : await openJournal(world, options.resume, files, seed)
-  for (const file of [options.output, options.saveBaseline]) await checkOutput(world, file ?? null)
+async function openFiles(
+  { files }: Inquiry,
+  seed: string | undefined,
+  options: CompareOptions,
+  environment: Environment,
+) {
+  const store = options.resume === undefined ? undefined : await openJournal(environment, options.resume, files, seed)
+  for (const file of [options.output, options.saveBaseline]) await checkOutput(environment, file ?? null)
   return store
 }
 
@@ -86,23 +97,23 @@ async function carryOut(
   design: Design,
   files: readonly Loaded[],
   options: CompareOptions,
-  world: World,
+  environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
   const { contenders, seed } = design
   const { format, quiet, shard, time, output = null } = options
   if (options.dryRun) {
-    await emit(world, await forecastOf(design, workersOf(world, options.workers), world), output)
+    await emit(environment, await forecastOf(design, workersOf(environment, options.workers), environment), output)
     return EXIT.ok
   }
-  const store = (await openFiles(design.inquiry, seed, options, world)) ?? parts
+  const store = (await openFiles(design.inquiry, seed, options, environment)) ?? parts
   if (shard !== undefined) {
     const { writePart } = await import('../shard.js')
     const scenarios = contenders.map(({ simulated }) => simulated)
     return writePart(
       { command: 'compare', shard, files, scenarios, seed, store },
       { ...options, trials: design.trials! },
-      world,
+      environment,
     )
   }
   const isCurve = design.question === 'curve'
@@ -111,22 +122,23 @@ async function carryOut(
     for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
   }
   const versions = new VersionCount()
-  const compared = await executing(world, options, execution =>
+  const compared = await executing(environment, options, execution =>
     compare(design, {
       ...execution,
       store,
       versions,
       timelines: format === 'json' || format === 'html',
-      ...(time !== undefined && { isLate: () => 1000 * world.now() >= time }),
+      ...(time !== undefined && { isLate: () => 1000 * environment.now() >= time }),
       ...(format === 'csv' && !isCurve && { onRows: keep }),
     }),
   )
   const result = versions.stated(compared)
-  const text = (to: string | null): string => renderCompareText(result, { ...lookFor(world, options.color, to), quiet })
+  const text = (to: string | null): string =>
+    renderCompareText(result, { ...lookFor(environment, options.color, to), quiet })
   const renderers = {
     text: () => text(output),
     json: () => asJson(result),
-    html: () => renderPage(world, [result], { files: files.length === 1 ? files : [], light: options.light }),
+    html: () => renderPage(environment, [result], { files: files.length === 1 ? files : [], light: options.light }),
     markdown: () => renderCompareMarkdown(result, quiet),
     csv: () =>
       isCurve
@@ -135,37 +147,37 @@ async function carryOut(
   }
   const isWhole = result.stopped !== 'interrupted'
   try {
-    await emit(world, await renderers[format](), output)
+    await emit(environment, await renderers[format](), output)
     // CSV has no place for the answer.
-    if (format === 'csv' && toFile(output)) world.stdout.write(text(null))
+    if (format === 'csv' && toFile(output)) environment.stdout.write(text(null))
   } finally {
     // The trials are worth keeping even if the report cannot be written.
     if (isWhole && options.saveBaseline !== undefined) {
       // A later comparison needs to know whose random draws these are.
       const { version } = result.simulatedBy?.[0] ?? result
-      await emit(world, sealed({ ...baselineOf(contenders, seed), version }), options.saveBaseline)
-      if (!quiet) world.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
+      await emit(environment, sealed({ ...baselineOf(contenders, seed), version }), options.saveBaseline)
+      if (!quiet) environment.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
     }
   }
   return isWhole ? exitCode(result.verdict) : EXIT.interrupted
 }
 
-async function influence(inquiry: Inquiry, options: CompareOptions, world: World): Promise<number> {
+async function influence(inquiry: Inquiry, options: CompareOptions, environment: Environment): Promise<number> {
   const { quiet, output = null, seed = inquiry.files[0].scenario.seed } = options
-  const store = await openFiles(inquiry, seed, options, world)
+  const store = await openFiles(inquiry, seed, options, environment)
   const versions = new VersionCount()
-  const found = await executing(world, options, execution =>
+  const found = await executing(environment, options, execution =>
     whatMatters(inquiry, options.factor, { ...execution, store, versions }),
   )
   if (found === null) return EXIT.interrupted
   const result = versions.stated(found)
   const renderers = {
-    text: () => renderInfluenceText(result, { ...lookFor(world, options.color, output), quiet }),
+    text: () => renderInfluenceText(result, { ...lookFor(environment, options.color, output), quiet }),
     json: () => asJson(result),
-    html: () => renderPage(world, [result], { files: inquiry.files, light: options.light }),
+    html: () => renderPage(environment, [result], { files: inquiry.files, light: options.light }),
     markdown: () => renderInfluenceMarkdown(result, quiet),
     csv: () => renderInfluenceCsv(result),
   }
-  await emit(world, await renderers[options.format](), output)
+  await emit(environment, await renderers[options.format](), output)
   return EXIT.ok
 }

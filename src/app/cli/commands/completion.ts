@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import { pages } from '../../../base/diagnostics/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { EXIT } from '../io.js'
 import { bashScript } from './completion-bash.js'
 import { fishScript } from './completion-fish.js'
@@ -15,14 +15,14 @@ const SCRIPTS = { bash: bashScript, zsh: zshScript, fish: fishScript } satisfies
 export type Shell = keyof typeof SCRIPTS
 
 /** Prints the completion script of a shell. */
-export async function completion(shell: Shell, program: Command, world: World): Promise<number> {
-  const shipped = await questionsOfShipped(world)
+export async function completion(shell: Shell, program: Command, environment: Environment): Promise<number> {
+  const shipped = await questionsOfShipped(environment)
   const chosen = (all: readonly Question[]) => all.map(({ name, question }) => ({ word: name, about: question }))
   const places = placesOf(program, {
     scenarios: chosen(shipped.filter(({ ownProtocol }) => !ownProtocol)),
     copies: chosen(shipped),
     codes: pages.map(({ code, title }) => ({ word: code, about: title })),
   })
-  world.stdout.write(SCRIPTS[shell](places))
+  environment.stdout.write(SCRIPTS[shell](places))
   return EXIT.ok
 }

@@ -3,7 +3,7 @@ import { decodeText, makeSource, reasonOf, type Source, wrap } from '../../../ba
 import { counted } from '../../../results/report/index.js'
 import { type FindFiles, importFiles } from '../../../scenario/import/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
 import { nameOf, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
@@ -15,22 +15,28 @@ const MOST_LISTED = 12
 
 /** The scenario for configuration files, and a summary for standard error. */
 export async function imported(
-  world: World,
+  environment: Environment,
   files: readonly string[],
   path: string,
   color: ColorChoice,
 ): Promise<CopiedScenario> {
   const sources: Source[] = []
   for (const file of new Set(files)) {
-    const bytes = await world.files.read(file, MOST_BYTES + 1).catch((error: NodeJS.ErrnoException) => {
-      throw fileError(world, 'read', file, error, error.code === 'EISDIR' ? 'give each file with its own --import' : '')
+    const bytes = await environment.files.read(file, MOST_BYTES + 1).catch((error: NodeJS.ErrnoException) => {
+      throw fileError(
+        environment,
+        'read',
+        file,
+        error,
+        error.code === 'EISDIR' ? 'give each file with its own --import' : '',
+      )
     })
-    sources.push(sourceOf(world, normalize(nameOf(file)), bytes))
+    sources.push(sourceOf(environment, normalize(nameOf(file)), bytes))
   }
-  const result = await importFiles(sources, finder(world))
+  const result = await importFiles(sources, finder(environment))
   if ('code' in result) {
     // Lines of the file are not shown, because they may contain passwords.
-    showProblems(world, { problems: [result], sources: () => undefined }, color)
+    showProblems(environment, { problems: [result], sources: () => undefined }, color)
     throw new CliExit(EXIT.usage)
   }
   const { text, services, guesses, omissions } = result
@@ -49,19 +55,23 @@ const shortened = (items: readonly string[], where: string): readonly string[] =
     ? items
     : [...items.slice(0, MOST_LISTED), `and ${items.length - MOST_LISTED} more${where}`]
 
-function sourceOf(world: World, file: string, bytes: Uint8Array): Source {
+function sourceOf(environment: Environment, file: string, bytes: Uint8Array): Source {
   if (bytes.length > MOST_BYTES) {
-    throw usageError(world, `\`${file}\` is larger than ${MOST_MEBIBYTES} MiB`, 'import the files of one application')
+    throw usageError(
+      environment,
+      `\`${file}\` is larger than ${MOST_MEBIBYTES} MiB`,
+      'import the files of one application',
+    )
   }
   const decoded = decodeText(bytes)
-  if (!decoded.ok) throw usageError(world, `cannot read \`${file}\`: ${decoded.why}`, decoded.help)
+  if (!decoded.ok) throw usageError(environment, `cannot read \`${file}\`: ${decoded.why}`, decoded.help)
   const text = decoded.text.replace(/\r\n?/g, '\n')
   // Text that was copied from a web page may have no-break spaces, or the fences of Markdown.
   return makeSource(file, text.replaceAll('\u00a0', ' ').replace(/^```\w*$/gm, ''))
 }
 
 /** Reads included files. Those that cannot be read are left out, and the importer lists them. */
-function finder(world: World): FindFiles {
+function finder(environment: Environment): FindFiles {
   return async (path, from) => {
     const whole = isAbsolute(path) ? path : join(dirname(from), path)
     const pattern = new RegExp(
@@ -71,10 +81,10 @@ function finder(world: World): FindFiles {
     )
     try {
       const names = path.includes('*')
-        ? (await world.files.list(dirname(whole))).filter(name => pattern.test(name))
+        ? (await environment.files.list(dirname(whole))).filter(name => pattern.test(name))
         : [basename(whole)]
       const files = names.sort().map(name => join(dirname(whole), name))
-      return files.map(file => sourceOf(world, file, world.files.readNow(file, MOST_BYTES)))
+      return files.map(file => sourceOf(environment, file, environment.files.readNow(file, MOST_BYTES)))
     } catch (error) {
       if (reasonOf(error) === null) throw error
       return []

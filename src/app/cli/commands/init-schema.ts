@@ -1,6 +1,6 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import { scenarioJsonSchema } from '../../../scenario/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 
 /** The JSON Schema by which an editor completes a scenario. */
 export interface SchemaFile {
@@ -17,11 +17,11 @@ const INSTALLED = join('node_modules', 'nines', 'scenario.schema.json')
  * The schema for a scenario at `file`. A project with `nines` installed uses the schema of the installed version. A
  * global installation and the cache of `npx` may move or vanish, so a copy is written beside the scenario instead.
  */
-export async function schemaFor(world: World, file: string): Promise<SchemaFile> {
+export async function schemaFor(environment: Environment, file: string): Promise<SchemaFile> {
   const folder = dirname(resolve(file))
   for (let above = folder; ; above = dirname(above)) {
     const installed = join(above, INSTALLED)
-    if (await world.files.exists(installed)) {
+    if (await environment.files.exists(installed)) {
       const path = relative(folder, installed).replaceAll('\\', '/')
       return { reference: path.startsWith('.') ? path : `./${path}`, missing: null }
     }

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path'
 import { decodeText, suggest, wrap } from '../../../base/diagnostics/index.js'
 import { loadScenario } from '../../../scenario/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { type Shipped, shippedScenarios } from '../shipped.js'
 
@@ -17,16 +17,16 @@ export interface Question {
 }
 
 /** The question that each shipped scenario answers. */
-export async function questionsOfShipped(world: World): Promise<Question[]> {
-  return (await shippedScenarios(world)).map(({ name, path, ownProtocol }) => {
-    const [, question = ''] = /^# Question: (.*)$/m.exec(textOf(world, path)) ?? []
+export async function questionsOfShipped(environment: Environment): Promise<Question[]> {
+  return (await shippedScenarios(environment)).map(({ name, path, ownProtocol }) => {
+    const [, question = ''] = /^# Question: (.*)$/m.exec(textOf(environment, path)) ?? []
     return { name, question, ownProtocol }
   })
 }
 
 /** The list of shipped scenarios in 80 columns. */
-export async function listOfShipped(world: World): Promise<string> {
-  const all = await questionsOfShipped(world)
+export async function listOfShipped(environment: Environment): Promise<string> {
+  const all = await questionsOfShipped(environment)
   const column = Math.max(...all.map(({ name }) => name.length)) + 2
   const blocks = all.map(({ name, question }) =>
     wrap(`${name.padEnd(column - 1)} ${question}`, COLUMNS, column).join('\n'),
@@ -51,8 +51,8 @@ export interface CopiedScenario {
 }
 
 /** A shipped scenario with all files that it refers to, to be written to `file`. An unknown name ends the command. */
-export async function copyOfShipped(world: World, name: string, file: string): Promise<CopiedScenario> {
-  const all = await shippedScenarios(world)
+export async function copyOfShipped(environment: Environment, name: string, file: string): Promise<CopiedScenario> {
+  const all = await shippedScenarios(environment)
   const found = all.find(scenario => scenario.name === name)
   if (found === undefined) {
     const near = suggest(
@@ -60,13 +60,13 @@ export async function copyOfShipped(world: World, name: string, file: string): P
       all.map(scenario => scenario.name),
     )
     const help = near === null ? '`nines init --list` lists them' : `did you mean ${near}?`
-    throw usageError(world, `no scenario \`${name}\` comes with nines`, help)
+    throw usageError(environment, `no scenario \`${name}\` comes with nines`, help)
   }
-  const text = textOf(world, found.path)
+  const text = textOf(environment, found.path)
   const modules = modulesOf(found, text)
-  const beside = [...filesOf(world, found, text), ...modules].map(path => ({
+  const beside = [...filesOf(environment, found, text), ...modules].map(path => ({
     path: join(dirname(file), path),
-    text: textOf(world, join(dirname(found.path), path)),
+    text: textOf(environment, join(dirname(found.path), path)),
   }))
   return {
     scenario: { path: file, text },
@@ -76,13 +76,13 @@ export async function copyOfShipped(world: World, name: string, file: string): P
 }
 
 /** Paths of the files that the reader of scenarios asks for, relative to the scenario. */
-function filesOf(world: World, { path }: Shipped, text: string): string[] {
+function filesOf(environment: Environment, { path }: Shipped, text: string): string[] {
   const asked = new Set<string>()
   loadScenario(text, basename(path), {
     readFile(wanted, from) {
       const file = join(dirname(from), wanted)
       asked.add(file)
-      return { file, text: textOf(world, join(dirname(path), file)) }
+      return { file, text: textOf(environment, join(dirname(path), file)) }
     },
   })
   return [...asked]
@@ -94,8 +94,8 @@ function modulesOf({ ownProtocol }: Shipped, text: string): string[] {
   return [...new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => `${name}.mjs`))]
 }
 
-function textOf(world: World, path: string): string {
-  const decoded = decodeText(world.files.readNow(path, MOST_SHIPPED))
+function textOf(environment: Environment, path: string): string {
+  const decoded = decodeText(environment.files.readNow(path, MOST_SHIPPED))
   if (!decoded.ok) throw new Error(`${path} ${decoded.why}`)
   return decoded.text
 }

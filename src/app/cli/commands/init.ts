@@ -1,6 +1,6 @@
 import { escapeControls, operand, shellCommand } from '../../../base/diagnostics/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { emit } from '../output.js'
@@ -51,44 +51,47 @@ const SCHEMA_LINE = /^# yaml-language-server: .*\n(#\n)?/
  * Writes a commented scenario, a copy of a shipped one or an imported one, with the schema for editors. Existing files
  * are replaced only with `--force`.
  */
-export async function init(file: string | undefined, options: InitOptions, world: World): Promise<number> {
+export async function init(file: string | undefined, options: InitOptions, environment: Environment): Promise<number> {
   if (options.list) {
     if ((file ?? options.from ?? options.import) !== undefined)
-      throw usageError(world, '--list takes no other arguments')
-    world.stdout.write(await listOfShipped(world))
-    world.stderr.write('\nnines run NAME runs one; nines init --from NAME writes a copy to change\n')
+      throw usageError(environment, '--list takes no other arguments')
+    environment.stdout.write(await listOfShipped(environment))
+    environment.stderr.write('\nnines run NAME runs one; nines init --from NAME writes a copy to change\n')
     return EXIT.ok
   }
   const path = file ?? `${options.from ?? 'shop'}.yaml`
-  const { scenario, beside, modules, summary = '' } = await chosen(world, options, path)
+  const { scenario, beside, modules, summary = '' } = await chosen(environment, options, path)
   const text = scenario.text.replace(SCHEMA_LINE, '')
   if (path === '-') {
     if (beside.length > 0) {
       const files = beside.map(copy => copy.path).join(', ')
-      throw usageError(world, `\`${options.from}\` refers to ${files}`, 'give a file name to write all of them')
+      throw usageError(environment, `\`${options.from}\` refers to ${files}`, 'give a file name to write all of them')
     }
-    await emit(world, text, null)
-    world.stderr.write(summary)
+    await emit(environment, text, null)
+    environment.stderr.write(summary)
     return EXIT.ok
   }
-  const schema = await schemaFor(world, path)
+  const schema = await schemaFor(environment, path)
   const whole = { path, text: `# yaml-language-server: $schema=${schema.reference}\n${text}` }
-  const files = options.force ? [whole, ...beside] : await unlessThere(world, whole, beside)
-  if (schema.missing !== null && (options.force || !(await isKept(world, schema.missing)))) files.push(schema.missing)
-  for (const copy of files) await write(world, copy)
+  const files = options.force ? [whole, ...beside] : await unlessThere(environment, whole, beside)
+  if (schema.missing !== null && (options.force || !(await isKept(environment, schema.missing))))
+    files.push(schema.missing)
+  for (const copy of files) await write(environment, copy)
   const command = /^variants:/m.test(text) ? 'compare' : 'run'
   const next = ['nines', command, operand(path), ...modules.flatMap(module => ['--protocol', operand(module)])]
-  world.stderr.write(summary)
-  world.stderr.write(`wrote ${files.map(copy => escapeControls(copy.path)).join(', ')}; next: ${shellCommand(next)}\n`)
+  environment.stderr.write(summary)
+  environment.stderr.write(
+    `wrote ${files.map(copy => escapeControls(copy.path)).join(', ')}; next: ${shellCommand(next)}\n`,
+  )
   return EXIT.ok
 }
 
-async function chosen(world: World, options: InitOptions, path: string): Promise<CopiedScenario> {
+async function chosen(environment: Environment, options: InitOptions, path: string): Promise<CopiedScenario> {
   const { from, import: files, color } = options
-  if (files === undefined) return from === undefined ? template(path) : copyOfShipped(world, from, path)
-  if (from !== undefined) throw usageError(world, '--import and --from cannot be combined')
+  if (files === undefined) return from === undefined ? template(path) : copyOfShipped(environment, from, path)
+  if (from !== undefined) throw usageError(environment, '--import and --from cannot be combined')
   const { imported } = await import('./init-import.js')
-  return imported(world, files, path, color)
+  return imported(environment, files, path, color)
 }
 
 const template = (path: string): CopiedScenario => {
@@ -98,37 +101,40 @@ const template = (path: string): CopiedScenario => {
 }
 
 /** The files that must be written. The command ends if one would replace another file. */
-async function unlessThere(world: World, scenario: Copy, beside: readonly Copy[]): Promise<Copy[]> {
+async function unlessThere(environment: Environment, scenario: Copy, beside: readonly Copy[]): Promise<Copy[]> {
   const files = [scenario]
-  for (const copy of beside) if (!(await isSame(world, copy))) files.push(copy)
+  for (const copy of beside) if (!(await isSame(environment, copy))) files.push(copy)
   for (const { path } of files) {
-    if (await world.files.exists(path)) throw usageError(world, `\`${path}\` exists already`, '--force replaces it')
+    if (await environment.files.exists(path))
+      throw usageError(environment, `\`${path}\` exists already`, '--force replaces it')
   }
   return files
 }
 
 /** Whether a schema exists already. It is kept, with a note if it belongs to another version. */
-async function isKept(world: World, schema: Copy): Promise<boolean> {
-  if (!(await world.files.exists(schema.path))) return false
-  if (!(await isSame(world, schema))) {
-    world.stderr.write(`note: ${escapeControls(schema.path)} is of another version and was kept; --force replaces it\n`)
+async function isKept(environment: Environment, schema: Copy): Promise<boolean> {
+  if (!(await environment.files.exists(schema.path))) return false
+  if (!(await isSame(environment, schema))) {
+    environment.stderr.write(
+      `note: ${escapeControls(schema.path)} is of another version and was kept; --force replaces it\n`,
+    )
   }
   return true
 }
 
-async function isSame(world: World, { path, text }: Copy): Promise<boolean> {
-  if (!(await world.files.exists(path))) return false
+async function isSame(environment: Environment, { path, text }: Copy): Promise<boolean> {
+  if (!(await environment.files.exists(path))) return false
   try {
-    return new TextDecoder().decode(world.files.readNow(path, MOST_SHIPPED)) === text
+    return new TextDecoder().decode(environment.files.readNow(path, MOST_SHIPPED)) === text
   } catch (error) {
-    throw fileError(world, 'read', path, error)
+    throw fileError(environment, 'read', path, error)
   }
 }
 
-async function write(world: World, { path, text }: Copy): Promise<void> {
+async function write(environment: Environment, { path, text }: Copy): Promise<void> {
   try {
-    await world.files.write(path, text)
+    await environment.files.write(path, text)
   } catch (error) {
-    throw fileError(world, 'write', path, error)
+    throw fileError(environment, 'write', path, error)
   }
 }

@@ -3,7 +3,7 @@ import { type Part, partOptions } from '../../../results/index.js'
 import { loadScenario, type ReadFile } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import type { Format } from '../formats.js'
 import { CliExit, EXIT } from '../io.js'
@@ -26,45 +26,49 @@ export interface MergeOptions {
 type Head = Omit<Part, 'trials'> & { readonly file: string }
 
 /** Runs the command of the parts, with their trials in place of simulation. So the output is that of a single run. */
-export async function merge(files: readonly string[], options: MergeOptions, world: World): Promise<number> {
+export async function merge(
+  files: readonly string[],
+  options: MergeOptions,
+  environment: Environment,
+): Promise<number> {
   const heads: Head[] = []
   let known: KnownTrials | undefined
-  const guard = memoryGuard(world)
+  const guard = memoryGuard(environment)
   for (const file of files) {
-    const { trials, ...head } = await readStored(world, file, 'nines.part/1')
+    const { trials, ...head } = await readStored(environment, file, 'nines.part/1')
     heads.push({ ...head, file })
-    known ??= new KnownTrials(head.version, world.version)
+    known ??= new KnownTrials(head.version, environment.version)
     for (const [digest, summary] of trials) known.add(digest, summary.trial, Buffer.from(JSON.stringify(summary)))
     guard()
   }
-  requireOneVersion(heads, world)
-  const { study, version } = requireWhole(heads, world)
-  const scenarios = study.files.map(file => restored(file, options.color, world))
+  requireOneVersion(heads, environment)
+  const { study, version } = requireWhole(heads, environment)
+  const scenarios = study.files.map(file => restored(file, options.color, environment))
   const understood = partOptions(study.options)
   const ignored = Object.keys(study.options).filter(name => !Object.hasOwn(understood, name))
-  const tell = (line: string) => world.stderr.write(`${escapeControls(line)}\n`)
-  if (version !== world.version) tell(`note: the parts were written by nines ${version}`)
+  const tell = (line: string) => environment.stderr.write(`${escapeControls(line)}\n`)
+  if (version !== environment.version) tell(`note: the parts were written by nines ${version}`)
   if (ignored.length > 0) tell(`warning: this version does not know these options of the parts: ${ignored.join(', ')}`)
-  const store = storeOf(known!, version, world)
+  const store = storeOf(known!, version, environment)
   const all = { ...understood, ...options }
-  if (study.command === 'run') return runLoaded({ scenarios, refused: [] }, all, world, store)
-  if (all.format === 'junit') throw usageError(world, 'a comparison does not support --format junit')
-  return compareLoaded(scenarios, { ...all, format: all.format }, world, store)
+  if (study.command === 'run') return runLoaded({ scenarios, refused: [] }, all, environment, store)
+  if (all.format === 'junit') throw usageError(environment, 'a comparison does not support --format junit')
+  return compareLoaded(scenarios, { ...all, format: all.format }, environment, store)
 }
 
 /** The study simulates a trial that the store lacks. With parts of this version that is a mistake of the user. */
-function storeOf(known: KnownTrials, version: string, world: World): TrialStore {
+function storeOf(known: KnownTrials, version: string, environment: Environment): TrialStore {
   let isWarned = false
   return {
     get(digest, trial, scenario) {
       const summary = known.get(digest, trial, scenario)
       if (summary !== undefined || isWarned) return summary
-      if (version === world.version) {
+      if (version === environment.version) {
         const help = 'name the --protocol modules that the shards had'
-        throw usageError(world, 'the trials in the parts do not fit their scenario', help)
+        throw usageError(environment, 'the trials in the parts do not fit their scenario', help)
       }
       isWarned = true
-      world.stderr.write(
+      environment.stderr.write(
         'warning: this version needs other trials than the parts have, and simulates them\n' +
           `  = help: nines ${escapeControls(version)} merges the parts without simulating\n`,
       )
@@ -74,22 +78,30 @@ function storeOf(known: KnownTrials, version: string, world: World): TrialStore 
   }
 }
 
-function restored({ file, text, tables }: Part['study']['files'][number], color: ColorChoice, world: World): Loaded {
+function restored(
+  { file, text, tables }: Part['study']['files'][number],
+  color: ColorChoice,
+  environment: Environment,
+): Loaded {
   const readFile: ReadFile = path => {
     const found = tables.find(([name]) => name === path)
     return found === undefined ? { reason: 'the part does not contain it' } : { file: path, text: found[1] }
   }
-  const loaded = shown(world, { file, ...loadScenario(text, file, { readFile }) }, color)
+  const loaded = shown(environment, { file, ...loadScenario(text, file, { readFile }) }, color)
   if ('why' in loaded) throw new CliExit(EXIT.usage)
   return loaded
 }
 
 /** Versions may simulate a trial differently, so the result would depend on which machine ran which shard. */
-function requireOneVersion([first, ...rest]: readonly Head[], world: World): void {
+function requireOneVersion([first, ...rest]: readonly Head[], environment: Environment): void {
   const other = rest.find(({ version }) => version !== first.version)
   if (other === undefined) return
   const [one, two] = [first, other].map(({ file, version }) => `\`${file}\` is of nines ${version}`)
-  throw usageError(world, `the parts are of different versions: ${one}, ${two}`, 'run all shards with one version')
+  throw usageError(
+    environment,
+    `the parts are of different versions: ${one}, ${two}`,
+    'run all shards with one version',
+  )
 }
 
 /** What all parts of a study have in common, by the words for a difference in it. */
@@ -102,7 +114,7 @@ const TRAITS: { readonly [words: string]: (head: Head) => unknown } = {
 }
 
 /** Returns the first part. Ends the command with a line for each foreign or doubled part, and one for missing parts. */
-function requireWhole(heads: readonly Head[], world: World): Head {
+function requireWhole(heads: readonly Head[], environment: Environment): Head {
   const keys = heads.map(head => JSON.stringify(Object.values(TRAITS).map(of => of(head))))
   const counts = new Map<string, number>()
   for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1)
@@ -119,7 +131,7 @@ function requireWhole(heads: readonly Head[], world: World): Head {
   const { of } = usual.shard
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter(index => !seen.has(index))
   if (missing.length > 0) errors.push(`missing of ${of} parts: ${inRanges(missing)}`)
-  const [exit] = errors.map(message => usageError(world, message))
+  const [exit] = errors.map(message => usageError(environment, message))
   if (exit !== undefined) throw exit
   return seen.get(1)!
 }

@@ -1,8 +1,8 @@
 import type { Command } from 'commander'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { light } from '../study-options.js'
 
-export function addPages(program: Command, world: World, report: (code: number) => void): void {
+export function addPages(program: Command, environment: Environment, report: (code: number) => void): void {
   program
     .command('report')
     .summary('draw stored results as a web page')
@@ -13,7 +13,7 @@ export function addPages(program: Command, world: World, report: (code: number) 
     .addHelpText('before', 'Example:\n  $ nines report result.json -o result.html\n')
     .action(async (files: string[], options) => {
       const { drawStored } = await import('./report.js')
-      report(await drawStored(files, options, world))
+      report(await drawStored(files, options, environment))
     })
   program
     .command('studio')
@@ -23,6 +23,6 @@ export function addPages(program: Command, world: World, report: (code: number) 
     .option('--no-open', 'print the address without opening a browser')
     .action(async (file: string | undefined, _options, command) => {
       const { studio } = await import('./studio.js')
-      report(await studio(file ?? 'web-shop', command.optsWithGlobals(), world))
+      report(await studio(file ?? 'web-shop', command.optsWithGlobals(), environment))
     })
 }

@@ -4,7 +4,7 @@ import { articleOf, type Drawable } from '../../../results/report/html/index.js'
 import { scenarioDigest } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { readBytes } from '../input.js'
 import { EXIT } from '../io.js'
@@ -22,21 +22,21 @@ const HELP = '`nines run`, `solve`, `compare` and `check` write results with --f
 export async function drawStored(
   names: readonly string[],
   { output, light }: { readonly output?: string; readonly light?: boolean },
-  world: World,
+  environment: Environment,
 ): Promise<number> {
   const results: Drawable[] = []
-  for (const name of names) results.push(...(await resultsIn(name, world)))
-  await checkOutput(world, output ?? null)
+  for (const name of names) results.push(...(await resultsIn(name, environment)))
+  await checkOutput(environment, output ?? null)
   const files: (ComparedFile | undefined)[] = []
   for (const result of results)
-    files.push(result.format === 'nines.run/1' ? await scenarioOf(result, world) : undefined)
-  await emit(world, await renderPage(world, results, { files, light }), output ?? null)
+    files.push(result.format === 'nines.run/1' ? await scenarioOf(result, environment) : undefined)
+  await emit(environment, await renderPage(environment, results, { files, light }), output ?? null)
   return EXIT.ok
 }
 
-async function resultsIn(file: string, world: World): Promise<Drawable[]> {
-  const refuse = (why: string, help = HELP) => usageError(world, `cannot draw \`${file}\`: ${why}`, help)
-  const bytes = await readBytes(world, file, MOST_STORED + 1)
+async function resultsIn(file: string, environment: Environment): Promise<Drawable[]> {
+  const refuse = (why: string, help = HELP) => usageError(environment, `cannot draw \`${file}\`: ${why}`, help)
+  const bytes = await readBytes(environment, file, MOST_STORED + 1)
   if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
   const decoded = decodeText(bytes)
   if (!decoded.ok) throw refuse(`it ${decoded.why}`)
@@ -80,15 +80,15 @@ function placeOf(error: unknown, text: string): string {
 /** The scenario in a result, if this version runs it to the same events. */
 async function scenarioOf(
   { text, version, scenario: { file, digest, options }, services }: RunResult,
-  world: World,
+  environment: Environment,
 ): Promise<ComparedFile | undefined> {
   const without = (why: string): undefined => {
-    world.stderr.write(`note: no simulator or moving timeline for ${escapeControls(`${file}: ${why}`)}\n`)
+    environment.stderr.write(`note: no simulator or moving timeline for ${escapeControls(`${file}: ${why}`)}\n`)
   }
-  if (version !== world.version) return without(`nines ${version} wrote the result`)
+  if (version !== environment.version) return without(`nines ${version} wrote the result`)
   if (text === undefined) return without('the result does not contain its scenario')
-  const at = (await shippedScenarios(world)).find(({ name }) => name === file)?.path ?? file
-  const read = scenarioFrom(world, { file, at, bytes: new TextEncoder().encode(text) })
+  const at = (await shippedScenarios(environment)).find(({ name }) => name === file)?.path ?? file
+  const read = scenarioFrom(environment, { file, at, bytes: new TextEncoder().encode(text) })
   const { scenario, original } = read
   if (scenario === null || original === undefined)
     return without(`in its scenario, ${messageOf(read.problems.find(({ severity }) => severity === 'error')!)}`)

@@ -4,7 +4,7 @@ import { limitedTo, renderForecast } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { workersOf } from '../executing.js'
 import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
 import { fileError, limitReached, usageError } from '../failure.js'
@@ -42,42 +42,46 @@ export interface RunOptions {
 const FIRST_TRIAL = 1
 
 /** Simulates each scenario and reports it. A file that cannot run is reported, and the others still run. */
-export async function run(files: readonly string[], options: RunOptions, world: World): Promise<number> {
-  if (options.trace !== undefined && files.length > 1) throw usageError(world, '--trace takes a single scenario')
+export async function run(files: readonly string[], options: RunOptions, environment: Environment): Promise<number> {
+  if (options.trace !== undefined && files.length > 1) throw usageError(environment, '--trace takes a single scenario')
   if (options.dryRun && options.trace !== undefined) {
-    throw usageError(world, '--trace cannot be combined with --dry-run, which runs no trial')
+    throw usageError(environment, '--trace cannot be combined with --dry-run, which runs no trial')
   }
   if (options.dryRun && options.format !== 'text' && options.format !== 'json') {
-    throw usageError(world, `--dry-run does not support --format ${options.format}`, '--format text or --format json')
+    throw usageError(
+      environment,
+      `--dry-run does not support --format ${options.format}`,
+      '--format text or --format json',
+    )
   }
   if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
-    throw usageError(world, '--shard takes a single scenario, without --dry-run and --trace')
+    throw usageError(environment, '--shard takes a single scenario, without --dry-run and --trace')
   }
-  return runLoaded(await loadAll(world, files, options.color), options, world)
+  return runLoaded(await loadAll(environment, files, options.color), options, environment)
 }
 
 /** @param parts the trials of all shards */
 export async function runLoaded(
   { scenarios, refused }: LoadedFiles,
   options: RunOptions,
-  world: World,
+  environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
   const { service } = options
-  if (service !== undefined) for (const loaded of scenarios) requireService(loaded, service, world)
-  if (options.timeOnly) for (const loaded of scenarios) refuseRequests(loaded, world)
-  if (options.traffic === 'sampled') for (const loaded of scenarios) refuseUnsampled(loaded, world)
-  const store = parts ?? (await journalOf(scenarios, options, world))
-  await checkOutput(world, options.output ?? null)
-  if (options.shard !== undefined) return runShard(scenarios[0], { shard: options.shard, store }, options, world)
+  if (service !== undefined) for (const loaded of scenarios) requireService(loaded, service, environment)
+  if (options.timeOnly) for (const loaded of scenarios) refuseRequests(loaded, environment)
+  if (options.traffic === 'sampled') for (const loaded of scenarios) refuseUnsampled(loaded, environment)
+  const store = parts ?? (await journalOf(scenarios, options, environment))
+  await checkOutput(environment, options.output ?? null)
+  if (options.shard !== undefined) return runShard(scenarios[0], { shard: options.shard, store }, options, environment)
   if (options.dryRun) {
-    await dryRun(scenarios, options, world)
+    await dryRun(scenarios, options, environment)
     return refused.length > 0 ? EXIT.usage : EXIT.ok
   }
-  if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, world)
-  const { results, rows, interrupted, full } = await studies(scenarios, options, world, store)
+  if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, environment)
+  const { results, rows, interrupted, full } = await studies(scenarios, options, environment, store)
   const text = await renderResults(
-    world,
+    environment,
     {
       results: service === undefined ? results : results.map(result => limitedTo(service, result)),
       files: scenarios,
@@ -92,10 +96,10 @@ export async function runLoaded(
       output: options.output ?? null,
     },
   )
-  await emit(world, text, options.output ?? null)
+  await emit(environment, text, options.output ?? null)
   if (full) {
     const done = results.reduce((sum, result) => sum + result.trials.done, 0)
-    throw limitReached(world, {
+    throw limitReached(environment, {
       message: `the study was stopped: the outages of ${done} trials fill the memory`,
       help: 'fewer trials, a smaller `limits: { outages-kept: … }`, or more memory',
     })
@@ -104,30 +108,34 @@ export async function runLoaded(
   return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
 }
 
-function requireService({ file, scenario }: Loaded, service: string, world: World): void {
+function requireService({ file, scenario }: Loaded, service: string, environment: Environment): void {
   const ids = scenario.services.map(({ id }) => id)
   if (ids.includes(service)) return
   const meant = suggest(service, ids)
-  throw usageError(world, `${file} has no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
+  throw usageError(
+    environment,
+    `${file} has no service \`${service}\``,
+    meant === null ? '' : `did you mean \`${meant}\`?`,
+  )
 }
 
-async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: RunOptions, world: World) {
+async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: RunOptions, environment: Environment) {
   if (resume === undefined || dryRun) return undefined
   const { openJournal } = await import('../journal.js')
-  return openJournal(world, resume, files, seed)
+  return openJournal(environment, resume, files, seed)
 }
 
 async function runShard(
   loaded: Loaded,
   share: Pick<Share, 'shard' | 'store'>,
   options: RunOptions,
-  world: World,
+  environment: Environment,
 ): Promise<number> {
   const { scenario } = loaded
   const { seed = scenario.seed, trials = scenario.trials, precision = scenario.precision } = options
   if (precision > 0) {
     const help = 'the end would depend on the trials of the other shards; use a fixed --trials'
-    throw usageError(world, '--shard cannot be combined with a precision', help)
+    throw usageError(environment, '--shard cannot be combined with a precision', help)
   }
   const [{ writePart }, { vary }] = await Promise.all([
     import('../shard.js'),
@@ -135,29 +143,34 @@ async function runShard(
   ])
   const scenarios = [vary(scenario, options).scenario]
   const fixed = { ...options, seed, trials }
-  return writePart({ ...share, command: 'run', files: [loaded], scenarios, seed }, fixed, world)
+  return writePart({ ...share, command: 'run', files: [loaded], scenarios, seed }, fixed, environment)
 }
 
 /** Maximum share of the available memory. The rest is needed to merge the trials. */
 const MOST_MEMORY = 0.6
 
-async function studies(scenarios: readonly Loaded[], options: RunOptions, world: World, store?: TrialStore) {
-  const { runStudy } = await world.experiments()
+async function studies(
+  scenarios: readonly Loaded[],
+  options: RunOptions,
+  environment: Environment,
+  store?: TrialStore,
+) {
+  const { runStudy } = await environment.experiments()
   const results: RunResult[] = []
   const rows: TrialRow[] = []
   let line: ProgressLine | null = null
   let full = false
-  const interruption = listenForInterrupt(world, () => line?.clear())
+  const interruption = listenForInterrupt(environment, () => line?.clear())
   const { stop } = interruption
-  const onTurn = memoryGuard(world)
+  const onTurn = memoryGuard(environment)
   try {
     for (const { scenario, file, original } of scenarios) {
       if (interruption.stop.requested) break
-      const progress = progressOn(world, scenarios.length > 1 ? scenario.name : '')
+      const progress = progressOn(environment, scenarios.length > 1 ? scenario.name : '')
       line = progress
       const onProgress = (made: Progress): void => {
         if (!options.quiet) progress.show(made)
-        if (world.memory() < MOST_MEMORY) return
+        if (environment.memory() < MOST_MEMORY) return
         full = true
         interruption.stop.requested = true
       }
@@ -170,7 +183,14 @@ async function studies(scenarios: readonly Loaded[], options: RunOptions, world:
       }
       try {
         results.push(
-          await runStudy(scenario, { ...study(options, world, file), ...wanted, store, onProgress, onTurn, stop }),
+          await runStudy(scenario, {
+            ...study(options, environment, file),
+            ...wanted,
+            store,
+            onProgress,
+            onTurn,
+            stop,
+          }),
         )
       } finally {
         progress.clear()
@@ -183,22 +203,22 @@ async function studies(scenarios: readonly Loaded[], options: RunOptions, world:
   return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
 }
 
-function study(options: RunOptions, world: World, file: string): StudyOptions {
+function study(options: RunOptions, environment: Environment, file: string): StudyOptions {
   const { seed, trials, precision, fidelity, traffic, timeOnly } = options
-  const workers = workersOf(world, options.workers)
+  const workers = workersOf(environment, options.workers)
   return { seed, trials, precision, fidelity, traffic, timeOnly, workers, file }
 }
 
-async function dryRun(scenarios: readonly Loaded[], options: RunOptions, world: World): Promise<void> {
-  const experiments = await world.experiments()
-  const started = world.now() / 1000
-  const look = lookFor(world, options.color, options.output ?? null)
+async function dryRun(scenarios: readonly Loaded[], options: RunOptions, environment: Environment): Promise<void> {
+  const experiments = await environment.experiments()
+  const started = environment.now() / 1000
+  const look = lookFor(environment, options.color, options.output ?? null)
   const texts: string[] = []
   const documents: unknown[] = []
   for (const { scenario, file } of scenarios) {
-    const settings = study(options, world, file)
+    const settings = study(options, environment, file)
     const forecast = await experiments.forecast(scenario, settings)
-    const simulating = await secondsFor(scenario, forecast, settings, experiments, world.now)
+    const simulating = await secondsFor(scenario, forecast, settings, experiments, environment.now)
     // Every run starts as this one did. Further threads load the simulator while the first one works.
     const seconds = simulating === null ? null : simulating + started
     documents.push({ format: 'nines.forecast/1', file, ...forecast, seconds })
@@ -208,7 +228,7 @@ async function dryRun(scenarios: readonly Loaded[], options: RunOptions, world: 
     )
   }
   const json = JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2) + '\n'
-  await emit(world, options.format === 'json' ? json : texts.join('\n'), options.output ?? null)
+  await emit(environment, options.format === 'json' ? json : texts.join('\n'), options.output ?? null)
 }
 
 /**
@@ -219,12 +239,12 @@ async function trace(
   { scenario }: { scenario: Scenario },
   path: string,
   options: RunOptions,
-  world: World,
+  environment: Environment,
 ): Promise<void> {
-  const { traceTrialInTurns } = await world.experiments()
+  const { traceTrialInTurns } = await environment.experiments()
   const { seed, fidelity, traffic, timeOnly } = options
   try {
-    const writer = await world.files.open(path)
+    const writer = await environment.files.open(path)
     try {
       await traceTrialInTurns(scenario, { seed, fidelity, traffic, timeOnly, trial: FIRST_TRIAL }, record => {
         writer.write(JSON.stringify(record) + '\n')
@@ -235,6 +255,6 @@ async function trace(
     }
     writer.close()
   } catch (error) {
-    throw fileError(world, 'write', path, error)
+    throw fileError(environment, 'write', path, error)
   }
 }

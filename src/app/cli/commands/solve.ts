@@ -3,7 +3,7 @@ import type { FaultTreeResult } from '../../../results/index.js'
 import { renderFaultTreeMarkdown, renderFaultTreeText, renderFaultTreeVerdict } from '../../../results/report/index.js'
 import { type OpenPsaModel, readOpenPsa } from '../../../solve/open-psa/index.js'
 import { solveFaultTrees } from '../../../solve/result/index.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { type Input, nameOf, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
@@ -14,21 +14,25 @@ import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-opti
 const MOST_READ = 64 * 1024 * 1024
 
 /** Solves each scenario, or the fault trees of one model in Open-PSA files. */
-export async function solve(files: readonly string[], options: SolveCommandOptions, world: World): Promise<number> {
+export async function solve(
+  files: readonly string[],
+  options: SolveCommandOptions,
+  environment: Environment,
+): Promise<number> {
   const inputs: Input[] = []
-  for (const file of files) inputs.push(await readInput(world, file, MOST_READ + 1))
+  for (const file of files) inputs.push(await readInput(environment, file, MOST_READ + 1))
   const trees = inputs.filter(isXml)
   if (trees.length > 0 && trees.length < inputs.length) {
-    throw usageError(world, 'scenarios and fault trees cannot be solved together', 'run one command for each')
+    throw usageError(environment, 'scenarios and fault trees cannot be solved together', 'run one command for each')
   }
   const about = options.maxOrder !== undefined ? '--max-order' : options.primeImplicants ? '--prime-implicants' : ''
   if (about !== '' && options.cutSets === undefined) {
-    throw usageError(world, `${about} needs --cut-sets`, 'add --cut-sets 10')
+    throw usageError(environment, `${about} needs --cut-sets`, 'add --cut-sets 10')
   }
-  await checkOutput(world, options.output ?? null)
-  if (trees.length > 0) return solveTrees(inputs, options, world)
+  await checkOutput(environment, options.output ?? null)
+  if (trees.length > 0) return solveTrees(inputs, options, environment)
   // Loading the scenario language takes longer than solving most fault trees.
-  return (await import('./solve-scenarios.js')).solveScenarios(inputs, options, world)
+  return (await import('./solve-scenarios.js')).solveScenarios(inputs, options, environment)
 }
 
 /** Byte-order marks and white space that may precede the text, in UTF-8 and UTF-16. */
@@ -39,12 +43,16 @@ function isXml({ bytes }: Input): boolean {
   return bytes.find(byte => !BEFORE_TEXT.has(byte)) === 0x3c
 }
 
-async function solveTrees(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<number> {
-  const model = await loadModel(inputs, options, world)
+async function solveTrees(
+  inputs: readonly Input[],
+  options: SolveCommandOptions,
+  environment: Environment,
+): Promise<number> {
+  const model = await loadModel(inputs, options, environment)
   const { top, trials = null, seed = '0', primeImplicants = false } = options
   if (top !== undefined && !model.gateLiterals.has(top)) {
     const near = suggest(top, [...model.gateLiterals.keys()])
-    throw usageError(world, `there is no gate \`${top}\``, near === null ? '' : `did you mean \`${near}\`?`)
+    throw usageError(environment, `there is no gate \`${top}\``, near === null ? '' : `did you mean \`${near}\`?`)
   }
   const files = inputs.map(input => input.file)
   const reproduce = commandOf(files, options)
@@ -58,26 +66,34 @@ async function solveTrees(inputs: readonly Input[], options: SolveCommandOptions
     reproduce,
   })
   if (trials !== null && result.tops.every(solved => solved.uncertainty === null)) {
-    world.stderr.write('note: --trials has no effect, because no probability in this model is uncertain\n')
+    environment.stderr.write('note: --trials has no effect, because no probability in this model is uncertain\n')
   }
-  await emit(world, await renderTrees(result, options, world), options.output ?? null)
+  await emit(environment, await renderTrees(result, options, environment), options.output ?? null)
   return EXIT.ok
 }
 
-async function renderTrees(result: FaultTreeResult, options: SolveCommandOptions, world: World): Promise<string> {
+async function renderTrees(
+  result: FaultTreeResult,
+  options: SolveCommandOptions,
+  environment: Environment,
+): Promise<string> {
   if (options.format === 'json') return (await import('../../../results/index.js')).writeFaultTreeResult(result)
-  if (options.format === 'html') return renderPage(world, [result])
+  if (options.format === 'html') return renderPage(environment, [result])
   if (options.format === 'markdown') return renderFaultTreeMarkdown(result)
   const render = options.quiet ? renderFaultTreeVerdict : renderFaultTreeText
-  return render(result, lookFor(world, options.color, options.output ?? null))
+  return render(result, lookFor(environment, options.color, options.output ?? null))
 }
 
-async function loadModel(inputs: readonly Input[], options: SolveCommandOptions, world: World): Promise<OpenPsaModel> {
-  const sources = inputs.map(input => sourceOf(input, world))
+async function loadModel(
+  inputs: readonly Input[],
+  options: SolveCommandOptions,
+  environment: Environment,
+): Promise<OpenPsaModel> {
+  const sources = inputs.map(input => sourceOf(input, environment))
   const commonCause = options.independent !== true
   const { model, problems } = await readOpenPsa(sources, { missionTime: options.missionTime, commonCause })
   const byName = new Map(sources.map(source => [source.file, source]))
-  showProblems(world, { problems, sources: file => byName.get(file) }, options.color)
+  showProblems(environment, { problems, sources: file => byName.get(file) }, options.color)
   if (model === null || hasErrors(problems)) throw new CliExit(EXIT.usage)
   return model
 }
@@ -85,10 +101,11 @@ async function loadModel(inputs: readonly Input[], options: SolveCommandOptions,
 /** An XML declaration that names the code page of western Europe. */
 const LATIN = /^<\?xml[^>]*encoding=["'](iso-8859-1|windows-1252)["']/i
 
-function sourceOf({ file, bytes }: Input, world: World): Source {
-  if (bytes.length > MOST_READ) throw usageError(world, `\`${file}\` is larger than ${MOST_READ} bytes`)
+function sourceOf({ file, bytes }: Input, environment: Environment): Source {
+  if (bytes.length > MOST_READ) throw usageError(environment, `\`${file}\` is larger than ${MOST_READ} bytes`)
   const decoded = decodeText(bytes)
-  if (!decoded.ok) throw usageError(world, `\`${file}\` ${decoded.why}`, decoded.help)
-  if (decoded.codePage !== null && !LATIN.test(decoded.text)) throw usageError(world, `\`${file}\` is not UTF-8 text`)
+  if (!decoded.ok) throw usageError(environment, `\`${file}\` ${decoded.why}`, decoded.help)
+  if (decoded.codePage !== null && !LATIN.test(decoded.text))
+    throw usageError(environment, `\`${file}\` is not UTF-8 text`)
   return makeSource(nameOf(file), decoded.text)
 }

@@ -4,7 +4,7 @@ import { decodeScenario, loadScenario, mostBytes, type ReadFile } from '../../..
 import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
 import { readBeside } from '../../library/files/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { type Input, nameOf, readBytes, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
@@ -19,19 +19,22 @@ interface StudioOptions {
 }
 
 /** Serves the studio until Ctrl-C. Every load of the page reads the file again. */
-export async function studio(file: string, options: StudioOptions, world: World): Promise<number> {
+export async function studio(file: string, options: StudioOptions, environment: Environment): Promise<number> {
   if (options.protocol.length > 0)
     throw usageError(
-      world,
+      environment,
       'the studio cannot load a protocol module',
       '`nines run --format html` draws such a scenario',
     )
-  const read = async (): Promise<Carried> => carry(await readInput(world, file, mostBytes + 1), options, world)
+  const read = async (): Promise<Carried> =>
+    carry(await readInput(environment, file, mostBytes + 1), options, environment)
   const first = await read()
   const examples: Carried[] = []
-  for (const { name, path, ownProtocol } of await shippedScenarios(world))
+  for (const { name, path, ownProtocol } of await shippedScenarios(environment))
     if (!ownProtocol && name !== file && name !== 'mutants')
-      examples.push(carry({ file: name, at: path, bytes: await readBytes(world, path, mostBytes) }, options, world))
+      examples.push(
+        carry({ file: name, at: path, bytes: await readBytes(environment, path, mostBytes) }, options, environment),
+      )
   const assets = await assetsOf(true)
   const server = await servePage(async () => {
     const scenarios = dataBlock('scenarios', [file === '-' ? first : await read(), ...examples])
@@ -41,33 +44,33 @@ export async function studio(file: string, options: StudioOptions, world: World)
       assets,
     )
   }).catch((error: Error) => {
-    throw usageError(world, `cannot listen on the loopback address: ${error.message}`)
+    throw usageError(environment, `cannot listen on the loopback address: ${error.message}`)
   })
   await new Promise<void>(resolve => {
-    const release = world.onInterrupt(() => {
+    const release = environment.onInterrupt(() => {
       release()
       resolve()
     })
-    world.stdout.write(`${server.url}\n`)
-    world.stderr.write('The studio is at this address, for this machine only. Ctrl-C ends it.\n')
-    if (options.open && world.stdout.isTTY) openBrowser(server.url)
+    environment.stdout.write(`${server.url}\n`)
+    environment.stderr.write('The studio is at this address, for this machine only. Ctrl-C ends it.\n')
+    if (options.open && environment.stdout.isTTY) openBrowser(server.url)
   })
   server.close()
   return EXIT.ok
 }
 
 /** A scenario as it is written, also with errors, and the files that it names. */
-function carry({ file, at, bytes }: Input, { color }: StudioOptions, world: World): Carried {
+function carry({ file, at, bytes }: Input, { color }: StudioOptions, environment: Environment): Carried {
   const decoded = decodeScenario(bytes, nameOf(at))
   if (!decoded.ok) {
-    showProblems(world, { problems: [decoded.problem], sources: () => undefined }, color)
+    showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)
     throw new CliExit(EXIT.usage)
   }
   // The editor counts a line break as one character.
   const text = decoded.text.replace(/\r\n?/g, '\n')
   const files: CarriedFile[] = []
   const readFile: ReadFile = (path, from) => {
-    const found = readBeside(path, from === file ? nameOf(at) : from, world.files.readNow)
+    const found = readBeside(path, from === file ? nameOf(at) : from, environment.files.readNow)
     if ('text' in found) files.push({ ...found, path, from })
     return found
   }

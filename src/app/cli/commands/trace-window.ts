@@ -2,7 +2,7 @@ import { printDuration } from '../../../base/units/index.js'
 import { renderSpaceTime } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import type { TrafficMode } from '../experiments.js'
 import { usageError } from '../failure.js'
 import { emit } from '../output.js'
@@ -32,16 +32,16 @@ export interface Stretch {
 }
 
 /** The interval asked for. An interval outside the trial ends the command. */
-export function stretchOf({ from, to }: TraceCommandOptions, scenario: Scenario, world: World): Stretch {
+export function stretchOf({ from, to }: TraceCommandOptions, scenario: Scenario, environment: Environment): Stretch {
   if (from === undefined || to === undefined) {
     const [given, other] = from === undefined ? ['--to', '--from'] : ['--from', '--to']
-    throw usageError(world, `${given} needs ${other}`)
+    throw usageError(environment, `${given} needs ${other}`)
   }
   const { warmup, horizon } = scenario
-  if (to < from) throw usageError(world, `--to is before --from: --from ${shown(from)} --to ${shown(to)}`)
+  if (to < from) throw usageError(environment, `--to is before --from: --from ${shown(from)} --to ${shown(to)}`)
   const lasts = `the trial lasts from ${shown(-warmup)}, when its warm-up begins, to its horizon of ${shown(horizon)}`
-  if (from < -warmup) throw usageError(world, `--from ${shown(from)} is before the start of the trial`, lasts)
-  if (to > horizon) throw usageError(world, `--to ${shown(to)} is after the end of the trial`, lasts)
+  if (from < -warmup) throw usageError(environment, `--from ${shown(from)} is before the start of the trial`, lasts)
+  if (to > horizon) throw usageError(environment, `--to ${shown(to)} is after the end of the trial`, lasts)
   return { from, to }
 }
 
@@ -52,10 +52,10 @@ export async function traceStretch(
   file: string,
   scenario: Scenario,
   options: TraceCommandOptions,
-  world: World,
+  environment: Environment,
 ): Promise<void> {
-  const stretch = stretchOf(options, scenario, world)
-  const { traceWindow } = await world.experiments()
+  const stretch = stretchOf(options, scenario, environment)
+  const { traceWindow } = await environment.experiments()
   const { seed, trial, service, fidelity, traffic, timeOnly } = options
   const told = await traceWindow(scenario, {
     seed,
@@ -69,12 +69,12 @@ export async function traceStretch(
   })
   const toFile = options.output !== undefined && options.output !== '-'
   const look = {
-    paint: paintFor(toFile ? 'never' : options.color, world.stdout, world.env),
-    glyphs: glyphsFor(world.env),
+    paint: paintFor(toFile ? 'never' : options.color, environment.stdout, environment.env),
+    glyphs: glyphsFor(environment.env),
   }
   const text =
     options.format === 'json'
       ? (await import('../../../results/index.js')).writeSpaceTime(told)
       : renderSpaceTime(told, look)
-  await emit(world, text, options.output ?? null)
+  await emit(environment, text, options.output ?? null)
 }

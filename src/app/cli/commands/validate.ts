@@ -2,7 +2,7 @@ import { hasErrors, renderConcise, renderGithub, renderJson, sortProblems } from
 import { counted } from '../../../results/report/index.js'
 import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { World } from '../environment.js'
+import type { Environment } from '../environment.js'
 import type { ProblemFormat } from '../formats.js'
 import { showProblems, tally } from '../input.js'
 import { EXIT } from '../io.js'
@@ -14,25 +14,29 @@ export interface ValidateOptions {
 }
 
 /** Reads scenarios and prints every problem, without running them. Warnings alone do not count as failure. */
-export async function validate(files: readonly string[], options: ValidateOptions, world: World): Promise<number> {
+export async function validate(
+  files: readonly string[],
+  options: ValidateOptions,
+  environment: Environment,
+): Promise<number> {
   const reads: Read[] = []
-  for (const file of files) reads.push(withVariants(await readScenario(world, file)))
+  for (const file of files) reads.push(withVariants(await readScenario(environment, file)))
   const problems = sortProblems(
     reads.flatMap(read => read.problems),
     files,
   )
   switch (options.format) {
     case 'json':
-      world.stdout.write(renderJson(problems))
+      environment.stdout.write(renderJson(problems))
       break
     case 'github':
-      world.stdout.write(renderGithub(problems))
+      environment.stdout.write(renderGithub(problems))
       break
     case 'concise':
-      world.stdout.write(renderConcise(problems, { limit: problems.length }))
+      environment.stdout.write(renderConcise(problems, { limit: problems.length }))
       break
     case 'text':
-      for (const read of reads) showRead(world, read, options.color)
+      for (const read of reads) showRead(environment, read, options.color)
   }
   return hasErrors(problems) ? EXIT.usage : EXIT.ok
 }
@@ -46,8 +50,8 @@ function withVariants(read: Read): Read {
   return { ...read, problems }
 }
 
-function showRead(world: World, read: Read, color: ColorChoice): void {
-  showProblems(world, read, color)
+function showRead(environment: Environment, read: Read, color: ColorChoice): void {
+  showProblems(environment, read, color)
   if (hasErrors(read.problems) || read.scenario === null) return
   const { nodes, services, expectations, faults } = read.scenario
   const parts = [
@@ -57,5 +61,5 @@ function showRead(world: World, read: Read, color: ColorChoice): void {
     counted(expectations.length, 'expectation'),
   ]
   const warned = read.problems.length > 0 ? `, ${tally(read.problems)}` : ''
-  world.stdout.write(`${read.file}: valid${warned} (${parts.join(', ')})\n`)
+  environment.stdout.write(`${read.file}: valid${warned} (${parts.join(', ')})\n`)
 }

@@ -1,12 +1,12 @@
 import { basename, dirname } from 'node:path'
-import type { World } from '../../../src/app/cli/environment.js'
+import type { Environment } from '../../../src/app/cli/environment.js'
 import type { Experiments, StudyOptions } from '../../../src/app/cli/experiments.js'
 import { main } from '../../../src/app/cli/program.js'
 import type { OutageStory, RunResult, SpaceTime } from '../../../src/results/index.js'
 import { webShop } from '../../results/report/fixtures.js'
 
 export interface Fake {
-  readonly world: World
+  readonly environment: Environment
   /** What was asked of the simulator. */
   readonly asked: StudyOptions[]
   readonly files: Map<string, string>
@@ -88,7 +88,7 @@ export function fake(options: FakeOptions = {}): Fake {
     if (text === undefined) throw noSuchFile
     return text
   }
-  const world: World = {
+  const environment: Environment = {
     stdout: { write: text => (texts.out += text), isTTY: options.tty },
     stderr: { write: text => (texts.err += text), isTTY: options.tty, columns: 80 },
     env: options.env ?? {},
@@ -130,10 +130,10 @@ export function fake(options: FakeOptions = {}): Fake {
   const interrupt = (): void => {
     for (const handler of handlers) handler()
   }
-  return { world, asked, files, aborted, interrupt, out: () => texts.out, err: () => texts.err }
+  return { environment, asked, files, aborted, interrupt, out: () => texts.out, err: () => texts.err }
 }
 
 /** Runs a command line, words parted by spaces. */
 export function nines(line: string, on: Fake): Promise<number> {
-  return main(line === '' ? [] : line.split(' '), on.world)
+  return main(line === '' ? [] : line.split(' '), on.environment)
 }
