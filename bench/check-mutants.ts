@@ -61,7 +61,7 @@ writeFileSync(
   'docs/measured/check-mutants.md',
   `# Mutants that \`nines check\` finds
 
-Written by \`npm run bench:mutants\` on ${cpus()[0].model}, Node ${process.versions.node}. The search is guided, on one thread, with up to ${grouped(RUNS)} runs in each service of
+Written by \`npm run bench -- check-mutants\` on ${cpus()[0].model}, Node ${process.versions.node}. The search is guided, on one thread, with up to ${grouped(RUNS)} runs in each service of
 [mutants.yaml](../../${FILE}) that a mutant applies to. Seconds are processor time, with the shortening of the story.
 
 **${found.length} of ${scores.length} mutants are found.** The median of all takes ${typical} runs and ${median(scores.map(({ seconds }) => seconds)).toFixed(1)} s. The median story has ${median(found.map(({ steps = 0 }) => steps))} steps.

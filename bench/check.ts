@@ -83,7 +83,7 @@ writeFileSync(
   'docs/measured/check-speed.md',
   `# Speed of \`nines check\`
 
-Written by \`npm run bench:check\` on ${cpus()[0].model}, Node ${process.versions.node}. Rates are for a second of processor time on one thread, as medians of ${ROUNDS} rounds after a warm-up.
+Written by \`npm run bench -- check\` on ${cpus()[0].model}, Node ${process.versions.node}. Rates are for a second of processor time on one thread, as medians of ${ROUNDS} rounds after a warm-up.
 The last column is the cost of one schedule or state, in messages that the [bare Raft core](raft-speed.md) handles in the same run.
 
 ${markdownTable([['work', 'a second', 'target', 'cost in messages'], ...rows])}

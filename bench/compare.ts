@@ -51,7 +51,7 @@ const curves = [
 
 const text = `# Speed of comparisons
 
-Written by \`npm run bench:compare\`. Figures are whole processes with two workers: the median of ${ROUNDS} rounds, with the minimum and maximum.
+Written by \`npm run bench -- compare\`. Figures are whole processes with two workers: the median of ${ROUNDS} rounds, with the minimum and maximum.
 Machine: ${machine}.
 
 ## Four variants

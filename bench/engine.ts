@@ -1,5 +1,5 @@
 // Measures years of Raft, threads and memory against their targets; writes docs/measured/engine-speed.md.
-// usage: node engine.js [JOB], where JOB is the compiled bench/leap-job.js of commit 65ce72d
+// usage: npm run bench -- engine [JOB], where JOB is the compiled bench/leap-job.js of commit 65ce72d
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Job } from './leap-jobs.js'
 import { type Measured, machine, measure, median, spread, withOthers } from './machine.js'
@@ -70,7 +70,7 @@ function memory(command: string, folder: string): string[] {
 
 const text = `# Speed and memory of the simulator
 
-Written by \`npm run bench:engine -- JOB\`. \`JOB\` is the compiled \`bench/leap-job.js\` of version 0.1.0 (commit 65ce72d), and is optional. Every run is a
+Written by \`npm run bench -- engine JOB\`. \`JOB\` is the compiled \`bench/leap-job.js\` of version 0.1.0 (commit 65ce72d), and is optional. Every run is a
 separate process. Figures are medians, with the minimum and maximum in brackets.
 
 ## 1,000 cluster-years of Raft

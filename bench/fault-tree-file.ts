@@ -1,5 +1,5 @@
 /**
- * Solves one Open-PSA file, for `bench:fault-trees` to time as a whole process: `node fault-tree-file.js [--cut-sets] FILE...`.
+ * Solves one Open-PSA file, for fault-trees.ts to time as a whole process: `node fault-tree-file.js [--cut-sets] FILE...`.
  * Prints the probability of the first top, the count of cut sets of up to 20 events if asked, and what each step took in ms.
  */
 import { readFileSync } from 'node:fs'

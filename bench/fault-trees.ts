@@ -1,5 +1,5 @@
 /**
- * Fault trees side by side with SCRAM 0.16 (Debian package `scram`): `npm run bench:fault-trees`. Every run is a process of
+ * Fault trees side by side with SCRAM 0.16 (Debian package `scram`): `npm run bench -- fault-trees`. Every run is a process of
  * its own, from file to answer, the two tools in turns. Writes docs/measured/fault-trees.md.
  * With a folder as its argument, it measures the trees in that folder instead.
  */
@@ -178,7 +178,7 @@ function page(rows: readonly Row[]): string {
   return `${[
     '# Fault trees beside SCRAM',
     '',
-    `Made by \`npm run bench:fault-trees\`: ${rows.length} trees on ${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.version}, SCRAM 0.16.2 from Debian (\`--bdd --probability 1 --importance 1\`). Times are
+    `Made by \`npm run bench -- fault-trees\`: ${rows.length} trees on ${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.version}, SCRAM 0.16.2 from Debian (\`--bdd --probability 1 --importance 1\`). Times are
 seconds of whole processes from file to answer. They are medians of ${RUNS} (one run where it takes more than 10 s), with both tools in turns, stopped at
 ${TIME_LIMIT} s.
 

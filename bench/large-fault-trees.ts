@@ -60,7 +60,7 @@ export function measureLargeTrees(folder: string): void {
     PAGE,
     `# Large fault trees beside SCRAM
 
-Made by \`npm run build && npm run bench:fault-trees -- FOLDER\` on ${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.version}, with SCRAM 0.16.2 from Debian.
+Made by \`npm run bench -- fault-trees FOLDER\` on ${cpus().length} × ${cpus()[0].model.trim()}, Node ${process.version}, with SCRAM 0.16.2 from Debian.
 ${loadavg()[0] > cpus().length ? 'The machine was busy with other work. ' : ''}The folder has trees of the Aralia set, from the repository openpra-org/aralia-fault-tree-dataset.
 
 Times are seconds of processor time of whole processes, with all threads. They are medians of ${RUNS} with both tools in turns, or one run above ${LONG} s.

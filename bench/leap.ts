@@ -117,7 +117,7 @@ const areas = (run: Measured): string =>
 
 const text = `# Speed of the leap
 
-Written by \`npm run bench:leap\`. Each run is a separate process without compiled code from earlier runs. Runs of different kinds alternate, and
+Written by \`npm run bench -- leap\`. Each run is a separate process without compiled code from earlier runs. Runs of different kinds alternate, and
 figures are medians of ${TIMES}. The reference machine handles ${fixed(REFERENCE / 1e6, 0)} million events a second in C++, with 10^4 pending (bench/cpp). This machine handled ${fixed(hold / 1e6)}
 million in the same run, and figures are scaled by that.
 

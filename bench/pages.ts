@@ -1,4 +1,4 @@
-/** Reports and the simulator in Chromium, each in turns with its baseline: `npm run bench:pages`. */
+/** Reports and the simulator in Chromium, each in turns with its baseline: `npm run bench -- pages`. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'

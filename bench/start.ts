@@ -35,7 +35,7 @@ const total = (what: 'wall' | 'cpu'): string => studies.reduce((sum, one) => sum
 
 const text = `# Start-up
 
-Written by \`npm run bench:start\`. Every command runs in a separate process, in turns with a bare \`node -e 0\`. Ratios are to that process in the same
+Written by \`npm run bench -- start\`. Every command runs in a separate process, in turns with a bare \`node -e 0\`. Ratios are to that process in the same
 round: the median of ${ROUNDS} rounds, with the minimum and maximum. Processor time is that of all threads; memory is the peak of the process.
 
 Machine: ${machine}; other work ran beside it. A bare \`node\` takes

@@ -1,5 +1,5 @@
 // Requests a second through a plain station and through a full service, beside C++ and SimPy; writes docs/measured/traffic-speed.md.
-// usage: node traffic.js [PROCESSES]
+// usage: npm run bench -- traffic [PROCESSES]
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
@@ -83,7 +83,7 @@ const table = markdownTable([heads, ...rows])
 const expected = manyServers(SERVERS, { arrivals: 1e6 / GAP, service: WORK }).meanResponse
 const text = `# Speed of traffic
 
-Written by \`npm run bench:traffic\`. Figures are requests per second of processor time on one core. They are scaled to a machine on which
+Written by \`npm run bench -- traffic\`. Figures are requests per second of processor time on one core. They are scaled to a machine on which
 \`std::priority_queue\` in C++ handles ${REFERENCE / 1e6} million events a second, with 10^4 pending. Here its best pace was ${(best / 1e6).toFixed(1)} million.
 
 Each side runs ${ROUNDS} rounds in each of ${PROCESSES} processes, after ${WARM_UPS} rounds of warm-up. C++ runs on the same core before and after a round.

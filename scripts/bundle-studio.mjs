@@ -1,4 +1,4 @@
-// Bundles room `studio` into dist/studio: the scripts and the style sheet that reports and `nines studio` carry inline.
+// Bundles src/app/studio into dist/studio: the scripts and the style sheet that reports and `nines studio` carry inline.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { rolldown } from 'rolldown'
 import { licencesOf } from './licences.mjs'

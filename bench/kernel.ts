@@ -49,7 +49,7 @@ const rows = [['model', 'million events/s', 'to C++', 'wanted', 'to C++, slowed'
 
 const text = `# Kernel benchmarks
 
-Written by \`npm run bench\`. The kernel runs through its public interface, with dispatch, cancellable handles and the fingerprint.
+Written by \`npm run bench -- kernel\`. The kernel runs through its public interface, with dispatch, cancellable handles and the fingerprint.
 C++ is \`std::priority_queue\` ordered by (time, sequence), C++17 at \`-O3\`. All sides read the same tables of 65,536 increments, and the run fails when their clocks differ.
 
 - A ratio compares events per second of processor time, with both sides on one core. A process counts with the median of its rounds.

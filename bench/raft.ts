@@ -84,7 +84,7 @@ const heads = ['requests under way', 'ours', 'the port', 'ratio, messages', 'rat
 const table = markdownTable([heads, ...rows])
 const text = `# Speed of the Raft core
 
-Written by \`npm run bench:raft\`. ${MEMBERS} members run in one process, with all messages in one queue and disks that sync at once. A client sends the leader
+Written by \`npm run bench -- raft\`. ${MEMBERS} members run in one process, with all messages in one queue and disks that sync at once. A client sends the leader
 ${REQUESTS.toLocaleString('en')} requests, and keeps a fixed number of them unanswered. Every request is replicated, committed and applied. Speeds are million messages per second
 of processor time on one core: medians of ${PAIRS} interleaved pairs, and ratios with their minimum and maximum. The target is ${WANTED} million.
 

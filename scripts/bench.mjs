@@ -1,0 +1,33 @@
+// Compiles bench/ and runs one benchmark: npm run bench -- NAME [ARGUMENT…]
+import { compile, runNode } from './run-node.mjs'
+
+/** Each name is that of a file in bench/. */
+const BENCHMARKS = [
+  ['kernel', '', 'the kernel, against C++ and SimPy'],
+  ['start', '', 'start-up time and memory of commands, against a bare node'],
+  ['compare', '', 'nines compare, against separate runs'],
+  ['pages', '', 'HTML reports and the simulator in Chromium'],
+  ['engine', '[JOB]', 'years of Raft, threads and memory, against their targets'],
+  ['leap', '', 'whole studies, against full simulation'],
+  ['traffic', '[PROCESSES]', 'requests, against C++ and SimPy'],
+  ['raft', '', "the Raft core, against a port of etcd's Raft"],
+  ['check', '', 'searches, against the bare Raft core'],
+  ['check-mutants', '', 'runs and time until planted bugs are found'],
+  ['judge', '', 'the linearizability checker on generated histories'],
+  ['fault-trees', '[FOLDER]', 'fault trees, against SCRAM'],
+]
+
+const lines = BENCHMARKS.map(([name, args, about]) => `  ${`${name} ${args}`.padEnd(22)}${about}`)
+const usage = ['usage: npm run bench -- NAME [ARGUMENT…]', '', ...lines].join('\n')
+
+const [name, ...args] = process.argv.slice(2)
+if (name === undefined) {
+  console.log(usage)
+} else if (!BENCHMARKS.some(([known]) => known === name)) {
+  console.error(`There is no benchmark "${name}".\n\n${usage}`)
+  process.exitCode = 2
+} else {
+  runNode('scripts/build.mjs')
+  compile('bench')
+  runNode(`.cache/bench/bench/${name}.js`, ...args)
+}
