@@ -4,25 +4,38 @@
 //   node scripts/golden.mjs            compare, exit 1 on any difference
 //   node scripts/golden.mjs --update   write what is computed now
 //   --dist FOLDER                      another build than dist
+//   --workers N                        only N threads, instead of one and then two
+//   --sample                           only every tenth scenario, comparison and search, which take nearly all the time
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 const FILE = join(ROOT, 'test/golden/digests.json')
 const TRIALS = 2
 
-const dist = process.argv.includes('--dist') ? process.argv[process.argv.indexOf('--dist') + 1] : join(ROOT, 'dist')
-const load = room => import(pathToFileURL(resolve(dist, room, 'index.js')).href)
+const { values: options } = parseArgs({
+  options: {
+    update: { type: 'boolean' },
+    dist: { type: 'string', default: join(ROOT, 'dist') },
+    workers: { type: 'string' },
+    sample: { type: 'boolean' },
+  },
+})
+if (options.update && (options.sample || options.workers)) throw new Error('--update needs all cases on both threads')
+const WORKERS = options.workers === undefined ? [1, 2] : [Number(options.workers)]
 
-const numerics = await load('numerics')
-const laws = await load('laws')
-const random = await load('random')
-const kernel = await load('kernel')
-const statistics = await load('statistics')
-const checking = await load('checking')
+const load = folder => import(pathToFileURL(resolve(options.dist, folder, 'index.js')).href)
+
+const numerics = await load('base/numerics')
+const laws = await load('base/laws')
+const random = await load('base/random')
+const kernel = await load('simulate/kernel')
+const statistics = await load('base/statistics')
+const checking = await load('check/protocols')
 const nines = await load('.')
 
 /** Digest of the bits of numbers. */
@@ -165,9 +178,27 @@ function checkDigest(strategy, mutant) {
   return ofText(JSON.stringify(checking.finish(work)))
 }
 
-async function onBoth(digest, name) {
-  const [one, two] = [await digest(name, 1), await digest(name, 2)]
-  return one === two ? one : `${one} on one thread, ${two} on two`
+/** The digest that all numbers of threads give, or what each gives. */
+async function onThreads(digest, name) {
+  const found = []
+  for (const workers of WORKERS) found.push(await digest(name, workers))
+  return new Set(found).size === 1 ? found[0] : found.map((each, i) => `${each} with ${WORKERS[i]} workers`).join(', ')
+}
+
+/** The cases that take long, by kind. Each is a name and a function. */
+function slowCases() {
+  const filesIn = folder =>
+    readdirSync(join(ROOT, folder))
+      .filter(name => name.endsWith('.yaml'))
+      .sort()
+  return [
+    filesIn('scenarios').map(name => [`scenario ${name}`, () => onThreads(scenarioDigest, name)]),
+    filesIn('scenarios/compare').map(name => [`comparison ${name}`, () => onThreads(comparisonDigest, name)]),
+    [
+      ...['guided', 'pct', 'exhaustive'].map(strategy => [`check ${strategy}`, () => checkDigest(strategy)]),
+      ['check story', () => checkDigest('guided', 'raft-stale-local-read')],
+    ],
+  ]
 }
 
 async function compute() {
@@ -177,27 +208,21 @@ async function compute() {
   for (const [name, values] of randomCases()) digests[`random ${name}`] = ofNumbers(values)
   for (const [name, values] of statisticsCases()) digests[`statistics ${name}`] = ofNumbers(values)
   digests['kernel queue'] = ofText(kernelCase())
-  for (const name of readdirSync(join(ROOT, 'scenarios'))
-    .filter(name => name.endsWith('.yaml'))
-    .sort()) {
-    digests[`scenario ${name}`] = await onBoth(scenarioDigest, name)
+  for (const cases of slowCases()) {
+    for (const [name, digest] of cases.filter((_, i) => !options.sample || i % 10 === 0)) digests[name] = await digest()
   }
-  for (const name of readdirSync(join(ROOT, 'scenarios/compare')).sort())
-    digests[`comparison ${name}`] = await onBoth(comparisonDigest, name)
-  for (const strategy of ['guided', 'pct', 'exhaustive']) digests[`check ${strategy}`] = checkDigest(strategy)
-  digests['check story'] = checkDigest('guided', 'raft-stale-local-read')
   return digests
 }
 
 const digests = await compute()
-if (process.argv.includes('--update')) {
+if (options.update) {
   writeFileSync(FILE, `${JSON.stringify(digests, null, 2)}\n`)
 }
 const golden = JSON.parse(readFileSync(FILE, 'utf8'))
-const names = [...new Set([...Object.keys(golden), ...Object.keys(digests)])]
+const names = Object.keys(options.sample ? digests : { ...golden, ...digests })
 const different = names.filter(name => golden[name] !== digests[name])
 for (const name of different) console.error(`${name}: ${digests[name]}, golden is ${golden[name]}`)
-const where = `Node ${process.version} on ${process.arch}`
+const where = `Node ${process.version} on ${process.arch} (workers: ${WORKERS.join(' and ')})`
 if (different.length > 0) {
   console.error(`golden: ${different.length} of ${names.length} differ on ${where}`)
   process.exitCode = 1
