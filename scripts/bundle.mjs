@@ -75,5 +75,5 @@ writeFileSync(
 )
 
 // A study from a program then starts its threads as fast as the command line does.
-const WORKER = "'../cli/worker.js'"
+const WORKER = "'../../../cli/worker.js'"
 writeFileSync('dist/simulate/study/run/worker.js', `export * from ${WORKER}\nexport { default } from ${WORKER}\n`)
