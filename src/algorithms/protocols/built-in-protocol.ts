@@ -3,6 +3,7 @@ import type { Protocol, Traits } from './contract.js'
 import type { Owners } from './failover.js'
 import type { Preset } from './preset.js'
 import type { BuiltInSettings, ValuesOf } from './settings.js'
+import type { TraceTexts } from './trace-texts.js'
 
 /**
  * A protocol that comes with the program, as its folder describes it: what a user's module exports, `protocol` and
@@ -30,6 +31,8 @@ export interface BuiltInProtocol<C, S extends BuiltInSettings> {
   configure(settings: ValuesOf<S>, members: number, own: number): C
   /** The product that it models; absent for a protocol from the literature. */
   readonly preset?: Preset
+  /** How traces show its own notes and messages. */
+  readonly trace?: TraceTexts
   /** The settings that own the steps of a failover. A detector of the host owns the detection by itself. */
   owners?(config: C): Owners
   /** Of a preset: the members of which a failover needs a majority. */

@@ -2,6 +2,7 @@ import { builtIn } from './built-in.js'
 import type { AnyBuiltInProtocol } from './built-in-protocol.js'
 import type { Protocol, Traits } from './contract.js'
 import { ownProtocol, traitsOfOwn } from './own-protocol.js'
+import { type NoteTexts, type TraceTexts, usualNotes } from './trace-texts.js'
 
 /** What a service runs, as a scenario states it. `name` is that of a user's protocol. */
 interface Redundancy {
@@ -23,4 +24,11 @@ export function protocolFor({ kind, name = '' }: Redundancy): AnyProtocol | null
 /** Null for a service without a protocol. */
 export function traitsFor({ kind, name = '' }: Redundancy): Traits<unknown> | null {
   return kind === 'own' ? traitsOfOwn(name) : (known[kind]?.traits ?? null)
+}
+
+/** The texts of a service's protocol. A user's protocol may wrap a built-in one, so it has the note texts of them all. */
+export function traceTextsFor({ kind }: Redundancy): TraceTexts & { readonly notes: NoteTexts } {
+  const described = kind === 'own' ? Object.values(known) : [known[kind]]
+  const notes = Object.assign({}, usualNotes, ...described.map(one => one?.trace?.notes))
+  return { ...known[kind]?.trace, notes }
 }

@@ -2,6 +2,7 @@ import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Traits } from '../contract.js'
 import { waitsFor } from '../failover.js'
 import { positive, type ValuesOf } from '../settings.js'
+import { action, type NoteTexts } from '../trace-texts.js'
 import { usualTraits } from '../traits.js'
 import type { PaxosLockConfig } from './config.js'
 import { paxosLock } from './paxos-lock.js'
@@ -39,11 +40,17 @@ function configure({ heartbeat, backoff, patience }: ValuesOf<typeof settings>, 
   return { members, heartbeat, backoff, patience }
 }
 
+const notes: NoteTexts = {
+  propose: instance => action(`proposes ${instance}`),
+  decided: instance => action(`learns the decision ${instance}`),
+}
+
 export const describedPaxosLock: BuiltInProtocol<PaxosLockConfig, typeof settings> = {
   protocol: paxosLock,
   settings,
   traits,
   title: 'paxos lock',
+  trace: { notes },
   about: 'a lock whose holders single-decree Paxos chooses',
   configure,
   owners: ({ backoff }) => ({ agree: waitsFor('backoff', backoff) }),

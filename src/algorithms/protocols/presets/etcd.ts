@@ -89,6 +89,7 @@ export const describedEtcd: BuiltInProtocol<RaftConfig, typeof settings> = {
   protocol: etcd,
   settings,
   traits: describedRaft.traits,
+  trace: describedRaft.trace,
   title: 'etcd',
   about: 'etcd: Raft with its ticks, its defaults, and a hand-over before a stop',
   preset: presets.etcd,

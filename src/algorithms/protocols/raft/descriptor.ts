@@ -34,6 +34,7 @@ export const describedRaft: BuiltInProtocol<RaftConfig, typeof settings> = {
   settings,
   traits,
   title: 'raft',
+  trace: { voteRequest: 'request-vote t' },
   about: 'Raft: leader election and log replication',
   noWitnesses: 'any voter of Raft may become the leader, and any majority commits',
   configure,

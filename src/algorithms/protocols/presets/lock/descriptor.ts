@@ -6,6 +6,7 @@ import type { ConfigWarning } from '../../built-in-protocol.js'
 import type { Traits } from '../../contract.js'
 import { type Owner, type Owners, waitsFor } from '../../failover.js'
 import type { ValuesOf } from '../../settings.js'
+import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
 import { etcdConfig } from '../etcd.js'
@@ -117,6 +118,14 @@ export function lockConflicts({ resource, fencing, contenders, store }: LockConf
   return []
 }
 
+const notes: NoteTexts = {
+  'store-leader': () => action('leads the store'),
+  'lock-expired': () => action('lets the lock expire'),
+  'lock-token': token => action(`holds the lock with token ${token}`),
+  'stale-write': () => action('accepts a stale write'),
+  'fenced-write': () => action('rejects a stale write'),
+}
+
 /** What the descriptions of all locks share. */
 export function describedLock(name: keyof typeof presets) {
   return {
@@ -124,6 +133,7 @@ export function describedLock(name: keyof typeof presets) {
     traits,
     title: name,
     preset: presets[name],
+    trace: { notes },
     voters: ({ store }: LockConfig) => store,
     conflicts: lockConflicts,
   }

@@ -4,6 +4,7 @@ import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { waitsFor } from '../../failover.js'
 import { manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
 import { atLeast, first, leaderAndVoters } from '../members.js'
@@ -60,6 +61,11 @@ function conflicts({ members, shard, masters, replicas }: ShardConfig): ConfigWa
   return [{ code: 'S260', at, message: words('a node of Redis Cluster must have only one role'), help }]
 }
 
+const notes: NoteTexts = {
+  pfail: () => ({ kind: 'suspect', text: 'suspects the master' }),
+  'master-failed': () => action('has a quorum of suspicions'),
+}
+
 export const describedRedisCluster: BuiltInProtocol<ShardConfig, typeof settings> = {
   protocol: redisCluster,
   settings,
@@ -80,6 +86,7 @@ export const describedRedisCluster: BuiltInProtocol<ShardConfig, typeof settings
   title: 'redis-cluster',
   about: 'one shard of Redis Cluster; the first node of `on` starts as its master',
   preset: presets['redis-cluster'],
+  trace: { notes },
   voters: ({ masters }) => [0, ...masters],
   configure,
   conflicts,

@@ -3,6 +3,7 @@ import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { waitsFor } from '../../failover.js'
 import { many, manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
 import { atLeast, first, leaderAndVoters } from '../members.js'
@@ -80,6 +81,18 @@ function conflicts({ votes, quorum, sentinels, minReplicas, servers }: SentinelC
   return [{ code: 'S260', at: 'min-replicas-to-write', message, help: [words('lower it, or add nodes to `on`')] }]
 }
 
+const notes: NoteTexts = {
+  sdown: isDown =>
+    isDown === 'true'
+      ? { kind: 'suspect', text: 'suspects the master' }
+      : { kind: 'trust', text: 'trusts the master again' },
+  odown: isDown => (isDown === 'true' ? action('has a quorum of suspicions') : null),
+  'leads-failover': () => action('is elected to perform the failover'),
+  'failover-ended': reason => action(`ends the failover: ${reason}`),
+  'switch-master': () => action('names the new master to clients'),
+  tilt: () => action('was paused, and only watches for 30s'),
+}
+
 export const describedSentinel: BuiltInProtocol<SentinelConfig, typeof settings> = {
   protocol: redisSentinel,
   settings,
@@ -100,6 +113,7 @@ export const describedSentinel: BuiltInProtocol<SentinelConfig, typeof settings>
   title: 'redis-sentinel',
   about: 'Redis with Sentinel; the first node of `on` starts as the master',
   preset: presets['redis-sentinel'],
+  trace: { notes },
   voters: ({ sentinels }) => sentinels,
   configure,
   conflicts,
