@@ -1,5 +1,6 @@
 import { ZodError, z } from 'zod'
 import { commentInJson } from '../base/diagnostics/index.js'
+import { byPhase } from '../base/units/index.js'
 import { failoverFields } from './failover-schema.js'
 import { withLaterFields } from './later-fields.js'
 import type { RunResult } from './result.js'
@@ -59,7 +60,7 @@ const expectation = z.strictObject({
   failedShare: number.optional(),
 })
 
-const phases = z.strictObject({ detect: time, decide: time, restore: time, repair: time })
+const phases = z.strictObject(byPhase(() => time))
 
 const cause = z.strictObject({ id: z.string(), label: z.string(), downtime: time, outages: count })
 

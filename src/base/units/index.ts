@@ -40,6 +40,7 @@ export {
 } from './duration-units.js'
 export { fromIso } from './iso-duration.js'
 export { countIn, NINES_IN_WORDS } from './nines-in-words.js'
+export { byPhase, OUTAGE_PHASES, type OutagePhase } from './outage-phases.js'
 export { type Parsed, parseCorrecting, type Refusal } from './parsed.js'
 export { formatRate, POSITIVE_RATE_PATTERN, parseRate, printRate, RATE_PATTERN } from './rate.js'
 export {

@@ -1,16 +1,9 @@
-/**
- * What a part of an outage waits for: that the failure is detected, that a successor is chosen, that the successor is
- * ready to serve, or that something broken is repaired.
- */
-export type Phase = 'detect' | 'decide' | 'restore' | 'repair'
-
-/** All phases in the order in which a failover goes through them. */
-export const phases: readonly Phase[] = ['detect', 'decide', 'restore', 'repair']
+import { byPhase, OUTAGE_PHASES, type OutagePhase } from '../../base/units/index.js'
 
 /** A fault in one of its phases. `cause` is an index into the scenario's table of causes. */
 export interface Charge {
   readonly cause: number
-  readonly phase: Phase
+  readonly phase: OutagePhase
 }
 
 /**
@@ -19,16 +12,16 @@ export interface Charge {
  */
 export type ChargeSets = readonly (readonly Charge[])[]
 
-const places: { readonly [phase in Phase]: number } = { detect: 0, decide: 1, restore: 2, repair: 3 }
+const places = byPhase((_, index) => index)
 
 /** A small integer for a charge, ascending by cause, then by phase. */
 export function chargeKey(charge: Charge): number {
-  return charge.cause * phases.length + places[charge.phase]
+  return charge.cause * OUTAGE_PHASES.length + places[charge.phase]
 }
 
 /** The inverse of `chargeKey`. */
 export function chargeOfKey(key: number): Charge {
-  return { cause: Math.floor(key / phases.length), phase: phases[key % phases.length] as Phase }
+  return { cause: Math.floor(key / OUTAGE_PHASES.length), phase: OUTAGE_PHASES[key % OUTAGE_PHASES.length] }
 }
 
 /** A charge with its downtime. After a spread, V8 would give each of these objects a hidden class of its own. */

@@ -1,5 +1,6 @@
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
-import { type ChargeSets, downtimeOfKey, type Phase } from './charge.js'
+import type { OutagePhase } from '../../base/units/index.js'
+import { type ChargeSets, downtimeOfKey } from './charge.js'
 import { splitDowntime } from './split.js'
 
 /** The state of a service from an instant on. */
@@ -18,7 +19,7 @@ export interface OutageRecord {
   /** True if it was open when measuring ended, so that its true length is at least `length`. */
   readonly censored: boolean
   /** Ascending by cause, then by phase. */
-  readonly charges: readonly { readonly cause: number; readonly phase: Phase; readonly downtime: number }[]
+  readonly charges: readonly { readonly cause: number; readonly phase: OutagePhase; readonly downtime: number }[]
 }
 
 /** Downtime of one cause in one phase. */

@@ -1,6 +1,6 @@
 import type { Histogram } from '../../base/statistics/index.js'
+import type { OutagePhase } from '../../base/units/index.js'
 import type { BalancerTally } from './balancing.js'
-import type { Phase } from './charge.js'
 import type { Exposure } from './exposure.js'
 import type { HealthTally } from './health.js'
 import type { OutageRecord } from './ledger.js'
@@ -90,7 +90,7 @@ export interface LedgerSummary {
   readonly betweenStarts: { readonly count: number; readonly sum: number }
   readonly longest: { readonly start: number; readonly length: number; readonly censored: boolean } | null
   /** They sum to `downtime`, and are ascending by cause, then by phase. */
-  readonly charges: readonly { readonly cause: number; readonly phase: Phase; readonly downtime: number }[]
+  readonly charges: readonly { readonly cause: number; readonly phase: OutagePhase; readonly downtime: number }[]
   /** Ascending by cause. `led` sums to `outages`, while `shared` counts every outage in which a cause has a share. */
   readonly causes: readonly CauseSummary[]
   /** Downtime in each calendar window. */

@@ -4,6 +4,7 @@ import {
   describeCalendar,
   formatDuration,
   formatNines,
+  OUTAGE_PHASES,
   printAvailability,
   yearLength,
 } from '../../../base/units/index.js'
@@ -97,9 +98,9 @@ function brokenFacts(period: 'month' | 'year', found: PeriodsBroken | null | und
 }
 
 function phaseFacts({ phases, downtime }: ServiceResult): Fact[] {
-  const parts = (['detect', 'decide', 'restore', 'repair'] as const)
-    .filter(phase => phases[phase] > 0)
-    .map(phase => `${phase} ${percent(phases[phase], downtime)}`)
+  const parts = OUTAGE_PHASES.filter(phase => phases[phase] > 0).map(
+    phase => `${phase} ${percent(phases[phase], downtime)}`,
+  )
   return parts.length === 0 ? [] : [{ label: 'waiting to', value: parts.join(' · ') }]
 }
 

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../base/units/index.js'
+import { formatDuration, OUTAGE_PHASES } from '../../../base/units/index.js'
 import type { ComponentResult, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
 import { factTable, notesList, SIGN, table } from '../document/markdown-blocks.js'
 import { fenced, forMarkdown } from '../format/escape.js'
@@ -106,8 +106,7 @@ function worstTable({ outages }: ServiceResult): string {
     `${trial}`,
     formatDuration(start),
     `${formatDuration(length)}${censored ? ', still open' : ''}`,
-    (['detect', 'decide', 'restore', 'repair'] as const)
-      .filter(phase => phases[phase] > 0)
+    OUTAGE_PHASES.filter(phase => phases[phase] > 0)
       .map(phase => `${phase} ${formatDuration(phases[phase])}`)
       .join(' · '),
     forMarkdown(causes.map(cause => `${cause.label} ${percent(cause.downtime, length)}`).join(' · ')),

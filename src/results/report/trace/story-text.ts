@@ -1,5 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { formatDuration } from '../../../base/units/index.js'
+import { formatDuration, OUTAGE_PHASES } from '../../../base/units/index.js'
 import type { OutageStory, TraceLine } from '../../index.js'
 import { cut, padEnd, padStart, wrap } from '../document/layout.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
@@ -25,9 +25,9 @@ export function renderStory(story: OutageStory, options: TextOptions = {}): stri
     story.causes.length === 1 ? c.label : `${c.label} ${percent(c.downtime, story.length)}`,
   )
   if (causes.length > 0) page.field('charged to', causes.join(' · '))
-  const phases = (['detect', 'decide', 'restore', 'repair'] as const)
-    .filter(phase => story.phases[phase] > 0)
-    .map(phase => `${phase} ${duration(story.phases[phase])}`)
+  const phases = OUTAGE_PHASES.filter(phase => story.phases[phase] > 0).map(
+    phase => `${phase} ${duration(story.phases[phase])}`,
+  )
   if (phases.length > 0) page.field('waiting to', phases.join(' · '))
   page.gap()
   timeline(page, story)

@@ -1,7 +1,8 @@
 /** What the downtime of pods is charged to, and the steps of their failovers. */
 
 import type { FailoverStep } from '../../../algorithms/protocols/index.js'
-import type { ChargeSets, Phase } from '../../tallies/index.js'
+import type { OutagePhase } from '../../../base/units/index.js'
+import type { ChargeSets } from '../../tallies/index.js'
 import { blockersOf, isMachineUp } from '../fleet/nodes.js'
 import { phaseOf } from '../services/charges.js'
 import { sourcesOf } from '../services/component-service.js'
@@ -55,7 +56,7 @@ function withoutPods(world: World, set: SetState): ChargeSets {
   return lost.some(({ cause }) => cause === set.orderedBy) ? [ordered] : [lost, ordered]
 }
 
-function phaseFor(world: World, pod: Pod, cause: number): Phase {
+function phaseFor(world: World, pod: Pod, cause: number): OutagePhase {
   const host = hostOf(world, pod)
   if (host === undefined) return phaseOf(world, cause)
   if (isLost(world, host)) {

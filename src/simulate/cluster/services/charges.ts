@@ -1,4 +1,5 @@
-import type { Charge, ChargeSets, Phase } from '../../tallies/index.js'
+import type { OutagePhase } from '../../../base/units/index.js'
+import type { Charge, ChargeSets } from '../../tallies/index.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
@@ -16,7 +17,7 @@ export interface OwnCondition {
  * Returns the phase of an outage that a fault's repair is in. While a node boots after the fault, the phase is
  * `restore`. So is that of an operation.
  */
-export function phaseOf(world: World, s: SourceIndex): Phase {
+export function phaseOf(world: World, s: SourceIndex): OutagePhase {
   const step = s < world.state.sources.length ? world.state.sources[s].step : -1
   return step < 0 ? 'restore' : world.plan.sources[s].repair[step].phase
 }

@@ -1,6 +1,6 @@
 import { type FailoverStep, traitsFor } from '../../../algorithms/protocols/index.js'
+import type { OutagePhase } from '../../../base/units/index.js'
 import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario/index.js'
-import type { Phase } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { ServiceIndex } from '../world/indices.js'
@@ -77,7 +77,7 @@ function outageCondition(
   const electors = electorsIn(service, state, view)
   const step = reportedStep(statuses, electors) ?? stepByRoles(service, electors, statuses, state.termAtStart)
   enterStep(world, state, step)
-  const phase: Phase = step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore'
+  const phase: OutagePhase = step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore'
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase }))] }
 }
 

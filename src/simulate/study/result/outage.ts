@@ -1,10 +1,11 @@
+import { byPhase } from '../../../base/units/index.js'
 import type { CauseShare, PhaseTimes } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { OutageRecord, Phase } from '../../tallies/index.js'
+import type { OutageRecord } from '../../tallies/index.js'
 
 /** The phases of one outage. */
 export function phasesOfOutage(record: OutageRecord): PhaseTimes {
-  const times: Record<Phase, number> = { detect: 0, decide: 0, restore: 0, repair: 0 }
+  const times = byPhase(() => 0)
   for (const charge of record.charges) times[charge.phase] += charge.downtime
   return times
 }

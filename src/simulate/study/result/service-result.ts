@@ -1,5 +1,5 @@
 import { quantileTable } from '../../../base/statistics/index.js'
-import { monthLength } from '../../../base/units/index.js'
+import { byPhase, monthLength } from '../../../base/units/index.js'
 import type {
   BudgetUse,
   CauseShare,
@@ -126,7 +126,7 @@ function worstOf({ plan, trials }: Study, summaries: readonly ServiceSummary[]):
 }
 
 function phasesOf(summaries: readonly ServiceSummary[]): PhaseTimes {
-  const times = { detect: 0, decide: 0, restore: 0, repair: 0 }
+  const times = byPhase(() => 0)
   for (const { charges } of summaries) for (const { phase, downtime } of charges) times[phase] += downtime
   return times
 }

@@ -1,0 +1,12 @@
+/**
+ * What a part of an outage waits for: that the failure is detected, that a successor is chosen, that the successor is
+ * ready to serve, or that something broken is repaired. A failover goes through them in this order.
+ */
+export const OUTAGE_PHASES = ['detect', 'decide', 'restore', 'repair'] as const
+
+export type OutagePhase = (typeof OUTAGE_PHASES)[number]
+
+/** An object with a value for each phase, in their order. */
+export function byPhase<T>(valueFor: (phase: OutagePhase, index: number) => T): Record<OutagePhase, T> {
+  return Object.fromEntries(OUTAGE_PHASES.map((phase, i) => [phase, valueFor(phase, i)])) as Record<OutagePhase, T>
+}
