@@ -1,112 +1,122 @@
-// Do the tests notice small mistakes? StrykerJS plants them in a sample of a room's code and runs the tests that cover them.
+// Estimates the share of small mistakes in the source that `npm test` catches. docs/measured/mutants.md has the method.
 //
-//   npm run mutants -- ROOM...         prints what the tests miss; renews docs/measured/mutants.md
-//   --missed                           tries again only what the tests missed, after a test or a reason was added
-//   --places N                         another number of places
-//   --seed TEXT                        another sample, which is only printed
-//   --check                            the committed sample; only printed; exit 1 below 85 %
-
-import { readFileSync, writeFileSync } from 'node:fs'
-import { relative } from 'node:path'
+//   npm run mutants -- [FOLDER...] [--seed S] [--count N]
+import { execFileSync } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { Stryker } from '@stryker-mutator/core'
-import { sampleOnly } from './mutants/outside-sample.mjs'
-import { pageOf } from './mutants/page.mjs'
-import { changeOf, samplePlaces } from './mutants/sample.mjs'
+import { buildCopy, runTests } from './mutants/copy.mjs'
+import { drawSample } from './mutants/sample.mjs'
 
-const REQUIRED = 0.85
-/** Each has one or two mutants. */
-const PLACES = 30
-const RESULTS = 'scripts/mutants/results.json'
-const PAGE = 'docs/measured/mutants.md'
+/** Seconds of tests that each mutant meets alone, and of one batch of tests that the rest meet together. */
+const [ALONE, BATCH] = [4, 30]
 
-const readJson = file => JSON.parse(readFileSync(file, 'utf8'))
-const tests = readJson('scripts/mutants/tests.json')
-const reasons = readJson('scripts/mutants/equivalent.json')
+const git = (...args) => execFileSync('git', args, { encoding: 'utf8' }).trim()
+const filesIn = paths =>
+  git('ls-files', '-co', '--exclude-standard', '--', ...paths)
+    .split('\n')
+    .filter(existsSync)
+const brief = text => text.replace(/\s+/g, ' ').slice(0, 160)
+const secondsOf = tests => tests.reduce((sum, { seconds }) => sum + seconds, 0)
+
+function fail(message) {
+  console.error(`${message}\nusage: npm run mutants -- [FOLDER...] [--seed S] [--count N]`)
+  process.exit(2)
+}
+
+/** Splits tests, in their order, into batches of at most `seconds`. A longer test is a batch by itself. */
+function batchesOf(tests, seconds) {
+  const batches = []
+  for (const test of tests) {
+    if (batches.length > 0 && secondsOf([...batches.at(-1), test]) <= seconds) batches.at(-1).push(test)
+    else batches.push([test])
+  }
+  return batches
+}
+
+/** Short tests come first, and those whose paths share words with the path of the mutant. */
+function likeliestFirst(tests, mutant) {
+  const words = new Set(mutant.file.split(/\W/))
+  const cost = ({ file, seconds }) => (seconds + 0.2) / 3 ** file.split(/\W/).filter(word => words.has(word)).length
+  return tests.filter(({ reached }) => reached.has(mutant.id)).sort((a, b) => cost(a) - cost(b))
+}
+
+function run(tests, mutants, bail) {
+  const files = tests.map(({ file }) => file)
+  return runTests(files, mutants, { seconds: 20 + 4 * secondsOf(tests), bail })
+}
+
+/** Only a test that fails with this one mutant on catches it. */
+async function tryAlone(mutant, tests) {
+  const failed = (await run(tests, [mutant], true)).find(({ failure }) => failure !== undefined)
+  if (failed === undefined) return
+  alive.delete(mutant)
+  console.log(`caught ${mutant.file}:${mutant.line} in ${failed.file}: ${brief(failed.failure)}`)
+}
+
+/** Most tests pass with all remaining mutants on, so one pass through the suite does for all of them. */
+async function tryTogether(batch) {
+  const outcomes = await run(batch, [...alive], false)
+  const outcomeOf = test => outcomes.find(({ file }) => file === test.file)
+  for (const test of batch.filter(test => outcomeOf(test)?.failure !== undefined)) {
+    // A new process also shows the mutants that are reached only once, while a module loads or a cache is filled.
+    const [{ failure, reached }] = await run([test], [...alive], true)
+    if (failure === undefined) continue
+    for (const mutant of alive) if (reached.has(mutant.id)) await tryAlone(mutant, [test])
+  }
+  // A loop ends the process, and with it the rest of the batch.
+  const rest = batch.filter(test => outcomeOf(test) === undefined)
+  if (rest.length > 0 && rest.length < batch.length) await tryTogether(rest)
+}
+
+/** The 95 % interval of Wilson. It is not imported from the product, which is what is being tested. */
+function intervalOf(caught, count) {
+  const z = 1.96
+  const spread = z * Math.sqrt((caught * (count - caught)) / count + z ** 2 / 4)
+  return [-spread, spread].map(offset => (caught + z ** 2 / 2 + offset) / (count + z ** 2))
+}
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    seed: { type: 'string' },
-    places: { type: 'string' },
-    check: { type: 'boolean', default: false },
-    missed: { type: 'boolean', default: false },
+    seed: { type: 'string', default: randomBytes(4).toString('hex') },
+    count: { type: 'string', default: '60' },
   },
 })
-const unknown = positionals.filter(room => !(room in tests))
-if (positionals.length === 0 || unknown.length > 0) {
-  console.error(`usage: npm run mutants -- ROOM...\nrooms: ${Object.keys(tests).join(', ')}`)
-  process.exit(2)
+if (!/^[1-9]\d*$/.test(values.count)) fail(`--count must be a positive integer, not ${values.count}`)
+const sources = (positionals.length > 0 ? positionals : ['src']).flatMap(folder => {
+  const files = filesIn([folder, `src/${folder}`]).filter(file => /^src\/.*\.ts$/.test(file))
+  return files.length > 0 ? files : fail(`${folder} is not a folder of src`)
+})
+const { places, sample } = drawSample([...new Set(sources)], Number(values.count), values.seed)
+if (sample.length === 0) fail('there is nothing to mutate')
+const alive = new Set(sample)
+console.log(
+  `seed ${values.seed}, commit ${git('describe', '--always', '--dirty')}: ${sample.length} of ${places} places`,
+)
+
+// Tests run in a process group of their own, which is ended on exit.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130))
+buildCopy(filesIn(['.']), sample)
+const recorded = await runTests([], [], { seconds: 3600, bail: false })
+for (const { file, failure } of recorded)
+  if (failure !== undefined) console.log(`left out ${file}, which fails without a mutant: ${brief(failure)}`)
+const tests = recorded.filter(({ failure }) => failure === undefined)
+console.log(`${tests.length} test files pass without a mutant, in ${Math.round(secondsOf(tests))} s`)
+
+for (const mutant of sample) {
+  const [nearest] = batchesOf(likeliestFirst(tests, mutant), ALONE)
+  if (nearest !== undefined) await tryAlone(mutant, nearest)
 }
+const isReached = mutant => tests.some(({ reached }) => reached.has(mutant.id))
+console.log(`${alive.size} mutants pass their nearest tests, and meet all the others`)
+for (const batch of batchesOf(tests, BATCH)) if ([...alive].some(isReached)) await tryTogether(batch)
 
-const reasonFor = ({ file, was, becomes }) =>
-  reasons.find(known => file.endsWith(`/${known.file}`) && known.was === was && known.becomes === becomes)?.reason
-
-const range = ({ file, start, end }) => `${file}:${start.line}:${start.column - 1}-${end.line}:${end.column - 1}`
-
-/** Plants every mutant of these places, one at a time: what each changes, and whether a test failed. */
-async function plant(room, places) {
-  if (places.length === 0) return []
-  sampleOnly(places)
-  process.env.MUTANTS_OF = room
-  const results = await new Stryker({ mutate: places.map(range) }).runMutationTest()
-  return results
-    .filter(({ status }) => status !== 'Ignored')
-    .map(({ fileName, location, replacement, status, testsCompleted }) => {
-      const file = relative('.', fileName)
-      const change = changeOf(readFileSync(file, 'utf8').split('\n'), { location, replacement })
-      // A busy machine can cause a time-out too, so check that these mutants really loop.
-      if (status === 'Timeout') console.log(`${file}:${location.start.line} timed out: ${change.becomes}`)
-      // Where no test ran, the files could not even be loaded.
-      const caught = status === 'Killed' || status === 'Timeout' || (status === 'Survived' && testsCompleted === 0)
-      return { file, line: location.start.line, ...change, covered: status !== 'NoCoverage', caught }
-    })
+for (const mutant of alive) {
+  console.log(`survived ${mutant.file}:${mutant.line}${isReached(mutant) ? '' : ' (no test gives it an effect)'}`)
+  console.log(`  - ${brief(mutant.was)}\n  + ${brief(mutant.becomes)}`)
 }
-
-async function measure(room) {
-  const count = Number(values.places ?? readJson(RESULTS)[room]?.places ?? PLACES)
-  const { places, all } = await samplePlaces(`src/${room}/`, count, values.seed ?? 'nines')
-  const outcome = { places: places.length, of: all, mutants: 0, caught: 0, equivalent: [], missed: [] }
-  for (const { caught, ...mutant } of await plant(room, places)) {
-    outcome.mutants++
-    if (caught) outcome.caught++
-    else (reasonFor(mutant) === undefined ? outcome.missed : outcome.equivalent).push(mutant)
-  }
-  return { ...outcome, first: readJson(RESULTS)[room]?.first ?? { mutants: outcome.mutants, caught: outcome.caught } }
-}
-
-/** The committed outcome of a room, where only the mutants that were missed are tried again. */
-async function retry(room) {
-  const known = readJson(RESULTS)[room]
-  const isSame = one => other => one.was === other.was && one.becomes === other.becomes
-  const open = known.missed.filter(mutant => reasonFor(mutant) === undefined)
-  const { places } = await samplePlaces(`src/${room}/`, known.places, 'nines')
-  const again = await plant(
-    room,
-    places.filter(({ was }) => open.some(mutant => mutant.was === was)),
-  )
-  const missed = open.filter(mutant => !again.some(other => other.caught && isSame(mutant)(other)))
-  const explained = known.missed.filter(mutant => reasonFor(mutant) !== undefined)
-  const caught = known.caught + open.length - missed.length
-  return { ...known, caught, equivalent: [...known.equivalent, ...explained], missed }
-}
-
-let failed = false
-for (const room of positionals) {
-  const outcome = await (values.missed ? retry(room) : measure(room))
-  const share = outcome.caught / (outcome.mutants - outcome.equivalent.length)
-  for (const { file, line, was, becomes, covered } of outcome.missed) {
-    console.log(`${file}:${line}${covered ? '' : ' (not covered)'}\n  - ${was}\n  + ${becomes}`)
-  }
-  const { mutants, caught, equivalent, missed } = outcome
-  console.log(
-    `${room}: ${mutants} mutants, ${caught} caught, ${equivalent.length} equivalent, ${missed.length} missed: ${(100 * share).toFixed(1)} %`,
-  )
-  if (values.check) failed ||= share < REQUIRED
-  else if (values.seed === undefined) {
-    const results = { ...readJson(RESULTS), [room]: outcome }
-    writeFileSync(RESULTS, `${JSON.stringify(results, null, 2)}\n`)
-    writeFileSync(PAGE, pageOf(results, reasons))
-  }
-}
-process.exitCode = failed ? 1 : 0
+const caught = sample.length - alive.size
+const percent = share => `${(100 * share).toFixed(1)} %`
+const interval = intervalOf(caught, sample.length).map(percent).join(' to ')
+console.log(`caught ${caught} of ${sample.length}: ${percent(caught / sample.length)} (95 % interval ${interval})`)
