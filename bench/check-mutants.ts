@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { type Case, check, finish, matters, mutantsFor } from '../src/check/protocols/index.js'
-import { hunt } from '../src/check/protocols/score.js'
+import { searchMutant } from '../src/check/protocols/score.js'
 import { loadScenario } from '../src/scenario/index.js'
 import { markdownTable } from './markdown-table.js'
 
@@ -29,7 +29,7 @@ const scores = [...new Set(services.flatMap(service => mutantsFor(service)))].ma
   )
   const score = timed(() =>
     finish(
-      hunt(
+      searchMutant(
         homes.map(of => ({ ...of, mutant: mutant.id })),
         { strategy: 'guided', seed, runs: RUNS },
       ),

@@ -1,39 +1,39 @@
 import type { AnyBuiltInProtocol } from './built-in-protocol.js'
-import { describedMultiPaxos } from './paxos/multi/descriptor.js'
-import { describedSinglePaxos } from './paxos/single/descriptor.js'
-import { describedPaxosLock } from './paxos-lock/descriptor.js'
-import { describedConsul } from './presets/consul.js'
-import { describedEtcd } from './presets/etcd.js'
-import { describedKeepalived } from './presets/keepalived/descriptor.js'
-import { describedConsulLock, describedEtcdLock, describedKubernetesLease } from './presets/lock/leases.js'
-import { describedPatroni } from './presets/lock/patroni.js'
-import { describedRedisCluster } from './presets/redis-cluster/descriptor.js'
-import { describedSentinel } from './presets/sentinel/descriptor.js'
-import { describedZooKeeper } from './presets/zookeeper.js'
-import { describedPrimaryBackup } from './primary-backup/descriptor.js'
-import { describedRaft } from './raft/descriptor.js'
-import { describedVsr } from './vsr/descriptor.js'
-import { describedZab } from './zab/descriptor.js'
+import { multiPaxosDescriptor } from './paxos/multi/descriptor.js'
+import { singlePaxosDescriptor } from './paxos/single/descriptor.js'
+import { paxosLockDescriptor } from './paxos-lock/descriptor.js'
+import { consulDescriptor } from './presets/consul.js'
+import { etcdDescriptor } from './presets/etcd.js'
+import { keepalivedDescriptor } from './presets/keepalived/descriptor.js'
+import { consulLockDescriptor, etcdLockDescriptor, kubernetesLeaseDescriptor } from './presets/lock/leases.js'
+import { patroniDescriptor } from './presets/lock/patroni.js'
+import { redisClusterDescriptor } from './presets/redis-cluster/descriptor.js'
+import { sentinelDescriptor } from './presets/sentinel/descriptor.js'
+import { zooKeeperDescriptor } from './presets/zookeeper.js'
+import { primaryBackupDescriptor } from './primary-backup/descriptor.js'
+import { raftDescriptor } from './raft/descriptor.js'
+import { vsrDescriptor } from './vsr/descriptor.js'
+import { zabDescriptor } from './zab/descriptor.js'
 
 /** All protocols that come with the program, by the kind that a scenario gives a service. */
 export const builtIn = {
-  raft: describedRaft,
-  'multi-paxos': describedMultiPaxos,
-  zab: describedZab,
-  vsr: describedVsr,
-  paxos: describedPaxosLock,
-  'single-paxos': describedSinglePaxos,
-  standby: describedPrimaryBackup,
-  'redis-sentinel': describedSentinel,
-  'redis-cluster': describedRedisCluster,
-  patroni: describedPatroni,
-  keepalived: describedKeepalived,
-  etcd: describedEtcd,
-  zookeeper: describedZooKeeper,
-  consul: describedConsul,
-  'etcd-lock': describedEtcdLock,
-  'consul-lock': describedConsulLock,
-  'kubernetes-lease': describedKubernetesLease,
+  raft: raftDescriptor,
+  'multi-paxos': multiPaxosDescriptor,
+  zab: zabDescriptor,
+  vsr: vsrDescriptor,
+  paxos: paxosLockDescriptor,
+  'single-paxos': singlePaxosDescriptor,
+  standby: primaryBackupDescriptor,
+  'redis-sentinel': sentinelDescriptor,
+  'redis-cluster': redisClusterDescriptor,
+  patroni: patroniDescriptor,
+  keepalived: keepalivedDescriptor,
+  etcd: etcdDescriptor,
+  zookeeper: zooKeeperDescriptor,
+  consul: consulDescriptor,
+  'etcd-lock': etcdLockDescriptor,
+  'consul-lock': consulLockDescriptor,
+  'kubernetes-lease': kubernetesLeaseDescriptor,
 } satisfies { readonly [kind: string]: AnyBuiltInProtocol }
 
 type BuiltIn = typeof builtIn

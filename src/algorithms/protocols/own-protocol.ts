@@ -60,7 +60,7 @@ export function readOwnProtocol(
   }
   if (!isRecord(settings)) return '`settings` must be an object'
   for (const key of Object.keys(settings)) {
-    const lack = lackOf(key, settings[key])
+    const lack = wrongSetting(key, settings[key])
     if (lack !== null) return lack
   }
   if (traits !== undefined) {
@@ -100,7 +100,7 @@ export function wrongForChecking({ invariants = {}, mutants = {}, traits }: OwnP
     : '`mutants` must be an object of protocols'
 }
 
-function lackOf(key: string, setting: unknown): string | null {
+function wrongSetting(key: string, setting: unknown): string | null {
   if (key === 'members' || !/^[a-z][A-Za-z0-9-]{0,62}$/.test(key)) return `a setting cannot be called \`${key}\``
   if (!isRecord(setting)) return `setting \`${key}\` must be an object`
   if (!kinds.includes(setting['is'] as string)) return `setting \`${key}\`: \`is\` must be one of ${kinds.join(', ')}`

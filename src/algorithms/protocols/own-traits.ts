@@ -45,13 +45,13 @@ export function wrongTrait(traits: { readonly [name: string]: unknown }): string
   return null
 }
 
-interface Described {
+interface Declared {
   readonly settings: { readonly [name: string]: { readonly is: string } }
   readonly traits?: Partial<Traits<unknown>>
 }
 
 /** All traits of a user's protocol. One of its settings is what it waits for, unless it states its waits. */
-export function completeTraits({ settings, traits }: Described): Traits<unknown> {
+export function completeTraits({ settings, traits }: Declared): Traits<unknown> {
   const times = Object.keys(settings).filter(key => settings[key].is === 'duration' || settings[key].is === 'law')
   const waits = (config: unknown) => times.map(key => (config as { readonly [key: string]: Law | number })[key])
   return { ...ownTraits, waits, ...traits }

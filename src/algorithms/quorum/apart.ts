@@ -10,7 +10,7 @@ import type { Quorum } from './quorum.js'
  */
 export function apart(a: Quorum, b: Quorum): [number[], number[]] | null {
   const members = [...new Set([...membersOf(a), ...membersOf(b)])].sort((one, other) => one - other)
-  const deal = new Deal(members, [demandsOf(a), demandsOf(b)])
+  const deal = new SplitSearch(members, [demandsOf(a), demandsOf(b)])
   if (!deal.complete()) return null
   return [minimalWithin(a, deal.dealtTo(0)), minimalWithin(b, deal.dealtTo(1))]
 }
@@ -48,17 +48,17 @@ function demandsOf(quorum: Quorum): Demands {
 }
 
 /** The weight that a threshold still needs, and what each member, by place, would contribute. */
-interface Lack {
+interface MissingWeight {
   readonly side: Side
   readonly brings: readonly number[]
   missing: number
 }
 
 /** A search that distributes members over two sides. Leaving a member out is never better than assigning it. */
-class Deal {
+class SplitSearch {
   readonly #members: readonly number[]
   readonly #choices: readonly { readonly side: Side; readonly lines: readonly (readonly number[])[] }[]
-  readonly #lacks: readonly Lack[]
+  readonly #lacks: readonly MissingWeight[]
   /** Side of each member by place; -1 if it is not assigned yet. */
   readonly #sideOf: number[]
 

@@ -1,6 +1,6 @@
 import type { Action } from './operation.js'
+import { valueIn } from './reading/edn-reader.js'
 import type { History } from './reading/history.js'
-import { valueIn } from './reading/notation.js'
 import { elementsOf, print, type Value } from './value.js'
 
 const MOST_ELEMENTS = 8

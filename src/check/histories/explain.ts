@@ -1,7 +1,7 @@
 import { lineAt, type Source } from '../../base/diagnostics/index.js'
 import type { HistoryFailure, HistoryOperation } from '../../results/index.js'
 import { differenceOf } from './difference.js'
-import type { Impasse } from './locate.js'
+import type { UnexplainedReturn } from './locate.js'
 import { countWhile } from './machines/machine.js'
 import { machineFor } from './machines/machine-for.js'
 import { standardName } from './models.js'
@@ -16,7 +16,7 @@ import { nameOf, print } from './value.js'
 const STATES_SHOWN = 20
 const FAULTS_BEFORE = 4
 
-export function* explain(history: History, impasse: Impasse, effort: Effort): Work<HistoryFailure> {
+export function* explain(history: History, impasse: UnexplainedReturn, effort: Effort): Work<HistoryFailure> {
   const { operations, order } = impasse
   const blocked = operations[impasse.blocked]
   const keys = [...new Set(blocked.actions.filter(observes).map(({ key }) => key))]
@@ -37,7 +37,7 @@ export function* explain(history: History, impasse: Impasse, effort: Effort): Wo
   const called = history.operations.filter(({ start, exchange }) => start < blocked.end && !exchange.failed)
   const concurrent = called.filter(overlaps)
   return {
-    operation: described(history.source, blocked),
+    operation: historyOperationOf(history.source, blocked),
     keys: keys.filter(key => key !== ''),
     ...(yield* possibleValues(impasse, { machine, states, view }, effort)),
     difference: differenceOf(
@@ -47,10 +47,10 @@ export function* explain(history: History, impasse: Impasse, effort: Effort): Wo
       concurrent.flatMap(({ actions }) => actions),
     ),
     linearization: order.map((op, i) => ({
-      ...described(history.source, operations[op]),
+      ...historyOperationOf(history.source, operations[op]),
       state: i < order.length - STATES_SHOWN ? null : view(states[i + 1]),
     })),
-    concurrent: concurrent.map(other => described(history.source, other)),
+    concurrent: concurrent.map(other => historyOperationOf(history.source, other)),
     faults: faultsAround(history, blocked),
   }
 }
@@ -72,7 +72,7 @@ export function hintsFor({ model, operations, source, initial }: History, blocke
     if (text === print(initial(key)) || writes(text)(blocked) || sources.some(({ exchange }) => !exchange.failed))
       return []
     if (sources.length > 0) {
-      const { line } = described(source, sources[sources.length - 1])
+      const { line } = historyOperationOf(source, sources[sources.length - 1])
       return [
         `Only failed operations wrote this value, the last one in line ${line}. Record an uncertain outcome as info.`,
       ]
@@ -83,7 +83,7 @@ export function hintsFor({ model, operations, source, initial }: History, blocke
   return hints.slice(0, 1)
 }
 
-function described(source: Source, { exchange: { call, reply } }: Operation): HistoryOperation {
+function historyOperationOf(source: Source, { exchange: { call, reply } }: Operation): HistoryOperation {
   const line = lineAt(source, call.at)
   const hasResult = ['read', 'dequeue'].includes(standardName(call.f ?? ''))
   const value = hasResult && reply !== null ? reply.value : (reply?.value ?? call.value)

@@ -6,7 +6,7 @@ interface Related {
 }
 
 /** The reason why a history cannot be judged. Reading stops at the first one, because later ones follow from it. */
-export class Flaw extends Error {
+export class HistoryError extends Error {
   readonly problemIn: (source: Source) => Problem
 
   /** `at` is an offset in the text. */

@@ -1,7 +1,7 @@
 export { judge, SEARCH_MEMORY } from './judge.js'
 export { type HistoryEvent, type JudgeOptions, judgeHistory } from './judge-history.js'
 export { isHistoryModel, modelHelp } from './models.js'
+export { valueIn } from './reading/edn-reader.js'
 export { resemblesHistory } from './reading/events.js'
 export { type History, readHistory, type Stated } from './reading/history.js'
-export { valueIn } from './reading/notation.js'
 export type { Effort } from './search.js'

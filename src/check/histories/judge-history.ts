@@ -2,8 +2,8 @@ import { makeSource, renderConcise } from '../../base/diagnostics/index.js'
 import type { HistoryModel, HistoryResult } from '../../results/index.js'
 import { judge, SEARCH_MEMORY } from './judge.js'
 import { isHistoryModel, modelHelp } from './models.js'
+import { valueIn } from './reading/edn-reader.js'
 import { readHistory } from './reading/history.js'
-import { valueIn } from './reading/notation.js'
 import type { Effort } from './search.js'
 
 /** A call or a return. Keys and values are JSON data or sets. */

@@ -2,7 +2,7 @@ import { lineAt } from '../../base/diagnostics/index.js'
 import type { HistoryResult } from '../../results/index.js'
 import { explain, hintsFor } from './explain.js'
 import { linearize } from './linearize.js'
-import { type Bracket, type Impasse, locate } from './locate.js'
+import { type Bracket, locate, type UnexplainedReturn } from './locate.js'
 import { independentParts, isRequired, keysOf, type Operation, observes } from './operation.js'
 import type { History } from './reading/history.js'
 import type { Effort, Outcome, Work } from './search.js'
@@ -88,8 +88,8 @@ function* firstFailure(
   history: History,
   broken: readonly Part[],
   effort: Effort,
-): Work<{ impasse: Impasse | null; bracket: Bracket | null }> {
-  let impasse: Impasse | null = null
+): Work<{ impasse: UnexplainedReturn | null; bracket: Bracket | null }> {
+  let impasse: UnexplainedReturn | null = null
   let bracket: Bracket | null = null
   let moment = Infinity
   for (const { operations, settled } of broken) {

@@ -5,7 +5,7 @@ import type { History } from './reading/history.js'
 import type { Effort, Work } from './search.js'
 
 /** The first return that no order explains. */
-export interface Impasse {
+export interface UnexplainedReturn {
   /** The history up to that return. The other fields are indexes in it. */
   readonly operations: readonly Operation[]
   readonly blocked: number
@@ -28,7 +28,7 @@ export function* locate(
   part: readonly Operation[],
   settled: number,
   effort: Effort,
-): Work<Impasse | Bracket> {
+): Work<UnexplainedReturn | Bracket> {
   const returns = part.filter(isRequired).sort(byEnd)
   // An operation that observes nothing can always be placed.
   const suspects = returns.filter(({ actions }) => actions.some(observes))

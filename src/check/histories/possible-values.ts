@@ -1,4 +1,4 @@
-import type { Impasse } from './locate.js'
+import type { UnexplainedReturn } from './locate.js'
 import { type Machine, REFUSED } from './machines/machine.js'
 import { Arrays } from './machines/numbering.js'
 import { type Effort, entriesOf, Search, type Work } from './search.js'
@@ -22,7 +22,7 @@ export interface Replay {
  * try, the order before the call of that operation is kept, and the list is not complete.
  */
 export function* possibleValues(
-  { operations, blocked, order }: Impasse,
+  { operations, blocked, order }: UnexplainedReturn,
   { machine, states, view }: Replay,
   effort: Effort,
 ): Work<{ possible: string[]; complete: boolean }> {

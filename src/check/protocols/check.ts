@@ -2,13 +2,13 @@ import type { CheckedProperty, CheckResult } from '../../results/index.js'
 import { version } from '../../results/index.js'
 import type { Answer } from './answer.js'
 import { CheckError } from './check-error.js'
-import { type ExhaustiveOptions, exhausted } from './exhaustive/exhausted.js'
+import { type ExhaustiveOptions, searchExhaustively } from './exhaustive/exhausted.js'
 import { builtInProperties } from './properties/choice.js'
 import { whyUnexercised } from './properties/exercise.js'
-import { sampled } from './sampling.js'
+import { searchRandomly } from './sampling.js'
 import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
-import { replayed } from './story/regression.js'
+import { replaySchedule } from './story/regression.js'
 import type { Work } from './work.js'
 
 export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
@@ -30,10 +30,10 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   const { strategy = 'guided', seed = scenario.seed, runs = DEFAULT_RUNS, depth, file } = options
   const search = { strategy: strategy === 'exhaustive' ? 'guided' : strategy, seed, runs, depth } as const
   const answer = yield* schedule !== undefined
-    ? replayed(of, schedule, search)
+    ? replaySchedule(of, schedule, search)
     : strategy === 'exhaustive'
-      ? exhausted(of, options)
-      : sampled(of, search)
+      ? searchExhaustively(of, options)
+      : searchRandomly(of, search)
   const { subject, explored, finding, isComplete, notes } = answer
   const counterexample = finding && counterexampleOf(finding)
   const properties = propertiesOf(answer, [counterexample?.property, ...(counterexample?.story.at(-1)?.broken ?? [])])
@@ -42,7 +42,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   if (gap !== null && (explored.scope === undefined || explored.depth! < explored.scope.depth)) throw gap
   const counts = Object.values(explored.faults)
   const isFaultless = of.faults !== undefined && counts.length > 0 && counts.every(count => count === 0)
-  const doubts = [
+  const caveats = [
     ...(gap === null ? [] : [gap.message]),
     ...(isFaultless ? ['none of the selected faults occurred in any run; select others too, or raise --runs'] : []),
   ]
@@ -57,11 +57,11 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
     members: subject.names.length,
     strategy: schedule === undefined ? strategy : 'replay',
     seed,
-    verdict: finding !== null ? 'fail' : isComplete && doubts.length === 0 ? 'pass' : 'unknown',
+    verdict: finding !== null ? 'fail' : isComplete && caveats.length === 0 ? 'pass' : 'unknown',
     properties,
     explored,
     counterexample,
-    notes: finding === null ? [...doubts, ...notes.filter(note => note !== false)] : [],
+    notes: finding === null ? [...caveats, ...notes.filter(note => note !== false)] : [],
   }
 }
 

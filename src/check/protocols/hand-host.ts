@@ -47,7 +47,7 @@ export class HandHost<C extends { readonly members: number }, S, M> {
       observe: one => {
         if (one.kind === 'replied' && !this.replies.has(one.id)) this.replies.set(one.id, one.reply)
       },
-      look() {},
+      checkStep() {},
     }
     const subject = plainSubject(protocol as AnyProtocol, config, traitsFor({ kind: 'own' })!, names)
     this.#host = new Host(

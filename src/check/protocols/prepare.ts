@@ -15,7 +15,7 @@ import { guarded, watchThisThread } from './host/guard.js'
 import { mutantNamed } from './mutants.js'
 import { chooseProperties } from './properties/choice.js'
 import { type FaultKind, faultKinds, plainSubject, type Subject } from './subject.js'
-import { auditedSurvey, habitsOf } from './survey.js'
+import { auditedSurvey, behaviourOf } from './survey.js'
 
 /** What to check, as plain data that worker threads receive. */
 export interface Target {
@@ -42,9 +42,9 @@ export function prepare(target: Target): Prepared {
   const service = target.scenario.services[target.service]
   if (service.redundancy.kind === 'own') watchThisThread()
   return guarded(() => {
-    let subject = bare(target.scenario, service)
+    let subject = subjectOf(target.scenario, service)
     const seen = [...auditedSurvey(subject, true).waits]
-    subject = timed(subject, seen)
+    subject = withTimeScales(subject, seen)
     const { redundancy } = service
     const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name) : undefined
     // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
@@ -52,10 +52,12 @@ export function prepare(target: Target): Prepared {
       const before = subject
       const found = auditedSurvey(before, false)
       seen.push(...found.waits)
-      subject = timed(before, seen)
+      subject = withTimeScales(before, seen)
       isLast = round === 3 || (subject.tick === before.tick && subject.patience === before.patience)
-      const habits = isLast ? habitsOf(before, found, own?.traits?.keepsLog) : { ...before.habits, pace: found.pace }
-      subject = { ...subject, habits }
+      const behaviour = isLast
+        ? behaviourOf(before, found, own?.traits?.keepsLog)
+        : { ...before.behaviour, pace: found.pace }
+      subject = { ...subject, behaviour }
     }
     const invariants = subject.traits.invariants?.(subject.config) ?? Object.entries(own?.invariants ?? {})
     const exclusive = target.scenario.expectations.some(
@@ -72,7 +74,7 @@ export function prepare(target: Target): Prepared {
   })
 }
 
-function bare(scenario: Scenario, { id, redundancy, members }: Service): Subject {
+function subjectOf(scenario: Scenario, { id, redundancy, members }: Service): Subject {
   const protocol = protocolFor(redundancy)
   if (protocol === null || !('config' in redundancy)) {
     throw new CheckError(`service \`${id}\` has no protocol to check`, 'give it a `protocol`, such as `protocol: raft`')
@@ -98,13 +100,13 @@ function bare(scenario: Scenario, { id, redundancy, members }: Service): Subject
       { ...traits, orders },
       members.map(node => scenario.nodes[node].id),
     ),
-    budget: protocol.budget === undefined ? { down: 0, keeps: 'disk', drift } : valid(protocol.budget(config)),
+    budget: protocol.budget === undefined ? { down: 0, keeps: 'disk', drift } : requireBudget(protocol.budget(config)),
     silence: monitor === null ? 0 : detectorFor(monitor.detector).silence(monitor.detector, monitor.heartbeat),
     module: own,
   }
 }
 
-function valid(budget: FaultBudget | undefined): FaultBudget {
+function requireBudget(budget: FaultBudget | undefined): FaultBudget {
   const { down = -1, keeps, drift } = budget ?? {}
   if (
     down >= 0 &&
@@ -119,7 +121,7 @@ function valid(budget: FaultBudget | undefined): FaultBudget {
 }
 
 /** Takes the scales of time from what the protocol declares, and from the timers that it was seen to set. */
-function timed(subject: Subject, seen: readonly number[]): Subject {
+function withTimeScales(subject: Subject, seen: readonly number[]): Subject {
   const { protocol, traits, config, silence } = subject
   const listens = protocol.listening?.(config)?.least ?? 0
   const declared = traits.waits(config).map(wait => (typeof wait === 'number' ? wait : quantile(wait, 0.5)))

@@ -6,13 +6,13 @@ import { CONTRACT, type Violation } from './host/step.js'
 import { prepare } from './prepare.js'
 import { execute, type Recipe } from './search/run.js'
 import { Search, type SearchOptions } from './search/search.js'
-import { type Case, type Finding, shortened } from './story/counterexample.js'
+import { type Case, type Finding, shrink } from './story/counterexample.js'
 import type { Story } from './story/player.js'
 import { faultKinds, losesMessages, type Subject } from './subject.js'
 import type { Resumption, Work } from './work.js'
 
 /** Searches runs with random faults. */
-export function* sampled(of: Case, options: SearchOptions): Work<Answer> {
+export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> {
   const subject = prepare(of)
   const search = new Search(options)
   let end: Resumption['end'] = null
@@ -59,7 +59,7 @@ const SIMILAR = 160
  * faults are tried, and the one that fails soonest is shortened too.
  */
 export function* findingOf(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
-  const first = yield* shortenedRun(of, subject, recipe)
+  const first = yield* shrinkRun(of, subject, recipe)
   const { length } = first.played.story.steps
   let soonest = { recipe, told: Infinity }
   for (let n = 1; n <= SIMILAR && length > LONG; n++) {
@@ -70,12 +70,12 @@ export function* findingOf(of: Case, subject: Subject, recipe: Recipe): Work<Fin
     if (violation !== null && violation.property !== CONTRACT && told < soonest.told)
       soonest = { recipe: similar, told }
   }
-  const second = soonest.recipe === recipe ? first : yield* shortenedRun(of, subject, soonest.recipe)
+  const second = soonest.recipe === recipe ? first : yield* shrinkRun(of, subject, soonest.recipe)
   return second.played.story.steps.length < length ? second : first
 }
 
 /** Repeats a failing run, and shortens it. A protocol that breaks the contract can break anything, so it is audited first. */
-function* shortenedRun(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
+function* shrinkRun(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
   const audited = guarded(() => audit(subject, one => execute(one, recipe))).violation
   const { host, told, violation } = guarded(() => execute(subject, recipe))
   if (audited === null)
@@ -91,12 +91,12 @@ function* shortenedRun(of: Case, subject: Subject, recipe: Recipe): Work<Finding
     loses: losesMessages(subject),
     steps: host.steps.slice(0, told),
   }
-  return yield* shortening(of, subject, story, violation)
+  return yield* shrinkStory(of, subject, story, violation)
 }
 
 /** A time limit does not end this, because the story would then depend on the machine. */
-export function* shortening(of: Case, subject: Subject, story: Story, violation: Violation): Work<Finding> {
-  const work = shortened({ ...of, also: violation.property }, subject, story, violation)
+export function* shrinkStory(of: Case, subject: Subject, story: Story, violation: Violation): Work<Finding> {
+  const work = shrink({ ...of, also: violation.property }, subject, story, violation)
   let pause = work.next()
   while (!pause.done) {
     const steps = pause.value

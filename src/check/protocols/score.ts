@@ -16,8 +16,8 @@ export function* score(
   for (const of of cases) {
     const service = of.scenario.services[of.service]
     // Unless a module says otherwise, its traits claim a log.
-    const { traits, habits } = prepare(of)
-    for (const mutant of mutantsFor(service, { ...traits, keepsLog: habits.applies.includes(true) })) {
+    const { traits, behaviour } = prepare(of)
+    for (const mutant of mutantsFor(service, { ...traits, keepsLog: behaviour.applies.includes(true) })) {
       const key = `${'name' in service.redundancy && service.redundancy.name} ${mutant.id}`
       if (!homes.has(key)) homes.set(key, { mutant, cases: [] })
       if (matters(mutant, service)) homes.get(key)!.cases.push({ ...of, mutant: mutant.id })
@@ -27,7 +27,7 @@ export function* score(
   for (const { mutant, cases } of homes.values()) {
     const { id, rule, needs } = mutant
     const outcome = cases.length === 0 ? 'unused' : mutants.some(one => one.outcome === 'untried') ? 'untried' : null
-    const found = outcome === null ? yield* hunt(cases, options) : ({ outcome } as const)
+    const found = outcome === null ? yield* searchMutant(cases, options) : ({ outcome } as const)
     mutants.push({ id, rule, needs: needs?.text ?? '', service: '', property: '', runs: 0, steps: 0, ...found })
   }
   const used = mutants.filter(({ outcome }) => outcome !== 'unused')
@@ -37,7 +37,7 @@ export function* score(
 }
 
 /** The services take turns, because a bug can be far easier to find with some settings. */
-export function* hunt(
+export function* searchMutant(
   cases: readonly Case[],
   options: SearchOptions,
 ): Work<Partial<MutantScore> & Pick<MutantScore, 'outcome'>> {

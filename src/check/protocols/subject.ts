@@ -19,7 +19,7 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number]
 
 /** What a protocol must do for its clients after faults have ended, and how it behaves without faults. */
-export interface Habits {
+export interface FaultFreeBehaviour {
   /** It shows a sign of being a store, whether or not it works as one. */
   readonly isStore: boolean
   /** Its state or its disk depends on the values that clients write. */
@@ -48,7 +48,7 @@ export interface Subject {
   readonly faults: ReadonlySet<FaultKind>
   readonly properties: ReadonlySet<string>
   readonly invariants: readonly (readonly [name: string, holds: Invariant<unknown, unknown>])[]
-  readonly habits: Habits
+  readonly behaviour: FaultFreeBehaviour
   /** The order that opens a session; null for none. */
   readonly opensSession: Plain
   /** The silence after which members act. Faults last from a fraction of it to several times as long. */
@@ -85,7 +85,7 @@ export function plainSubject(
     faults: new Set(),
     properties: new Set(),
     invariants: [],
-    habits: {
+    behaviour: {
       isStore: false,
       keepsValues: false,
       offersReads: false,

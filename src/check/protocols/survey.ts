@@ -4,12 +4,12 @@ import { audit } from './host/audit.js'
 import { Host } from './host/host.js'
 import type { Violation } from './host/step.js'
 import { Monitor } from './properties/monitor.js'
-import { Calm, RECOVERY } from './search/liveness-phase.js'
-import { decidesOnce, type Habits, type Subject } from './subject.js'
+import { LivenessPhase, RECOVERY } from './search/liveness-phase.js'
+import { decidesOnce, type FaultFreeBehaviour, type Subject } from './subject.js'
 
 /** A run without faults. */
-export interface Survey extends Pick<Habits, 'applies' | 'pace' | 'term'> {
-  readonly calm: Calm
+export interface Survey extends Pick<FaultFreeBehaviour, 'applies' | 'pace' | 'term'> {
+  readonly liveness: LivenessPhase
   readonly host: Host
   readonly monitor: Monitor
   readonly violation: Violation | null
@@ -26,14 +26,14 @@ function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): S
   const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
   host.start()
   host.written = firstValue
-  const calm = new Calm(host, false)
+  const liveness = new LivenessPhase(host, false)
   const applies = (): boolean[] => host.members.map(({ machine }) => machine.count > 0)
   const serves = (): boolean => host.members.some(({ status }) => status?.serving)
   const write = (length: number, isDone = (): boolean => false): void =>
-    calm.run(
+    liveness.run(
       length,
-      () => calm.wrote || isDone(),
-      () => calm.ask('write'),
+      () => liveness.wrote || isDone(),
+      () => liveness.ask('write'),
     )
   if (!atStart) {
     write(30 * subject.patience)
@@ -42,17 +42,17 @@ function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): S
       write(RECOVERY * subject.longestWait, serves)
       write(30 * subject.patience)
     }
-    calm.run(
+    liveness.run(
       5 * subject.patience,
-      () => calm.readFresh && !applies().includes(false),
-      () => calm.ask('read'),
+      () => liveness.readFresh && !applies().includes(false),
+      () => liveness.ask('read'),
     )
     for (const envelope of host.envelopes) host.describe(envelope)
   }
   const pace = Math.ceil(host.steps.length * Math.min(1, subject.patience / (host.now + 1)))
   const term = Math.max(...host.members.map(({ status }) => status?.term ?? 0))
   const waits = host.members.flatMap(({ timers }) => timers.map(({ law }) => quantile(law, 0.5)))
-  return { calm, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
+  return { liveness, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
 }
 
 /** The same, for a protocol that must keep the contract. */
@@ -70,21 +70,23 @@ const NO_READS =
  * What is required of a protocol. One sign of a store is enough to require all that a store does, so a defect cannot
  * switch off the property that would find it. `stated` is the trait `keepsLog`, if a user's module exports it.
  */
-export function habitsOf(subject: Subject, seen: Survey, stated: boolean | undefined): Habits {
-  const { calm, monitor, applies, pace, term } = seen
+export function behaviourOf(subject: Subject, seen: Survey, stated: boolean | undefined): FaultFreeBehaviour {
+  const { liveness, monitor, applies, pace, term } = seen
   const isOwn = subject.module !== null
-  const keepsValues = monitor.appliesWrites || calm.readFresh || (isOwn && dependsOnValues(subject, seen))
-  const failsClients = calm.readNothing || (!calm.wrote && (calm.rejected || stated === true))
-  const isStore = keepsValues || (isOwn && stated !== false && failsClients && !calm.unsupported.has('write'))
+  const keepsValues = monitor.appliesWrites || liveness.readFresh || (isOwn && dependsOnValues(subject, seen))
+  const failsClients = liveness.readNothing || (!liveness.wrote && (liveness.rejected || stated === true))
+  const isStore = keepsValues || (isOwn && stated !== false && failsClients && !liveness.unsupported.has('write'))
   const offersReads =
-    !calm.unsupported.has('read') && !decidesOnce(subject) && subject.traits.unclaimed?.['linearizable'] === undefined
-  const answersReads = calm.readFresh || (isStore && offersReads)
-  const lacksReads = calm.wrote && answersReads && !calm.readFresh
+    !liveness.unsupported.has('read') &&
+    !decidesOnce(subject) &&
+    subject.traits.unclaimed?.['linearizable'] === undefined
+  const answersReads = liveness.readFresh || (isStore && offersReads)
+  const lacksReads = liveness.wrote && answersReads && !liveness.readFresh
   return {
     isStore,
     keepsValues,
     offersReads,
-    answersWrites: calm.wrote || isStore,
+    answersWrites: liveness.wrote || isStore,
     answersReads,
     help: isStore && !keepsValues ? NOT_A_STORE : isOwn && lacksReads ? NO_READS : undefined,
     applies,

@@ -6,7 +6,7 @@ import { type Outcome, outcomesOf } from './search/run.js'
 import type { Task, WorkerData } from './search-worker.js'
 import { type Batch, hasFailure, type Resumption, type Work } from './work.js'
 
-export interface TeamOptions {
+export interface SearchPoolOptions {
   readonly workers: number
   /** Seconds of a monotonic clock, and the seconds that each search may take. */
   readonly now: () => number
@@ -21,14 +21,14 @@ const turn = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 const BATCHES_ALONE = 2
 
 /** Does the work of checks on the main thread and on worker threads. No result depends on which thread does a run. */
-export class Team {
-  readonly #options: TeamOptions
+export class SearchPool {
+  readonly #options: SearchPoolOptions
   #pool: Tinypool | null = null
   #isReady = false
   #batches = 0
   #began = 0
 
-  constructor(options: TeamOptions) {
+  constructor(options: SearchPoolOptions) {
     this.#options = options
   }
 

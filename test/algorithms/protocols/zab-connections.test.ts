@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newChannel, receive, repeat, say } from '../../../src/algorithms/protocols/zab/channel.js'
+import { newChannel, receive, repeat, sendPacket } from '../../../src/algorithms/protocols/zab/channel.js'
 import type { Packet, Segment, ZabMessage } from '../../../src/algorithms/protocols/zab/messages.js'
 import type { Asked } from '../../support/protocol-process.js'
 import {
@@ -34,7 +34,7 @@ function end() {
     send: (_to: number, message: ZabMessage) => sent.push(message),
     after: (name: string, law: { value?: number }) => timers.push({ name, value: law.value ?? 0 }),
     cancel: (name: string) => cancelled.push(name),
-  } as unknown as Parameters<typeof say>[2]
+  } as unknown as Parameters<typeof sendPacket>[2]
   const take = (segment: Segment) =>
     receive(config, channel, out, 1, segment).map(body => 'index' in body && body.index)
   return { channel, sent, timers, cancelled, out, take }
@@ -48,8 +48,8 @@ describe('a connection', () => {
 
   it('repeats what is not acknowledged, and waits twice as long each time (RFC 6298, 5.5)', () => {
     const { channel, out, sent, timers } = end()
-    say(config, channel, out, 1, commit(1))
-    say(config, channel, out, 1, commit(2))
+    sendPacket(config, channel, out, 1, commit(1))
+    sendPacket(config, channel, out, 1, commit(2))
     for (let n = 0; n < 3; n++) repeat(config, channel, out, 1)
     expect(sent).toHaveLength(2 + 3 * 2)
     expect(timers.map(({ value }) => value)).toEqual([200_000, 400_000, 800_000, 1_600_000])
@@ -58,7 +58,7 @@ describe('a connection', () => {
   it('stops when all is acknowledged, by whatever comes back', () => {
     for (const type of ['heard', 'ping'] as const) {
       const { channel, out, take, cancelled } = end()
-      say(config, channel, out, 1, commit(1))
+      sendPacket(config, channel, out, 1, commit(1))
       take({ type, link: 1, grant: 1, heard: 1 })
       expect(channel.unheard).toEqual([])
       expect(cancelled).toContain('repeat-1')
@@ -70,14 +70,14 @@ describe('a connection', () => {
     take(data(1))
     expect(sent).toEqual([])
     expect(timers).toEqual([{ name: 'acknowledge-1', value: 40_000 }])
-    say(config, channel, out, 1, commit(7))
+    sendPacket(config, channel, out, 1, commit(7))
     expect(sent).toMatchObject([{ type: 'data', heard: 1 }])
     expect(cancelled).toContain('acknowledge-1')
   })
 
   it('has no more under way than the other end holds, and goes on as it is acknowledged (RFC 9293, 3.8.6)', () => {
     const { channel, out, sent, take } = end()
-    for (let index = 1; index <= 400; index++) say(config, channel, out, 1, commit(index))
+    for (let index = 1; index <= 400; index++) sendPacket(config, channel, out, 1, commit(index))
     const numbers = () => sent.splice(0).map(message => message.type === 'data' && message.number)
     expect(numbers()).toEqual(Array.from({ length: 256 }, (_, n) => n + 1))
     take({ type: 'heard', link: 1, grant: 1, heard: 3 })
@@ -88,7 +88,7 @@ describe('a connection', () => {
 
   it('after a loss begins with few, and doubles as they are acknowledged (RFC 5681, 3.1)', () => {
     const { channel, out, sent, take, timers } = end()
-    for (let index = 1; index <= 100; index++) say(config, channel, out, 1, commit(index))
+    for (let index = 1; index <= 100; index++) sendPacket(config, channel, out, 1, commit(index))
     const numbers = () => sent.splice(0).map(message => message.type === 'data' && message.number)
     const from = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, n) => n + first)
     numbers()

@@ -4,7 +4,7 @@ import { check, finish } from '../../../src/check/protocols/index.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { playLoosely } from '../../../src/check/protocols/story/loose-play.js'
 import { recorded, replay } from '../../../src/check/protocols/story/replay.js'
-import { tell } from '../../../src/check/protocols/story/tell.js'
+import { storyRowsOf } from '../../../src/check/protocols/story/tell.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf, group, subjectOf } from '../../support/checking.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
@@ -136,7 +136,7 @@ describe('a story', () => {
     const subject = subjectOf(group('raft'), { faults: ['loss'], properties: ['agreement'] })
     const steps = sized(1000, 100_000)
     const played = playLoosely(subject, storyOf(runOf(subject, 1, { steps })), false)
-    const story = tell(subject, played)
+    const story = storyRowsOf(subject, played)
     expect(story.length).toBeGreaterThanOrEqual(steps)
     const counterexample = {
       property: 'p',

@@ -9,7 +9,7 @@ import { ListSet } from '../../../src/check/protocols/exhaustive/tables.js'
 import { check, finish } from '../../../src/check/protocols/index.js'
 import { Monitor } from '../../../src/check/protocols/properties/monitor.js'
 import { Priorities } from '../../../src/check/protocols/search/priorities.js'
-import { Dice } from '../../../src/check/protocols/search/random-choices.js'
+import { RandomChoices } from '../../../src/check/protocols/search/random-choices.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { caseOf, example, group, idle, subjectOf, toy } from '../../support/checking.js'
 import { sized } from '../../support/effort.js'
@@ -95,7 +95,7 @@ describe('exhaustive search', () => {
 })
 
 describe('probabilistic concurrency testing', () => {
-  const dice = new Dice(new SeedTree('pct').stream())
+  const random = new RandomChoices(new SeedTree('pct').stream())
   const [threads, length] = [2, 10]
   // Each bug is a chain of events (thread, step) that must happen in this order. Its depth is the number of links.
   it.each([
@@ -107,7 +107,7 @@ describe('probabilistic concurrency testing', () => {
     const runs = Math.ceil(sized(30, 400) / rate)
     let found = 0
     for (let run = 0; run < runs; run++) {
-      const priorities = new Priorities(dice, threads, threads * length, depth)
+      const priorities = new Priorities(random, threads, threads * length, depth)
       const order = []
       for (let t = 0; t < threads; t++)
         for (let i = 0; i < length; i++) priorities.add(t, () => order.push(`${t}.${i}`))
@@ -166,7 +166,7 @@ describe('the property linearizable', () => {
     )
 
   it('equals a search over all orders', () => {
-    const dice = new Dice(new SeedTree('histories').stream())
+    const random = new RandomChoices(new SeedTree('histories').stream())
     const subject = { ...subjectOf(group('raft')), properties: new Set(['linearizable']) }
     let valid = 0
     for (let n = 0; n < 4000; n++) {
@@ -175,8 +175,8 @@ describe('the property linearizable', () => {
       let written = 0
       for (let moment = 0; moment < 13; moment++) {
         const open = operations.filter(({ end }) => end === Infinity)
-        if (open.length === 0 || (open.length < 4 && dice.chance(0.5))) {
-          const what = dice.pick(['write', 'read'])
+        if (open.length === 0 || (open.length < 4 && random.chance(0.5))) {
+          const what = random.pick(['write', 'read'])
           operations.push({
             id: operations.length,
             what,
@@ -187,8 +187,8 @@ describe('the property linearizable', () => {
           monitor.observe({ kind: 'asked', member: 0, ...operations.at(-1) })
           continue
         }
-        const one = Object.assign(dice.pick(open), { end: moment })
-        if (one.what === 'read') one.value = Math.max(0, written - dice.below(3))
+        const one = Object.assign(random.pick(open), { end: moment })
+        if (one.what === 'read') one.value = Math.max(0, written - random.below(3))
         monitor.observe({ kind: 'replied', member: 0, id: one.id, reply: { kind: 'done', result: one.value || null } })
       }
       expect(monitor.violation === null).toBe(byForce(operations))

@@ -10,11 +10,11 @@ import {
   after,
   before,
   configured,
-  heard,
-  hearing,
+  messageOf,
   notWriting,
   overwriting,
   readingLocally,
+  receiving,
   sending,
 } from './wrappers.js'
 
@@ -29,7 +29,7 @@ const readsWithoutSlots: Needs<MultiPaxosConfig> = {
 /** Changes the entries that a heartbeat reports as chosen. A follower learns those that have the heartbeat's ballot. */
 function learning(change: (entry: Entry, ballot: number) => Entry): typeof multiPaxos.step {
   return before(multiPaxos, (_config, { log, base, chosen, promised }, input) => {
-    const beat = heard(input, 'heartbeat')
+    const beat = messageOf(input, 'heartbeat')
     if (beat === null || beat.ballot < promised) return
     const end = Math.min(log.length, beat.chosen - base)
     for (let place = chosen - base; place < end; place++) log[place] = change(log[place], beat.ballot)
@@ -56,7 +56,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     id: 'mpaxos-ignore-accepted',
     rule: 'a leader ignores what others accepted in earlier ballots',
     source: 'Lamport 2001, P2c',
-    step: hearing(multiPaxos, message => {
+    step: receiving(multiPaxos, message => {
       if (message.type !== 'promise') return message
       const { chosen, slot, entries } = message
       return { ...message, entries: entries.slice(0, Math.max(0, chosen - slot + 1)) }
@@ -67,7 +67,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     rule: 'a leader takes the last value heard, not that of the highest ballot',
     source: 'Lamport 2001, P2c',
     step: before(multiPaxos, (_config, state, input) => {
-      if (heard(input, 'promise') === null) return
+      if (messageOf(input, 'promise') === null) return
       // Below every real ballot, and above the 0 of a gap.
       state.inherited = state.inherited.map(entry => (entry.ballot > 0 ? { ...entry, ballot: 0.5 } : entry))
     }),
@@ -78,7 +78,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     source: 'Lamport 2001, P1a',
     step(config, state, input, out) {
       const { promised, leader } = state
-      const accept = heard(input, 'accept')
+      const accept = messageOf(input, 'accept')
       const below = accept !== null && accept.ballot < promised
       if (below) state.promised = accept.ballot
       multiPaxos.step(config, state, input, out)
@@ -91,7 +91,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     id: 'mpaxos-gap-not-filled',
     rule: 'gaps are closed up instead of filled with no-ops',
     source: 'Lamport 2001, 3',
-    step: hearing(multiPaxos, message =>
+    step: receiving(multiPaxos, message =>
       message.type === 'promise'
         ? { ...message, entries: message.entries.filter(({ ballot }) => ballot > 0) }
         : message,
@@ -120,7 +120,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     rule: 'an acceptance that arrives twice counts twice',
     step: before(multiPaxos, (_config, state, input) => {
       const { role, ballot, acks, chosen } = state
-      const accepted = heard(input, 'accepted')
+      const accepted = messageOf(input, 'accepted')
       if (input.kind !== 'message' || role !== 'leader' || accepted?.ballot !== ballot) return
       const end = Math.min(acks.length, accepted.last - chosen)
       for (let place = Math.max(0, accepted.slot - chosen - 1); place < end; place++) {
@@ -134,7 +134,7 @@ export const multiPaxosMutants = mutate(multiPaxos, [
     id: 'mpaxos-promise-lacks-snapshot',
     rule: 'a promise omits the slots that a snapshot has replaced',
     needs: snapshots,
-    step: hearing(multiPaxos, message =>
+    step: receiving(multiPaxos, message =>
       message.type === 'promise' ? { ...message, chosen: message.slot - 1, snapshot: null } : message,
     ),
   },

@@ -13,7 +13,7 @@ import { entriesWrite } from '../raft/writes.js'
 import { syncingEarly } from './early-sync.js'
 import { mutate } from './mutant.js'
 import { committing } from './raft-wrappers.js'
-import { after, before, heard, hearing, notWriting, sending, withMessage } from './wrappers.js'
+import { after, before, messageOf, notWriting, receiving, sending, withMessage } from './wrappers.js'
 
 /**
  * Raft for mutants in which a follower can lack entries that count as acknowledged. A probing leader would answer each
@@ -21,7 +21,7 @@ import { after, before, heard, hearing, notWriting, sending, withMessage } from 
  */
 const paced: typeof raft = {
   ...raft,
-  step: hearing(raft, (message, { progress }) => {
+  step: receiving(raft, (message, { progress }) => {
     const { type, reject, index, from } = message
     return type === 'MsgAppResp' && reject && index <= progress[from].match ? { ...message, index: -1 } : message
   }),
@@ -29,7 +29,7 @@ const paced: typeof raft = {
 
 /** The AppendEntries of this input, if it is of the present term and passes the consistency check. */
 function matching(state: RaftState, input: Input<RaftMessage>): RaftMessage | null {
-  const message = heard(input, 'MsgApp')
+  const message = messageOf(input, 'MsgApp')
   return message?.term === state.currentTerm && termAt(state, message.index) === message.logTerm ? message : null
 }
 
@@ -84,7 +84,7 @@ export const raftCoreMutants = mutate(raft, [
     rule: 'a vote that arrives twice counts twice',
     needs: { text: 'at least 4 voters', met: config => firstVoters(config).length >= 4 },
     step: before(raft, (_config, { role, currentTerm, votes, configuration, self }, input) => {
-      const vote = heard(input, 'MsgVoteResp')
+      const vote = messageOf(input, 'MsgVoteResp')
       if (role !== 'candidate' || vote?.term !== currentTerm || vote.reject || votes[vote.from] !== 1) return
       const other = configuration.voters.find(voter => voter !== self && votes[voter] === 0)
       if (other !== undefined) votes[other] = 1
@@ -93,7 +93,7 @@ export const raftCoreMutants = mutate(raft, [
   {
     id: 'raft-stale-vote-reply',
     rule: 'a vote of an earlier term counts',
-    step: hearing(raft, (message, { currentTerm }) =>
+    step: receiving(raft, (message, { currentTerm }) =>
       message.type === 'MsgVoteResp' && !message.reject && message.term < currentTerm
         ? { ...message, term: currentTerm }
         : message,
@@ -102,7 +102,7 @@ export const raftCoreMutants = mutate(raft, [
   {
     id: 'raft-uptodate-length-only',
     rule: 'a voter compares only the lengths of the logs',
-    step: hearing(raft, (message, state) =>
+    step: receiving(raft, (message, state) =>
       message.type === 'MsgVote' || message.type === 'MsgPreVote' ? { ...message, logTerm: lastTerm(state) } : message,
     ),
   },
@@ -111,7 +111,7 @@ export const raftCoreMutants = mutate(raft, [
     rule: 'a member forgets its vote when it hears the leader of the term',
     needs: { text: 'ways: thesis', met: ({ ways }) => ways !== 'etcd' },
     step: before(raft, (_config, state, input) => {
-      if (heard(input, 'MsgApp')?.term === state.currentTerm) state.votedFor = -1
+      if (messageOf(input, 'MsgApp')?.term === state.currentTerm) state.votedFor = -1
     }),
   },
   {
@@ -141,7 +141,7 @@ export const raftCoreMutants = mutate(raft, [
     rule: 'a refusal counts as an acknowledgement of the index in its hint',
     source: 'CCF',
     step: after(paced, (config, state, input, out) => {
-      const message = heard(input, 'MsgAppResp')
+      const message = messageOf(input, 'MsgAppResp')
       if (message === null || !message.reject || message.rejectHint <= state.progress[message.from].match) return
       raft.step(config, state, withMessage(input, { ...message, reject: false, index: message.rejectHint }), out)
     }),
@@ -150,7 +150,7 @@ export const raftCoreMutants = mutate(raft, [
     id: 'raft-no-consistency-check',
     rule: 'a follower appends without checking the term of the previous entry',
     source: 'thesis 3.5',
-    step: hearing(raft, (message, state) => {
+    step: receiving(raft, (message, state) => {
       const own = message.type === 'MsgApp' ? termAt(state, message.index) : -1
       return own === -1 ? message : { ...message, logTerm: own }
     }),
@@ -160,7 +160,7 @@ export const raftCoreMutants = mutate(raft, [
     rule: "a heartbeat carries a commit index beyond the follower's match",
     needs: { text: 'heartbeats: separate', met: ({ heartbeats }) => heartbeats === 'separate' },
     step(config, state, input, out) {
-      const beat = heard(input, 'MsgHeartbeat')
+      const beat = messageOf(input, 'MsgHeartbeat')
       // The follower still commits no further than the end of its log.
       const given =
         beat === null ? input : withMessage(input, { ...beat, commit: Math.min(beat.commit, lastIndex(state)) })

@@ -3,11 +3,11 @@ import type { Configuration } from '../raft/configuration.js'
 import { termAt } from '../raft/log.js'
 import { transferContext } from '../raft/messages.js'
 import { raft } from '../raft/raft.js'
-import { tellToStand } from '../raft/transfer.js'
+import { sendTimeoutNow } from '../raft/transfer.js'
 import { mutate } from './mutant.js'
 import { snapshots } from './needs.js'
 import { asIfCommitted, committing, receivingSnapshots } from './raft-wrappers.js'
-import { heard, withMessage } from './wrappers.js'
+import { messageOf, withMessage } from './wrappers.js'
 
 /** A leader commits entries of its term with a wrong quorum, in configurations for which one is given. */
 function committingWith(wrong: (configuration: Configuration) => Quorum | null): typeof raft.step {
@@ -48,7 +48,8 @@ export const raftMembershipMutants = mutate(raft, [
     step(config, state, input, out) {
       const { configuration, role } = state
       const { voters, outgoing } = configuration
-      const counts = input.kind === 'stored' || (heard(input, 'MsgVoteResp') ?? heard(input, 'MsgPreVoteResp')) !== null
+      const counts =
+        input.kind === 'stored' || (messageOf(input, 'MsgVoteResp') ?? messageOf(input, 'MsgPreVoteResp')) !== null
       const merged = counts && outgoing.length > 0 && (role === 'candidate' || role === 'pre-candidate')
       if (merged)
         state.configuration = { ...configuration, voters: [...new Set([...voters, ...outgoing])], outgoing: [] }
@@ -81,12 +82,12 @@ export const raftMembershipMutants = mutate(raft, [
     rule: 'the target of a transfer is elected without a check of its log',
     source: 'thesis 3.10',
     step(config, state, input, out) {
-      const vote = heard(input, 'MsgVote')
+      const vote = messageOf(input, 'MsgVote')
       const given = vote?.context === transferContext ? withMessage(input, { ...vote, logTerm: vote.term }) : input
       raft.step(config, state, given, out)
       // The leader does not wait for the target to catch up either.
       if (input.kind === 'operate' && state.transfer !== -1 && !state.leaseBroken)
-        tellToStand(state, out, state.transfer)
+        sendTimeoutNow(state, out, state.transfer)
     },
   },
 ])

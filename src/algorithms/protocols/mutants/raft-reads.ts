@@ -6,7 +6,7 @@ import { confirmReads } from '../raft/reads.js'
 import { noteContext } from '../raft/rounds.js'
 import { mutate, type Needs } from './mutant.js'
 import { asIfCommitted } from './raft-wrappers.js'
-import { after, configured, heard, readingLocally, withMessage } from './wrappers.js'
+import { after, configured, messageOf, readingLocally, withMessage } from './wrappers.js'
 
 /** etcd's lease does not use the clock, and each of its reads has a round of its own. */
 function readsBy(way: 'index' | 'lease'): Needs<RaftConfig> {
@@ -14,11 +14,11 @@ function readsBy(way: 'index' | 'lease'): Needs<RaftConfig> {
 }
 
 function isRead(input: Input<RaftMessage>): boolean {
-  return input.kind === 'read' || heard(input, 'MsgReadIndex') !== null
+  return input.kind === 'read' || messageOf(input, 'MsgReadIndex') !== null
 }
 
 function answerOf(input: Input<RaftMessage>): RaftMessage | null {
-  return heard(input, 'MsgAppResp') ?? heard(input, 'MsgHeartbeatResp')
+  return messageOf(input, 'MsgAppResp') ?? messageOf(input, 'MsgHeartbeatResp')
 }
 
 /** Reads and leases. */

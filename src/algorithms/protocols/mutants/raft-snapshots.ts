@@ -3,7 +3,7 @@ import { newSessions } from '../sessions.js'
 import { mutate } from './mutant.js'
 import { snapshots } from './needs.js'
 import { receivingSnapshots } from './raft-wrappers.js'
-import { after, heard, ignoringSessions, notRestoring } from './wrappers.js'
+import { after, ignoringSessions, messageOf, notRestoring } from './wrappers.js'
 
 /** Snapshots, and the sessions that are part of them. */
 export const raftSnapshotMutants = mutate(raft, [
@@ -50,7 +50,7 @@ export const raftSnapshotMutants = mutate(raft, [
     rule: 'the term of a received snapshot becomes the current term',
     needs: snapshots,
     step: after(raft, (_config, state, input) => {
-      const snapshot = heard(input, 'MsgSnap')?.snapshot
+      const snapshot = messageOf(input, 'MsgSnap')?.snapshot
       if (snapshot?.index === state.base && state.log.length === 0) state.currentTerm = snapshot.term
     }),
   },

@@ -2,7 +2,7 @@ import { commitTo } from '../raft/commit.js'
 import type { Snapshot } from '../raft/messages.js'
 import { raft } from '../raft/raft.js'
 import type { RaftState } from '../raft/state.js'
-import { after, hearing } from './wrappers.js'
+import { after, receiving } from './wrappers.js'
 
 /** A leader also commits up to the index that a wrong rule gives. */
 export function committing(rule: (state: RaftState) => number): typeof raft.step {
@@ -20,7 +20,7 @@ export function asIfCommitted(state: RaftState, act: () => void): void {
 }
 
 export function receivingSnapshots(change: (snapshot: Snapshot) => Partial<Snapshot>): typeof raft.step {
-  return hearing(raft, message => {
+  return receiving(raft, message => {
     const { snapshot } = message
     return snapshot === null ? message : { ...message, snapshot: { ...snapshot, ...change(snapshot) } }
   })

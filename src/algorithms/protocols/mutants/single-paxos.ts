@@ -3,7 +3,7 @@ import { singlePaxos } from '../paxos/single/single-paxos.js'
 import { paxosLock } from '../paxos-lock/paxos-lock.js'
 import { syncingEarly } from './early-sync.js'
 import { mutate } from './mutant.js'
-import { before, heard, overwriting, withMessage } from './wrappers.js'
+import { before, messageOf, overwriting, withMessage } from './wrappers.js'
 
 interface Proposer {
   readonly phase: number
@@ -46,7 +46,7 @@ export const singlePaxosMutants = mutate(singlePaxos, [
     rule: 'a proposer ignores what was accepted before',
     source: 'Lamport 2001, P2c',
     step(config, state, input, out) {
-      const promise = heard(input, 'promise')
+      const promise = messageOf(input, 'promise')
       const given =
         promise === null ? input : withMessage(input, { ...promise, acceptedBallot: 0, acceptedValue: null })
       singlePaxos.step(config, state, given, out)
@@ -59,7 +59,7 @@ export const singlePaxosMutants = mutate(singlePaxos, [
     rule: 'a proposer takes the last value heard, not that of the highest ballot',
     source: 'Lamport 2001, P2c',
     step: before(singlePaxos, (_config, state, input) => {
-      if (heard(input, 'promise') !== null) state.bestBallot = 0
+      if (messageOf(input, 'promise') !== null) state.bestBallot = 0
     }),
   },
   {
@@ -67,7 +67,7 @@ export const singlePaxosMutants = mutate(singlePaxos, [
     rule: 'an acceptor accepts below its promise',
     source: 'Lamport 2001, P1a',
     step: before(singlePaxos, (_config, { memory }, input) => {
-      const accept = heard(input, 'accept')
+      const accept = messageOf(input, 'accept')
       if (accept !== null) memory.promised = Math.min(memory.promised, accept.ballot)
     }),
   },
@@ -99,7 +99,7 @@ export const paxosLockMutants = mutate(paxosLock, [
     rule: 'a proposer ignores what was accepted before',
     source: 'Lamport 2001, P2c',
     step(config, state, input, out) {
-      const promise = heard(input, 'promise')
+      const promise = messageOf(input, 'promise')
       const given = promise === null ? input : withMessage(input, { ...promise, acceptedBallot: 0, acceptedValue: -1 })
       paxosLock.step(config, state, given, out)
       if (state.phase === 1) state.value = state.self
@@ -117,7 +117,7 @@ export const paxosLockMutants = mutate(paxosLock, [
     rule: 'an acceptor accepts below its promise',
     source: 'Lamport 2001, P1a',
     step: before(paxosLock, (_config, { durable }, input) => {
-      const accept = heard(input, 'accept')
+      const accept = messageOf(input, 'accept')
       if (accept?.decided === durable.decided) durable.promised = Math.min(durable.promised, accept.ballot)
     }),
   },

@@ -9,14 +9,14 @@ import { lastOp, pendingChange } from '../vsr/log.js'
 import type { Entry, VsrMessage } from '../vsr/messages.js'
 import { lead } from '../vsr/primary.js'
 import { onRecovery } from '../vsr/recovery.js'
-import { stick } from '../vsr/role.js'
+import { startStickiness } from '../vsr/role.js'
 import { isPrimary, type Out, primaryOf, quorumSize, termOf, type VsrState } from '../vsr/state.js'
-import { ownLogSent, startViewChange } from '../vsr/view-change.js'
+import { onOwnLogSent, startViewChange } from '../vsr/view-change.js'
 import { vsr } from '../vsr/vsr.js'
 import { syncingEarly } from './early-sync.js'
 import { mutate, type Needs } from './mutant.js'
 import { leases } from './needs.js'
-import { after, before, configured, heard, hearing, notWriting, sending, withMessage } from './wrappers.js'
+import { after, before, configured, messageOf, notWriting, receiving, sending, withMessage } from './wrappers.js'
 
 const disk: Needs<VsrConfig> = { text: 'keeps: disk', met: keepsDisk }
 const noDisk: Needs<VsrConfig> = { text: 'keeps: nothing', met: config => !keepsDisk(config) }
@@ -67,7 +67,7 @@ export const vsrMutants = mutate(vsr, [
     rule: 'a backup acknowledges an operation although earlier ones are missing',
     source: 'Liskov 2012, 4.1',
     step: after(vsr, (_config, state, input, out) => {
-      const prepare = heard(input, 'PREPARE')
+      const prepare = messageOf(input, 'PREPARE')
       if (prepare === null || input.kind !== 'message' || prepare.previous <= lastOp(state)) return
       const { epoch, view, previous, entries } = prepare
       if (state.status !== 'normal' || view !== state.view || epoch !== state.epoch.epoch) return
@@ -97,7 +97,7 @@ export const vsrMutants = mutate(vsr, [
       const missing = epoch.members.filter(member => logs[member] === null)
       if (epoch.members.length - missing.length !== quorumSize(epoch) - 1) return
       logs[missing[0]] = logs[self]
-      ownLogSent(config, state, out, termOf(epoch, view))
+      onOwnLogSent(config, state, out, termOf(epoch, view))
       finish(config, state, out)
     }),
   },
@@ -105,7 +105,7 @@ export const vsrMutants = mutate(vsr, [
     id: 'vr-stale-startview',
     rule: 'a STARTVIEW of an earlier view counts for the present one',
     source: 'Liskov 2012, 4.2',
-    step: hearing(vsr, (message, { status, epoch, view, self }) => {
+    step: receiving(vsr, (message, { status, epoch, view, self }) => {
       const waits = status === 'view-change' && primaryOf(epoch, view) !== self
       return waits && message.type === 'STARTVIEW' && message.view < view ? { ...message, view } : message
     }),
@@ -114,7 +114,7 @@ export const vsrMutants = mutate(vsr, [
     id: 'vr-transfer-keeps-tail',
     rule: 'a state transfer from a later view keeps uncommitted entries',
     source: 'Liskov 2012, 5.2',
-    step: hearing(vsr, (message, state) => {
+    step: receiving(vsr, (message, state) => {
       if (message.type !== 'NEWSTATE' || message.view <= state.view) return message
       const { base, entries, checkpoint } = message.log
       if (checkpoint !== null || base < state.base) return message
@@ -127,7 +127,7 @@ export const vsrMutants = mutate(vsr, [
     rule: 'a member cuts its log before the state of a later view arrives',
     source: 'Liskov 2012, 5.2',
     step: after(vsr, (config, state, input, out) => {
-      const message = heard(input, 'PREPARE') ?? heard(input, 'COMMIT')
+      const message = messageOf(input, 'PREPARE') ?? messageOf(input, 'COMMIT')
       if (message?.epoch !== state.epoch.epoch || message.view <= state.view) return
       if (!state.asking || lastOp(state) <= state.commit) return
       // A primary steps down first, or it would use the numbers of these operations again.
@@ -142,7 +142,7 @@ export const vsrMutants = mutate(vsr, [
     rule: 'a checkpoint is sent without the client table',
     source: 'Liskov 2012, 5.1',
     needs: { text: 'checkpoint-every above 0', met: ({ checkpointEvery = 0 }) => checkpointEvery > 0 },
-    step: hearing(vsr, message => {
+    step: receiving(vsr, message => {
       if (!('log' in message) || message.log === null || message.log.checkpoint === null) return message
       const checkpoint = { ...message.log.checkpoint, sessions: newSessions() }
       return { ...message, log: { ...message.log, checkpoint } }
@@ -158,7 +158,7 @@ export const vsrMutants = mutate(vsr, [
     id: 'vr-epoch-without-state',
     rule: 'a member begins an epoch without the state before it',
     source: 'Liskov 2012, 7.1',
-    step: hearing(vsr, (message, { epoch, commit }) =>
+    step: receiving(vsr, (message, { epoch, commit }) =>
       message.type === 'STARTEPOCH' && message.epoch.epoch > epoch.epoch
         ? { ...message, epoch: { ...message.epoch, start: commit } }
         : message,
@@ -204,7 +204,7 @@ export const vsrDisklessMutants = mutate(vsr, [
     source: 'Liskov 2012, 4.3',
     needs: noDisk,
     step: before(vsr, (_config, { recovery, self }, input) => {
-      const message = heard(input, 'RECOVERYRESPONSE')
+      const message = messageOf(input, 'RECOVERYRESPONSE')
       if (message === null || message.nonce !== recovery?.nonce || message.log === null) return
       for (const member of message.epoch.members) {
         if (member !== self) recovery.responses[member] ??= { ...message, log: null }
@@ -240,7 +240,7 @@ export const vsrDisklessMutants = mutate(vsr, [
     needs: noDisk,
     // Crash vectors would reject the same late answers as the nonce does.
     ...withoutVectors,
-    step: hearing({ ...vsr, ...withoutVectors }, (message, { recovery }) =>
+    step: receiving({ ...vsr, ...withoutVectors }, (message, { recovery }) =>
       message.type === 'RECOVERYRESPONSE' && recovery !== null ? { ...message, nonce: recovery.nonce } : message,
     ),
   },
@@ -248,7 +248,7 @@ export const vsrDisklessMutants = mutate(vsr, [
     id: 'vr-recovery-at-epoch-end',
     rule: 'RECOVERY is answered when the epoch is about to end',
     needs: noDisk,
-    step: overlookingChange(input => heard(input, 'RECOVERY') !== null),
+    step: overlookingChange(input => messageOf(input, 'RECOVERY') !== null),
   },
 ])
 
@@ -275,7 +275,7 @@ export const vsrDiskMutants = mutate(vsr, [
         return
       }
       if (state.checkpoint !== null) out.restore(state.checkpoint.op, state.checkpoint.machine)
-      stick(config, state, out)
+      startStickiness(config, state, out)
       commitStart(config, state, out)
       lead(config, state, out, state.view)
       finish(config, state, out)

@@ -4,7 +4,7 @@ import type { Step } from './mutant.js'
 // Ways to break a protocol through its inputs, effects and configuration.
 
 /** The message of an input, if it has this type. */
-export function heard<M extends { readonly type: string }, T extends M['type']>(
+export function messageOf<M extends { readonly type: string }, T extends M['type']>(
   input: Input<M>,
   type: T,
 ): (M & { readonly type: T }) | null {
@@ -16,7 +16,7 @@ export function withMessage<M>(input: Input<M>, message: NoInfer<M>): Input<M> {
 }
 
 /** Changes messages before the process receives them. */
-export function hearing<C, S, M>(
+export function receiving<C, S, M>(
   protocol: Protocol<C, S, M>,
   change: (message: M, state: S) => NoInfer<M>,
 ): Step<C, S, M> {

@@ -1,17 +1,17 @@
 import type { Input } from '../contract.js'
 import { commitTo, install } from '../zab/commit.js'
-import { learnerSynced } from '../zab/follow.js'
+import { onLearnerSynced } from '../zab/follow.js'
 import { lastIndex, lastZxid } from '../zab/history.js'
-import { leaderSynced } from '../zab/lead.js'
+import { onLeaderSynced } from '../zab/lead.js'
 import type { Packet, Segment, Txn, ZabMessage } from '../zab/messages.js'
 import { zab } from '../zab/zab.js'
 import { sameZxid } from '../zab/zxid.js'
 import { mutate } from './mutant.js'
-import { after, before, heard, ignoringSessions, notWriting, withMessage, writing } from './wrappers.js'
+import { after, before, ignoringSessions, messageOf, notWriting, withMessage, writing } from './wrappers.js'
 
 /** Changes the packet in a segment as it arrives. */
 function arriving(input: Input<ZabMessage>, change: (body: Packet) => Packet): Input<ZabMessage> {
-  const segment = heard(input, 'data')
+  const segment = messageOf(input, 'data')
   return segment === null ? input : withMessage(input, { ...segment, body: change(segment.body) })
 }
 
@@ -22,8 +22,8 @@ function atOnce(kind: string): typeof zab.step {
     const { deferred } = state.outbox
     for (let place = deferred.findIndex(step => step.kind === kind); place >= 0; ) {
       const [{ term, index }] = deferred.splice(place, 1)
-      if (kind.startsWith('lead-')) leaderSynced(config, state, out, kind, term, index)
-      else learnerSynced(config, state, out, kind, term, index)
+      if (kind.startsWith('lead-')) onLeaderSynced(config, state, out, kind, term, index)
+      else onLearnerSynced(config, state, out, kind, term, index)
       place = deferred.findIndex(step => step.kind === kind)
     }
   }
@@ -147,7 +147,7 @@ export const zabMutants = mutate(zab, [
     breaks: 'progress',
     step: before(zab, (_config, { election }, input) => {
       const { vote } = election
-      const other = heard(input, 'notification')
+      const other = messageOf(input, 'notification')
       if (other?.state !== 'looking' || !sameZxid(other.zxid, vote.zxid)) return
       const { leader, peerEpoch } = other
       if (leader > vote.leader && peerEpoch < vote.peerEpoch) election.vote = { ...vote, peerEpoch }

@@ -25,7 +25,7 @@ export function onPrepare(state: PaxosLockState, out: Effects<PaxosLockMessage>,
 /** Promises to accept nothing below `ballot`; false if more was promised already. */
 export function promise(state: PaxosLockState, out: Effects<PaxosLockMessage>, ballot: number): boolean {
   note(state, ballot)
-  return written(state, out, promiseOf(state.durable, ballot))
+  return persistIfNew(state, out, promiseOf(state.durable, ballot))
 }
 
 /** P1: an acceptor accepts a proposal unless it has answered a prepare with a higher number. */
@@ -40,10 +40,10 @@ export function onAccept(state: PaxosLockState, out: Effects<PaxosLockMessage>, 
 
 export function accept(state: PaxosLockState, out: Effects<PaxosLockMessage>, ballot: number, value: number): boolean {
   note(state, ballot)
-  return written(state, out, acceptanceOf(state.durable, ballot, value))
+  return persistIfNew(state, out, acceptanceOf(state.durable, ballot, value))
 }
 
-function written(state: PaxosLockState, out: Effects<PaxosLockMessage>, judgement: Judgement): boolean {
+function persistIfNew(state: PaxosLockState, out: Effects<PaxosLockMessage>, judgement: Judgement): boolean {
   if (judgement === 'new') persist(state.outbox, out, lockWrites(state))
   return judgement !== 'refused'
 }

@@ -45,7 +45,7 @@ const notes: NoteTexts = {
   decided: instance => action(`learns the decision ${instance}`),
 }
 
-export const describedPaxosLock: BuiltInProtocol<PaxosLockConfig, typeof settings> = {
+export const paxosLockDescriptor: BuiltInProtocol<PaxosLockConfig, typeof settings> = {
   protocol: paxosLock,
   settings,
   traits,

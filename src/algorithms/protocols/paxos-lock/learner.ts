@@ -50,7 +50,7 @@ function noteServing(state: PaxosLockState, out: Effects<PaxosLockMessage>, befo
   if (now) out.note('serving', state.durable.decided)
 }
 
-export function tellAll(
+export function broadcast(
   config: PaxosLockConfig,
   state: PaxosLockState,
   out: Effects<PaxosLockMessage>,

@@ -2,16 +2,16 @@ import type { Effects, Input, Protocol, Status } from '../contract.js'
 import { type Deferred, isSynced, settle } from '../outbox.js'
 import { onAccept, onPrepare } from './acceptor.js'
 import type { PaxosLockConfig } from './config.js'
-import { hear, isServing, learn, tellAll } from './learner.js'
+import { broadcast, hear, isServing, learn } from './learner.js'
 import { describe, type PaxosLockMessage } from './messages.js'
 import {
   attempt,
   giveUp,
   onAccepted,
+  onOwnAcceptanceSynced,
+  onOwnPromiseSynced,
   onPromise,
   onRefuse,
-  ownAcceptanceSynced,
-  ownPromiseSynced,
   planAttempt,
 } from './proposer.js'
 import { init, type PaxosLockState } from './state.js'
@@ -73,7 +73,7 @@ function start(config: PaxosLockConfig, state: PaxosLockState, out: Effects<Paxo
   const { decided, holder } = state.durable
   out.note('role', 'member')
   out.every('heartbeat', config.heartbeat)
-  tellAll(config, state, out, { type: 'ask', decided, holder })
+  broadcast(config, state, out, { type: 'ask', decided, holder })
   hear(config, state, out, state.self)
   planAttempt(config, state, out)
 }
@@ -121,7 +121,7 @@ function onMessage(
 
 function onTimer(config: PaxosLockConfig, state: PaxosLockState, out: Effects<PaxosLockMessage>, name: string): void {
   const { decided, holder } = state.durable
-  if (name === 'heartbeat') tellAll(config, state, out, { type: 'heartbeat', decided, holder })
+  if (name === 'heartbeat') broadcast(config, state, out, { type: 'heartbeat', decided, holder })
   else if (name === 'propose') attempt(config, state, out)
   else if (name === 'patience' && state.phase !== 0) giveUp(config, state, out)
 }
@@ -132,8 +132,8 @@ function onOwn(
   out: Effects<PaxosLockMessage>,
   step: Deferred<PaxosLockMessage>,
 ): void {
-  if (step.kind === 'own-promise') ownPromiseSynced(config, state, out, step.term, step.index)
-  else ownAcceptanceSynced(config, state, out, step.term, step.index)
+  if (step.kind === 'own-promise') onOwnPromiseSynced(config, state, out, step.term, step.index)
+  else onOwnAcceptanceSynced(config, state, out, step.term, step.index)
 }
 
 function status(_config: PaxosLockConfig, state: PaxosLockState): Status {

@@ -3,7 +3,7 @@ import { deferOwn } from '../outbox.js'
 import { nextBallot } from '../paxos/ballot.js'
 import { accept, promise } from './acceptor.js'
 import type { PaxosLockConfig } from './config.js'
-import { learn, tellAll } from './learner.js'
+import { broadcast, learn } from './learner.js'
 import type { Accepted, PaxosLockMessage, Promised, Refuse } from './messages.js'
 import { majority, type PaxosLockState } from './state.js'
 
@@ -33,7 +33,7 @@ export function attempt(config: PaxosLockConfig, state: PaxosLockState, out: Eff
   out.after('patience', { kind: 'constant', value: config.patience })
 }
 
-export function ownPromiseSynced(
+export function onOwnPromiseSynced(
   config: PaxosLockConfig,
   state: PaxosLockState,
   out: Effects<PaxosLockMessage>,
@@ -43,7 +43,7 @@ export function ownPromiseSynced(
   if (state.phase !== 1 || state.ballot !== ballot || state.durable.decided !== decidedThen) return
   const { decided, holder } = state.durable
   state.answers[state.self] = 1
-  tellAll(config, state, out, { type: 'prepare', decided, holder, ballot })
+  broadcast(config, state, out, { type: 'prepare', decided, holder, ballot })
   proposeIfPromised(config, state, out)
 }
 
@@ -73,10 +73,10 @@ function proposeIfPromised(config: PaxosLockConfig, state: PaxosLockState, out: 
   state.phase = 2
   state.answers.fill(0)
   if (accept(state, out, ballot, value)) deferOwn(state.outbox, 'own-acceptance', ballot, decided)
-  tellAll(config, state, out, { type: 'accept', decided, holder, ballot, value })
+  broadcast(config, state, out, { type: 'accept', decided, holder, ballot, value })
 }
 
-export function ownAcceptanceSynced(
+export function onOwnAcceptanceSynced(
   config: PaxosLockConfig,
   state: PaxosLockState,
   out: Effects<PaxosLockMessage>,
@@ -110,7 +110,7 @@ function countAcceptance(
   const { value } = state
   learn(state, out, decided, value)
   planAttempt(config, state, out)
-  tellAll(config, state, out, { type: 'learn', decided, holder: value })
+  broadcast(config, state, out, { type: 'learn', decided, holder: value })
 }
 
 export function onRefuse(

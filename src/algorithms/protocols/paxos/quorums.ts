@@ -42,7 +42,7 @@ export function quorumsAmong(
 }
 
 /** The quorums for the status of a process: none where both are a majority of all `members`. */
-export function saidOf({ prepare, accept }: PaxosQuorums, members: number): Pick<Status, 'quorum' | 'elects'> {
+export function statusQuorumsOf({ prepare, accept }: PaxosQuorums, members: number): Pick<Status, 'quorum' | 'elects'> {
   if (prepare.kind !== 'majority' || accept.kind !== 'majority') return { quorum: accept, elects: prepare }
   return accept.of.length === members ? {} : { quorum: accept }
 }

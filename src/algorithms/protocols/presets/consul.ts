@@ -4,7 +4,7 @@ import { moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Effects, Protocol } from '../contract.js'
 import { firstVoters, type RaftConfig } from '../raft/config.js'
-import { describedRaft } from '../raft/descriptor.js'
+import { raftDescriptor } from '../raft/descriptor.js'
 import type { RaftMessage } from '../raft/messages.js'
 import { raft } from '../raft/raft.js'
 import { settings as ofRaft } from '../raft/settings.js'
@@ -89,17 +89,17 @@ export const consul: Protocol<ConsulConfig, RaftState, RaftMessage> = {
   },
 }
 
-export const describedConsul: BuiltInProtocol<ConsulConfig, typeof settings> = {
+export const consulDescriptor: BuiltInProtocol<ConsulConfig, typeof settings> = {
   protocol: consul,
   settings,
-  traits: describedRaft.traits,
+  traits: raftDescriptor.traits,
   title: 'consul',
   about: 'the servers of Consul, from its source and not recorded',
   preset: presets.consul,
   voters: firstVoters,
-  configure: (said, members) => ({
-    ...consulConfig(members, said.raft_multiplier),
-    ...(said.members !== null && { voters: said.members }),
+  configure: (parsed, members) => ({
+    ...consulConfig(members, parsed.raft_multiplier),
+    ...(parsed.members !== null && { voters: parsed.members }),
   }),
   owners({ members, multiplier, heartbeat }) {
     const owner = { setting: 'raft_multiplier', value: multiplier, isCount: true } as const

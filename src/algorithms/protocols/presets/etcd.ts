@@ -5,7 +5,7 @@ import { moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Effects, Protocol } from '../contract.js'
 import { etcdWays, firstVoters, type RaftConfig } from '../raft/config.js'
-import { describedRaft } from '../raft/descriptor.js'
+import { raftDescriptor } from '../raft/descriptor.js'
 import type { RaftMessage } from '../raft/messages.js'
 import { raft } from '../raft/raft.js'
 import { settings as ofRaft } from '../raft/settings.js'
@@ -85,18 +85,18 @@ export const etcd: Protocol<RaftConfig, RaftState, RaftMessage> = {
   stopped: (_, { role, transfer }) => role !== 'leader' || transfer === -1,
 }
 
-export const describedEtcd: BuiltInProtocol<RaftConfig, typeof settings> = {
+export const etcdDescriptor: BuiltInProtocol<RaftConfig, typeof settings> = {
   protocol: etcd,
   settings,
-  traits: describedRaft.traits,
-  trace: describedRaft.trace,
+  traits: raftDescriptor.traits,
+  trace: raftDescriptor.trace,
   title: 'etcd',
   about: 'etcd: Raft with its ticks, its defaults, and a hand-over before a stop',
   preset: presets.etcd,
   voters: firstVoters,
-  configure: (said, members) => ({
-    ...etcdConfig(members, said['heartbeat-interval'], said['election-timeout'], said['pre-vote']),
-    ...(said.members !== null && { voters: said.members }),
+  configure: (parsed, members) => ({
+    ...etcdConfig(members, parsed['heartbeat-interval'], parsed['election-timeout'], parsed['pre-vote']),
+    ...(parsed.members !== null && { voters: parsed.members }),
   }),
   owners(config) {
     const { members, heartbeat: period, preVote = false } = config

@@ -1,7 +1,7 @@
 import type { Quorum } from '../../quorum/index.js'
 
 /** The places of the first members: those on the nodes that `on` names. */
-export const first = (members: number): number[] => Array.from({ length: members }, (_, m) => m)
+export const firstPlaces = (members: number): number[] => Array.from({ length: members }, (_, m) => m)
 
 /** Unlike `count` it accepts impossible numbers, which a scenario reports as conflicts. */
 export const atLeast = (needed: number, of: readonly number[]): Quorum => ({ kind: 'count', of, needed })

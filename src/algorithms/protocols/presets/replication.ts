@@ -22,7 +22,7 @@ const CURRENT = 2
 export const newCopy = (): Copy => ({ position: [0, 0], movedAt: -1, silent: 0 })
 
 /** Positive if `a` has more writes than `b`. */
-export const lead = (a: Position, b: Position): number => a[0] - b[0] || a[1] - b[1]
+export const comparePositions = (a: Position, b: Position): number => a[0] - b[0] || a[1] - b[1]
 
 export const ageOf = ({ movedAt }: Copy, clock: number): number => (movedAt < 0 ? 0 : clock - movedAt)
 

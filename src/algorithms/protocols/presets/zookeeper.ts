@@ -5,7 +5,7 @@ import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Effects, Input, Protocol } from '../contract.js'
 import { waitsFor } from '../failover.js'
 import { quorumOf, type ZabConfig } from '../zab/config.js'
-import { describedZab, syncLimitOwner } from '../zab/descriptor.js'
+import { syncLimitOwner, zabDescriptor } from '../zab/descriptor.js'
 import type { ZabMessage } from '../zab/messages.js'
 import { settings as ofZab } from '../zab/settings.js'
 import type { ZabState } from '../zab/state.js'
@@ -76,10 +76,10 @@ const zookeeper: Protocol<ZooKeeperConfig, ZooKeeperState, ZabMessage> = {
   step,
 }
 
-export const describedZooKeeper: BuiltInProtocol<ZooKeeperConfig, typeof settings> = {
+export const zooKeeperDescriptor: BuiltInProtocol<ZooKeeperConfig, typeof settings> = {
   protocol: zookeeper,
   settings,
-  traits: describedZab.traits,
+  traits: zabDescriptor.traits,
   title: 'zookeeper',
   about: 'ZooKeeper: ZAB with the keys of zoo.cfg, and connections that close with their process',
   preset: presets.zookeeper,

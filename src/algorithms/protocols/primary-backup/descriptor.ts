@@ -32,12 +32,12 @@ const traits: Traits<PrimaryBackupConfig> = {
   orders: {},
 }
 
-function configure(said: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
-  const { heartbeat, promotion, resync, failback, stale } = said
+function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
+  const { heartbeat, promotion, resync, failback, stale } = parsed
   return { members, heartbeat, promotion, resync, failback, stale }
 }
 
-export const describedPrimaryBackup: BuiltInProtocol<PrimaryBackupConfig, typeof settings> = {
+export const primaryBackupDescriptor: BuiltInProtocol<PrimaryBackupConfig, typeof settings> = {
   protocol: primaryBackup,
   settings,
   traits,

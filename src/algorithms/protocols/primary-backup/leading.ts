@@ -2,7 +2,7 @@ import type { Effects } from '../contract.js'
 import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
-import { tellAll } from './send.js'
+import { broadcastHeartbeat } from './send.js'
 import { epochWrites, nextEpoch, type PrimaryBackupState } from './state.js'
 import { mayBeStale } from './succession.js'
 
@@ -30,7 +30,7 @@ export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState,
   if (state.part !== 'promoting') return
   state.announced = 1
   if (state.promoted === 1) serve(config, state, out)
-  else tellAll(config, state, out)
+  else broadcastHeartbeat(config, state, out)
 }
 
 /**
@@ -44,7 +44,7 @@ export function raise(config: PrimaryBackupConfig, state: PrimaryBackupState, ou
   deferOwn(state.outbox, 'raised', state.raising, 0)
 }
 
-export function raised(
+export function onRaised(
   config: PrimaryBackupConfig,
   state: PrimaryBackupState,
   out: Out,
@@ -61,14 +61,14 @@ export function raised(
     return
   }
   if (state.part === 'primary') out.note('serving', state.epoch)
-  tellAll(config, state, out)
+  broadcastHeartbeat(config, state, out)
 }
 
 export function serve(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   state.ready = 1
   setPart(state, out, 'primary')
   out.note('serving', state.epoch)
-  tellAll(config, state, out)
+  broadcastHeartbeat(config, state, out)
 }
 
 export function stepDown(
@@ -85,7 +85,7 @@ export function stepDown(
   state.ready = ready
   state.leader = -1
   adopt(state, out, state.epoch, copy)
-  tellAll(config, state, out)
+  broadcastHeartbeat(config, state, out)
 }
 
 /** Enters an epoch and writes it to disk with the rank of the own copy. */

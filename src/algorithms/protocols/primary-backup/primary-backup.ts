@@ -1,10 +1,10 @@
 import type { Effects, Input, Protocol, Status } from '../contract.js'
 import { isSynced, settle } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
-import { onSynced, promote, raised, serve } from './leading.js'
+import { onRaised, onSynced, promote, serve } from './leading.js'
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
-import { tellAll } from './send.js'
+import { broadcastHeartbeat } from './send.js'
 import { init, type PrimaryBackupState } from './state.js'
 import { shouldTakeOver } from './succession.js'
 
@@ -45,7 +45,7 @@ function step(
       onTimer(config, state, out, input.name)
       break
     case 'stored':
-      settle(state.outbox, input.token, config, state, out, raised)
+      settle(state.outbox, input.token, config, state, out, onRaised)
       if (isSynced(state.outbox)) onSynced(config, state, out)
       break
     case 'suspect':
@@ -70,13 +70,13 @@ function step(
 function start(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   out.note('role', state.part)
   out.every('heartbeat', config.heartbeat)
-  tellAll(config, state, out)
+  broadcastHeartbeat(config, state, out)
   if (shouldTakeOver(config, state)) promote(config, state, out)
 }
 
 function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, name: string): void {
   if (name === 'heartbeat') {
-    tellAll(config, state, out)
+    broadcastHeartbeat(config, state, out)
   } else if (name === 'promote' && state.part === 'promoting') {
     state.promoted = 1
     if (state.syncedEpoch === state.epoch) serve(config, state, out)

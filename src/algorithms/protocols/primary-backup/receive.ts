@@ -2,7 +2,7 @@ import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { adopt, cancelResync, promote, raise, stepDown } from './leading.js'
 import type { PrimaryBackupMessage } from './messages.js'
-import { tell, tellAll } from './send.js'
+import { broadcastHeartbeat, sendHeartbeat } from './send.js'
 import type { PrimaryBackupState } from './state.js'
 import { shouldTakeOver } from './succession.js'
 
@@ -37,7 +37,7 @@ function onPrimary(
 ): void {
   if (message.part === 'primary' && state.part === 'primary') out.note('dual-primary', message.epoch)
   if (message.epoch < state.epoch) {
-    tell(state, out, from)
+    sendHeartbeat(state, out, from)
     return
   }
   if (message.epoch > state.epoch) {
@@ -67,7 +67,7 @@ function resync(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out
     state.ready = 1
     adopt(state, out, state.epoch, 1)
     out.note('resynced', state.epoch)
-    tellAll(config, state, out)
+    broadcastHeartbeat(config, state, out)
   }
 }
 

@@ -5,12 +5,12 @@ import type { PrimaryBackupState } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
-export function tellAll(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+export function broadcastHeartbeat(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   const message = heartbeatOf(state)
   for (let peer = 0; peer < config.members; peer++) if (peer !== state.self) out.send(peer, message)
 }
 
-export function tell(state: PrimaryBackupState, out: Out, to: number): void {
+export function sendHeartbeat(state: PrimaryBackupState, out: Out, to: number): void {
   out.send(to, heartbeatOf(state))
 }
 

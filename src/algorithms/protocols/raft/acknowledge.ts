@@ -3,12 +3,20 @@ import type { RaftConfig } from './config.js'
 import { hex, progressText } from './journal.js'
 import { lastIndex, lastPossible } from './log.js'
 import type { RaftMessage } from './messages.js'
-import { acknowledged, becomeProbe, becomeReplicate, canBumpCommit, freeInflight, isFull, refused } from './progress.js'
+import {
+  becomeProbe,
+  becomeReplicate,
+  canBumpCommit,
+  freeInflight,
+  isFull,
+  recordAck,
+  recordRejection,
+} from './progress.js'
 import { confirmReads } from './reads.js'
 import { broadcast, maybeSend, sendNews } from './replicate.js'
 import { noteContext } from './rounds.js'
 import type { Out, Progress, RaftState } from './state.js'
-import { tellToStand } from './transfer.js'
+import { sendTimeoutNow } from './transfer.js'
 
 /** A follower's answer to an AppendEntries or a snapshot. */
 export function onAppResp(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
@@ -30,7 +38,7 @@ export function onAppResp(config: RaftConfig, state: RaftState, out: Out, messag
 }
 
 /** The leader's own entries are on its disk and count like a follower's acknowledgement. */
-export function ownEntriesSynced(config: RaftConfig, state: RaftState, out: Out, term: number, index: number): void {
+export function onOwnEntriesSynced(config: RaftConfig, state: RaftState, out: Out, term: number, index: number): void {
   if (state.role !== 'leader' || state.currentTerm !== term) return
   const own = state.progress[state.self]
   if (own.member) onMatch(config, state, out, state.self, own, index)
@@ -44,7 +52,7 @@ function onMatch(
   progress: Progress,
   index: number,
 ): void {
-  const news = acknowledged(progress, index)
+  const news = recordAck(progress, index)
   if (!news && !(progress.match === index && progress.state === 'probe')) return
   if (progress.state === 'replicate') {
     if (progress.inflight.length > 0) freeInflight(progress, index)
@@ -69,7 +77,7 @@ function onMatch(
   sendNews(config, state, out, from)
   if (from === state.transfer && progress.match === lastIndex(state)) {
     out.journal?.info(`${hex(state.self)} sent MsgTimeoutNow to ${hex(from)} after received MsgAppResp`)
-    tellToStand(state, out, from)
+    sendTimeoutNow(state, out, from)
   }
 }
 
@@ -92,7 +100,7 @@ function onRefusal(
   if (config.backtracking !== 'by-one') {
     suggested = logTerm > 0 ? lastPossible(state, rejectHint, logTerm) : rejectHint
   }
-  if (!refused(progress, index, suggested)) return
+  if (!recordRejection(progress, index, suggested)) return
   if (journal !== undefined) {
     const text = progressText(progress, state.configuration, from, isFull(config, progress))
     journal.debug(`${name} decreased progress of ${hex(from)} to [${text}]`)

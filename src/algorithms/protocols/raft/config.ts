@@ -159,7 +159,7 @@ export function leastElectionTimeout({ electionTimeout }: RaftConfig): number {
 }
 
 /** Heartbeats without an answer from a quorum, after which a leader steps down. */
-export function patientRounds(config: RaftConfig): number {
+export function checkQuorumRounds(config: RaftConfig): number {
   return Math.max(1, Math.ceil(leastElectionTimeout(config) / config.heartbeat))
 }
 

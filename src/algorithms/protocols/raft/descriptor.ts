@@ -8,7 +8,7 @@ import { firstVoters, type RaftConfig } from './config.js'
 import { raft } from './raft.js'
 import { configure, settings } from './settings.js'
 import { symmetry } from './symmetry.js'
-import { doubts } from './warnings.js'
+import { configWarnings } from './warnings.js'
 
 const traits: Traits<RaftConfig> = {
   ...usualTraits,
@@ -29,7 +29,7 @@ function change(members: readonly number[], now: readonly number[]): Plain {
   return added.length + removed.length === 0 ? null : { kind: 'change', changes: [...added, ...removed] }
 }
 
-export const describedRaft: BuiltInProtocol<RaftConfig, typeof settings> = {
+export const raftDescriptor: BuiltInProtocol<RaftConfig, typeof settings> = {
   protocol: raft,
   settings,
   traits,
@@ -45,5 +45,5 @@ export const describedRaft: BuiltInProtocol<RaftConfig, typeof settings> = {
       together: preVote ? moreThanHalf(members) : 1,
     }),
   }),
-  doubts,
+  doubts: configWarnings,
 }

@@ -2,7 +2,7 @@ import { type Deferred, deferOwn, isSynced } from '../outbox.js'
 import { commitTo } from './commit.js'
 import type { RaftConfig } from './config.js'
 import { isVoter, votersOf } from './configuration.js'
-import { asked, became, hex, polled } from './journal.js'
+import { hex, logRole, logVoteRequest, logVoteResponse } from './journal.js'
 import { lead } from './leader.js'
 import { entryAt, lastIndex, lastTerm } from './log.js'
 import { makeMessage, noEntries, type RaftMessage, transferContext } from './messages.js'
@@ -18,14 +18,14 @@ export function electionTimeout(config: RaftConfig, state: RaftState, out: Out):
   // Until the disk has synced its own vote, a candidate has sent no requests. Another term would only lengthen the
   // queue at the disk.
   if (state.role === 'candidate' && state.votes[state.self] === 0 && !state.byHand) return
-  stand(config, state, out, false)
+  startCampaign(config, state, out, false)
 }
 
 /**
  * Starts an election. `told`: the leader ordered it, which skips the pre-vote and overrides the rules by which others
  * refuse to vote (3.10).
  */
-export function stand(config: RaftConfig, state: RaftState, out: Out, told: boolean): void {
+export function startCampaign(config: RaftConfig, state: RaftState, out: Out, told: boolean): void {
   const name = hex(state.self)
   if (state.role === 'leader') {
     out.journal?.debug(`${name} ignoring MsgHup because already leader`)
@@ -86,7 +86,7 @@ function ask(config: RaftConfig, state: RaftState, out: Out): void {
   state.votes.fill(0)
   state.leader = -1
   setRole(state, out, 'pre-candidate')
-  became(out, state)
+  logRole(out, state)
   if (!isSynced(state.outbox)) deferOwn(state.outbox, 'own-pre-vote', state.currentTerm, 0)
   else if (onVote(config, state, out, state.self, true)) return
   askOthers(config, state, out)
@@ -102,7 +102,7 @@ function startElection(config: RaftConfig, state: RaftState, out: Out): void {
   setRole(state, out, 'candidate')
   out.note('election-started', state.currentTerm)
   if (config.redraw === 'each-term') out.after('election', config.electionTimeout)
-  became(out, state)
+  logRole(out, state)
   const atOnce = config.campaign === 'at-once' && (isSynced(state.outbox) || state.byHand)
   writeVote(state, out)
   deferOwn(state.outbox, 'own-vote', state.currentTerm, atOnce ? askedBefore : notAsked)
@@ -124,7 +124,7 @@ function askOthers(config: RaftConfig, state: RaftState, out: Out): void {
  * could return in the same term and use votes that were granted for it. A host that drives the core by hand must
  * prevent that itself.
  */
-export function ownVoteSynced(config: RaftConfig, state: RaftState, out: Out, step: Deferred<RaftMessage>): void {
+export function onOwnVoteSynced(config: RaftConfig, state: RaftState, out: Out, step: Deferred<RaftMessage>): void {
   const { kind, term, index } = step
   const pre = kind === 'own-pre-vote'
   if (state.role !== (pre ? 'pre-candidate' : 'candidate') || state.currentTerm !== term) return
@@ -145,7 +145,7 @@ export function requestVotes(state: RaftState, out: Out): void {
   const index = lastIndex(state)
   for (const peer of votersOf(state.configuration)) {
     if (peer === self || votes[peer] !== 0) continue
-    asked(out, state, type, peer)
+    logVoteRequest(out, state, type, peer)
     out.send(peer, makeMessage(type, peer, self, term, lastTerm(state), index, noEntries, 0, false, 0, context, null))
   }
 }
@@ -155,7 +155,7 @@ export function onVote(config: RaftConfig, state: RaftState, out: Out, from: num
   const pre = state.role === 'pre-candidate'
   if (!pre && state.role !== 'candidate') return true
   if (state.votes[from] === 0) state.votes[from] = granted ? 1 : 2
-  polled(out, state, pre ? 'MsgPreVoteResp' : 'MsgVoteResp', from, granted)
+  logVoteResponse(out, state, pre ? 'MsgPreVoteResp' : 'MsgVoteResp', from, granted)
   const outcome = tally(state)
   if (outcome === 'pending') return false
   if (outcome === 'lost') {
@@ -181,14 +181,14 @@ export function onVote(config: RaftConfig, state: RaftState, out: Out, from: num
  */
 function tally({ configuration, votes, self, byHand }: RaftState): 'won' | 'lost' | 'pending' {
   const { voters, outgoing } = configuration
-  const incoming = half(voters, votes)
-  const other = outgoing.length === 0 ? 'won' : half(outgoing, votes)
+  const incoming = resultAmong(voters, votes)
+  const other = outgoing.length === 0 ? 'won' : resultAmong(outgoing, votes)
   if (incoming === 'lost' || other === 'lost') return 'lost'
   if (incoming === 'pending' || other === 'pending') return 'pending'
   return votes[self] === 1 || byHand ? 'won' : 'pending'
 }
 
-function half(voters: readonly number[], votes: readonly number[]): 'won' | 'lost' | 'pending' {
+function resultAmong(voters: readonly number[], votes: readonly number[]): 'won' | 'lost' | 'pending' {
   let granted = 0
   let refused = 0
   for (const voter of voters) {

@@ -2,7 +2,7 @@ import { commitTo } from './commit.js'
 import type { RaftConfig } from './config.js'
 import { isLearner, isVoter } from './configuration.js'
 import { forgetFrom, noteChange } from './in-use.js'
-import { hex, switched } from './journal.js'
+import { hex, logConfiguration } from './journal.js'
 import { lastIndex, lastPossible, lastTerm, termAt } from './log.js'
 import { type Entry, makeMessage, noEntries, plainMessage, type RaftMessage } from './messages.js'
 import { answer, hearLeader, write } from './role.js'
@@ -57,11 +57,11 @@ function store(config: RaftConfig, state: RaftState, out: Out, index: number, en
   write(state, out, [entriesWrite(index, entries)])
   if (log.length > kept) {
     log.length = kept
-    if (config.configurationWhen !== 'applied' && forgetFrom(state, index + 1)) switched(out, state)
+    if (config.configurationWhen !== 'applied' && forgetFrom(state, index + 1)) logConfiguration(out, state)
   }
   for (const entry of entries) log.push(entry)
   if (config.configurationWhen === 'applied') return
-  for (const entry of entries) if (entry.kind === 'change' && noteChange(state, entry)) switched(out, state)
+  for (const entry of entries) if (entry.kind === 'change' && noteChange(state, entry)) logConfiguration(out, state)
 }
 
 /** The logs differ. The answer names the last place where they may agree (end of section 5.3). */
@@ -126,7 +126,7 @@ function restore(config: RaftConfig, state: RaftState, out: Out, { snapshot }: R
     return false
   }
   install(state, out, snapshot)
-  switched(out, state)
+  logConfiguration(out, state)
   say('restored')
   return true
 }

@@ -5,11 +5,11 @@ import type { Out, Progress, RaftState } from './state.js'
 
 export const hex = (id: number) => Math.max(0, id).toString(16)
 
-export function became({ journal }: Out, { self, role, currentTerm }: RaftState): void {
+export function logRole({ journal }: Out, { self, role, currentTerm }: RaftState): void {
   journal?.info(`${hex(self)} became ${role} at term ${currentTerm}`)
 }
 
-export function asked({ journal }: Out, state: RaftState, type: MessageType, to: number): void {
+export function logVoteRequest({ journal }: Out, state: RaftState, type: MessageType, to: number): void {
   if (journal === undefined) return
   const { self, currentTerm } = state
   const last = `logterm: ${lastTerm(state)}, index: ${lastIndex(state)}`
@@ -17,7 +17,7 @@ export function asked({ journal }: Out, state: RaftState, type: MessageType, to:
 }
 
 /** A request for a vote was `cast`, `rejected` or `ignored`. */
-export function judged({ journal }: Out, state: RaftState, what: string, message: RaftMessage, vote: number): void {
+export function logVote({ journal }: Out, state: RaftState, what: string, message: RaftMessage, vote: number): void {
   if (journal === undefined) return
   const { self, currentTerm } = state
   const { type, from, index, logTerm } = message
@@ -28,7 +28,13 @@ export function judged({ journal }: Out, state: RaftState, what: string, message
   journal.info(what === 'ignored' ? `${line}: ${why}` : line)
 }
 
-export function polled({ journal }: Out, state: RaftState, type: MessageType, from: number, granted: boolean): void {
+export function logVoteResponse(
+  { journal }: Out,
+  state: RaftState,
+  type: MessageType,
+  from: number,
+  granted: boolean,
+): void {
   if (journal === undefined) return
   const { self, currentTerm, votes } = state
   journal.info(`${hex(self)} received ${type}${granted ? '' : ' rejection'} from ${hex(from)} at term ${currentTerm}`)
@@ -37,7 +43,7 @@ export function polled({ journal }: Out, state: RaftState, type: MessageType, fr
 }
 
 /** A message of another term: `received … with higher term`, `ignored … with lower term`. */
-export function otherTerm({ journal }: Out, { self, currentTerm }: RaftState, message: RaftMessage): void {
+export function logOtherTerm({ journal }: Out, { self, currentTerm }: RaftState, message: RaftMessage): void {
   if (journal === undefined) return
   const { type, from, term } = message
   const how = term > currentTerm ? 'received' : 'ignored'
@@ -47,7 +53,7 @@ export function otherTerm({ journal }: Out, { self, currentTerm }: RaftState, me
   )
 }
 
-export function switched({ journal }: Out, { self, configuration }: RaftState): void {
+export function logConfiguration({ journal }: Out, { self, configuration }: RaftState): void {
   journal?.info(`${hex(self)} switched to configuration ${printed(configuration)}`)
 }
 

@@ -1,6 +1,6 @@
 import type { Plain } from '../contract.js'
 import { deferOwn } from '../outbox.js'
-import { defaultBacklog, patientRounds, type RaftConfig } from './config.js'
+import { checkQuorumRounds, defaultBacklog, type RaftConfig } from './config.js'
 import { hex } from './journal.js'
 import { lastIndex } from './log.js'
 import { type EntryKind, makeEntry } from './messages.js'
@@ -92,7 +92,7 @@ export function sizeOf(config: RaftConfig, kind: EntryKind, command: Plain): num
  */
 export function heartbeat(config: RaftConfig, state: RaftState, out: Out): void {
   if (state.role !== 'leader') return
-  const patience = patientRounds(config)
+  const patience = checkQuorumRounds(config)
   for (const peer of state.peers) {
     const progress = state.progress[peer]
     if (progress.silent < patience) progress.silent += 1

@@ -2,7 +2,7 @@ import type { Plain } from '../contract.js'
 import type { RaftConfig } from './config.js'
 import { type Configuration, type ConfigurationChange, changed, isVoter, leaveJoint } from './configuration.js'
 import { addConfiguration } from './in-use.js'
-import { switched } from './journal.js'
+import { logConfiguration } from './journal.js'
 import { append } from './leader.js'
 import { lastIndex } from './log.js'
 import { resetProgress } from './progress.js'
@@ -20,7 +20,7 @@ export function switchTo(state: RaftState, out: Out, index: number, next: Config
     resetProgress(progress, Math.max(lastIndex(state), 1))
     progress.active = true
   }
-  switched(out, state)
+  logConfiguration(out, state)
 }
 
 /**

@@ -80,7 +80,7 @@ export function becomeSnapshot(progress: Progress, index: number): void {
 }
 
 /** Takes in an acknowledgement; false if it is not new. */
-export function acknowledged(progress: Progress, index: number): boolean {
+export function recordAck(progress: Progress, index: number): boolean {
   if (index <= progress.match) return false
   progress.match = index
   if (progress.next <= index) progress.next = index + 1
@@ -89,10 +89,10 @@ export function acknowledged(progress: Progress, index: number): boolean {
 }
 
 /**
- * Takes in a refusal of the message after `refused`, with the place that the follower suggests; false if it is
+ * Takes in a rejection of the message after `index`, with the place that the follower suggests; false if it is
  * outdated. It never changes `match`.
  */
-export function refused(progress: Progress, index: number, suggested: number): boolean {
+export function recordRejection(progress: Progress, index: number, suggested: number): boolean {
   if (progress.state === 'replicate') {
     if (index <= progress.match) return false
     progress.next = progress.match + 1

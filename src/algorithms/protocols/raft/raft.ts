@@ -1,9 +1,9 @@
 import type { FaultBudget, Input, Listening, Protocol } from '../contract.js'
 import { passReadings } from '../leases.js'
 import { type Deferred, settle } from '../outbox.js'
-import { onAppResp, onHeartbeatResp, ownEntriesSynced } from './acknowledge.js'
-import { defaultDriftBound, firstVoters, leastElectionTimeout, patientRounds, type RaftConfig } from './config.js'
-import { electionTimeout, onVote, ownVoteSynced, requestVotes, stand } from './election.js'
+import { onAppResp, onHeartbeatResp, onOwnEntriesSynced } from './acknowledge.js'
+import { checkQuorumRounds, defaultDriftBound, firstVoters, leastElectionTimeout, type RaftConfig } from './config.js'
+import { electionTimeout, onOwnVoteSynced, onVote, requestVotes, startCampaign } from './election.js'
 import { init } from './first-state.js'
 import { onApp, onHeartbeat, onSnap } from './follower.js'
 import { describe } from './format-message.js'
@@ -19,9 +19,9 @@ import { writeVote } from './role.js'
 import { leasedUntil } from './rounds.js'
 import type { Out, RaftState } from './state.js'
 import { status } from './status.js'
-import { stick } from './sticky.js'
+import { startStickiness } from './sticky.js'
 import { endTransfer, transfer } from './transfer.js'
-import { earlierTerm, laterTerm, onVoteRequest } from './voting.js'
+import { onEarlierTerm, onLaterTerm, onVoteRequest } from './voting.js'
 
 /**
  * Raft as in Ongaro's thesis, with etcd's ways as options (`config.ts` lists them). Timers: `election`, `sticky` (how
@@ -79,7 +79,7 @@ function start(config: RaftConfig, state: RaftState, out: Out): void {
   if (state.snapshot !== null) out.restore(state.snapshot.index, state.snapshot.machine)
   out.after('election', config.electionTimeout)
   // It may have heard a leader just before its crash, and that leader relies on its silence (6.4.1).
-  if (config.reads === 'lease') stick(config, state, out)
+  if (config.reads === 'lease') startStickiness(config, state, out)
   out.note('role', state.role)
 }
 
@@ -87,9 +87,9 @@ function start(config: RaftConfig, state: RaftState, out: Out): void {
 export function onMessage(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
   const { term } = message
   if (term > state.currentTerm) {
-    if (!laterTerm(config, state, out, message)) return
+    if (!onLaterTerm(config, state, out, message)) return
   } else if (term < state.currentTerm && term !== 0) {
-    earlierTerm(config, state, out, message)
+    onEarlierTerm(config, state, out, message)
     return
   }
   switch (message.type) {
@@ -151,7 +151,7 @@ function onTimeoutNow(config: RaftConfig, state: RaftState, out: Out, { from }: 
   if (role === 'follower') {
     const what = `received MsgTimeoutNow from ${hex(from)} and starts an election to get leadership.`
     out.journal?.info(`${hex(self)} [term ${currentTerm}] ${what}`)
-    stand(config, state, out, true)
+    startCampaign(config, state, out, true)
   } else if (role !== 'leader') {
     const what = `state ${role === 'candidate' ? 'StateCandidate' : 'StatePreCandidate'}] ignored MsgTimeoutNow`
     out.journal?.debug(`${hex(self)} [term ${currentTerm} ${what} from ${hex(from)}`)
@@ -174,8 +174,8 @@ function onTransferTimeout(config: RaftConfig, state: RaftState, out: Out): void
 }
 
 function onOwn(config: RaftConfig, state: RaftState, out: Out, step: Deferred<RaftMessage>): void {
-  if (step.kind === 'own-entries') ownEntriesSynced(config, state, out, step.term, step.index)
-  else ownVoteSynced(config, state, out, step)
+  if (step.kind === 'own-entries') onOwnEntriesSynced(config, state, out, step.term, step.index)
+  else onOwnVoteSynced(config, state, out, step)
 }
 
 /** Heartbeats in quiet time change only a lease, which holds readings of the clock. */
@@ -195,6 +195,6 @@ function budget(config: RaftConfig): FaultBudget {
 }
 
 function listening(config: RaftConfig): Listening {
-  const leaderPatience = config.checkQuorum === true ? patientRounds(config) * config.heartbeat : 0
+  const leaderPatience = config.checkQuorum === true ? checkQuorumRounds(config) * config.heartbeat : 0
   return { least: leastElectionTimeout(config), period: config.heartbeat, leaderPatience }
 }

@@ -1,4 +1,4 @@
-import { defaultBatch, defaultWindow, patientRounds, type RaftConfig } from './config.js'
+import { checkQuorumRounds, defaultBatch, defaultWindow, type RaftConfig } from './config.js'
 import { hex, progressText } from './journal.js'
 import { lastIndex, termAt } from './log.js'
 import { type Entry, makeMessage, noEntries } from './messages.js'
@@ -40,7 +40,7 @@ export function maybeSend(config: RaftConfig, state: RaftState, out: Out, to: nu
     to,
     makeMessage('MsgApp', to, self, currentTerm, previousTerm, previous, entries, commitIndex, false, 0, context, null),
   )
-  sent(config, progress, entries)
+  recordSent(config, progress, entries)
   progress.sentCommit = commitIndex
   return true
 }
@@ -72,7 +72,7 @@ function fitting(log: readonly Entry[], from: number, end: number, bytes: number
   return place
 }
 
-function sent(config: RaftConfig, progress: Progress, entries: readonly Entry[]): void {
+function recordSent(config: RaftConfig, progress: Progress, entries: readonly Entry[]): void {
   if (progress.state !== 'replicate') {
     progress.paused = entries.length > 0 || config.ways !== 'etcd'
     return
@@ -92,7 +92,7 @@ function sent(config: RaftConfig, progress: Progress, entries: readonly Entry[])
 function maybeSendSnapshot(config: RaftConfig, state: RaftState, out: Out, to: number, progress: Progress): boolean {
   const { self, currentTerm, snapshot, base, commitIndex, configuration } = state
   const name = hex(to)
-  const recent = config.ways === 'etcd' ? progress.active : progress.silent < patientRounds(config)
+  const recent = config.ways === 'etcd' ? progress.active : progress.silent < checkQuorumRounds(config)
   if (!recent || snapshot === null) {
     if (!recent) out.journal?.debug(`ignore sending snapshot to ${name} since it is not recently active`)
     return false

@@ -1,10 +1,10 @@
 import type { Write } from '../contract.js'
 import { persist, respond } from '../outbox.js'
 import type { RaftConfig } from './config.js'
-import { became } from './journal.js'
+import { logRole } from './journal.js'
 import type { RaftMessage } from './messages.js'
 import type { Out, RaftState, Role } from './state.js'
-import { stick } from './sticky.js'
+import { startStickiness } from './sticky.js'
 import { voteWrites } from './writes.js'
 
 export function setRole(state: RaftState, out: Out, role: Role): void {
@@ -43,15 +43,15 @@ export function becomeFollower(config: RaftConfig, state: RaftState, out: Out, t
     state.leader = leader
     if (leader !== -1) out.note('leader', leader)
   }
-  if (role === 'leader') leaveOffice(state, out)
+  if (role === 'leader') stopLeading(state, out)
   else if (role === 'candidate' || role === 'pre-candidate') out.cancel('retry')
   if (later || role === 'leader') abandon(state, out)
   setRole(state, out, 'follower')
   if (role === 'leader' || config.redraw === 'each-term') out.after('election', config.electionTimeout)
-  became(out, state)
+  logRole(out, state)
 }
 
-function leaveOffice(state: RaftState, out: Out): void {
+function stopLeading(state: RaftState, out: Out): void {
   out.cancel('heartbeat')
   const { transferRequest, leader, transfer } = state
   if (transferRequest !== -1) {
@@ -85,7 +85,7 @@ export function hearLeader(config: RaftConfig, state: RaftState, out: Out, from:
     out.note('leader', from)
   }
   resetElectionTimer(config, out)
-  stick(config, state, out)
+  startStickiness(config, state, out)
 }
 
 /** Writes down the term and the vote where they have changed. */

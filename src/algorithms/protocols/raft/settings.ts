@@ -126,12 +126,12 @@ export const settings = {
 } as const
 
 /** Leaves out options that have the protocol's own default. */
-export function configure(said: ValuesOf<typeof settings>, members: number): RaftConfig {
-  const { members: voters, learners, sticky, reads, ways, redraw, backtracking, batch, window, backlog } = said
+export function configure(parsed: ValuesOf<typeof settings>, members: number): RaftConfig {
+  const { members: voters, learners, sticky, reads, ways, redraw, backtracking, batch, window, backlog } = parsed
   return {
     members,
-    electionTimeout: said['election-timeout'],
-    heartbeat: said.heartbeat,
+    electionTimeout: parsed['election-timeout'],
+    heartbeat: parsed.heartbeat,
     redraw,
     backtracking,
     batch,
@@ -139,24 +139,24 @@ export function configure(said: ValuesOf<typeof settings>, members: number): Raf
     backlog,
     ...(voters !== null && { voters }),
     ...(learners !== null && learners.length > 0 && { learners }),
-    ...(said['pre-vote'] && { preVote: true }),
-    ...(said['check-quorum'] && { checkQuorum: true }),
+    ...(parsed['pre-vote'] && { preVote: true }),
+    ...(parsed['check-quorum'] && { checkQuorum: true }),
     ...(sticky !== null && { stickiness: sticky }),
-    ...(reads !== 'index' && { reads, driftBound: said['drift-bound'] }),
-    ...(said['snapshot-every'] > 0 && { snapshotEvery: said['snapshot-every'] }),
-    ...(said['keep-entries'] > 0 && { keepEntries: said['keep-entries'] }),
-    ...(said['configuration-when'] !== 'appended' && { configurationWhen: said['configuration-when'] }),
-    ...(said.heartbeats !== 'append' && { heartbeats: said.heartbeats }),
-    ...(said['commit-news'] !== 'with-next' && { commitNews: said['commit-news'] }),
-    ...(said.campaign !== 'synced' && { campaign: said.campaign }),
-    ...(!said['step-down-on-removal'] && { stepDownOnRemoval: false }),
-    ...(said.forwarding && { forwarding: true }),
+    ...(reads !== 'index' && { reads, driftBound: parsed['drift-bound'] }),
+    ...(parsed['snapshot-every'] > 0 && { snapshotEvery: parsed['snapshot-every'] }),
+    ...(parsed['keep-entries'] > 0 && { keepEntries: parsed['keep-entries'] }),
+    ...(parsed['configuration-when'] !== 'appended' && { configurationWhen: parsed['configuration-when'] }),
+    ...(parsed.heartbeats !== 'append' && { heartbeats: parsed.heartbeats }),
+    ...(parsed['commit-news'] !== 'with-next' && { commitNews: parsed['commit-news'] }),
+    ...(parsed.campaign !== 'synced' && { campaign: parsed.campaign }),
+    ...(!parsed['step-down-on-removal'] && { stepDownOnRemoval: false }),
+    ...(parsed.forwarding && { forwarding: true }),
     ...(ways !== 'thesis' && { ways }),
-    ...(said.sessions !== 1024 && { sessions: said.sessions }),
-    ...(said['transfer-timeout'] !== null && { transferTimeout: said['transfer-timeout'] }),
-    ...(said['inflight-messages'] > 0 && { inflightMessages: said['inflight-messages'] }),
-    ...(said['inflight-bytes'] !== null && { inflightBytes: said['inflight-bytes'] }),
-    ...(said['batch-bytes'] !== null && { batchBytes: said['batch-bytes'] }),
-    ...(said['backlog-bytes'] !== null && { backlogBytes: said['backlog-bytes'] }),
+    ...(parsed.sessions !== 1024 && { sessions: parsed.sessions }),
+    ...(parsed['transfer-timeout'] !== null && { transferTimeout: parsed['transfer-timeout'] }),
+    ...(parsed['inflight-messages'] > 0 && { inflightMessages: parsed['inflight-messages'] }),
+    ...(parsed['inflight-bytes'] !== null && { inflightBytes: parsed['inflight-bytes'] }),
+    ...(parsed['batch-bytes'] !== null && { batchBytes: parsed['batch-bytes'] }),
+    ...(parsed['backlog-bytes'] !== null && { backlogBytes: parsed['backlog-bytes'] }),
   }
 }

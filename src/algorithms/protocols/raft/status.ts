@@ -8,7 +8,7 @@ export function status(config: RaftConfig, state: RaftState): Status {
   const { configuration, outbox, reads, forwarded, transfer, commitIndex } = state
   const last = lastIndex(state)
   const own = reads.length + forwarded.length + (transfer === -1 ? 0 : 1)
-  const said: Status = {
+  const common: Status = {
     role: state.role,
     term: state.currentTerm,
     leader: state.leader,
@@ -20,5 +20,5 @@ export function status(config: RaftConfig, state: RaftState): Status {
   const { voters, outgoing } = configuration
   const plain = voters.length === config.members && outgoing.length === 0
   // A spread with a further field gives each object a new hidden class in V8, which slows all readers.
-  return plain ? said : Object.assign(said, { quorum: quorumOf(configuration) })
+  return plain ? common : Object.assign(common, { quorum: quorumOf(configuration) })
 }

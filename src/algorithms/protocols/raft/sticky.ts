@@ -21,7 +21,7 @@ export function isSticky(config: RaftConfig, state: RaftState, pre: boolean): bo
 }
 
 /** Records that a leader was heard, or may have been heard just before a crash. */
-export function stick(config: RaftConfig, state: RaftState, out: Out): void {
+export function startStickiness(config: RaftConfig, state: RaftState, out: Out): void {
   if (!isSticky(config, state, true)) return
   if (state.byHand) return
   if (!state.stickyArmed) out.after('sticky', { kind: 'constant', value: leastElectionTimeout(config) })

@@ -37,7 +37,7 @@ export function transfer(config: RaftConfig, state: RaftState, out: Out, to: num
   out.note('transfer', to)
   out.after('transfer', { kind: 'constant', value: config.transferTimeout ?? leastElectionTimeout(config) })
   if (state.progress[to].match === lastIndex(state)) {
-    tellToStand(state, out, to)
+    sendTimeoutNow(state, out, to)
     out.journal?.info(`${name} sends MsgTimeoutNow to ${hex(to)} immediately as ${hex(to)} already has up-to-date log`)
   } else {
     maybeSend(config, state, out, to, true)
@@ -46,7 +46,7 @@ export function transfer(config: RaftConfig, state: RaftState, out: Out, to: num
 }
 
 /** Tells the target to start an election. Voters then disregard this leader, so no lease is valid in this term. */
-export function tellToStand(state: RaftState, out: Out, to: number): void {
+export function sendTimeoutNow(state: RaftState, out: Out, to: number): void {
   state.leaseBroken = true
   out.send(to, plainMessage('MsgTimeoutNow', to, state.self, state.currentTerm, 0, null))
 }

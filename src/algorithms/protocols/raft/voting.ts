@@ -1,5 +1,5 @@
 import type { RaftConfig } from './config.js'
-import { judged, otherTerm } from './journal.js'
+import { logOtherTerm, logVote } from './journal.js'
 import { isUpToDate } from './log.js'
 import { makeMessage, noEntries, plainMessage, type RaftMessage, transferContext } from './messages.js'
 import { answer, becomeFollower, resetElectionTimer } from './role.js'
@@ -9,12 +9,12 @@ import { hearsLeader } from './sticky.js'
 // Checks of a message's term (section 5.1), and requests for votes (5.2, 5.4.1).
 
 /** Handles a message of a later term. Returns false if the message must be ignored. */
-export function laterTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): boolean {
+export function onLaterTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): boolean {
   const { type, from, term, context } = message
   if (type === 'MsgVote' || type === 'MsgPreVote') {
     // 4.2.3: a server that heard a leader within the minimum election timeout neither adopts the term nor votes.
     if (context !== transferContext && hearsLeader(config, state, type === 'MsgPreVote')) {
-      judged(out, state, 'ignored', message, state.votedFor)
+      logVote(out, state, 'ignored', message, state.votedFor)
       return false
     }
     if (type === 'MsgPreVote') return true
@@ -26,14 +26,14 @@ export function laterTerm(config: RaftConfig, state: RaftState, out: Out, messag
     // The answer carries the term of the request.
     return config.ways === 'etcd' || term === state.currentTerm + 1
   }
-  otherTerm(out, state, message)
+  logOtherTerm(out, state, message)
   const leads = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
   becomeFollower(config, state, out, term, leads ? from : -1)
   return true
 }
 
 /** Handles a message of an earlier term. The answer to a request tells its sender the current term. */
-export function earlierTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
+export function onEarlierTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from, index } = message
   const { self, currentTerm } = state
   const asksVote = type === 'MsgVote' || type === 'MsgPreVote'
@@ -45,7 +45,7 @@ export function earlierTerm(config: RaftConfig, state: RaftState, out: Out, mess
     } else if (type === 'MsgPreVote') {
       refuse(state, out, message)
     } else {
-      otherTerm(out, state, message)
+      logOtherTerm(out, state, message)
     }
   } else if (asksVote) {
     refuse(state, out, message)
@@ -65,7 +65,7 @@ export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, me
     refuse(state, out, message)
     return
   }
-  judged(out, state, 'cast', message, votedFor)
+  logVote(out, state, 'cast', message, votedFor)
   if (!pre) {
     // The timer restarts at the first grant only, not when a request is repeated.
     if (votedFor !== from) {
@@ -81,7 +81,7 @@ export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, me
 
 function refuse(state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from } = message
-  judged(out, state, 'rejected', message, state.votedFor)
+  logVote(out, state, 'rejected', message, state.votedFor)
   const response = type === 'MsgPreVote' ? 'MsgPreVoteResp' : 'MsgVoteResp'
   const { self, currentTerm } = state
   answer(state, out, makeMessage(response, from, self, currentTerm, 0, 0, noEntries, 0, true, 0, null, null))

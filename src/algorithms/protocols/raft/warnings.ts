@@ -5,9 +5,9 @@ import type { ConfigWarning, Group } from '../built-in-protocol.js'
 import { firstVoters, type RaftConfig } from './config.js'
 
 /** Warns of options of Raft with a disadvantage that affects the scenario. The table in `config.ts` lists the options. */
-export function doubts(config: RaftConfig, group: Group): readonly ConfigWarning[] {
+export function configWarnings(config: RaftConfig, group: Group): readonly ConfigWarning[] {
   return [stickyLease, equalTimeouts, appliedChanges, starvedElections, unguardedLease].flatMap(
-    doubt => doubt(config, group) ?? [],
+    warningOf => warningOf(config, group) ?? [],
   )
 }
 

@@ -3,13 +3,13 @@ import type { VsrConfig } from './config.js'
 import { append } from './disk.js'
 import { lastOp } from './log.js'
 import type { Commit, Prepare } from './messages.js'
-import { acknowledge, resetViewTimer, stick } from './role.js'
+import { acknowledge, resetViewTimer, startStickiness } from './role.js'
 import { isPrimary, type Out, type VsrState } from './state.js'
 import { requestState } from './state-transfer.js'
 
 /** Operations are accepted only in order (4.1). One that arrives before earlier ones waits until those are fetched. */
 export function onPrepare(config: VsrConfig, state: VsrState, out: Out, from: number, message: Prepare): void {
-  if (!hears(config, state, out, from, message.view)) return
+  if (!hearPrimary(config, state, out, from, message.view)) return
   const { previous, entries, commit, reading } = message
   if (previous > lastOp(state)) {
     requestState(config, state, out, from, message.view)
@@ -22,7 +22,7 @@ export function onPrepare(config: VsrConfig, state: VsrState, out: Out, from: nu
 }
 
 export function onCommit(config: VsrConfig, state: VsrState, out: Out, from: number, message: Commit): void {
-  if (!hears(config, state, out, from, message.view)) return
+  if (!hearPrimary(config, state, out, from, message.view)) return
   const { commit, view, reading } = message
   if (commit > lastOp(state)) requestState(config, state, out, from, view)
   commitTo(config, state, out, commit)
@@ -30,13 +30,13 @@ export function onCommit(config: VsrConfig, state: VsrState, out: Out, from: num
 }
 
 /** The primary of `view` was heard. False if this process is not its backup; for a later view it asks for the state. */
-function hears(config: VsrConfig, state: VsrState, out: Out, from: number, view: number): boolean {
+function hearPrimary(config: VsrConfig, state: VsrState, out: Out, from: number, view: number): boolean {
   if (view < state.view || (view === state.view && isPrimary(state))) return false
   if (view > state.view || state.status !== 'normal') {
     requestState(config, state, out, from, view)
     return false
   }
   resetViewTimer(config, out, false)
-  stick(config, state, out)
+  startStickiness(config, state, out)
   return true
 }

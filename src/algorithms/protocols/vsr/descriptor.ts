@@ -22,7 +22,7 @@ const traits: Traits<VsrConfig> = {
 }
 
 /** Warns of the recovery of the 2012 report, which can lose acknowledged operations (Michael et al., DISC 2017). */
-function doubts({ keeps, recovery }: VsrConfig, { service }: Group): readonly ConfigWarning[] {
+function configWarnings({ keeps, recovery }: VsrConfig, { service }: Group): readonly ConfigWarning[] {
   if (keeps === 'disk' || recovery !== 'liskov') return []
   return [
     {
@@ -34,7 +34,7 @@ function doubts({ keeps, recovery }: VsrConfig, { service }: Group): readonly Co
   ]
 }
 
-export const describedVsr: BuiltInProtocol<VsrConfig, typeof settings> = {
+export const vsrDescriptor: BuiltInProtocol<VsrConfig, typeof settings> = {
   protocol: vsr,
   settings,
   traits,
@@ -45,5 +45,5 @@ export const describedVsr: BuiltInProtocol<VsrConfig, typeof settings> = {
   owners: ({ viewTimeout, heartbeat: period, members }) => ({
     detect: electionTimer('view-timeout', viewTimeout, { period, watchers: members - 1 }),
   }),
-  doubts,
+  doubts: configWarnings,
 }

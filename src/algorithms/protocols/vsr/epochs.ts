@@ -4,7 +4,7 @@ import type { VsrConfig } from './config.js'
 import { writePlace } from './disk.js'
 import { entryAt, lastOp, pendingChange } from './log.js'
 import type { Change, Epoch, EpochStarted, StartEpoch } from './messages.js'
-import { comeTo, leadWhenSynced } from './primary.js'
+import { enterView, leadWhenSynced } from './primary.js'
 import { leave, setStatus } from './role.js'
 import { isMember, isPrimary, type Out, quorumSize, type VsrState } from './state.js'
 import { requestState, sendRequest } from './state-transfer.js'
@@ -22,12 +22,12 @@ export function endEpoch(config: VsrConfig, state: VsrState, out: Out): void {
   learn(state, vector)
   moveTo(config, state, out, next)
   if (!led) return
-  for (const peer of concerned(next)) {
+  for (const peer of oldAndNewMembers(next)) {
     if (peer !== self) out.send(peer, { type: 'STARTEPOCH', epoch: next, vector: state.vector })
   }
 }
 
-function concerned({ members, previous }: Epoch): number[] {
+function oldAndNewMembers({ members, previous }: Epoch): number[] {
   return [...new Set([...members, ...previous])].sort((a, b) => a - b)
 }
 
@@ -68,7 +68,7 @@ export function commitStart(config: VsrConfig, state: VsrState, out: Out): void 
 }
 
 function activate(config: VsrConfig, state: VsrState, out: Out): void {
-  comeTo(config, state, out, 0)
+  enterView(config, state, out, 0)
   tellReplaced(state, out)
 }
 
@@ -76,16 +76,16 @@ function activate(config: VsrConfig, state: VsrState, out: Out): void {
 export function tellReplaced(state: VsrState, out: Out): void {
   if (state.status !== 'normal') return
   const { members, previous } = state.epoch
-  for (const peer of previous) if (!members.includes(peer)) sayStarted(state, out, peer)
+  for (const peer of previous) if (!members.includes(peer)) sendEpochStarted(state, out, peer)
 }
 
 /** The disk of this process holds that it leads the first view of its epoch. */
-export function epochSynced(config: VsrConfig, state: VsrState, out: Out, term: number): void {
+export function onEpochSynced(config: VsrConfig, state: VsrState, out: Out, term: number): void {
   leadWhenSynced(config, state, out, term)
   tellReplaced(state, out)
 }
 
-function sayStarted(state: VsrState, out: Out, to: number): void {
+function sendEpochStarted(state: VsrState, out: Out, to: number): void {
   respond(state.outbox, out, to, { type: 'EPOCHSTARTED', epoch: state.epoch.epoch })
 }
 
@@ -97,7 +97,7 @@ export function onStartEpoch(config: VsrConfig, state: VsrState, out: Out, from:
     return
   }
   if (epoch.epoch === state.epoch.epoch) {
-    if (state.status === 'normal') sayStarted(state, out, from)
+    if (state.status === 'normal') sendEpochStarted(state, out, from)
     return
   }
   moveTo(config, state, out, epoch)
@@ -106,7 +106,7 @@ export function onStartEpoch(config: VsrConfig, state: VsrState, out: Out, from:
 
 /** Asks, one after the other, the processes that may have the state with which the epoch begins. */
 export function fetchStart(state: VsrState, out: Out): void {
-  const others = concerned(state.epoch).filter(peer => peer !== state.self)
+  const others = oldAndNewMembers(state.epoch).filter(peer => peer !== state.self)
   if (others.length === 0) return
   state.turn = (state.turn + 1) % others.length
   sendRequest(state, out, others[state.turn], 0)

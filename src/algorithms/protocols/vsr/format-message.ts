@@ -11,10 +11,10 @@ export function describe(message: VsrMessage): string {
     case 'COMMIT':
       return `COMMIT ${at(message)} ${message.commit}`
     case 'STARTVIEWCHANGE':
-      return `STARTVIEWCHANGE ${at(message)}${lives(message.vector)}`
+      return `STARTVIEWCHANGE ${at(message)}${vectorText(message.vector)}`
     case 'DOVIEWCHANGE': {
       const { lastNormal, log, commit, vector } = message
-      return `DOVIEWCHANGE ${at(message)} normal v${lastNormal} log ${part(log)} commit ${commit}${lives(vector)}`
+      return `DOVIEWCHANGE ${at(message)} normal v${lastNormal} log ${part(log)} commit ${commit}${vectorText(vector)}`
     }
     case 'STARTVIEW':
       return `STARTVIEW ${at(message)} log ${part(message.log)} commit ${message.commit}`
@@ -25,16 +25,16 @@ export function describe(message: VsrMessage): string {
     case 'GETVECTOR':
       return 'GETVECTOR'
     case 'VECTOR':
-      return `VECTOR${lives(message.vector)}`
+      return `VECTOR${vectorText(message.vector)}`
     case 'RECOVERY':
-      return `RECOVERY${lives(message.vector)}`
+      return `RECOVERY${vectorText(message.vector)}`
     case 'RECOVERYRESPONSE': {
       const { epoch, view, log, commit, vector } = message
       const state = log === null ? '' : ` log ${part(log)} commit ${commit}`
-      return `RECOVERYRESPONSE ${at({ epoch: epoch.epoch, view })}${state}${lives(vector)}`
+      return `RECOVERYRESPONSE ${at({ epoch: epoch.epoch, view })}${state}${vectorText(vector)}`
     }
     case 'STARTEPOCH':
-      return `STARTEPOCH ${begins(message.epoch)}`
+      return `STARTEPOCH ${epochText(message.epoch)}`
     case 'EPOCHSTARTED':
       return `EPOCHSTARTED e${message.epoch}`
   }
@@ -50,10 +50,10 @@ function part(log: LogPart): string {
 }
 
 /** Only where someone has come back. */
-function lives(vector: readonly number[]): string {
+function vectorText(vector: readonly number[]): string {
   return vector.every(life => life === 0) ? '' : ` lives ${vector.join(' ')}`
 }
 
-function begins({ epoch, start, members }: Epoch): string {
+function epochText({ epoch, start, members }: Epoch): string {
   return `e${epoch} after ${start} of ${members.join(' ')}`
 }

@@ -20,7 +20,7 @@ export function becomeNormal(config: VsrConfig, state: VsrState, out: Out, view:
  * Enters a view that began without a view change, with status normal. The primary leads only when its disk holds the
  * view. Otherwise it could lead the view a second time after a restart and give the same numbers to other operations.
  */
-export function comeTo(config: VsrConfig, state: VsrState, out: Out, view: number): void {
+export function enterView(config: VsrConfig, state: VsrState, out: Out, view: number): void {
   if (!keepsDisk(config) || primaryOf(state.epoch, view) !== state.self) {
     becomeNormal(config, state, out, view)
     return
@@ -64,10 +64,10 @@ export function lead(config: VsrConfig, state: VsrState, out: Out, view: number)
 function countOwn(config: VsrConfig, state: VsrState, out: Out): void {
   const op = lastOp(state)
   if (keepsDisk(config)) deferOwn(state.outbox, 'own-log', termOf(state.epoch, state.view), op)
-  else ownLogCounts(config, state, out, termOf(state.epoch, state.view), op)
+  else onOwnLogSynced(config, state, out, termOf(state.epoch, state.view), op)
 }
 
-export function ownLogCounts(config: VsrConfig, state: VsrState, out: Out, term: number, op: number): void {
+export function onOwnLogSynced(config: VsrConfig, state: VsrState, out: Out, term: number, op: number): void {
   if (!isPrimary(state) || termOf(state.epoch, state.view) !== term) return
   const own = state.progress[state.self]
   own.match = Math.max(own.match, op)

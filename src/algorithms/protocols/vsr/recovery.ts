@@ -54,8 +54,8 @@ export function onVector(config: VsrConfig, state: VsrState, out: Out, from: num
   if (recovery === null || recovery.phase !== 'vector' || message.nonce !== recovery.nonce) return
   learn(state, message.vector)
   recovery.vectors[from] = message
-  const said = recovery.vectors.map((one, by) => (one !== null && isCurrent(state, by, one.vector) ? one : null))
-  if (!isQuorumOf(latest(said.flatMap(one => one?.epoch ?? [])), said)) return
+  const answers = recovery.vectors.map((one, by) => (one !== null && isCurrent(state, by, one.vector) ? one : null))
+  if (!isQuorumOf(latest(answers.flatMap(one => one?.epoch ?? [])), answers)) return
   state.vector = state.vector.map((life, process) => (process === state.self ? life + 1 : life))
   recovery.phase = 'state'
   ask(config, state, out)
@@ -88,15 +88,15 @@ export function onRecoveryResponse(
   const before = recovery.responses[from]
   if (before !== null && isLater(before, message)) return
   recovery.responses[from] = message
-  const said = recovery.responses.map((one, by) => (one !== null && isCurrent(state, by, one.vector) ? one : null))
-  const epoch = latest(said.flatMap(one => one?.epoch ?? []))
-  if (!isQuorumOf(epoch, said)) return
+  const answers = recovery.responses.map((one, by) => (one !== null && isCurrent(state, by, one.vector) ? one : null))
+  const epoch = latest(answers.flatMap(one => one?.epoch ?? []))
+  if (!isQuorumOf(epoch, answers)) return
   // Uses the state of the primary of the latest view that any of them knows.
-  const views = said.map(one => (one !== null && one.epoch.epoch === epoch?.epoch ? one.view : -1))
+  const views = answers.map(one => (one !== null && one.epoch.epoch === epoch?.epoch ? one.view : -1))
   const view = Math.max(...views)
-  const primary = epoch === null ? null : said[primaryOf(epoch, view)]
+  const primary = epoch === null ? null : answers[primaryOf(epoch, view)]
   if (primary?.view !== view || primary.epoch.epoch !== epoch?.epoch || primary.log === null) return
-  recovered(config, state, out, primary, primary.log)
+  finishRecovery(config, state, out, primary, primary.log)
 }
 
 function isLater(a: RecoveryResponse, b: RecoveryResponse): boolean {
@@ -110,12 +110,12 @@ function latest(epochs: readonly Epoch[]): Epoch | null {
 }
 
 /** Whether a quorum of the epoch's members has sent messages in it. */
-function isQuorumOf(epoch: Epoch | null, said: readonly ({ readonly epoch: Epoch } | null)[]): boolean {
+function isQuorumOf(epoch: Epoch | null, answers: readonly ({ readonly epoch: Epoch } | null)[]): boolean {
   if (epoch === null) return false
-  return epoch.members.filter(member => said[member]?.epoch.epoch === epoch.epoch).length >= quorumSize(epoch)
+  return epoch.members.filter(member => answers[member]?.epoch.epoch === epoch.epoch).length >= quorumSize(epoch)
 }
 
-function recovered(
+function finishRecovery(
   config: VsrConfig,
   state: VsrState,
   out: Out,

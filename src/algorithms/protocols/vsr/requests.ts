@@ -30,7 +30,7 @@ export function onRequest(
       out.reply(id, { kind: 'done', index: known.entry.index, result: known.entry.result })
       return
     }
-    const under = underWay(state, session)
+    const under = pendingOpOf(state, session)
     if (under > 0) {
       join(state, under, id)
       return
@@ -54,7 +54,7 @@ export function leaderOf({ status, epoch, view }: VsrState): number {
 }
 
 /** The number of a request that is not yet executed; 0 if there is none. */
-function underWay({ log, base, commit }: VsrState, { client, sequence }: Session): number {
+function pendingOpOf({ log, base, commit }: VsrState, { client, sequence }: Session): number {
   for (let place = commit - base; place < log.length; place++) {
     if (log[place].client === client && log[place].sequence === sequence) return log[place].op
   }
@@ -110,9 +110,9 @@ export function onOperation(config: VsrConfig, state: VsrState, out: Out, id: nu
   }
 }
 
-function readMembers({ members }: VsrConfig, said: Plain | undefined): readonly number[] | null {
-  if (!Array.isArray(said) || said.length === 0) return null
-  const all = said as readonly Plain[]
+function readMembers({ members }: VsrConfig, given: Plain | undefined): readonly number[] | null {
+  if (!Array.isArray(given) || given.length === 0) return null
+  const all = given as readonly Plain[]
   if (!all.every((one): one is number => Number.isInteger(one) && (one as number) >= 0 && (one as number) < members)) {
     return null
   }

@@ -22,7 +22,7 @@ export function resetViewTimer(config: VsrConfig, out: Out, fresh: boolean): voi
 }
 
 /** Promises the primary to enter no other view within the shortest view timeout (6.3). */
-export function stick(config: VsrConfig, state: VsrState, out: Out): void {
+export function startStickiness(config: VsrConfig, state: VsrState, out: Out): void {
   if (config.reads !== 'lease') return
   state.sticky = true
   out.after('sticky', { kind: 'constant', value: leastViewTimeout(config) })

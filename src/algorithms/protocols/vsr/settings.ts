@@ -51,23 +51,23 @@ export const settings = {
   'keep-entries': manyOrNone(0, 'number of entries before a checkpoint that are kept for slow members'),
 } as const
 
-export function configure(said: ValuesOf<typeof settings>, members: number): VsrConfig {
-  const { heartbeat, members: voters, redraw, keeps, recovery, reads, batch, window, backlog, sessions } = said
+export function configure(parsed: ValuesOf<typeof settings>, members: number): VsrConfig {
+  const { heartbeat, members: voters, redraw, keeps, recovery, reads, batch, window, backlog, sessions } = parsed
   return {
     members,
     ...(voters !== null && { voters }),
-    viewTimeout: said['view-timeout'],
+    viewTimeout: parsed['view-timeout'],
     heartbeat,
     redraw,
     keeps,
     recovery,
     reads,
-    driftBound: said['drift-bound'],
+    driftBound: parsed['drift-bound'],
     batch,
     window,
     backlog,
     sessions,
-    checkpointEvery: said['checkpoint-every'],
-    keepEntries: said['keep-entries'],
+    checkpointEvery: parsed['checkpoint-every'],
+    keepEntries: parsed['keep-entries'],
   }
 }

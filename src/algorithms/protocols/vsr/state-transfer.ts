@@ -3,7 +3,7 @@ import type { VsrConfig } from './config.js'
 import { adopt } from './disk.js'
 import { endOf, lastOp, logAfter, logUpTo } from './log.js'
 import type { GetState, NewState } from './messages.js'
-import { comeTo } from './primary.js'
+import { enterView } from './primary.js'
 import { acknowledge, endAsking } from './role.js'
 import { isMember, isPrimary, type Out, type VsrState } from './state.js'
 
@@ -55,7 +55,7 @@ export function onNewState(config: VsrConfig, state: VsrState, out: Out, message
     endAsking(state, out)
   } else if (status === 'normal' || status === 'view-change' || status === 'transitioning') {
     if (!adopt(config, state, out, log, state.commit)) return
-    comeTo(config, state, out, view)
+    enterView(config, state, out, view)
   } else return
   if (state.status === 'normal' && !isPrimary(state)) acknowledge(state, out, -1)
   commitTo(config, state, out, commit)

@@ -9,7 +9,7 @@ export function status(config: VsrConfig, state: VsrState): Status {
   const { epoch, view, commit, outbox, reads, asking, viewStart, retired } = state
   const last = lastOp(state)
   const unsettled = state.status === 'normal' || (state.status === 'standby' && retired) ? 0 : 1
-  const said: Status = {
+  const common: Status = {
     role: roleOf(state),
     term: termOf(epoch, view),
     leader: leaderOf(state),
@@ -18,6 +18,6 @@ export function status(config: VsrConfig, state: VsrState): Status {
     commitIndex: commit,
     pending: last - commit + (outbox.written - outbox.synced) + reads.length + (asking ? 1 : 0) + unsettled,
   }
-  const recovers = state.status === 'recovering' ? { ...said, recovering: true } : said
+  const recovers = state.status === 'recovering' ? { ...common, recovering: true } : common
   return epoch.members.length === config.members ? recovers : { ...recovers, quorum: quorumOf(epoch) }
 }

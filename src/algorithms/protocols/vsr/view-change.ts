@@ -28,17 +28,17 @@ export function startViewChange(config: VsrConfig, state: VsrState, out: Out, vi
   resetViewTimer(config, out, true)
   out.every('retry', config.heartbeat)
   state.taking[state.self] = true
-  tellAll(state, out)
-  enough(config, state, out)
+  broadcast(state, out)
+  proceedIfQuorum(config, state, out)
 }
 
 /** STARTVIEWCHANGE and DOVIEWCHANGE are repeated as long as the view change lasts. */
 export function repeatViewChange(state: VsrState, out: Out): void {
-  tellAll(state, out)
+  broadcast(state, out)
   if (state.did) sendLog(state, out)
 }
 
-function tellAll({ epoch, view, vector, self }: VsrState, out: Out): void {
+function broadcast({ epoch, view, vector, self }: VsrState, out: Out): void {
   for (const peer of epoch.members) {
     if (peer !== self) out.send(peer, { type: 'STARTVIEWCHANGE', epoch: epoch.epoch, view, vector })
   }
@@ -51,15 +51,15 @@ export function onStartViewChange(
   from: number,
   message: StartViewChange,
 ): void {
-  if (!takesPart(config, state, out, from, message)) return
-  if (state.status === 'view-change') enough(config, state, out)
+  if (!joinViewChange(config, state, out, from, message)) return
+  if (state.status === 'view-change') proceedIfQuorum(config, state, out)
 }
 
 /**
  * Another member takes part in the change to a view. This process joins if the view is later than its own (4.2, 1),
  * unless its primary relies on it for a lease (6.3). False if the message is ignored.
  */
-function takesPart(
+function joinViewChange(
   config: VsrConfig,
   state: VsrState,
   out: Out,
@@ -80,14 +80,14 @@ function takesPart(
  * When f other members take part, this process sends its log to the new primary (4.2, 2). A member that sent its log
  * takes part as well.
  */
-function enough(config: VsrConfig, state: VsrState, out: Out): void {
+function proceedIfQuorum(config: VsrConfig, state: VsrState, out: Out): void {
   const { taking, epoch } = state
   if (state.did || epoch.members.filter(member => taking[member]).length < quorumSize(epoch)) return
   state.did = true
   if (primaryOf(epoch, state.view) !== state.self) sendLog(state, out)
   else if (keepsDisk(config) && !isSynced(state.outbox))
     deferOwn(state.outbox, 'own-view', termOf(epoch, state.view), 0)
-  else ownLogSent(config, state, out, termOf(epoch, state.view))
+  else onOwnLogSent(config, state, out, termOf(epoch, state.view))
 }
 
 function logMessage(state: VsrState): DoViewChange {
@@ -101,7 +101,7 @@ function sendLog(state: VsrState, out: Out): void {
 }
 
 /** The new primary's disk holds that it takes part, so its own log counts. */
-export function ownLogSent(config: VsrConfig, state: VsrState, out: Out, term: number): void {
+export function onOwnLogSent(config: VsrConfig, state: VsrState, out: Out, term: number): void {
   if (state.status !== 'view-change' || termOf(state.epoch, state.view) !== term) return
   state.logs[state.self] = logMessage(state)
   tryLead(config, state, out)
@@ -114,14 +114,14 @@ export function onDoViewChange(
   from: number,
   message: DoViewChange,
 ): void {
-  if (!takesPart(config, state, out, from, message) || primaryOf(state.epoch, state.view) !== state.self) return
+  if (!joinViewChange(config, state, out, from, message) || primaryOf(state.epoch, state.view) !== state.self) return
   if (state.status === 'normal') {
     // The sender missed the end of the view change.
     sendView(state, out, from)
     return
   }
   state.logs[from] = message
-  enough(config, state, out)
+  proceedIfQuorum(config, state, out)
   tryLead(config, state, out)
 }
 

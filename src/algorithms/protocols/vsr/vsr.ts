@@ -7,9 +7,9 @@ import { flush, writeInstalled, writePlace } from './disk.js'
 import {
   commitStart,
   endEpoch,
-  epochSynced,
   fetchStart,
   onEpochStarted,
+  onEpochSynced,
   onStartEpoch,
   repeatStart,
   tellEpoch,
@@ -18,18 +18,18 @@ import {
 import { describe } from './format-message.js'
 import { leasedUntil } from './lease.js'
 import type { EpochMessage, VsrMessage } from './messages.js'
-import { becomeNormal, heartbeat, onPrepareOk, ownLogCounts } from './primary.js'
+import { becomeNormal, heartbeat, onOwnLogSynced, onPrepareOk } from './primary.js'
 import { ask, onGetVector, onRecovery, onRecoveryResponse, onVector, startRecovery } from './recovery.js'
 import { onOperation, onRead, onRequest } from './requests.js'
-import { endAsking, resetViewTimer, setStatus, stick } from './role.js'
+import { endAsking, resetViewTimer, setStatus, startStickiness } from './role.js'
 import { init, isMember, isPrimary, type Out, primaryOf, type VsrState } from './state.js'
 import { onGetState, onNewState, requestState } from './state-transfer.js'
 import { status } from './status.js'
 import {
   onDoViewChange,
+  onOwnLogSent,
   onStartView,
   onStartViewChange,
-  ownLogSent,
   repeatViewChange,
   startViewChange,
   viewTimeout,
@@ -100,7 +100,7 @@ function start(config: VsrConfig, state: VsrState, out: Out): void {
   } else if (keepsDisk(config)) restart(config, state, out)
   else {
     // It may have heard a primary just before its crash, and that primary relies on its silence (6.3).
-    stick(config, state, out)
+    startStickiness(config, state, out)
     startRecovery(config, state, out)
   }
 }
@@ -113,7 +113,7 @@ function restart(config: VsrConfig, state: VsrState, out: Out): void {
   const { checkpoint, epoch, view } = state
   const was = state.status
   if (checkpoint !== null) out.restore(checkpoint.op, checkpoint.machine)
-  stick(config, state, out)
+  startStickiness(config, state, out)
   setStatus(state, out, was)
   commitStart(config, state, out)
   if (was === 'transitioning' || was === 'standby') {
@@ -236,9 +236,9 @@ function onRetry(config: VsrConfig, state: VsrState, out: Out): void {
 
 function onOwn(config: VsrConfig, state: VsrState, out: Out, { kind, term, index }: Deferred<VsrMessage>): void {
   if (kind === 'installed') begin(config, state, out)
-  else if (kind === 'own-log') ownLogCounts(config, state, out, term, index)
-  else if (kind === 'own-view') ownLogSent(config, state, out, term)
-  else epochSynced(config, state, out, term)
+  else if (kind === 'own-log') onOwnLogSynced(config, state, out, term, index)
+  else if (kind === 'own-view') onOwnLogSent(config, state, out, term)
+  else onEpochSynced(config, state, out, term)
 }
 
 /** Heartbeats in quiet time change only a lease, which holds readings of the clock. */

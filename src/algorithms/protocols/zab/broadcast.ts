@@ -6,7 +6,7 @@ import { answer, commitTo, sessionExpired } from './commit.js'
 import { defaultBacklog, isObserver, quorumOf, type ZabConfig } from './config.js'
 import { isClosing, touch, trackSessions } from './expiry.js'
 import { append, between, lastIndex } from './history.js'
-import { sayTo } from './learners.js'
+import { sendToLearner } from './learners.js'
 import type { Action, Origin, Packet, Txn, ZabMessage } from './messages.js'
 import { answerSynced } from './reads.js'
 import type { Leading, ZabState } from './state.js'
@@ -61,7 +61,7 @@ function forward(config: ZabConfig, leading: Leading, out: Out, observers: boole
   for (const [peer, learner] of leading.learners.entries()) {
     if (learner === null || isObserver(config, peer) !== observers) continue
     if (learner.stage !== 'synchronising' && learner.stage !== 'ready') continue
-    sayTo(config, leading, out, peer, packet)
+    sendToLearner(config, leading, out, peer, packet)
     if (learner.stage === 'ready' && packet.packet === 'PROPOSAL') learner.offered = packet.index
   }
 }
@@ -111,7 +111,7 @@ function answerSyncs(config: ZabConfig, state: ZabState, leading: Leading, out: 
   while (leading.syncs.length > 0 && leading.syncs[0].index <= state.commitIndex) {
     const { peer, number } = leading.syncs.shift() as Leading['syncs'][number]
     if (peer === state.self) answerSynced(state, out, number)
-    else sayTo(config, leading, out, peer, { packet: 'SYNC', number })
+    else sendToLearner(config, leading, out, peer, { packet: 'SYNC', number })
   }
 }
 
@@ -125,7 +125,7 @@ export function onForwarded(
   { number, life, action }: Extract<Packet, { packet: 'REQUEST' }>,
 ): void {
   const reply = submit(config, state, leading, out, action, { member: from, life, number })
-  if (reply !== null) sayTo(config, leading, out, from, { packet: 'ANSWER', number, reply })
+  if (reply !== null) sendToLearner(config, leading, out, from, { packet: 'ANSWER', number, reply })
 }
 
 /** A request of this process's own client. */

@@ -15,21 +15,21 @@ export interface Channel {
   grant: number
   /** Number of the last packet, and the packets that the other end has not acknowledged. */
   sent: number
-  unheard: Parcel[]
+  unheard: NumberedPacket[]
   /** Number of the next packet to send, which may be new or a repeat. */
   next: number
   /** Maximum number of unacknowledged packets. */
   window: number
   /** All packets up to this number were received, and these packets arrived before their turn. */
   heard: number
-  held: Parcel[]
+  held: NumberedPacket[]
   /** True if a received packet is not acknowledged yet. */
   owes: boolean
   /** Times the oldest unacknowledged packet was repeated. */
   repeats: number
 }
 
-export interface Parcel {
+export interface NumberedPacket {
   readonly number: number
   readonly body: Packet
 }
@@ -53,7 +53,7 @@ export function sameEnds(a: Ends, b: Ends): boolean {
 }
 
 /** Sends a packet to the other end, `to`. */
-export function say(config: ZabConfig, channel: Channel, out: Out, to: number, body: Packet): void {
+export function sendPacket(config: ZabConfig, channel: Channel, out: Out, to: number, body: Packet): void {
   channel.sent += 1
   channel.unheard.push({ number: channel.sent, body })
   if (channel.unheard.length === 1) armRepeat(config, channel, out, to)
@@ -66,7 +66,7 @@ function sendOn(channel: Channel, out: Out, to: number): void {
   if (unheard.length === 0) return
   const first = unheard[0].number
   const last = Math.min(channel.sent, first + channel.window - 1)
-  for (; channel.next <= last; channel.next++) sendParcel(channel, out, to, unheard[channel.next - first])
+  for (; channel.next <= last; channel.next++) sendNumbered(channel, out, to, unheard[channel.next - first])
 }
 
 /** Sends a ping, its answer or a mere acknowledgement: not numbered, never repeated. */
@@ -77,14 +77,14 @@ export function sendLoose(
   loose: { readonly type: 'ping' | 'heard' } | { readonly type: 'pong'; readonly touched: readonly number[] },
 ): void {
   const { link, grant, heard } = channel
-  settleDebt(channel, out, to)
+  sendOwedAck(channel, out, to)
   out.send(to, { ...loose, link, grant, heard })
 }
 
 /** Takes in a segment of this connection. Returns the packets whose turn has come. */
 export function receive(config: ZabConfig, channel: Channel, out: Out, from: number, segment: Segment): Packet[] {
   if (!('heard' in segment)) return []
-  acknowledged(config, channel, out, from, segment.heard)
+  recordAck(config, channel, out, from, segment.heard)
   if (segment.type !== 'data') return []
   const { number, body } = segment
   if (number <= channel.heard) {
@@ -100,7 +100,7 @@ export function receive(config: ZabConfig, channel: Channel, out: Out, from: num
   const turn: Packet[] = [body]
   while (channel.held.length > 0 && channel.held[0].number === channel.heard + 1) {
     channel.heard += 1
-    turn.push((channel.held.shift() as Parcel).body)
+    turn.push((channel.held.shift() as NumberedPacket).body)
   }
   if (!channel.owes) {
     channel.owes = true
@@ -121,7 +121,7 @@ export function repeat(config: ZabConfig, channel: Channel, out: Out, to: number
 }
 
 /** Cancels all timers of the connection with `peer`. */
-export function silence(out: Out, peer: number): void {
+export function cancelTimers(out: Out, peer: number): void {
   out.cancel(repeatTimer(peer))
   out.cancel(acknowledgeTimer(peer))
 }
@@ -134,19 +134,19 @@ export function acknowledgeTimer(peer: number): string {
   return `acknowledge-${peer}`
 }
 
-function sendParcel(channel: Channel, out: Out, to: number, { number, body }: Parcel): void {
+function sendNumbered(channel: Channel, out: Out, to: number, { number, body }: NumberedPacket): void {
   const { link, grant, heard } = channel
-  settleDebt(channel, out, to)
+  sendOwedAck(channel, out, to)
   out.send(to, { type: 'data', link, grant, heard, number, body })
 }
 
-function settleDebt(channel: Channel, out: Out, to: number): void {
+function sendOwedAck(channel: Channel, out: Out, to: number): void {
   if (!channel.owes) return
   channel.owes = false
   out.cancel(acknowledgeTimer(to))
 }
 
-function acknowledged(config: ZabConfig, channel: Channel, out: Out, from: number, heard: number): void {
+function recordAck(config: ZabConfig, channel: Channel, out: Out, from: number, heard: number): void {
   const { unheard } = channel
   let done = 0
   while (done < unheard.length && unheard[done].number <= heard) done += 1
@@ -163,12 +163,12 @@ function acknowledged(config: ZabConfig, channel: Channel, out: Out, from: numbe
   sendOn(channel, out, from)
 }
 
-function hold(channel: Channel, parcel: Parcel): void {
+function hold(channel: Channel, packet: NumberedPacket): void {
   const { held } = channel
   let place = held.length
-  while (place > 0 && held[place - 1].number > parcel.number) place -= 1
-  const known = place > 0 && held[place - 1].number === parcel.number
-  if (!known && held.length < mostHeld) held.splice(place, 0, parcel)
+  while (place > 0 && held[place - 1].number > packet.number) place -= 1
+  const known = place > 0 && held[place - 1].number === packet.number
+  if (!known && held.length < mostHeld) held.splice(place, 0, packet)
 }
 
 function armRepeat(config: ZabConfig, channel: Channel, out: Out, to: number): void {

@@ -1,6 +1,6 @@
 import type { Effects, Input, Plain, Reply } from '../contract.js'
 import { onSync, submitOwn } from './broadcast.js'
-import { say } from './channel.js'
+import { sendPacket } from './channel.js'
 import { isOpen } from './client-sessions.js'
 import { sessionExpired, takeSnapshot } from './commit.js'
 import { defaultBacklog, grantedTimeout, type ZabConfig } from './config.js'
@@ -97,7 +97,7 @@ function ask(config: ZabConfig, state: ZabState, out: Out, request: number, acti
   const { leading, following, life } = state
   if (leading !== null) submitOwn(config, state, leading, out, action, number)
   else if (following !== null) {
-    say(config, following.channel, out, following.leader, { packet: 'REQUEST', number, life, action })
+    sendPacket(config, following.channel, out, following.leader, { packet: 'REQUEST', number, life, action })
   }
 }
 
@@ -106,7 +106,7 @@ function sync(config: ZabConfig, state: ZabState, out: Out, asked: Omit<Waiting,
   if (number === null) return
   const { leading, following, self } = state
   if (leading !== null) onSync(config, state, leading, out, self, number)
-  else if (following !== null) say(config, following.channel, out, following.leader, { packet: 'SYNC', number })
+  else if (following !== null) sendPacket(config, following.channel, out, following.leader, { packet: 'SYNC', number })
 }
 
 function isRecord(value: Plain): value is { readonly [key: string]: Plain } {

@@ -35,7 +35,7 @@ export function syncLimitOwner(setting: string, { tickTime, syncLimit, members }
   }
 }
 
-export const describedZab: BuiltInProtocol<ZabConfig, typeof settings> = {
+export const zabDescriptor: BuiltInProtocol<ZabConfig, typeof settings> = {
   protocol: zab,
   settings,
   ranges,

@@ -10,7 +10,7 @@ import {
 } from './config.js'
 import { lastZxid } from './history.js'
 import type { Notification, Vote, ZabMessage } from './messages.js'
-import { isNews, tell } from './notifications.js'
+import { isNews, sendNotification } from './notifications.js'
 import type { Ballot, ZabState } from './state.js'
 import { isBetter, leads, sameVote } from './votes.js'
 import { sameZxid } from './zxid.js'
@@ -45,18 +45,18 @@ export function onNotification(
   if (!isNews(config, state, out, from, told)) return
   const behind = told.state === 'looking' && (state.role !== 'looking' || told.round < election.round)
   if (isObserver(config, from)) {
-    tell(config, state, out, from)
+    sendNotification(config, state, out, from)
     return
   }
   if (state.role === 'looking') takeIn(config, state, out, from, told, decide)
-  if (behind) tell(config, state, out, from)
+  if (behind) sendNotification(config, state, out, from)
 }
 
 /** No vote arrived for a while. The own vote is sent again, and the next wait is twice as long. */
 export function repeatVote(config: ZabConfig, state: ZabState, out: Out): void {
   if (state.role !== 'looking' || state.election.finalizing) return
   state.election.wait = Math.min(2 * state.election.wait, config.maxNotification ?? defaultMaxNotification)
-  tellAll(config, state, out)
+  broadcastVote(config, state, out)
   armRepeat(state, out)
 }
 
@@ -159,7 +159,7 @@ function propose(config: ZabConfig, state: ZabState, out: Out, vote: Vote): void
   election.vote = { leader, zxid, peerEpoch, round }
   if (!isObserver(config, self)) election.received[self] = { ...vote, state: 'looking' }
   if (vote.leader >= 0) out.note('vote', vote.leader)
-  tellAll(config, state, out)
+  broadcastVote(config, state, out)
   armRepeat(state, out)
   count(config, state, out)
 }
@@ -181,9 +181,9 @@ function end(config: ZabConfig, state: ZabState, out: Out, vote: Vote, decide: D
   decide(config, state, out, leader)
 }
 
-function tellAll(config: ZabConfig, state: ZabState, out: Out): void {
+function broadcastVote(config: ZabConfig, state: ZabState, out: Out): void {
   for (let peer = 0; peer < config.members; peer++) {
-    if (peer !== state.self && !isObserver(config, peer)) tell(config, state, out, peer)
+    if (peer !== state.self && !isObserver(config, peer)) sendNotification(config, state, out, peer)
   }
 }
 

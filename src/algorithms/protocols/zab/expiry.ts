@@ -32,7 +32,7 @@ export function isClosing(leading: Leading, client: number): boolean {
 }
 
 /** Sessions whose bucket has passed, ascending. From now on they count as closing. */
-export function expired(leading: Leading, out: Out): number[] {
+export function takeExpired(leading: Leading, out: Out): number[] {
   if (leading.expiries.length === 0) return []
   const now = out.clock()
   const over = leading.expiries.filter(({ at, closing }) => at <= now && !closing)

@@ -1,6 +1,6 @@
 import type { Effects } from '../contract.js'
 import { deferOwn, isSynced, persist } from '../outbox.js'
-import { newChannel, receive, sameEnds, say, sendLoose, silence } from './channel.js'
+import { cancelTimers, newChannel, receive, sameEnds, sendLoose, sendPacket } from './channel.js'
 import { answer, commitTo, install } from './commit.js'
 import { connectTries, defaultConnectRetry, isObserver, type ZabConfig } from './config.js'
 import { updateVote } from './election.js'
@@ -50,12 +50,12 @@ function connect(config: ZabConfig, following: Following, out: Out): void {
 }
 
 /** Leaves the leader; the connection is closed. */
-export function unfollow(following: Following, out: Out): void {
+export function stopFollowing(following: Following, out: Out): void {
   const { leader, channel } = following
   if (channel.grant !== 0) out.send(leader, { type: 'reset', link: channel.link, grant: channel.grant })
   out.cancel('leader')
   out.cancel('connect')
-  silence(out, leader)
+  cancelTimers(out, leader)
 }
 
 /** Receives a segment from the leader; false when the process stops following it. */
@@ -68,7 +68,7 @@ export function onLeaderSegment(
 ): boolean {
   const { leader, channel } = following
   if (segment.type === 'accept') {
-    accepted(config, state, following, out, segment.grant)
+    onConnected(config, state, following, out, segment.grant)
     return true
   }
   if (!sameEnds(channel, segment)) {
@@ -87,13 +87,13 @@ export function onLeaderSegment(
   return true
 }
 
-function accepted(config: ZabConfig, state: ZabState, following: Following, out: Out, grant: number): void {
+function onConnected(config: ZabConfig, state: ZabState, following: Following, out: Out, grant: number): void {
   const { leader, channel } = following
   if (following.stage !== 'connecting') return
   out.cancel('connect')
   channel.grant = grant
   following.stage = 'discovery'
-  say(config, channel, out, leader, { packet: 'FOLLOWERINFO', acceptedEpoch: state.acceptedEpoch })
+  sendPacket(config, channel, out, leader, { packet: 'FOLLOWERINFO', acceptedEpoch: state.acceptedEpoch })
 }
 
 function take(config: ZabConfig, state: ZabState, following: Following, out: Out, packet: Packet): boolean {
@@ -230,12 +230,12 @@ function whenSynced(
   step: Step,
   index: number,
 ): void {
-  if (isSynced(state.outbox)) learnerSynced(config, state, out, step, channel.link, index)
+  if (isSynced(state.outbox)) onLearnerSynced(config, state, out, step, channel.link, index)
   else deferOwn(state.outbox, step, channel.link, index)
 }
 
 /** The writes for which a step of this learner waited are synced. */
-export function learnerSynced(
+export function onLearnerSynced(
   config: ZabConfig,
   state: ZabState,
   out: Out,
@@ -246,7 +246,7 @@ export function learnerSynced(
   const { following } = state
   if (following === null || following.channel.link !== link) return
   const { channel, leader, epoch } = following
-  const tell = (body: Packet) => say(config, channel, out, leader, body)
+  const tell = (body: Packet) => sendPacket(config, channel, out, leader, body)
   if (kind === 'ack') tell({ packet: 'ACK', index })
   else if (kind === 'new-leader') tell({ packet: 'ACK-LD', epoch })
   else {

@@ -7,7 +7,7 @@ import { isObserver, pingPeriod, quorumOf, type ZabConfig } from './config.js'
 import { updateVote } from './election.js'
 import { trackSessions } from './expiry.js'
 import { lastIndex, lastZxid } from './history.js'
-import { drop, sayTo } from './learners.js'
+import { drop, sendToLearner } from './learners.js'
 import type { Packet, ZabMessage } from './messages.js'
 import type { Leading, ZabState } from './state.js'
 import { isMoreRecent, synchronise } from './synchronise.js'
@@ -44,7 +44,7 @@ export function lead(config: ZabConfig, state: ZabState, out: Out): void {
 }
 
 /** Stops leading; all connections are closed. */
-export function unlead(leading: Leading, out: Out): void {
+export function stopLeading(leading: Leading, out: Out): void {
   for (let peer = 0; peer < leading.learners.length; peer++) drop(leading, out, peer)
   out.cancel('init')
   out.cancel('ping')
@@ -75,7 +75,7 @@ export function onFollowerInfo(
   if (learner === null) return true
   if (leading.stage !== 'epoch' && acceptedEpoch > leading.epoch) return false
   learner.stage = 'informed'
-  if (leading.announced) sayTo(config, leading, out, from, { packet: 'LEADERINFO', epoch: leading.epoch })
+  if (leading.announced) sendToLearner(config, leading, out, from, { packet: 'LEADERINFO', epoch: leading.epoch })
   else offerEpoch(config, state, leading, out, from, acceptedEpoch)
   return true
 }
@@ -101,14 +101,14 @@ function offerEpoch(
 }
 
 /** The leader's own epoch and its history are on its disk. */
-function epochSynced(config: ZabConfig, state: ZabState, leading: Leading, out: Out): void {
+function onEpochSynced(config: ZabConfig, state: ZabState, leading: Leading, out: Out): void {
   const { epoch } = leading
   leading.announced = true
   leading.accepted[state.self] = 1
   for (const [peer, learner] of leading.learners.entries()) {
-    if (learner?.stage === 'informed') sayTo(config, leading, out, peer, { packet: 'LEADERINFO', epoch })
+    if (learner?.stage === 'informed') sendToLearner(config, leading, out, peer, { packet: 'LEADERINFO', epoch })
   }
-  epochAccepted(config, state, leading, out)
+  onEpochAccepted(config, state, leading, out)
 }
 
 /** A follower whose history is longer than the leader's is rejected (`waitForEpochAck`). */
@@ -134,14 +134,14 @@ export function onAckEpoch(
     return
   }
   leading.accepted[from] = 1
-  epochAccepted(config, state, leading, out)
+  onEpochAccepted(config, state, leading, out)
 }
 
 /**
  * Discovery is complete, step l.1.2: a quorum has accepted the epoch, and none of its members has a more recent
  * history. The leader enters the epoch.
  */
-function epochAccepted(config: ZabConfig, state: ZabState, leading: Leading, out: Out): void {
+function onEpochAccepted(config: ZabConfig, state: ZabState, leading: Leading, out: Out): void {
   if (leading.stage !== 'accepting' || !holds(config, state, leading.accepted)) return
   const { epoch } = leading
   leading.stage = 'synchronising'
@@ -165,7 +165,7 @@ export function onAckNewLeader(config: ZabConfig, state: ZabState, leading: Lead
   leading.acked[from] = Math.max(leading.acked[from], learner.offered)
   if (!isObserver(config, from)) learner.offered = lastIndex(state)
   if (leading.stage === 'broadcasting') {
-    upToDate(config, state, leading, out, from)
+    sendUpToDate(config, state, leading, out, from)
     advanceCommit(config, state, leading, out)
   } else {
     establish(config, state, leading, out)
@@ -180,7 +180,7 @@ function establish(config: ZabConfig, state: ZabState, leading: Leading, out: Ou
   updateVote(state, leading.epoch)
   commitTo(config, state, out, leading.initial)
   for (const [peer, learner] of leading.learners.entries()) {
-    if (learner?.stage === 'ready') upToDate(config, state, leading, out, peer)
+    if (learner?.stage === 'ready') sendUpToDate(config, state, leading, out, peer)
   }
   trackSessions(config, state, leading, out)
   out.every('ping', pingPeriod(config))
@@ -191,14 +191,14 @@ function establish(config: ZabConfig, state: ZabState, leading: Leading, out: Ou
  * Sends the last committed index, not that of the learner's ACK-LD (found by model checking,
  * `zookeeper-specifications`).
  */
-function upToDate(config: ZabConfig, state: ZabState, leading: Leading, out: Out, peer: number): void {
-  sayTo(config, leading, out, peer, { packet: 'UPTODATE', index: state.commitIndex })
+function sendUpToDate(config: ZabConfig, state: ZabState, leading: Leading, out: Out, peer: number): void {
+  sendToLearner(config, leading, out, peer, { packet: 'UPTODATE', index: state.commitIndex })
 }
 
 /**
  * Writes for which the leader waited are synced. `epoch` distinguishes them from those of an earlier term as leader.
  */
-export function leaderSynced(
+export function onLeaderSynced(
   config: ZabConfig,
   state: ZabState,
   out: Out,
@@ -208,7 +208,7 @@ export function leaderSynced(
 ): void {
   const { leading } = state
   if (leading === null || leading.epoch !== epoch) return
-  if (kind === 'lead-epoch') epochSynced(config, state, leading, out)
+  if (kind === 'lead-epoch') onEpochSynced(config, state, leading, out)
   else if (kind === 'lead-history') {
     leading.acknowledged[state.self] = 1
     leading.acked[state.self] = leading.initial

@@ -1,5 +1,5 @@
 import type { Effects } from '../contract.js'
-import { newChannel, receive, sameEnds, say, silence } from './channel.js'
+import { cancelTimers, newChannel, receive, sameEnds, sendPacket } from './channel.js'
 import type { ZabConfig } from './config.js'
 import type { Ends, Packet, Segment, ZabMessage } from './messages.js'
 import type { Leading, Learner, ZabState } from './state.js'
@@ -52,9 +52,9 @@ export function packetsOf(config: ZabConfig, learner: Learner, out: Out, from: n
   return packets
 }
 
-export function sayTo(config: ZabConfig, leading: Leading, out: Out, peer: number, body: Packet): void {
+export function sendToLearner(config: ZabConfig, leading: Leading, out: Out, peer: number, body: Packet): void {
   const learner = leading.learners[peer]
-  if (learner !== null) say(config, learner.channel, out, peer, body)
+  if (learner !== null) sendPacket(config, learner.channel, out, peer, body)
 }
 
 /** Ends the connection, and tells the learner. */
@@ -67,7 +67,7 @@ export function drop(leading: Leading, out: Out, peer: number): void {
 }
 
 /** The learner reports the end of a connection, possibly of one that was granted to an outdated request. */
-export function ended(leading: Leading, out: Out, from: number, ends: Ends): void {
+export function onConnectionEnd(leading: Leading, out: Out, from: number, ends: Ends): void {
   const granted = leading.grants[from]
   if (granted !== null && sameEnds(granted, ends)) leading.grants[from] = null
   const learner = leading.learners[from]
@@ -77,7 +77,7 @@ export function ended(leading: Leading, out: Out, from: number, ends: Ends): voi
 function forget(leading: Leading, out: Out, peer: number): void {
   leading.learners[peer] = null
   leading.syncs = leading.syncs.filter(sync => sync.peer !== peer)
-  silence(out, peer)
+  cancelTimers(out, peer)
 }
 
 /**

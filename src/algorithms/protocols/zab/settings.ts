@@ -57,28 +57,28 @@ export const ranges = [
   ['min-notification', 'max-notification'],
 ] as const
 
-export function configure(said: ValuesOf<typeof settings>, members: number): ZabConfig {
-  const { observers, weights } = said
+export function configure(parsed: ValuesOf<typeof settings>, members: number): ZabConfig {
+  const { observers, weights } = parsed
   return {
     members,
-    tickTime: said['tick-time'],
-    initLimit: said['init-limit'],
-    syncLimit: said['sync-limit'],
+    tickTime: parsed['tick-time'],
+    initLimit: parsed['init-limit'],
+    syncLimit: parsed['sync-limit'],
     ...(observers !== null && observers.length > 0 && { observers }),
     ...(weights !== null && { quorum: weights }),
-    finalizeWait: said['finalize-wait'],
-    minNotification: said['min-notification'],
-    maxNotification: said['max-notification'],
-    connectRetry: said['connect-retry'],
-    retransmission: said.retransmission,
-    delayedAcknowledgement: said['delayed-acknowledgement'],
-    batch: said.batch,
-    backlog: said.backlog,
-    snapshotEvery: said['snapshot-every'],
-    committedLog: said['committed-log'],
-    sessions: said.sessions,
-    minSessionTicks: said['min-session-ticks'],
-    maxSessionTicks: said['max-session-ticks'],
-    reads: said.reads,
+    finalizeWait: parsed['finalize-wait'],
+    minNotification: parsed['min-notification'],
+    maxNotification: parsed['max-notification'],
+    connectRetry: parsed['connect-retry'],
+    retransmission: parsed.retransmission,
+    delayedAcknowledgement: parsed['delayed-acknowledgement'],
+    batch: parsed.batch,
+    backlog: parsed.backlog,
+    snapshotEvery: parsed['snapshot-every'],
+    committedLog: parsed['committed-log'],
+    sessions: parsed.sessions,
+    minSessionTicks: parsed['min-session-ticks'],
+    maxSessionTicks: parsed['max-session-ticks'],
+    reads: parsed.reads,
   }
 }

@@ -12,7 +12,7 @@ import { noZxid, type Zxid } from './zxid.js'
  * (`lastMessageSent`). If votes could be lost without a repeat, a process that hears others often enough would never
  * send its own again.
  */
-export interface Letter {
+export interface SentNotification {
   readonly notification: Notification
   /** Number of repeats. After the last one the peer counts as unreachable until it is heard. */
   repeats: number
@@ -36,7 +36,7 @@ export interface Election {
   finalizing: boolean
   /** Number of notifications sent; by process, the unacknowledged one and the last received one. */
   told: number
-  letters: (Letter | null)[]
+  letters: (SentNotification | null)[]
   last: { life: number; number: number }[]
 }
 

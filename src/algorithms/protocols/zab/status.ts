@@ -2,7 +2,7 @@ import type { Status } from '../contract.js'
 import type { Channel } from './channel.js'
 import { quorumOf, type ZabConfig } from './config.js'
 import { lastIndex } from './history.js'
-import { underWay as lettersUnderWay } from './notifications.js'
+import { pendingNotifications as lettersUnderWay } from './notifications.js'
 import type { ZabState } from './state.js'
 
 export function status(config: ZabConfig, state: ZabState): Status {
@@ -32,13 +32,13 @@ function pending(state: ZabState): number {
   let count = lastIndex(state) - commitIndex + outbox.written - outbox.synced + waiting.length
   count += lettersUnderWay(state)
   if (following !== null) {
-    count += underWay(following.channel) + following.touched.length + (following.stage === 'up-to-date' ? 0 : 1)
+    count += pendingPackets(following.channel) + following.touched.length + (following.stage === 'up-to-date' ? 0 : 1)
   } else if (leading !== null) {
     // An open session will expire unless its client is heard.
     count += leading.syncs.length + leading.expiries.length + (leading.stage === 'broadcasting' ? 0 : 1)
     for (const learner of leading.learners) {
       if (learner === null) continue
-      count += underWay(learner.channel) + (learner.stage === 'ready' && learner.silent < 2 ? 0 : 1)
+      count += pendingPackets(learner.channel) + (learner.stage === 'ready' && learner.silent < 2 ? 0 : 1)
     }
   } else {
     count += 1
@@ -47,6 +47,6 @@ function pending(state: ZabState): number {
 }
 
 /** Number of packets that a connection still has to send or acknowledge. */
-function underWay({ unheard, held, owes }: Channel): number {
+function pendingPackets({ unheard, held, owes }: Channel): number {
   return unheard.length + held.length + (owes ? 1 : 0)
 }

@@ -2,7 +2,7 @@ import type { Effects } from '../contract.js'
 import { presentSnapshot } from './commit.js'
 import { defaultBatch, defaultCommittedLog, isObserver, type ZabConfig } from './config.js'
 import { between, indexOf, lastIndex, lastZxid, zxidAt } from './history.js'
-import { sayTo } from './learners.js'
+import { sendToLearner } from './learners.js'
 import type { ZabMessage } from './messages.js'
 import type { Leading, Learner, ZabState } from './state.js'
 import { compareZxids, noZxid, type Zxid } from './zxid.js'
@@ -10,7 +10,7 @@ import { compareZxids, noZxid, type Zxid } from './zxid.js'
 type Out = Effects<ZabMessage>
 
 /** How a follower is synchronised: the index after which it gets transactions, and what precedes them. */
-export interface Way {
+export interface SyncPlan {
   readonly packet: 'DIFF' | 'TRUNC' | 'SNAP'
   readonly index: number
 }
@@ -26,7 +26,7 @@ export interface Way {
  * it: its acknowledgement may have been counted. And a follower is never asked to cut its log across epochs, where it might
  * not hold the transaction to cut after; ZooKeeper's learner then exits.
  */
-export function wayFor(config: ZabConfig, state: ZabState, leading: Leading, last: Zxid): Way {
+export function syncPlanFor(config: ZabConfig, state: ZabState, leading: Leading, last: Zxid): SyncPlan {
   const end = lastIndex(state)
   const index = indexOf(state, last)
   if (index === end) return { packet: 'DIFF', index }
@@ -53,13 +53,13 @@ export function synchronise(
   peer: number,
   learner: Learner,
 ): void {
-  const { packet, index } = wayFor(config, state, leading, learner.last)
+  const { packet, index } = syncPlanFor(config, state, leading, learner.last)
   const zxid = zxidAt(state, index) ?? noZxid
   if (packet === 'SNAP') {
     const { captured, sessions } = presentSnapshot(state, out)
-    sayTo(config, leading, out, peer, { packet, index, zxid, captured, sessions })
+    sendToLearner(config, leading, out, peer, { packet, index, zxid, captured, sessions })
   } else {
-    sayTo(config, leading, out, peer, { packet, index, zxid })
+    sendToLearner(config, leading, out, peer, { packet, index, zxid })
   }
   // An observer has only committed transactions. UPTODATE is sent when the whole history that it gets here is
   // committed.
@@ -68,11 +68,11 @@ export function synchronise(
   const batch = config.batch ?? defaultBatch
   for (let from = index; from < end; from += batch) {
     const txns = between(state, from, Math.min(end, from + batch))
-    sayTo(config, leading, out, peer, { packet: 'PROPOSAL', index: from + 1, txns })
+    sendToLearner(config, leading, out, peer, { packet: 'PROPOSAL', index: from + 1, txns })
   }
   learner.stage = 'synchronising'
   learner.offered = end
-  sayTo(config, leading, out, peer, { packet: 'NEWLEADER', epoch: leading.epoch })
+  sendToLearner(config, leading, out, peer, { packet: 'NEWLEADER', epoch: leading.epoch })
 }
 
 /** `StateSummary.isMoreRecentThan`: the epoch of a history decides, then its last transaction. */

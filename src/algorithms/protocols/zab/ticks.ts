@@ -3,7 +3,7 @@ import type { Effects } from '../contract.js'
 import { propose } from './broadcast.js'
 import { sendLoose } from './channel.js'
 import { pingPeriod, quorumOf, type ZabConfig } from './config.js'
-import { expired } from './expiry.js'
+import { takeExpired } from './expiry.js'
 import { lastIndex } from './history.js'
 import { drop } from './learners.js'
 import type { ZabMessage } from './messages.js'
@@ -22,7 +22,7 @@ export function halfTick(config: ZabConfig, state: ZabState, leading: Leading, o
   }
   if (!leading.halfTick && !hasQuorum(config, state, leading)) return false
   leading.halfTick = !leading.halfTick
-  for (const client of expired(leading, out)) {
+  for (const client of takeExpired(leading, out)) {
     if (leading.counter >= lastCounter) return false
     const { self, life } = state
     propose(config, state, leading, out, { kind: 'close', client }, { member: self, life, number: 0 })

@@ -7,12 +7,12 @@ import { giveUp, onOperate, onRead, onRequest } from './clients.js'
 import { pingPeriod, quorumOf, type ZabConfig } from './config.js'
 import { finalize, lookForLeader, onNotification, repeatVote } from './election.js'
 import { touch } from './expiry.js'
-import { follow, learnerSynced, onLeaderSegment, retryConnect, unfollow } from './follow.js'
+import { follow, onLeaderSegment, onLearnerSynced, retryConnect, stopFollowing } from './follow.js'
 import { describe } from './format-message.js'
-import { lead, leaderSynced, onAckEpoch, onAckNewLeader, onFollowerInfo, unlead } from './lead.js'
-import { ended, learnerOf, onConnect, packetsOf } from './learners.js'
+import { lead, onAckEpoch, onAckNewLeader, onFollowerInfo, onLeaderSynced, stopLeading } from './lead.js'
+import { learnerOf, onConnect, onConnectionEnd, packetsOf } from './learners.js'
 import type { Packet, Segment, ZabMessage } from './messages.js'
-import { arrived, letterTimer, repeatLetter } from './notifications.js'
+import { recordArrival, repeatNotification, resendTimer } from './notifications.js'
 import { init, type Leading, type ZabState } from './state.js'
 import { status } from './status.js'
 import { advance, halfTick } from './ticks.js'
@@ -92,16 +92,16 @@ function start(config: ZabConfig, state: ZabState, out: Out): void {
 function onMessage(config: ZabConfig, state: ZabState, out: Out, from: number, message: ZabMessage): void {
   const { leading, following } = state
   if (message.type === 'notification') onNotification(config, state, out, from, message, decide)
-  else if (message.type === 'told') arrived(state, out, from, message.life, message.number)
+  else if (message.type === 'told') recordArrival(state, out, from, message.life, message.number)
   else if (message.type === 'connect') onConnect(state, out, from, message)
   else if (following !== null && from === following.leader && message.link === following.channel.link) {
     if (!onLeaderSegment(config, state, following, out, message)) lookAgain(config, state, out)
   } else if (leading !== null) onLearnerSegment(config, state, leading, out, from, message)
-  else if (message.type !== 'reset') strange(out, from, message)
+  else if (message.type !== 'reset') rejectSegment(out, from, message)
 }
 
 /** The segment belongs to no known connection, so its sender does not know that the connection has ended. */
-function strange(out: Out, from: number, { link, grant }: Segment): void {
+function rejectSegment(out: Out, from: number, { link, grant }: Segment): void {
   out.send(from, { type: 'reset', link, grant })
 }
 
@@ -112,8 +112,8 @@ function decide(config: ZabConfig, state: ZabState, out: Out, leader: number): v
 
 /** Returns to LOOKING. All connections are closed, and waiting clients are told that there is no answer. */
 function lookAgain(config: ZabConfig, state: ZabState, out: Out): void {
-  if (state.following !== null) unfollow(state.following, out)
-  if (state.leading !== null) unlead(state.leading, out)
+  if (state.following !== null) stopFollowing(state.following, out)
+  if (state.leading !== null) stopLeading(state.leading, out)
   state.following = null
   state.leading = null
   giveUp(state, out)
@@ -131,12 +131,12 @@ function onLearnerSegment(
   segment: Segment,
 ): void {
   if (segment.type === 'reset') {
-    ended(leading, out, from, segment)
+    onConnectionEnd(leading, out, from, segment)
     return
   }
   const learner = learnerOf(leading, out, from, segment)
   if (learner === null) {
-    strange(out, from, segment)
+    rejectSegment(out, from, segment)
     return
   }
   if (segment.type === 'pong') for (const client of segment.touched) touch(config, leading, out, client)
@@ -186,7 +186,7 @@ function onTimer(config: ZabConfig, state: ZabState, out: Out, name: string): vo
 function onConnectionTimer(config: ZabConfig, state: ZabState, out: Out, name: string): void {
   const peer = Number(name.slice(name.indexOf('-') + 1))
   const channel = channelWith(state, peer)
-  if (name === letterTimer(peer)) repeatLetter(config, state, out, peer)
+  if (name === resendTimer(peer)) repeatNotification(config, state, out, peer)
   if (channel === null) return
   if (name === repeatTimer(peer)) repeat(config, channel, out, peer)
   else if (name === acknowledgeTimer(peer) && channel.owes) sendLoose(channel, out, peer, { type: 'heard' })
@@ -198,6 +198,6 @@ function channelWith({ leading, following }: ZabState, peer: number): Channel | 
 }
 
 function onSynced(config: ZabConfig, state: ZabState, out: Out, step: Deferred<ZabMessage>): void {
-  if (step.kind.startsWith('lead-')) leaderSynced(config, state, out, step.kind, step.term, step.index)
-  else learnerSynced(config, state, out, step.kind, step.term, step.index)
+  if (step.kind.startsWith('lead-')) onLeaderSynced(config, state, out, step.kind, step.term, step.index)
+  else onLearnerSynced(config, state, out, step.kind, step.term, step.index)
 }

@@ -10,9 +10,9 @@ import {
   mutantNamed,
   mutantsFor,
   replayCommand,
+  SearchPool,
   score,
   searchCommand,
-  Team,
   watched,
   within,
 } from '../../../check/protocols/index.js'
@@ -65,7 +65,7 @@ export async function checkScenarios(
   const refused: Refused[] = [...files.refused]
   const errors: (() => void)[] = []
   const interrupted = await executing(environment, options, async execution => {
-    const team = new Team({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
+    const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
     try {
       for (const loaded of files.scenarios) {
         const refuse = (error: unknown): void => {
@@ -73,10 +73,10 @@ export async function checkScenarios(
           refused.push({ file: loaded.file, why: error.message })
           errors.push(() => showError(environment, loaded, error, options))
         }
-        await checkFile(loaded, { environment, team, options, results, refuse, stop: execution.stop }).catch(refuse)
+        await checkFile(loaded, { environment, pool, options, results, refuse, stop: execution.stop }).catch(refuse)
       }
     } finally {
-      await team.close()
+      await pool.close()
     }
     return execution.stop.requested
   })
@@ -97,7 +97,7 @@ export async function checkScenarios(
 
 interface Session {
   readonly environment: Environment
-  readonly team: Team
+  readonly pool: SearchPool
   readonly options: Options & { readonly runs: number }
   readonly results: Checked[]
   readonly stop: { readonly requested: boolean }
@@ -105,7 +105,7 @@ interface Session {
 }
 
 async function checkFile(loaded: Loaded, session: Session): Promise<void> {
-  const { environment, team, options, results, stop, refuse } = session
+  const { environment, pool, options, results, stop, refuse } = session
   const { file, scenario } = loaded
   const cases = casesOf(loaded, options)
   const scores = options.mutants === true && scenario.schedule === undefined
@@ -126,7 +126,7 @@ async function checkFile(loaded: Loaded, session: Session): Promise<void> {
   }
   const { strategy = 'guided', seed = scenario.seed, modules } = options
   if (passed < cases.length || strategy === 'exhaustive') return
-  const result = await team.finish(score(cases, { ...options, strategy, seed, file }))
+  const result = await pool.finish(score(cases, { ...options, strategy, seed, file }))
   const found = result.mutants.find(({ outcome }) => outcome === 'found')
   const of = found && {
     ...cases.find(({ service }) => scenario.services[service].id === found.service)!,
@@ -141,9 +141,9 @@ async function checkFile(loaded: Loaded, session: Session): Promise<void> {
 async function checkCase(
   of: Case,
   file: string,
-  { environment, team, options, results, stop }: Session,
+  { environment, pool, options, results, stop }: Session,
 ): Promise<CheckResult> {
-  const result = await team.finish(check(of, { ...options, file }))
+  const result = await pool.finish(check(of, { ...options, file }))
   const isFirst = results.every(one => !('replay' in one))
   if (result.strategy === 'replay') {
     const isNew = result.counterexample !== null && result.explored.runs > 1

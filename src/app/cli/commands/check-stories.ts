@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { type Case, CheckError, misfits } from '../../../check/protocols/index.js'
+import { type Case, CheckError, impossibleSteps } from '../../../check/protocols/index.js'
 import type { CheckResult } from '../../../results/index.js'
 import { loadScenario, mostBytes } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
@@ -47,7 +47,7 @@ export interface Refit {
  */
 export async function refitted(environment: Environment, file: string, of: Case): Promise<Refit | null> {
   const schedule = of.scenario.schedule!
-  const missed = misfits(of, schedule).filter(i => !schedule.steps[i].optional)
+  const missed = impossibleSteps(of, schedule).filter(i => !schedule.steps[i].optional)
   if (missed.length === 0) return null
   let { text } = of.original
   // The places must be those of this text, whose line breaks are uniform.

@@ -1,7 +1,7 @@
 import { say, suggest } from '../../../base/diagnostics/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import { isList, isMap, nameOf, print, type Value } from '../value.js'
-import { Notation } from './notation.js'
+import { EdnReader } from './edn-reader.js'
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const
 
@@ -59,23 +59,23 @@ export function* eventsIn(saved: string): Generator<Event> {
   const text = uncoloured(saved)
   const syntax = syntaxOf(text)
   if (syntax === 'log') return yield* loggedEvents(text)
-  const notation = new Notation(text, syntax)
-  for (let c = notation.peek(); c !== ''; c = notation.peek()) {
+  const reader = new EdnReader(text, syntax)
+  for (let c = reader.peek(); c !== ''; c = reader.peek()) {
     if (c === '[' || c === '(') {
-      const open = notation.at++
-      while (notation.continues(open)) yield* eventsOf(notation.at, notation.value())
-    } else yield* eventsOf(notation.at, notation.value())
+      const open = reader.at++
+      while (reader.continues(open)) yield* eventsOf(reader.at, reader.value())
+    } else yield* eventsOf(reader.at, reader.value())
   }
 }
 
 /** A map is one event, or it holds the list of events. */
 function eventsOf(start: number, map: Value): Event[] {
-  if (!isMap(map)) throw new Flaw('H702', start, say`expected an event, found ${print(map)}`, EXAMPLE)
+  if (!isMap(map)) throw new HistoryError('H702', start, say`expected an event, found ${print(map)}`, EXAMPLE)
   const { at, items } = map
   const fields = new Map<string, Value>()
   for (let i = 0; i < items.length; i += 2) {
     const name = nameOf(items[i]).toLowerCase()
-    if (fields.has(name)) throw new Flaw('H702', at, say`this event has ${name} twice`, 'remove one of them')
+    if (fields.has(name)) throw new HistoryError('H702', at, say`this event has ${name} twice`, 'remove one of them')
     fields.set(name, items[i + 1])
   }
   const field = (name: string): Value => fields.get(name) ?? null
@@ -84,7 +84,7 @@ function eventsOf(start: number, map: Value): Event[] {
   if (type === null) {
     const inner = field('history') ?? field('events')
     if (isList(inner)) return inner.flatMap(event => eventsOf(at, event))
-    throw new Flaw('H702', at, say`this event has no ${'type'}`, EXAMPLE)
+    throw new HistoryError('H702', at, say`this event has no ${'type'}`, EXAMPLE)
   }
   const stamp = field('index') ?? field('time')
   return [
@@ -106,7 +106,7 @@ function typeOf(name: string, at: number): Event['type'] {
   if (type !== undefined) return type
   const meant = suggest(name, TYPES)
   const help = meant === null ? 'the types are invoke, ok, fail and info' : `did you mean \`${meant}\`?`
-  throw new Flaw('H702', at, say`unknown type of event ${name}`, help)
+  throw new HistoryError('H702', at, say`unknown type of event ${name}`, help)
 }
 
 /** Other lines of a log are skipped, and so is the error after a value. */
@@ -122,7 +122,7 @@ function* loggedEvents(text: string): Generator<Event> {
       // To skip an event could change the verdict.
       if (!LOG_SIGN.test(line)) continue
       const help = 'an event begins its line or follows `jepsen.util - `'
-      throw new Flaw('H702', start, say`this line has unknown text before its event`, help)
+      throw new HistoryError('H702', start, say`this line has unknown text before its event`, help)
     }
     const [whole, prefix, who, word] = found
     const process = nameOf(who)
@@ -131,11 +131,11 @@ function* loggedEvents(text: string): Generator<Event> {
     const at = start + found.index + prefix.length
     const type = typeOf(nameOf(word), at)
     const end = start + line.length
-    const notation = new Notation(text, 'edn', start + found.index + whole.length, end)
-    const f = nameOf(notation.value()).toLowerCase()
+    const reader = new EdnReader(text, 'edn', start + found.index + whole.length, end)
+    const f = nameOf(reader.value()).toLowerCase()
     // These values decide nothing, and loggers do not always write them as EDN.
     const asText = process === 'nemesis' || type === 'info' || type === 'fail'
-    const value: Value = asText ? { kind: 'atom', text: text.slice(notation.at, end).trim() } : notation.value()
+    const value: Value = asText ? { kind: 'atom', text: text.slice(reader.at, end).trim() } : reader.value()
     yield { at, type, process, f: f === 'nil' ? null : f, key: null, value, hasValue: true, stamp: null }
   }
 }

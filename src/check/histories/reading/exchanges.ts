@@ -1,5 +1,5 @@
 import { type Phrase, say } from '../../../base/diagnostics/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import { print } from '../value.js'
 import { type Event, EXAMPLE } from './events.js'
 
@@ -34,7 +34,7 @@ export function pair(events: Iterable<Event>): Paired {
     }
     const first = exchanges[0]?.call ?? event
     if ((process === null) !== (first.process === null)) {
-      throw new Flaw('H702', process === null ? at : first.at, say`this event has no ${'process'}`, EXAMPLE)
+      throw new HistoryError('H702', process === null ? at : first.at, say`this event has no ${'process'}`, EXAMPLE)
     }
     if (stray) strays++
     else if (type === 'invoke') {
@@ -47,7 +47,7 @@ export function pair(events: Iterable<Event>): Paired {
       open.delete(process)
     }
   }
-  if (exchanges.length === 0) throw new Flaw('H702', 0, say`the file has no operations`, EXAMPLE)
+  if (exchanges.length === 0) throw new HistoryError('H702', 0, say`the file has no operations`, EXAMPLE)
   const notes = [
     ...(strays > 0 ? [`Events of type info without a call were skipped: ${strays}.`] : []),
     ...(isUnsorted(exchanges) ? ['Events are not sorted by index or time. The order in the file was used.'] : []),
@@ -57,16 +57,16 @@ export function pair(events: Iterable<Event>): Paired {
 
 const subject = ({ process }: Event): Phrase => (process === null ? say`the process` : say`process ${process}`)
 
-function overlap(first: Event, second: Event): Flaw {
+function overlap(first: Event, second: Event): HistoryError {
   const message = say`${subject(second)} calls an operation before its last one has returned`
   const help = 'end the first with ok, fail or info, or give each client its own `process`'
-  return new Flaw('H703', second.at, message, help, { at: first.at, text: 'still open' })
+  return new HistoryError('H703', second.at, message, help, { at: first.at, text: 'still open' })
 }
 
 function close(exchange: Exchange | undefined, event: Event): void {
   if (exchange === undefined) {
     const help = 'an event of type invoke with the same process must come first'
-    throw new Flaw('H704', event.at, say`${subject(event)} returns without a call`, help)
+    throw new HistoryError('H704', event.at, say`${subject(event)} returns without a call`, help)
   }
   const { call } = exchange
   if (event.f !== null && call.f !== null && event.f !== call.f) throw mismatch(call, event, call.f, event.f)
@@ -77,10 +77,10 @@ function close(exchange: Exchange | undefined, event: Event): void {
   if (event.type === 'ok') exchange.reply = event
 }
 
-export function mismatch(call: Event, reply: Event, called: string, returned: string): Flaw {
+export function mismatch(call: Event, reply: Event, called: string, returned: string): HistoryError {
   const message = say`this return has ${returned}, but its call has ${called}`
   const help = 'a return repeats the operation, key and written value of its call'
-  return new Flaw('H704', reply.at, message, help, { at: call.at, text: 'the call' })
+  return new HistoryError('H704', reply.at, message, help, { at: call.at, text: 'the call' })
 }
 
 /** Recorded times are often slightly out of order. A step back by half of the history shows joined logs of clients. */

@@ -1,6 +1,6 @@
 import { type Problem, type Source, say } from '../../../base/diagnostics/index.js'
 import type { HistoryModel } from '../../../results/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import { keysOf, type Operation } from '../operation.js'
 import { entriesOf, isMap, nameOf, print, type Value } from '../value.js'
 import { type Event, eventsIn } from './events.js'
@@ -32,7 +32,7 @@ export function readHistory(source: Source, stated: Stated): History | Problem {
   try {
     return historyIn(source, stated)
   } catch (error) {
-    if (error instanceof Flaw) return error.problemIn(source)
+    if (error instanceof HistoryError) return error.problemIn(source)
     throw error
   }
 }
@@ -66,7 +66,7 @@ function initialValues(given: Value, model: HistoryModel, operations: readonly O
   const integers = [...(byKey?.values() ?? [given])].every(Number.isSafeInteger)
   if (!model.endsWith('register') && !(model === 'counter' && integers)) {
     const help = '--initial takes any value for registers, and an integer for counters'
-    throw new Flaw('H705', operations[0].start, say`model ${model} cannot start with ${print(given)}`, help)
+    throw new HistoryError('H705', operations[0].start, say`model ${model} cannot start with ${print(given)}`, help)
   }
   return key => (byKey === null ? given : (byKey.get(key) ?? byKey.get(key.slice(key.indexOf('/') + 1)) ?? null))
 }

@@ -1,6 +1,6 @@
 import { type Phrase, say, suggest, words } from '../../../base/diagnostics/index.js'
 import type { HistoryModel } from '../../../results/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import { historyModels, OPERATIONS } from '../models.js'
 import type { Action, Operation } from '../operation.js'
 import { elementsOf, isList, isPair, print, type Value } from '../value.js'
@@ -28,11 +28,11 @@ export function modelFor(requests: readonly Request[], stated: HistoryModel | un
     requests.slice(0, SAMPLE).filter(request => misfitOf([request], model) === null).length
   const model = stated ?? historyModels.reduce((best, next) => (reach(next) > reach(best) ? next : best))
   const { at, message, unknown } = misfitOf(requests, model)!
-  if (fitting !== undefined) throw new Flaw('H705', at, message, `this history fits --model ${fitting}`)
+  if (fitting !== undefined) throw new HistoryError('H705', at, message, `this history fits --model ${fitting}`)
   const meant = suggest(unknown ?? '', OPERATIONS[model])
   const known = meant === null ? `its operations are ${OPERATIONS[model].join(', ')}` : `did you mean \`${meant}\`?`
   const help = unknown === undefined ? 'correct the value' : known
-  throw new Flaw('H705', at, stated === undefined ? say`no model fits: ${message}` : message, help)
+  throw new HistoryError('H705', at, stated === undefined ? say`no model fits: ${message}` : message, help)
 }
 
 function misfitOf(requests: readonly Request[], model: HistoryModel): Misfit | null {

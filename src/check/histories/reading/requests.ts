@@ -1,6 +1,6 @@
 import { say } from '../../../base/diagnostics/index.js'
 import type { HistoryModel } from '../../../results/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import { standardName } from '../models.js'
 import { entriesOf, isList, isMap, isPair, nameOf, print, type Value } from '../value.js'
 import { EXAMPLE } from './events.js'
@@ -42,7 +42,7 @@ export function requestsOf(
   const requests = exchanges.map(exchange => {
     const { call } = exchange
     if (keyed && call.key === null && nameIn(exchange) !== 'txn') {
-      throw new Flaw('H702', call.at, say`this call has no ${'key'}, but others have one`, 'add its key')
+      throw new HistoryError('H702', call.at, say`this call has no ${'key'}, but others have one`, 'add its key')
     }
     return requestOf(exchange, tuples, model === 'multi-register' && !keyed)
   })
@@ -92,7 +92,7 @@ function requestOf(exchange: Exchange, tuples: boolean, mapsHaveKeys: boolean): 
   if (transaction) return { exchange, transaction, steps: stepsOf(exchange, argument, result, within) }
   const carrier = WITH_RESULT.includes(f) ? reply : repeats && result === null ? call : null
   if (carrier?.hasValue === false) {
-    throw new Flaw('H702', carrier.at, say`this ${f} has no ${'value'}`, 'write nil or null for an empty value')
+    throw new HistoryError('H702', carrier.at, say`this ${f} has no ${'value'}`, 'write nil or null for an empty value')
   }
   const value = WITH_RESULT.includes(f) ? result : repeats ? (argument ?? result) : argument
   if (!mapsHaveKeys || !isMap(value)) return { exchange, transaction, steps: [{ f, key, value }] }
@@ -104,7 +104,8 @@ function stepsOf({ call, reply }: Exchange, argument: Value, result: Value, keyO
   if (isList(steps) && steps.every(isStep)) {
     return steps.map(([f, key, value = null]) => ({ f: standardName(nameOf(f)), key: keyOf(key), value }))
   }
-  if (call.f === null && !isList(argument)) throw new Flaw('H702', call.at, say`this call has no ${'f'}`, EXAMPLE)
+  if (call.f === null && !isList(argument))
+    throw new HistoryError('H702', call.at, say`this call has no ${'f'}`, EXAMPLE)
   const help = 'a transaction looks like [[:r :x 1] [:w :y 2]] or [[:append :x 1]]'
-  throw new Flaw('H702', (reply ?? call).at, say`${print(steps)} is not a transaction`, help)
+  throw new HistoryError('H702', (reply ?? call).at, say`${print(steps)} is not a transaction`, help)
 }

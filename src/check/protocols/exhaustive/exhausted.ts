@@ -4,7 +4,7 @@ import { CheckError } from '../check-error.js'
 import { guarded, guardedOnce } from '../host/guard.js'
 import { CONTRACT } from '../host/step.js'
 import { prepare } from '../prepare.js'
-import { sampled, shortening } from '../sampling.js'
+import { searchRandomly, shrinkStory } from '../sampling.js'
 import type { Case } from '../story/counterexample.js'
 import type { FaultKind } from '../subject.js'
 import type { Work } from '../work.js'
@@ -23,9 +23,9 @@ const inherent: readonly FaultKind[] = ['loss', 'delay', 'duplicate', 'reorder',
 const timeless = ['progress', 'one-at-a-time']
 
 /** Visits all states of a scope. */
-export function* exhausted(of: Case, { scope: given, symmetry = true }: ExhaustiveOptions): Work<Answer> {
+export function* searchExhaustively(of: Case, { scope: given, symmetry = true }: ExhaustiveOptions): Work<Answer> {
   const prepared = prepare(of)
-  const { protocol, budget, habits, faults } = prepared
+  const { protocol, budget, behaviour, faults } = prepared
   const properties = new Set([...prepared.properties].filter(name => !timeless.includes(name)))
   const refusal = [
     protocol.opaque === true && 'copies states, but those of this protocol are opaque',
@@ -37,8 +37,8 @@ export function* exhausted(of: Case, { scope: given, symmetry = true }: Exhausti
   ].find(Boolean)
   if (refusal) throw new CheckError(`exhaustive search ${refusal}`, 'use another --strategy')
   // A store that answers nothing has no wrong state, and the default scope has no reads.
-  if (prepared.module !== null && habits.isStore) {
-    const timed = yield* sampled({ ...of, faults: ['none'] }, { strategy: 'random', seed: '', runs: TIMED_RUNS })
+  if (prepared.module !== null && behaviour.isStore) {
+    const timed = yield* searchRandomly({ ...of, faults: ['none'] }, { strategy: 'random', seed: '', runs: TIMED_RUNS })
     if (timed.finding !== null) return timed
   }
   const dropped = timeless.map(name => [name, 'exhaustive search has no time'] as const)
@@ -50,9 +50,9 @@ export function* exhausted(of: Case, { scope: given, symmetry = true }: Exhausti
   }
   const scope = {
     crashes: 0,
-    writes: habits.isStore ? 1 : 0,
+    writes: behaviour.isStore ? 1 : 0,
     reads: of.properties?.includes('linearizable') ? 1 : 0,
-    terms: 2 * Math.max(1, habits.term),
+    terms: 2 * Math.max(1, behaviour.term),
     depth: 1000,
     states: 1_000_000,
     ...given,
@@ -81,7 +81,7 @@ export function* exhausted(of: Case, { scope: given, symmetry = true }: Exhausti
     },
     finding:
       failure &&
-      (yield* shortening(
+      (yield* shrinkStory(
         { ...of, faults: undefined, properties: [...properties] },
         subject,
         guarded(() => explorer.story()),

@@ -90,9 +90,9 @@ export class Explorer {
   }
 
   get isOver(): boolean {
-    const { locals, letters, all } = this.moves
+    const { locals, messages, all } = this.moves
     const isFull =
-      locals.weight + letters.weight + this.#ledgers.weight > MOST_PARTS ||
+      locals.weight + messages.weight + this.#ledgers.weight > MOST_PARTS ||
       all.length > MOST_MOVES ||
       this.#states.weight > MOST_NUMBERS
     return this.failure !== null || this.isComplete || this.states > this.#scope.states || isFull
@@ -220,19 +220,19 @@ export class Explorer {
     next[LEDGER] = ledger
     next[MEMBERS + m] = move.local
     if (counter >= 0) next[counter] += 1
-    for (const letter of move.sent) insert(next, MEMBERS + members.length, letter)
+    for (const sentMessage of move.sent) insert(next, MEMBERS + members.length, sentMessage)
     if (!this.#add(next, move.id)) return
     if (this.#risksWrite(move, ledger) && this.#risks.add(next.slice(0, MEMBERS + members.length)))
       this.atRisk.push(this.states - 1)
     if (!serves && this.#subject.invariants.length === 0) return
     const monitor = new Monitor(this.#subject)
-    monitor.look(members.with(m, moved), m, 0)
+    monitor.checkStep(members.with(m, moved), m, 0)
     if (monitor.violation !== null) this.#fail(monitor.violation, move)
   }
 
   #risksWrite({ step, observations }: Move, ledger: number): boolean {
-    const { properties, habits } = this.#subject
-    if (!habits.isStore || !properties.has('durability')) return false
+    const { properties, behaviour } = this.#subject
+    if (!behaviour.isStore || !properties.has('durability')) return false
     if (step.kind !== 'crash' && !observations.some(({ kind }) => kind === 'replied')) return false
     return this.#ledgers.values[ledger].values.some(
       written => written?.acknowledged && (step.kind === 'crash' || !written.applied),

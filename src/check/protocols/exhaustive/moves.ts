@@ -21,7 +21,7 @@ export interface Local {
   readonly suspects: boolean[]
 }
 
-export type Letter = Pick<Envelope, 'from' | 'to' | 'message'>
+export type SentMessage = Pick<Envelope, 'from' | 'to' | 'message'>
 
 /** What one step does. It depends only on the member's own state, so it is computed once for all states of the group. */
 export interface Move {
@@ -42,7 +42,7 @@ const anyLength: Law = { kind: 'constant', value: 1 }
 /** Steps single members. */
 export class Moves {
   readonly locals = new Catalogue<Local>()
-  readonly letters = new Catalogue<Letter>()
+  readonly messages = new Catalogue<SentMessage>()
   readonly all: Move[] = []
   /** By message. */
   readonly receivers: number[] = []
@@ -61,12 +61,12 @@ export class Moves {
     return (this.#members[local] ??= this.#load(this.locals.values[local]))
   }
 
-  onMessage(local: number, letter: number): readonly Move[] {
-    const known = this.#known[local]?.get(letter)
+  onMessage(local: number, sentMessage: number): readonly Move[] {
+    const known = this.#known[local]?.get(sentMessage)
     if (known !== undefined) return known
-    return this.on(local, letter, () =>
+    return this.on(local, sentMessage, () =>
       receiving({
-        ...this.letters.copyOf(letter),
+        ...this.messages.copyOf(sentMessage),
         at: 0,
         origin: -1,
         ordinal: 0,
@@ -100,7 +100,7 @@ export class Moves {
       throw new CheckError('exhaustive search has no time, but the protocol reads its clock', 'use another --strategy')
     }
     const ids = host.envelopes.map(({ from, to, message }) => {
-      const id = this.letters.idOf({ from, to, message })
+      const id = this.messages.idOf({ from, to, message })
       this.receivers[id] = to
       return id
     })
@@ -123,7 +123,7 @@ export class Moves {
 
   #compute(subject: Subject, local: number, step: Step, choice: number, request: number): Move {
     const observations: Observation[] = []
-    const judge: Judge = { violation: null, observe: one => observations.push(one), look() {} }
+    const judge: Judge = { violation: null, observe: one => observations.push(one), checkStep() {} }
     const draw = (law: Law): number => {
       this.drew = true
       return quantile(law, QUANTILES[(choice >> step.draws.length) & 1])

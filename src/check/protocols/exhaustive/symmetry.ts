@@ -14,7 +14,7 @@ interface Renaming {
   readonly to: readonly number[]
   readonly from: readonly number[]
   readonly locals: number[]
-  readonly letters: number[]
+  readonly messages: number[]
   readonly ledgers: number[]
 }
 
@@ -37,7 +37,7 @@ export class Representatives {
       .slice(1)
       .map(order => {
         const to = all.map(m => order[members.indexOf(m)] ?? m)
-        return { to, from: all.map(m => to.indexOf(m)), locals: [], letters: [], ledgers: [] }
+        return { to, from: all.map(m => to.indexOf(m)), locals: [], messages: [], ledgers: [] }
       })
   }
 
@@ -61,7 +61,7 @@ export class Representatives {
     const renamed = [this.#ledger(renaming, state[LEDGER]), state[CRASHES], state[WRITES], state[READS]]
     for (const m of renaming.from) renamed.push(this.#local(renaming, state[MEMBERS + m]))
     const first = renamed.length
-    for (let i = first; i < state.length; i++) insert(renamed, first, this.#letter(renaming, state[i]))
+    for (let i = first; i < state.length; i++) insert(renamed, first, this.#message(renaming, state[i]))
     return renamed
   }
 
@@ -83,14 +83,14 @@ export class Representatives {
     }))
   }
 
-  #letter({ to, letters: known }: Renaming, id: number): number {
+  #message({ to, messages: known }: Renaming, id: number): number {
     if (known[id] !== undefined) return known[id]
-    const { letters } = this.#moves
-    const letter = letters.values[id]
-    return (known[id] = letters.idOf({
-      from: to[letter.from],
-      to: to[letter.to],
-      message: this.#symmetry.message?.(letter.message, to) ?? letter.message,
+    const { messages } = this.#moves
+    const sentMessage = messages.values[id]
+    return (known[id] = messages.idOf({
+      from: to[sentMessage.from],
+      to: to[sentMessage.to],
+      message: this.#symmetry.message?.(sentMessage.message, to) ?? sentMessage.message,
     }))
   }
 

@@ -6,7 +6,7 @@ import { type Machine, type Member, type Timer, timerOf } from './member.js'
 import { KEY, type Observation } from './step.js'
 
 /** What the effects of a member need of their host. */
-export interface Surroundings {
+export interface EffectsHost {
   readonly now: number
   readonly members: readonly Member[]
   /** Exhaustive search does not keep timers that are not set. It assumes that `again` names one that was set before. */
@@ -20,7 +20,7 @@ export interface Surroundings {
 }
 
 /** The effects of member `m`. They are closures, so that a protocol that wraps another one can spread them. */
-export function effectsOf(host: Surroundings, m: number): Effects<unknown> {
+export function effectsOf(host: EffectsHost, m: number): Effects<unknown> {
   const member = host.members[m]
   const set = (name: string, law: Law, repeats: boolean): void => {
     let timer = timerOf(member, name)

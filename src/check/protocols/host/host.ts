@@ -4,7 +4,7 @@ import type { Law } from '../../../base/laws/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { requireStatus, shown, thrown } from './contract.js'
-import { effectsOf, type Surroundings } from './effects.js'
+import { type EffectsHost, effectsOf } from './effects.js'
 import { activity, isTooSlow } from './guard.js'
 import { emptyMachine, type Member, newMember, type Timer, timerOf } from './member.js'
 import { CONTRACT, type Envelope, KEY, type Observation, type Step, type Violation } from './step.js'
@@ -25,7 +25,7 @@ export interface Judge {
   violation: Violation | null
   observe(observation: Observation): void
   /** Called after every step of member `moved`. */
-  look(members: readonly Member[], moved: number, now: number): void
+  checkStep(members: readonly Member[], moved: number, now: number): void
 }
 
 /** A client that repeats its write until it is answered. */
@@ -41,7 +41,7 @@ interface ClientSession {
 const MOST_EFFECTS = 100_000
 
 /** Runs the members of a protocol step by step. It has no queue of events: every strategy and replay brings its own order. */
-export class Host implements Surroundings {
+export class Host implements EffectsHost {
   now = 0
   subject: Subject
   readonly drift: readonly number[]
@@ -76,7 +76,7 @@ export class Host implements Surroundings {
 
   start(): void {
     for (const m of this.members.keys()) if (this.judge.violation === null) this.#boot(m)
-    for (const m of this.members.keys()) if (this.judge.violation === null) this.judge.look(this.members, m, 0)
+    for (const m of this.members.keys()) if (this.judge.violation === null) this.judge.checkStep(this.members, m, 0)
   }
 
   /** Executes a step now. `obstacle` says whether that is possible. */
@@ -86,7 +86,7 @@ export class Host implements Surroundings {
     step.index = this.steps.length
     this.steps.push(step)
     this.#execute(step, step.member, this.members[step.member])
-    if (this.judge.violation?.property !== CONTRACT) this.judge.look(this.members, step.member, this.now)
+    if (this.judge.violation?.property !== CONTRACT) this.judge.checkStep(this.members, step.member, this.now)
     this.scheduler.stepped?.(step, before)
   }
 

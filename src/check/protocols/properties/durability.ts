@@ -2,9 +2,10 @@ import type { Host } from '../host/host.js'
 import { commandText, type Monitor } from './monitor.js'
 
 /** An acknowledged value below `fresh` that no member has ever applied, in words; null if there is none. */
-export function neverApplied({ subject: { habits } }: Host, monitor: Monitor, fresh: number): string | null {
+export function neverApplied({ subject: { behaviour } }: Host, monitor: Monitor, fresh: number): string | null {
   // A lock acknowledges requests too, and a register can keep its value without `apply`.
-  if (!habits.applies.includes(true) && !monitor.appliesWrites && (!habits.isStore || habits.keepsValues)) return null
+  if (!behaviour.applies.includes(true) && !monitor.appliesWrites && (!behaviour.isStore || behaviour.keepsValues))
+    return null
   const lost = monitor.ledger.values.findIndex(
     (written, value) => value < fresh && written?.acknowledged && !written.applied,
   )

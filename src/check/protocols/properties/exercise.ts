@@ -10,11 +10,11 @@ export const READ_BACK = 8
 export const RECOVERED = 16
 
 /** Why runs with these events could not have broken a property; null if they could. Invariants are called in every run. */
-export function whyUnexercised(property: string, events: number, { habits, traits }: Subject): string | null {
+export function whyUnexercised(property: string, events: number, { behaviour, traits }: Subject): string | null {
   const unless = (event: number, reason: string): string | null => ((events & event) === 0 ? reason : null)
   const logless = unless(
     APPLIED,
-    habits.applies.includes(true) ? 'no command was applied' : 'the protocol applies no commands',
+    behaviour.applies.includes(true) ? 'no command was applied' : 'the protocol applies no commands',
   )
   switch (property) {
     case 'one-leader':
@@ -26,11 +26,14 @@ export function whyUnexercised(property: string, events: number, { habits, trait
     case 'durability':
       return logless ?? unless(ACKNOWLEDGED, 'no write was acknowledged')
     case 'linearizable':
-      return unless(READ_BACK, habits.isStore ? 'no read was answered after a write' : 'the protocol stores no values')
+      return unless(
+        READ_BACK,
+        behaviour.isStore ? 'no read was answered after a write' : 'the protocol stores no values',
+      )
     case 'progress':
       return unless(
         RECOVERED,
-        traits.hasLeader || habits.answersWrites
+        traits.hasLeader || behaviour.answersWrites
           ? 'clocks drifted by more than 1% in every run'
           : 'the protocol has no leader and answers no writes',
       )

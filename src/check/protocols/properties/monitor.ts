@@ -53,7 +53,7 @@ export class Monitor implements Judge {
     else this.#asked(observation)
   }
 
-  look(members: readonly Member[], moved: number, now: number): void {
+  checkStep(members: readonly Member[], moved: number, now: number): void {
     const { protocol, invariants } = this.#subject
     if (members[moved].status?.serving && protocol.leaders !== 'several') this.#serves(members, moved, now)
     this.#answered = -1
@@ -94,15 +94,15 @@ export class Monitor implements Judge {
   }
 
   #read(name: string, value: unknown, call: number): void {
-    const { properties, habits } = this.#subject
-    if (!properties.has('linearizable') || !(habits.isStore || this.appliesWrites)) return
+    const { properties, behaviour } = this.#subject
+    if (!properties.has('linearizable') || !(behaviour.isStore || this.appliesWrites)) return
     if ((this.events & READ_BACK) === 0 && this.ledger.values.some(written => written?.acknowledged))
       this.events |= READ_BACK
     if (typeof value !== 'number' || !this.ledger.values[value]?.open) {
       return this.fail(
         'linearizable',
         `${name} answers a read with ${shown(value)}, which was never written`,
-        habits.help,
+        behaviour.help,
       )
     }
     const newer = conflictOf(this.ledger, value, call)
@@ -111,7 +111,7 @@ export class Monitor implements Judge {
     this.fail(
       'linearizable',
       `${name} answers a read with ${stale}, which ${commandText(newer)} had replaced before the read began`,
-      habits.help,
+      behaviour.help,
     )
   }
 

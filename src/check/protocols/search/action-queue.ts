@@ -1,14 +1,14 @@
-export interface Appointment {
+export interface TimedAction {
   readonly at: number
   readonly order: number
   readonly act: () => void
 }
 
-const before = (a: Appointment, b: Appointment): boolean => a.at < b.at || (a.at === b.at && a.order < b.order)
+const before = (a: TimedAction, b: TimedAction): boolean => a.at < b.at || (a.at === b.at && a.order < b.order)
 
 /** A binary heap of actions by time. The kernel's queue holds only plain data, and a search needs no snapshots. */
-export class Agenda {
-  readonly #heap: Appointment[] = []
+export class ActionQueue {
+  readonly #heap: TimedAction[] = []
   #added = 0
 
   add(at: number, act: () => void): void {
@@ -25,7 +25,7 @@ export class Agenda {
     return this.#heap.length === 0 ? Infinity : this.#heap[0].at
   }
 
-  take(): Appointment {
+  take(): TimedAction {
     const heap = this.#heap
     const first = heap[0]
     const last = heap.pop()!

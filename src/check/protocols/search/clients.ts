@@ -19,23 +19,24 @@ export class Clients {
   #values = 0
 
   constructor(line: Timeline, swarm: Swarm) {
-    const { dice, host } = line
-    const { patience, habits, opensSession, traits, properties } = host.subject
+    const { random, host } = line
+    const { patience, behaviour, opensSession, traits, properties } = host.subject
     this.#line = line
     this.#swarm = swarm
-    this.#gap = (patience * dice.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
-    this.#reads = (habits.answersReads || (habits.isStore && properties.has('linearizable'))) && dice.chance(0.6)
-    this.#eager = dice.pick([0, 0.5, 1])
-    this.#mostChanged = dice.pick([1, 4])
+    this.#gap = (patience * random.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
+    this.#reads =
+      (behaviour.answersReads || (behaviour.isStore && properties.has('linearizable'))) && random.chance(0.6)
+    this.#eager = random.pick([0, 0.5, 1])
+    this.#mostChanged = random.pick([1, 4])
     const deeds = this.#deeds
     const write = (): void => this.#write(this.#target())
     deeds.push(write, write)
-    if (dice.chance(0.4)) deeds.push(() => this.#burst(this.#target()))
+    if (random.chance(0.4)) deeds.push(() => this.#burst(this.#target()))
     if (this.#reads) deeds.push(() => this.#read(this.#target()))
-    if (opensSession !== null && dice.chance(0.35)) deeds.push(...[0, 1, 2].map(() => this.#sessionClient()))
-    if (traits.orders.snapshot !== undefined && dice.chance(0.2))
+    if (opensSession !== null && random.chance(0.35)) deeds.push(...[0, 1, 2].map(() => this.#sessionClient()))
+    if (traits.orders.snapshot !== undefined && random.chance(0.2))
       deeds.push(() => line.offer(stepOf('snapshot', this.#target())))
-    if (swarm.has('membership') && dice.chance(0.5)) deeds.push(() => this.reconfigure(this.#target()))
+    if (swarm.has('membership') && random.chance(0.5)) deeds.push(() => this.reconfigure(this.#target()))
     this.#next()
   }
 
@@ -48,11 +49,11 @@ export class Clients {
   }
 
   /** A member has just begun to lead or to serve, or has resumed. */
-  greet(m: number): void {
-    const { dice } = this.#line
-    if (this.#reads && dice.chance(this.#eager)) this.#read(m)
-    if (this.#swarm.has('membership') && dice.chance(this.#eager)) this.reconfigure(m)
-    if (dice.chance(this.#eager)) this.#write(m)
+  sendEagerRequests(m: number): void {
+    const { random } = this.#line
+    if (this.#reads && random.chance(this.#eager)) this.#read(m)
+    if (this.#swarm.has('membership') && random.chance(this.#eager)) this.reconfigure(m)
+    if (random.chance(this.#eager)) this.#write(m)
   }
 
   /** A stale read shows best right after a write, at another member that still believes to lead. */
@@ -66,11 +67,11 @@ export class Clients {
   }
 
   reconfigure(m: number): void {
-    const { dice, host } = this.#line
+    const { random, host } = this.#line
     const { traits, budget } = host.subject
     if (traits.orders.change === undefined) return
     const voters = new Set(host.votersAt(m))
-    for (const other of dice.shuffled(host.members.keys()).slice(0, 1 + dice.below(this.#mostChanged))) {
+    for (const other of random.shuffled(host.members.keys()).slice(0, 1 + random.below(this.#mostChanged))) {
       if (!voters.delete(other)) voters.add(other)
     }
     // Without disks, a smaller group would not survive the crashes that the budget allows.
@@ -81,16 +82,16 @@ export class Clients {
 
   #next(): void {
     const line = this.#line
-    line.after(1 + line.dice.exponential(this.#gap), () => {
-      line.dice.pick(this.#deeds)()
+    line.after(1 + line.random.exponential(this.#gap), () => {
+      line.random.pick(this.#deeds)()
       this.#next()
     })
   }
 
   #target(): number {
-    const { dice, host } = this.#line
+    const { random, host } = this.#line
     const leaders = this.leaders()
-    return leaders.length === 0 || dice.chance(0.2) ? dice.below(host.members.length) : dice.pick(leaders)
+    return leaders.length === 0 || random.chance(0.2) ? random.below(host.members.length) : random.pick(leaders)
   }
 
   #write(m: number): void {
@@ -98,7 +99,7 @@ export class Clients {
   }
 
   #burst(m: number): void {
-    for (let count = 2 + this.#line.dice.below(4); count > 0; count--) this.#write(m)
+    for (let count = 2 + this.#line.random.below(4); count > 0; count--) this.#write(m)
   }
 
   #read(m: number): void {
@@ -117,7 +118,7 @@ export class Clients {
           session = sessions.size
         return
       }
-      const repeats = !known.answered || (known.value > 0 && line.dice.chance(0.3))
+      const repeats = !known.answered || (known.value > 0 && line.random.chance(0.3))
       line.attempt(stepOf('write', this.#target(), { value: repeats ? known.value : ++this.#values, session }))
     }
   }

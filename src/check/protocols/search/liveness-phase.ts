@@ -3,7 +3,7 @@ import { SeedTree } from '../../../base/random/index.js'
 import type { Host } from '../host/host.js'
 import { isUnsupported, type Observation, stepOf } from '../host/step.js'
 import { decidesOnce } from '../subject.js'
-import { Dice } from './random-choices.js'
+import { RandomChoices } from './random-choices.js'
 import { Timeline } from './timeline.js'
 
 /** Steps for each member after which a group that still does not work counts as stuck. */
@@ -18,7 +18,7 @@ const seeds = new SeedTree('calm')
  * The time after the last fault. Its course depends only on the steps before it, so a schedule need not list it.
  * Members stay down as far as the budget allows.
  */
-export class Calm {
+export class LivenessPhase {
   /** The first value that is written in this time. */
   readonly fresh: number
   wrote = false
@@ -42,9 +42,9 @@ export class Calm {
   constructor(host: Host, loses: boolean) {
     this.#host = host
     this.fresh = host.written + 1
-    this.#lastStep = host.steps.length + Math.max(MOST_STEPS * host.members.length, 20 * host.subject.habits.pace)
+    this.#lastStep = host.steps.length + Math.max(MOST_STEPS * host.members.length, 20 * host.subject.behaviour.pace)
     host.now = host.steps.at(-1)?.at ?? 0
-    const line = new Timeline(host, new Dice(seeds.stream()))
+    const line = new Timeline(host, new RandomChoices(seeds.stream()))
     this.#line = line
     host.scheduler = { ...line.fair(), observed: observation => this.#observed(observation) }
     // Messages from before a restart may have arrived while their receiver was down.

@@ -13,7 +13,10 @@ type Strike = (m: number) => void
 const moments = ['leads', 'changes', 'commits', 'writes', 'syncs', 'restarts'] as const
 type Moment = (typeof moments)[number]
 
-const chances: Readonly<Record<Moment, readonly number[]>> = {
+// A list holds the values from which a run or a fault draws one, each with the same probability.
+
+/** The probability that a moment triggers a fault. */
+const TRIGGER_CHANCES: Readonly<Record<Moment, readonly number[]>> = {
   leads: [0, 0.3, 0.6, 0.9],
   changes: [0, 0, 0.1, 0.3],
   commits: [0, 0, 0.1, 0.5],
@@ -21,6 +24,33 @@ const chances: Readonly<Record<Moment, readonly number[]>> = {
   syncs: [0, 0, 0, 0.03, 0.3],
   restarts: [0, 0, 0.3, 0.7],
 }
+/** Each fault that a moment triggers multiplies the probability of that moment by this factor. */
+const TRIGGER_DECAYS = [0.6, 0.85, 0.97]
+/** The probability that a triggered fault comes at once, and not about one round trip later. */
+const IMMEDIATE_CHANCES = [0.1, 0.5, 1]
+/** The probability that only one kind of moment triggers faults in a run, and the kinds from which it is drawn. */
+const FOCUS_CHANCE = 0.35
+const FOCUS_MOMENTS: readonly Moment[] = [...moments, 'leads', 'changes']
+/** The most kinds of faults that a moment triggers, and that come at random times. */
+const MOST_TRIGGERED_KINDS = 2
+const MOST_TIMED_KINDS = 5
+
+/** The mean time between faults that come at random times, in units of the members' patience. */
+const MEAN_GAPS = [0.5, 1, 2, 4]
+/** The probability that such a fault is aimed at a leader. */
+const LEADER_CHANCE = 0.6
+/** The length of a fault in units of the members' patience, and the fraction by which it varies up and down. */
+const LENGTHS = [0.3, 1.2, 2, 3, 6]
+const LENGTH_JITTER = 0.5
+
+/** The probability that a member is on the first side of a random partition. */
+const SIDE_CHANCE = 0.5
+/** The probability that a partial partition cuts the link between two members. */
+const LINK_CUT_CHANCE = 0.4
+/** The probability that a member takes part in a false suspicion. */
+const SUSPICION_CHANCE = 0.7
+/** The probability that a member is cut off while it transfers the leadership. */
+const TRANSFER_CUT_CHANCE = 0.5
 
 /**
  * Injects the faults of one run. Some come at random times. Others follow a moment such as an election or a commit,
@@ -32,7 +62,7 @@ export class Nemesis {
   readonly #network: Network
   readonly #clients: Clients
   readonly #all: readonly number[]
-  readonly #reflexes = new Map<
+  readonly #triggers = new Map<
     Moment,
     { chance: number; readonly atOnce: number; readonly strikes: readonly Strike[] }
   >()
@@ -41,33 +71,37 @@ export class Nemesis {
   /** Counts partitions, so that the end of one does not heal a later one. */
   #partitions = 0
   #committed = 0
-  readonly #fading: number
+  readonly #decay: number
 
   constructor(line: Timeline, swarm: Swarm, network: Network, clients: Clients) {
-    const { dice, host } = line
+    const { random, host } = line
     this.#line = line
     this.#swarm = swarm
     this.#network = network
     this.#clients = clients
     this.#all = [...host.members.keys()]
-    this.#fading = dice.pick([0.6, 0.85, 0.97])
+    this.#decay = random.pick(TRIGGER_DECAYS)
     const strikes = this.#strikes()
     if (strikes.length === 0) return
-    const some = (most: number): Strike[] => Array.from({ length: 1 + dice.below(most) }, () => dice.pick(strikes))
+    const some = (most: number): Strike[] => Array.from({ length: 1 + random.below(most) }, () => random.pick(strikes))
     // Some bugs need the same fault at the same kind of moment several times, and nothing else in between.
-    const focus = dice.chance(0.35) ? dice.pick([...moments, 'leads', 'changes']) : null
+    const focus = random.chance(FOCUS_CHANCE) ? random.pick(FOCUS_MOMENTS) : null
     for (const moment of moments) {
-      const chance = focus === null ? dice.pick(chances[moment]) : Number(moment === focus)
-      this.#reflexes.set(moment, { chance, atOnce: dice.pick([0.1, 0.5, 1]), strikes: some(focus === null ? 2 : 1) })
+      const chance = focus === null ? random.pick(TRIGGER_CHANCES[moment]) : Number(moment === focus)
+      this.#triggers.set(moment, {
+        chance,
+        atOnce: random.pick(IMMEDIATE_CHANCES),
+        strikes: some(focus === null ? MOST_TRIGGERED_KINDS : 1),
+      })
     }
-    const regular = some(5)
-    const gap = host.subject.patience * dice.pick([0.5, 1, 2, 4])
+    const regular = some(MOST_TIMED_KINDS)
+    const gap = host.subject.patience * random.pick(MEAN_GAPS)
     const next = (): void => {
       const leaders = clients.leaders()
-      dice.pick(regular)(dice.pick(leaders.length > 0 && dice.chance(0.6) ? leaders : this.#all))
-      line.after(1 + dice.exponential(gap), next)
+      random.pick(regular)(random.pick(leaders.length > 0 && random.chance(LEADER_CHANCE) ? leaders : this.#all))
+      line.after(1 + random.exponential(gap), next)
     }
-    line.after(dice.exponential(gap), next)
+    line.after(random.exponential(gap), next)
   }
 
   stepped({ member: m, kind }: Step, before: Status | null): void {
@@ -75,7 +109,7 @@ export class Nemesis {
     if (now === null) return
     if (before === null) return this.react('restarts', m)
     if ((now.leader === m && before.leader !== m) || (now.serving && !before.serving)) {
-      this.#line.after(0, () => this.#clients.greet(m))
+      this.#line.after(0, () => this.#clients.sendEagerRequests(m))
       this.react('leads', m)
     } else if (now.role !== before.role || now.term !== before.term) this.react('changes', m)
     else if (now.commitIndex > this.#committed) this.react('commits', m)
@@ -84,47 +118,50 @@ export class Nemesis {
   }
 
   react(moment: Moment, m: number): void {
-    const { dice } = this.#line
-    const reflex = this.#reflexes.get(moment)
-    if (reflex === undefined || !dice.chance(reflex.chance)) return
+    const { random } = this.#line
+    const trigger = this.#triggers.get(moment)
+    if (trigger === undefined || !random.chance(trigger.chance)) return
     // Faults cause further moments. Without an end to them, the group would never get far enough to show the damage.
-    reflex.chance *= this.#fading
-    this.#line.after(dice.chance(reflex.atOnce) ? 0 : dice.exponential(2 * this.#network.latency), () =>
-      dice.pick(reflex.strikes)(m),
+    trigger.chance *= this.#decay
+    this.#line.after(random.chance(trigger.atOnce) ? 0 : random.exponential(2 * this.#network.latency), () =>
+      random.pick(trigger.strikes)(m),
     )
   }
 
   #strikes(): Strike[] {
     const line = this.#line
-    const { dice, host } = line
+    const { random, host } = line
     const others = (m: number): number[] => this.#all.filter(other => other !== m)
     const table: readonly (readonly [needs: readonly FaultKind[], weight: number, strike: Strike])[] = [
       [['crash'], 3, m => this.#crash([m], 1)],
-      [['crash'], 1, m => this.#crash([m], this.#span())],
-      [['crash'], 1, () => this.#crash([dice.pick(this.#all)], 1)],
-      [['crash'], 1, m => this.#crash(dice.pick([this.#all, others(m)]), dice.pick([1, this.#span()]))],
+      [['crash'], 1, m => this.#crash([m], this.#drawLength())],
+      [['crash'], 1, () => this.#crash([random.pick(this.#all)], 1)],
+      [['crash'], 1, m => this.#crash(random.pick([this.#all, others(m)]), random.pick([1, this.#drawLength()]))],
       [['pause'], 2, m => this.#pause(m)],
       [['partition'], 2, m => this.#split([m])],
-      [['partition'], 1, m => this.#split(dice.shuffled(others(m)).slice(0, this.#minority()))],
+      [['partition'], 1, m => this.#split(random.shuffled(others(m)).slice(0, this.#minority()))],
       [['partition'], 3, m => this.#swap(m)],
       [['partition', 'crash'], 2, m => this.#crash(this.#swap(m), 1)],
-      [['partition'], 1, () => this.#split(this.#all.filter(() => dice.chance(0.5)))],
+      [['partition'], 1, () => this.#split(this.#all.filter(() => random.chance(SIDE_CHANCE)))],
       [
         ['partition'],
         1,
-        m => this.#cut(dice.pick([(from: number) => from === m, (_: number, to: number) => to === m])),
+        m => this.#cut(random.pick([(from: number) => from === m, (_: number, to: number) => to === m])),
       ],
-      [['partition'], 1, () => this.#partial()],
+      [['partition'], 1, () => this.#cutSomeLinks()],
       [['loss'], 3, () => this.#filter()],
-      [['delay', 'reorder'], 2, m => this.#network.resurface(m)],
-      [['delay', 'reorder'], 1, m => this.#network.detain(m)],
-      [['delay', 'reorder', 'crash'], 3, m => this.#outlive(m)],
-      [['disk-stall'], 1, m => this.#stall(dice.pick([[m], others(m)]))],
+      [['delay', 'reorder'], 2, m => this.#network.redeliverOld(m)],
+      [['delay', 'reorder'], 1, m => this.#network.delayRecent(m)],
+      [['delay', 'reorder', 'crash'], 3, m => this.#crashBeforeDelivery(m)],
+      [['disk-stall'], 1, m => this.#stall(random.pick([[m], others(m)]))],
       [
         ['clock-step'],
         2,
         m =>
-          this.#inject('clock-step', stepOf('clock-step', m, { value: Math.ceil(this.#span()) * dice.pick([1, -1]) })),
+          this.#inject(
+            'clock-step',
+            stepOf('clock-step', m, { value: Math.ceil(this.#drawLength()) * random.pick([1, -1]) }),
+          ),
       ],
       [['false-suspicion'], 6, m => this.#suspect(m)],
       [['membership'], 1, m => this.#clients.reconfigure(m)],
@@ -142,9 +179,9 @@ export class Nemesis {
   }
 
   /** From a fraction of the members' patience to several times as long. */
-  #span(): number {
-    const { dice, host } = this.#line
-    return host.subject.patience * dice.pick([0.3, 1.2, 2, 3, 6]) * dice.between(0.5, 1.5)
+  #drawLength(): number {
+    const { random, host } = this.#line
+    return host.subject.patience * random.pick(LENGTHS) * random.between(1 - LENGTH_JITTER, 1 + LENGTH_JITTER)
   }
 
   #minority(): number {
@@ -158,8 +195,8 @@ export class Nemesis {
   }
 
   /** The last messages of a member arrive when it has restarted, and may have forgotten them. */
-  #outlive(m: number): void {
-    this.#network.detain(m)
+  #crashBeforeDelivery(m: number): void {
+    this.#network.delayRecent(m)
     this.#crash([m], 1)
     // It must reach the others to rejoin before these messages arrive.
     this.#network.heal()
@@ -168,29 +205,29 @@ export class Nemesis {
   #pause(m: number): void {
     const line = this.#line
     if (this.#inject('pause', stepOf('pause', m)))
-      line.after(this.#span(), () => line.attempt(stepOf('resume', m), () => this.#clients.greet(m)))
+      line.after(this.#drawLength(), () => line.attempt(stepOf('resume', m), () => this.#clients.sendEagerRequests(m)))
   }
 
   #stall(members: readonly number[]): void {
     this.#swarm.count('disk-stall')
-    for (const m of members) this.#line.stall(m, this.#span())
+    for (const m of members) this.#line.stall(m, this.#drawLength())
   }
 
   #suspect(peer: number): void {
     for (const m of this.#all)
-      if (this.#line.dice.chance(0.7)) this.#inject('false-suspicion', stepOf('suspect', m, { peer }))
+      if (this.#line.random.chance(SUSPICION_CHANCE)) this.#inject('false-suspicion', stepOf('suspect', m, { peer }))
   }
 
   #transfer(m: number): void {
     const line = this.#line
-    this.#inject('membership', stepOf('transfer', m, { peer: line.dice.pick(this.#all) }))
-    if (this.#swarm.has('partition') && line.dice.chance(0.5))
-      line.after(line.dice.exponential(this.#network.latency), () => this.#split([m]))
+    this.#inject('membership', stepOf('transfer', m, { peer: line.random.pick(this.#all) }))
+    if (this.#swarm.has('partition') && line.random.chance(TRANSFER_CUT_CHANCE))
+      line.after(line.random.exponential(this.#network.latency), () => this.#split([m]))
   }
 
   /** Cuts off `m`, so that the new majority shares as few members as possible with the last one. Returns those members. */
   #swap(m: number): number[] {
-    const inside = this.#line.dice.shuffled(this.#all.filter(other => other !== m && !this.#outside.includes(other)))
+    const inside = this.#line.random.shuffled(this.#all.filter(other => other !== m && !this.#outside.includes(other)))
     this.#split([m, ...inside.splice(0, this.#minority() - 1)])
     return inside
   }
@@ -201,8 +238,8 @@ export class Nemesis {
   }
 
   /** Cuts some pairs, so that members which cannot reach each other may both reach a third. */
-  #partial(): void {
-    const cut = this.#all.map(() => this.#all.map(() => this.#line.dice.chance(0.4)))
+  #cutSomeLinks(): void {
+    const cut = this.#all.map(() => this.#all.map(() => this.#line.random.chance(LINK_CUT_CHANCE)))
     this.#cut((from, to) => cut[Math.min(from, to)][Math.max(from, to)])
   }
 
@@ -219,7 +256,7 @@ export class Nemesis {
 
   #healLater(): void {
     const mine = ++this.#partitions
-    this.#line.after(this.#span() + this.#span(), () => {
+    this.#line.after(this.#drawLength() + this.#drawLength(), () => {
       if (this.#partitions !== mine) return
       this.#outside = []
       this.#network.heal()

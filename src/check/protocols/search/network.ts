@@ -24,23 +24,23 @@ export class Network {
   #filter: ((envelope: Envelope) => boolean) | null = null
 
   constructor(line: Timeline, swarm: Swarm) {
-    const { dice, host } = line
+    const { random, host } = line
     const { patience, tick, names } = host.subject
     this.#line = line
     this.#swarm = swarm
-    this.latency = swarm.has('delay') ? Math.max(tick, patience * dice.pick([0.01, 0.03, 0.03, 0.1, 0.2])) : tick
-    this.#loss = swarm.has('loss') ? dice.pick([0.02, 0.1, 0.3]) : 0
-    this.#duplicate = swarm.has('duplicate') ? dice.pick([0, 0.02, 0.1, 0.3]) : 0
-    this.#late = swarm.has('delay') ? dice.pick([0, 0, 0.02, 0.1]) : 0
+    this.latency = swarm.has('delay') ? Math.max(tick, patience * random.pick([0.01, 0.03, 0.03, 0.1, 0.2])) : tick
+    this.#loss = swarm.has('loss') ? random.pick([0.02, 0.1, 0.3]) : 0
+    this.#duplicate = swarm.has('duplicate') ? random.pick([0, 0.02, 0.1, 0.3]) : 0
+    this.#late = swarm.has('delay') ? random.pick([0, 0, 0.02, 0.1]) : 0
     this.#overtakes = swarm.has('reorder')
-    this.#buffers = swarm.has('delay') && dice.chance(0.3)
+    this.#buffers = swarm.has('delay') && random.chance(0.3)
     this.#cut = new Array(names.length * names.length).fill(false)
     // A fault that follows a step must be able to stop the messages of that step.
-    if (!this.#overtakes || dice.chance(0.25)) return
+    if (!this.#overtakes || random.chance(0.25)) return
     line.arrive = envelope => {
       if (this.#detained.size > 0 && this.#detained.delete(envelope)) {
         swarm.count('delay')
-        line.after(dice.exponential(dice.pick([8 * this.latency, patience, 10 * patience])), () =>
+        line.after(random.exponential(random.pick([8 * this.latency, patience, 10 * patience])), () =>
           line.offer(receiving(envelope)),
         )
       } else if (envelope.from !== envelope.to && this.#stops(envelope)) this.#held.push(envelope)
@@ -52,10 +52,10 @@ export class Network {
     const line = this.#line
     if (envelope.from === envelope.to) this.#carry(envelope)
     else if (this.#stops(envelope)) this.#held.push(envelope)
-    else if (line.dice.chance(this.#loss)) this.#swarm.count('loss')
+    else if (line.random.chance(this.#loss)) this.#swarm.count('loss')
     else {
       this.#carry(envelope)
-      if (!line.dice.chance(this.#duplicate)) return
+      if (!line.random.chance(this.#duplicate)) return
       this.#swarm.count('duplicate')
       this.#carry(envelope)
     }
@@ -79,10 +79,10 @@ export class Network {
 
   /** Stops some types of messages on some links. Many bugs need an election that succeeds while replication fails. */
   filter(): void {
-    const { dice } = this.#line
-    const salt = dice.stream.uint32()
-    const [byFrom, byTo] = [dice.below(2), dice.below(2)]
-    const share = dice.pick([40, 80, 120])
+    const { random } = this.#line
+    const salt = random.stream.uint32()
+    const [byFrom, byTo] = [random.below(2), random.below(2)]
+    const share = random.pick([40, 80, 120])
     this.#swarm.count('loss')
     this.#filter = ({ from, to, message }) => {
       const mixed = Math.imul(salt ^ digestOf(typeOf(message)) ^ (byFrom * from * 32 + byTo * to), 0x9e3779b1)
@@ -91,30 +91,30 @@ export class Network {
   }
 
   /** Delays for long what a member has just sent to some of the others. Later messages overtake it. */
-  detain(from: number): void {
-    const { dice, host } = this.#line
-    const share = dice.pick([0.5, 1, 1])
-    const isSlow = host.members.map((_, to) => to !== from && dice.chance(share))
+  delayRecent(from: number): void {
+    const { random, host } = this.#line
+    const share = random.pick([0.5, 1, 1])
+    const isSlow = host.members.map((_, to) => to !== from && random.chance(share))
     for (const envelope of host.envelopes.slice(-4 * isSlow.length)) {
       if (envelope.from === from && envelope.deliveries === 0 && isSlow[envelope.to]) this.#detained.add(envelope)
     }
   }
 
   /** Delivers old messages to a member, from terms and lives that may be over. */
-  resurface(to: number): void {
-    const { dice, host } = this.#line
-    const again = this.#swarm.has('duplicate') && dice.chance(0.5)
+  redeliverOld(to: number): void {
+    const { random, host } = this.#line
+    const again = this.#swarm.has('duplicate') && random.chance(0.5)
     const old = (again ? host.envelopes : this.#held).filter(envelope => envelope.to === to && envelope.from !== to)
     if (old.length === 0) return
     // Each type has the same chance. Otherwise nearly all would be heartbeats.
-    const type = dice.pick([...new Set(old.map(({ message }) => typeOf(message)))])
+    const type = random.pick([...new Set(old.map(({ message }) => typeOf(message)))])
     const ofType = old.filter(({ message }) => typeOf(message) === type)
-    const first = dice.below(ofType.length)
+    const first = random.below(ofType.length)
     const chosen = ofType.slice(Math.max(0, first - 2), first + 3)
     if (!again) this.#held = this.#held.filter(envelope => !chosen.includes(envelope))
     for (const envelope of chosen) {
       this.#swarm.count(envelope.deliveries > 0 ? 'duplicate' : 'reorder')
-      this.#line.after(dice.exponential(this.latency / 2), () => this.#line.offer(receiving(envelope)))
+      this.#line.after(random.exponential(this.latency / 2), () => this.#line.offer(receiving(envelope)))
     }
   }
 
@@ -125,12 +125,12 @@ export class Network {
   #carry(envelope: Envelope): void {
     if (this.carrier !== null) return this.carrier(envelope)
     const line = this.#line
-    const { dice, host } = line
+    const { random, host } = line
     if (envelope.from === envelope.to) return line.deliverInOrder(envelope, line.moment())
-    let delay = this.latency > host.subject.tick ? 1 + dice.exponential(this.latency) : line.moment()
-    if (dice.chance(this.#overtakes ? this.#late : this.#late / 8)) {
+    let delay = this.latency > host.subject.tick ? 1 + random.exponential(this.latency) : line.moment()
+    if (random.chance(this.#overtakes ? this.#late : this.#late / 8)) {
       this.#swarm.count('delay')
-      delay += dice.exponential(1.5 * host.subject.patience)
+      delay += random.exponential(1.5 * host.subject.patience)
     }
     if (!this.#overtakes) line.deliverInOrder(envelope, delay)
     else if (line.deliver(envelope, delay)) this.#swarm.count('reorder')

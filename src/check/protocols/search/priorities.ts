@@ -1,4 +1,4 @@
-import type { Dice } from './random-choices.js'
+import type { RandomChoices } from './random-choices.js'
 
 /**
  * Probabilistic concurrency testing (Burckhardt et al. 2010). Threads get random priorities, and the highest one with
@@ -14,10 +14,10 @@ export class Priorities {
   readonly #changes: number[]
   #steps = 0
 
-  constructor(dice: Dice, threads: number, steps: number, depth: number) {
+  constructor(random: RandomChoices, threads: number, steps: number, depth: number) {
     this.#queues = Array.from({ length: threads }, () => [])
-    this.#priorities = [...dice.shuffled(this.#queues.keys()).map(rank => depth + 1 + rank), depth]
-    this.#changes = Array.from({ length: depth - 1 }, () => 1 + dice.below(steps))
+    this.#priorities = [...random.shuffled(this.#queues.keys()).map(rank => depth + 1 + rank), depth]
+    this.#changes = Array.from({ length: depth - 1 }, () => 1 + random.below(steps))
   }
 
   add(thread: number, act: () => void): void {

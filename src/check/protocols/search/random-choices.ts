@@ -1,7 +1,7 @@
 import type { Stream } from '../../../base/random/index.js'
 
 /** The random choices of a run. Guided search replaces the stream in the middle of a run. */
-export class Dice {
+export class RandomChoices {
   stream: Stream
 
   constructor(stream: Stream) {

@@ -11,7 +11,7 @@ import { Coverage } from './coverage.js'
 import { Nemesis } from './nemesis.js'
 import { Network } from './network.js'
 import { Priorities } from './priorities.js'
-import { Dice } from './random-choices.js'
+import { RandomChoices } from './random-choices.js'
 import { settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { Timeline } from './timeline.js'
@@ -69,35 +69,35 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[]): Outcom
   })
 }
 
-/** One run with faults, and the calm time after it. */
+/** One run with faults, and the liveness phase after it. */
 export function execute(given: Subject, recipe: Recipe): Run {
   // Some faults must outlast a wait that is far longer than the detection, such as a promotion.
   const isSlow = given.longestWait > 10 * given.patience && recipe.streams[0][1] % 4 === 3
   const subject = isSlow ? { ...given, patience: given.longestWait } : given
   const seeds = new SeedTree(recipe.seed).branch('check')
   const streamOf = (part: number) => seeds.stream(String(recipe.streams[part][1]))
-  const dice = new Dice(streamOf(0))
-  const swarm = new Swarm(subject, dice)
+  const random = new RandomChoices(streamOf(0))
+  const swarm = new Swarm(subject, random)
   const monitor = new Monitor(subject)
   const host = new Host(subject, swarm.drift, { draw: () => 0 }, monitor)
-  const line = new Timeline(host, dice)
+  const line = new Timeline(host, random)
   const size = host.members.length
-  const length = (subject.patience * dice.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
-  const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.habits.pace))
-  const steps = recipe.steps ?? Math.ceil((most * (recipe.depth === 0 ? 1000 : dice.pick([8, 32, 128, 512]))) / 1000)
-  const priorities = recipe.depth === 0 ? null : new Priorities(dice, size * size + size, steps, recipe.depth)
-  const states = disturb(line, swarm, priorities)
+  const length = (subject.patience * random.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
+  const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.behaviour.pace))
+  const steps = recipe.steps ?? Math.ceil((most * (recipe.depth === 0 ? 1000 : random.pick([8, 32, 128, 512]))) / 1000)
+  const priorities = recipe.depth === 0 ? null : new Priorities(random, size * size + size, steps, recipe.depth)
+  const states = installScheduler(line, swarm, priorities)
   host.start()
   const starves = subject.faults.has('delay')
   for (let part = 0; part < recipe.streams.length; part++) {
-    if (part > 0) dice.stream = streamOf(part)
+    if (part > 0) random.stream = streamOf(part)
     const last = recipe.streams[part + 1]?.[0] ?? host.steps.length + steps
     const until = host.now + (recipe.steps === undefined ? length : subject.patience * steps)
     const passTime = (): boolean => line.advance(until)
     const advance =
       priorities === null
         ? passTime
-        : () => priorities.step(starves && line.agenda.next <= until ? passTime : null) || passTime()
+        : () => priorities.step(starves && line.actions.next <= until ? passTime : null) || passTime()
     while (monitor.violation === null && host.steps.length < last && advance());
   }
   // A replay does not know the scale of this run.
@@ -108,17 +108,17 @@ export function execute(given: Subject, recipe: Recipe): Run {
 }
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */
-function disturb(line: Timeline, swarm: Swarm, priorities: Priorities | null): number[] {
-  const { host, dice } = line
+function installScheduler(line: Timeline, swarm: Swarm, priorities: Priorities | null): number[] {
+  const { host, random } = line
   const { members, subject } = host
   const network = new Network(line, swarm)
   const clients = new Clients(line, swarm)
   const nemesis = new Nemesis(line, swarm, network, clients)
-  const slowest = swarm.has('slow-disk') ? subject.patience * dice.pick([0.02, 0.1, 0.3]) : 0
-  const disks = members.map(() => (dice.chance(0.7) ? slowest : 0))
+  const slowest = swarm.has('slow-disk') ? subject.patience * random.pick([0.02, 0.1, 0.3]) : 0
+  const disks = members.map(() => (random.chance(0.7) ? slowest : 0))
   for (const mean of disks) if (mean > 0) swarm.count('slow-disk')
   // Timers of the shortest length make members compete, which random time-outs are meant to prevent.
-  const hurry = dice.pick([0, 0, 0.5, 0.9])
+  const hurry = random.pick([0, 0, 0.5, 0.9])
   if (priorities !== null) {
     network.carrier = envelope =>
       priorities.add(line.link(envelope.from, envelope.to), () => line.offer(receiving(envelope)))
@@ -128,14 +128,14 @@ function disturb(line: Timeline, swarm: Swarm, priorities: Priorities | null): n
     draw: law => line.draw(law),
     sent: envelope => network.send(envelope),
     timerSet(m, timer) {
-      if (timer.drawn < 0 && !timer.repeats && dice.chance(hurry))
-        timer.drawn = quantile(timer.law, dice.between(0, 0.05))
+      if (timer.drawn < 0 && !timer.repeats && random.chance(hurry))
+        timer.drawn = quantile(timer.law, random.between(0, 0.05))
       line.setTimer(m, timer)
     },
     persisted(m) {
       if (priorities !== null && subject.faults.has('slow-disk'))
         priorities.add(members.length * members.length + m, line.syncing(m))
-      else line.sync(m, disks[m] > 0 ? dice.exponential(disks[m]) : line.moment())
+      else line.sync(m, disks[m] > 0 ? random.exponential(disks[m]) : line.moment())
       nemesis.react('writes', m)
     },
     observed: observation => clients.observed(observation),

@@ -1,6 +1,6 @@
 import { SeedTree } from '../../../base/random/index.js'
 import { faultKinds } from '../subject.js'
-import { Dice } from './random-choices.js'
+import { RandomChoices } from './random-choices.js'
 import type { Outcome, Recipe } from './run.js'
 
 export interface SearchOptions {
@@ -23,7 +23,7 @@ const MOST_LEADS = 4096
 const MOST_STATES = 4_000_000
 
 /** A run that reached an abstract state first, up to that step. */
-interface Lead {
+interface CorpusEntry {
   readonly streams: Recipe['streams']
   readonly step: number
   readonly state: number
@@ -44,13 +44,13 @@ export class Search {
   newStates = 0
   failure: Recipe | null = null
   readonly #options: SearchOptions
-  readonly #dice: Dice
-  readonly #leads: Lead[] = []
+  readonly #random: RandomChoices
+  readonly #leads: CorpusEntry[] = []
   #leadCount = 0
 
   constructor(options: SearchOptions) {
     this.#options = options
-    this.#dice = new Dice(new SeedTree(options.seed).stream('check', 'guide'))
+    this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
   get isOver(): boolean {
@@ -99,8 +99,10 @@ export class Search {
       return { seed, streams: [[0, number]], depth: strategy === 'pct' ? depth : 0 }
     }
     // The rarest of a few states. Continuing from it counts as a visit, so the search moves on.
-    const visits = ({ state }: Lead): number => this.visits.get(state) ?? 0
-    const lead = [0, 1, 2, 3].map(() => this.#dice.pick(this.#leads)).reduce((a, b) => (visits(b) < visits(a) ? b : a))
+    const visits = ({ state }: CorpusEntry): number => this.visits.get(state) ?? 0
+    const lead = [0, 1, 2, 3]
+      .map(() => this.#random.pick(this.#leads))
+      .reduce((a, b) => (visits(b) < visits(a) ? b : a))
     return { seed, streams: [...lead.streams, [lead.step, number]], depth: 0 }
   }
 }

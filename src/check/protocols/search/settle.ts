@@ -4,7 +4,7 @@ import { forgotten, neverApplied } from '../properties/durability.js'
 import { RECOVERED } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
 import { decidesOnce } from '../subject.js'
-import { Calm, RECOVERY } from './liveness-phase.js'
+import { LivenessPhase, RECOVERY } from './liveness-phase.js'
 
 /**
  * Parts per million. Drift does not end with the other faults, and progress depends on timing. In Raft, a fast member
@@ -14,68 +14,68 @@ const MOST_DRIFT = 10_000
 
 /**
  * Ends all faults, and requires that the group works and has kept its writes. Returns the number of steps that belong
- * to the story: those of the calm time do only if one of them breaks a property.
+ * to the story: those of the liveness phase do only if one of them breaks a property.
  */
 export function settle(host: Host, monitor: Monitor, loses: boolean): number {
   const before = host.steps.length
   if (monitor.violation !== null) return before
   const { subject } = host
-  const { habits, properties, traits } = subject
+  const { behaviour, properties, traits } = subject
   const isTimely = host.drift.every(ppm => Math.abs(ppm) <= MOST_DRIFT)
   const mustWork = properties.has('progress') && isTimely
   const recovery = RECOVERY * subject.longestWait
-  const calm = new Calm(host, loses)
+  const liveness = new LivenessPhase(host, loses)
   const began = host.now
   const { appliesWrites } = monitor
-  const writes = habits.answersWrites || appliesWrites
-  const reads = habits.answersReads || (appliesWrites && habits.offersReads)
-  const applies = habits.applies.includes(true) || appliesWrites
+  const writes = behaviour.answersWrites || appliesWrites
+  const reads = behaviour.answersReads || (appliesWrites && behaviour.offersReads)
+  const applies = behaviour.applies.includes(true) || appliesWrites
   // No other property judges the results of reads that may be stale. Without `apply` they can be sums or sets.
   const missesWrites = (): boolean =>
     subject.module !== null &&
     traits.staleReads === true &&
     reads &&
-    habits.offersReads &&
-    !(calm.readFresh || (!applies && calm.readChanged))
+    behaviour.offersReads &&
+    !(liveness.readFresh || (!applies && liveness.readChanged))
   const missing = (): string | null => {
     const terms = host.members.map(({ status }) => (status?.serving ? status.term : -Infinity))
     const highest = Math.max(...terms)
     if (highest === -Infinity && traits.hasLeader) return 'no member serves'
-    if (reads && !calm.read) return 'no read succeeds'
-    if (writes && !calm.wrote) return 'no write succeeds'
+    if (reads && !liveness.read) return 'no read succeeds'
+    if (writes && !liveness.wrote) return 'no write succeeds'
     const { commands } = monitor.ledger
-    if (calm.wrote && applies && !decidesOnce(subject) && !commands.some(value => Number(value) >= calm.fresh))
+    if (liveness.wrote && applies && !decidesOnce(subject) && !commands.some(value => Number(value) >= liveness.fresh))
       return 'new writes are not applied'
     if (missesWrites()) return 'reads do not show new writes'
     const behind = host.votersAt(terms.indexOf(highest)).find(m => {
       const { status, machine } = host.members[m]
-      return habits.applies[m] && status !== null && machine.count < needed(commands, calm.fresh)
+      return behaviour.applies[m] && status !== null && machine.count < needed(commands, liveness.fresh)
     })
     return behind === undefined ? null : `${subject.names[behind]} has not caught up`
   }
   // The read comes first, because a new write would hide the loss of an old one.
   const poke = (): void => {
-    if (reads && !calm.read && (calm.wrote || !decidesOnce(subject))) return calm.ask('read')
-    if (calm.wrote && missesWrites()) calm.ask('read')
-    if (writes) calm.ask('write')
+    if (reads && !liveness.read && (liveness.wrote || !decidesOnce(subject))) return liveness.ask('read')
+    if (liveness.wrote && missesWrites()) liveness.ask('read')
+    if (writes) liveness.ask('write')
   }
   const works = (): boolean => missing() === null
   const loss = (): string | null => {
     if (!properties.has('durability')) return null
-    if (works()) return neverApplied(host, monitor, calm.fresh)
-    return (isTimely ? neverApplied(host, monitor, calm.fresh) : null) ?? forgotten(host, monitor)
+    if (works()) return neverApplied(host, monitor, liveness.fresh)
+    return (isTimely ? neverApplied(host, monitor, liveness.fresh) : null) ?? forgotten(host, monitor)
   }
-  calm.run(mustWork ? recovery : recovery / 10, works, poke)
+  liveness.run(mustWork ? recovery : recovery / 10, works, poke)
   // A write counts as lost only after the whole time for a recovery.
-  if (!mustWork && loss() !== null) calm.run(recovery, works, poke)
+  if (!mustWork && loss() !== null) liveness.run(recovery, works, poke)
   if (monitor.violation !== null) return host.steps.length
   if (mustWork && (traits.hasLeader || writes)) monitor.events |= RECOVERED
   const [lack, lost] = [missing(), loss()]
   if (lack !== null && mustWork) {
     const waited = host.now - began < recovery ? `${host.steps.length - before} steps` : formatDuration(recovery)
-    monitor.fail('progress', `${lack} after ${waited} without faults`, habits.help)
+    monitor.fail('progress', `${lack} after ${waited} without faults`, behaviour.help)
   }
-  if (lost !== null) monitor.fail('durability', lost, habits.keepsValues ? undefined : habits.help)
+  if (lost !== null) monitor.fail('durability', lost, behaviour.keepsValues ? undefined : behaviour.help)
   return before
 }
 

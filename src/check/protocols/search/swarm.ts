@@ -1,5 +1,5 @@
 import { type FaultKind, faultKinds, type Subject } from '../subject.js'
-import type { Dice } from './random-choices.js'
+import type { RandomChoices } from './random-choices.js'
 
 /** Where safety does not depend on clocks, they drift by up to this fraction. */
 const FREE_DRIFT = 0.2
@@ -15,13 +15,15 @@ export class Swarm {
   readonly drift: readonly number[]
   readonly #kinds: ReadonlySet<FaultKind>
 
-  constructor({ faults, budget, names }: Subject, dice: Dice) {
+  constructor({ faults, budget, names }: Subject, random: RandomChoices) {
     const rare: readonly FaultKind[] = ['membership', 'pause', 'loss']
-    this.#kinds = new Set(faultKinds.filter(kind => dice.chance(rare.includes(kind) ? 0.4 : 0.75) && faults.has(kind)))
+    this.#kinds = new Set(
+      faultKinds.filter(kind => random.chance(rare.includes(kind) ? 0.4 : 0.75) && faults.has(kind)),
+    )
     const most = this.has('clock-drift')
-      ? Math.floor(Math.min(0.5, budget.drift ?? dice.pick([0, FREE_DRIFT])) * 1_000_000)
+      ? Math.floor(Math.min(0.5, budget.drift ?? random.pick([0, FREE_DRIFT])) * 1_000_000)
       : 0
-    this.drift = names.map(() => (most === 0 ? 0 : dice.pick([most, -most])))
+    this.drift = names.map(() => (most === 0 ? 0 : random.pick([most, -most])))
     if (most > 0) this.count('clock-drift')
   }
 

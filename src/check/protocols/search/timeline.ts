@@ -4,14 +4,14 @@ import type { Host, Scheduler } from '../host/host.js'
 import { dueAfter, type Timer } from '../host/member.js'
 import { obstacle } from '../host/obstacle.js'
 import { type Envelope, receiving, type Step, stepOf } from '../host/step.js'
-import { Agenda } from './action-queue.js'
-import type { Dice } from './random-choices.js'
+import { ActionQueue } from './action-queue.js'
+import type { RandomChoices } from './random-choices.js'
 
 /** Runs a host in virtual time: timers, failure detectors, and links and disks that keep their order. */
 export class Timeline {
   readonly host: Host
-  readonly dice: Dice
-  readonly agenda = new Agenda()
+  readonly random: RandomChoices
+  readonly actions = new ActionQueue()
   /** What happens to a message at the end of its way. A network with faults replaces it. */
   arrive = (envelope: Envelope): void => this.offer(receiving(envelope))
   /** By member: what waits for the end of its pause. */
@@ -23,10 +23,10 @@ export class Timeline {
   readonly #arrives: number[]
   readonly #heard: number[]
 
-  constructor(host: Host, dice: Dice) {
+  constructor(host: Host, random: RandomChoices) {
     const { members } = host
     this.host = host
-    this.dice = dice
+    this.random = random
     this.#waiting = members.map(() => [])
     this.#lives = members.map(() => 0)
     this.#synced = members.map(() => 0)
@@ -47,11 +47,11 @@ export class Timeline {
 
   /** The time that a message or a sync takes without faults. */
   moment(): number {
-    return this.host.subject.tick * this.dice.between(0.5, 1.5)
+    return this.host.subject.tick * this.random.between(0.5, 1.5)
   }
 
   draw(law: Law): number {
-    return sample(law, this.dice.stream)
+    return sample(law, this.random.stream)
   }
 
   link(from: number, to: number): number {
@@ -59,13 +59,13 @@ export class Timeline {
   }
 
   after(delay: number, act: () => void): void {
-    this.agenda.add(this.host.now + Math.ceil(delay), act)
+    this.actions.add(this.host.now + Math.ceil(delay), act)
   }
 
   /** Runs the next action. Returns false if there is none up to `until`. */
   advance(until: number): boolean {
-    if (this.agenda.next > until) return false
-    const { at, act } = this.agenda.take()
+    if (this.actions.next > until) return false
+    const { at, act } = this.actions.take()
     this.host.now = Math.max(this.host.now, at)
     act()
     return true
@@ -102,7 +102,7 @@ export class Timeline {
   deliver(envelope: Envelope, delay: number): boolean {
     const link = this.link(envelope.from, envelope.to)
     const at = this.host.now + Math.ceil(delay)
-    this.agenda.add(at, () => this.arrive(envelope))
+    this.actions.add(at, () => this.arrive(envelope))
     this.#arrives[link] = Math.max(this.#arrives[link], at)
     return at < this.#arrives[link]
   }
@@ -113,7 +113,7 @@ export class Timeline {
 
   sync(m: number, delay: number): void {
     this.#synced[m] = Math.max(this.#synced[m], this.host.now + Math.ceil(delay))
-    this.agenda.add(this.#synced[m], this.syncing(m))
+    this.actions.add(this.#synced[m], this.syncing(m))
   }
 
   /** The action that completes one write of a member, unless the member crashes before. */
@@ -138,7 +138,7 @@ export class Timeline {
       if (member.paused) this.#waiting[m].push({ act, isTimer: true })
       else this.attempt(stepOf('timer', m, { text: timer.name }))
     }
-    this.agenda.add(dueAfter(member, timer, timer.drawn), act)
+    this.actions.add(dueAfter(member, timer, timer.drawn), act)
   }
 
   #watch(): void {

@@ -9,11 +9,11 @@ import type { Violation } from '../host/step.js'
 import { prepare, type Target } from '../prepare.js'
 import { faultKinds, type Subject } from '../subject.js'
 import type { Played } from './loose-play.js'
-import { nearestSibling } from './nearest-passing.js'
+import { nearestPassing } from './nearest-passing.js'
 import type { Story } from './player.js'
 import { recorded } from './replay.js'
 import { Shrinker } from './shrink.js'
-import { statusChanges, tell } from './tell.js'
+import { statusChanges, storyRowsOf } from './tell.js'
 
 /** A target with the file that it comes from. */
 export interface Case extends Target {
@@ -32,7 +32,7 @@ export interface Finding {
 const FEWEST = 3
 
 /** Shortens a failing run. It yields the length so far, and ends early when it is resumed with true. */
-export function* shortened(
+export function* shrink(
   given: Case,
   subject: Subject,
   story: Story,
@@ -93,8 +93,8 @@ function choices({ story, host }: Played, size: number): number[][] {
 
 export function counterexampleOf({ of, subject, played, foundSteps }: Finding): Counterexample {
   const { property, message, help = '' } = played.violation!
-  const story = guarded(() => tell(subject, played))
-  const nearest = nearestSibling(subject, played)
+  const story = guarded(() => storyRowsOf(subject, played))
+  const nearest = nearestPassing(subject, played)
   // A run that passes names no broken property, or its file would search for the bug.
   const fileOf = (run: Played): string =>
     storyFile(of, {

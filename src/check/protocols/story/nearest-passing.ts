@@ -24,7 +24,7 @@ const faults: readonly Step['kind'][] = ['crash', 'pause', 'suspect', 'clock-ste
  * The passing run that is nearest to a failing one. Every step of a shortened story is needed, so a removed step
  * explains little. An event that comes earlier shows the race. Among those, the best one leaves most other steps possible.
  */
-export function nearestSibling(
+export function nearestPassing(
   subject: Subject,
   failing: Played,
 ): (Omit<Sibling, 'scenario'> & { readonly played: Played }) | null {

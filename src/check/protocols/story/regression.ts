@@ -4,7 +4,7 @@ import { audit } from '../host/audit.js'
 import { guarded } from '../host/guard.js'
 import { CONTRACT } from '../host/step.js'
 import { type Prepared, prepare } from '../prepare.js'
-import { sampled, shortening } from '../sampling.js'
+import { searchRandomly, shrinkStory } from '../sampling.js'
 import type { SearchOptions } from '../search/search.js'
 import { type FaultKind, faultKinds } from '../subject.js'
 import type { Work } from '../work.js'
@@ -22,7 +22,7 @@ function caseOf(of: Case, { properties, breaks }: Schedule): Case {
 }
 
 /** The indices of the steps of a schedule that can no longer happen. */
-export function misfits(of: Case, schedule: Schedule): readonly number[] {
+export function impossibleSteps(of: Case, schedule: Schedule): readonly number[] {
   const subject = prepare({ ...caseOf(of, schedule), faults: undefined })
   return guarded(() => replay(subject, schedule, true)).missed
 }
@@ -31,7 +31,7 @@ export function misfits(of: Case, schedule: Schedule): readonly number[] {
  * Plays a schedule. Any change of the protocol can make a failing run pass, whether or not it repairs the bug. So a
  * schedule that once broke a property passes only if its variations and a new search do not break it either.
  */
-export function* replayed(given: Case, schedule: Schedule, options: SearchOptions): Work<Answer> {
+export function* replaySchedule(given: Case, schedule: Schedule, options: SearchOptions): Work<Answer> {
   const of = { ...caseOf(given, schedule), faults: undefined }
   const subject = prepare(of)
   const played = guarded(() => audit(subject, one => replay(one, schedule, false)))
@@ -56,9 +56,9 @@ export function* replayed(given: Case, schedule: Schedule, options: SearchOption
     explored.steps += varied.host.steps.length
     effort -= varied.host.steps.length
     if (varied.violation !== null)
-      return { ...answer, finding: yield* shortening(narrow, alone, varied.story, varied.violation) }
+      return { ...answer, finding: yield* shrinkStory(narrow, alone, varied.story, varied.violation) }
   }
-  const searched = yield* sampled(narrow, options)
+  const searched = yield* searchRandomly(narrow, options)
   return {
     subject,
     explored: {

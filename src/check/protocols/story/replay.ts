@@ -20,7 +20,7 @@ const MOST_ADDED = 100_000
 const REFIT = '--refit searches for the bug again; if it finds none, the steps that no longer happen become optional'
 
 /**
- * Plays the steps of a file exactly, and then the calm time. With `refits`, every step is optional.
+ * Plays the steps of a file exactly, and then the liveness phase. With `refits`, every step is optional.
  *
  * @throws CheckError at the first step that cannot happen and is not optional
  */

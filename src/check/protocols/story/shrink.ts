@@ -14,7 +14,7 @@ export class Shrinker {
   subject: Subject
   best: Played
   readonly #property: string
-  /** Whether the property breaks only in the calm time after the story. */
+  /** Whether the property breaks only in the liveness phase after the story. */
   readonly #settles: boolean
   #effort = EFFORT
 

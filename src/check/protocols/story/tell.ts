@@ -46,10 +46,12 @@ export function statusChanges({ traits }: Subject, before: Status | null, now: S
 }
 
 /** Executes a story once more, and notes what each step changes. */
-export function tell(subject: Subject, { story, host: original }: Played): StoryRow[] {
+export function storyRowsOf(subject: Subject, { story, host: original }: Played): StoryRow[] {
   const asked = new Map<number, string>()
   let done: string[] = []
-  const player = new Player(subject, story, { observed: observation => done.push(...deedOf(observation, asked)) })
+  const player = new Player(subject, story, {
+    observed: observation => done.push(...observationText(observation, asked)),
+  })
   const { host, monitor } = player
   const places = new Map(original.envelopes.map((envelope, place) => [envelope, place]))
   const arriving = new Set(story.steps.map(({ envelope }) => places.get(envelope!)))
@@ -110,7 +112,7 @@ function arrivalOf({ patience }: Subject, envelope: Envelope | null, at: number)
   return (envelope.deliveries > 0 ? ' again' : '') + (age > patience / 2 ? `, sent ${formatDuration(age)} before` : '')
 }
 
-function deedOf(observation: Observation, asked: Map<number, string>): string[] {
+function observationText(observation: Observation, asked: Map<number, string>): string[] {
   if (observation.kind === 'applied')
     return observation.command === 0 ? [] : [`applies ${commandText(observation.command)}`]
   if (observation.kind === 'asked') {

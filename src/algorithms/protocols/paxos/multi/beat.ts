@@ -4,7 +4,7 @@ import type { Heartbeat } from './messages.js'
 import { hasBit, type MultiPaxosState, type Out } from './state.js'
 
 /** Sends a heartbeat to every member, or a prepare to those that have not promised this ballot yet. */
-export function beat(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
+export function broadcastHeartbeat(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   const { ballot, chosen, promisedBy, round } = state
   const reading = grantedLease(config) > 0 ? out.clock() : -1
   const beating: Heartbeat = { type: 'heartbeat', ballot, chosen, last: state.next - 1, round, reading }

@@ -1,6 +1,6 @@
 import type { Plain } from '../../contract.js'
 import { defaultBacklog, type MultiPaxosConfig } from './config.js'
-import { goOn } from './progress.js'
+import { advanceLeader } from './progress.js'
 import type { MultiPaxosState, Out, Proposal } from './state.js'
 
 /** Queues a client's request, or rejects it when too many are in progress. */
@@ -11,7 +11,7 @@ export function enqueue(config: MultiPaxosConfig, state: MultiPaxosState, out: O
     return
   }
   queue.push(proposal)
-  goOn(config, state, out)
+  advanceLeader(config, state, out)
 }
 
 /** A client's read. A member that does not lead names the leader. */
@@ -28,6 +28,6 @@ export function onRead(
     enqueue(config, state, out, { request, kind: 'no-op', command: query, client: -1, sequence: 0, read: true })
   } else {
     state.reads.push({ request, query, round: -1 })
-    goOn(config, state, out)
+    advanceLeader(config, state, out)
   }
 }

@@ -113,7 +113,7 @@ export function leastElectionTimeout({ electionTimeout }: MultiPaxosConfig): num
 }
 
 /** Heartbeats without an answer from a quorum, after which a leader steps down. */
-export function patientRounds(config: MultiPaxosConfig): number {
+export function checkQuorumRounds(config: MultiPaxosConfig): number {
   return Math.max(1, Math.ceil(leastElectionTimeout(config) / config.heartbeat))
 }
 

@@ -20,7 +20,10 @@ const traits: Traits<MultiPaxosConfig> = {
 }
 
 /** Warns of members that start elections while all others still refuse to promise anything. */
-function doubts({ reads, lease, electionTimeout }: MultiPaxosConfig, { service }: Group): readonly ConfigWarning[] {
+function configWarnings(
+  { reads, lease, electionTimeout }: MultiPaxosConfig,
+  { service }: Group,
+): readonly ConfigWarning[] {
   const wait = mean(electionTimeout)
   if (reads !== 'lease' || lease === undefined || lease <= wait) return []
   return [
@@ -33,7 +36,7 @@ function doubts({ reads, lease, electionTimeout }: MultiPaxosConfig, { service }
   ]
 }
 
-export const describedMultiPaxos: BuiltInProtocol<MultiPaxosConfig, typeof settings> = {
+export const multiPaxosDescriptor: BuiltInProtocol<MultiPaxosConfig, typeof settings> = {
   protocol: multiPaxos,
   settings,
   traits,
@@ -43,5 +46,5 @@ export const describedMultiPaxos: BuiltInProtocol<MultiPaxosConfig, typeof setti
   owners: ({ electionTimeout, heartbeat: period, members }) => ({
     detect: electionTimer('election-timeout', electionTimeout, { period, watchers: members - 1 }),
   }),
-  doubts,
+  doubts: configWarnings,
 }

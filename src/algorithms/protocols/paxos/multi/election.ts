@@ -9,7 +9,7 @@ import { lead } from './leader.js'
 import { learnEntries } from './learner.js'
 import { entryAt, lastSlot, write } from './log.js'
 import { type Entry, noEntry, type Promised, type Refuse } from './messages.js'
-import { goOn } from './progress.js'
+import { advanceLeader } from './progress.js'
 import { resetElectionTimer, setRole, yieldTo } from './role.js'
 import { install } from './snapshot.js'
 import { bit, hasBit, type MultiPaxosState, type Out } from './state.js'
@@ -25,11 +25,11 @@ export function electionTimeout(config: MultiPaxosConfig, state: MultiPaxosState
   if (!belongs && isHandedOver(state)) return
   resetElectionTimer(config, out)
   if (!belongs) handOver(config, state, out)
-  else if (!state.leased) stand(config, state, out)
+  else if (!state.leased) startCampaign(config, state, out)
 }
 
 /** Phase 1a, as soon as the ballot is on disk. */
-function stand(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
+function startCampaign(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   const ballot = nextBallot(Math.max(state.highest, state.promised), state.self, config.members)
   if (state.role === 'candidate') out.cancel('retry')
   state.leader = -1
@@ -47,7 +47,7 @@ function stand(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void
 }
 
 /** The ballot is on disk and will not be used again, so others may hear of it (Lamport 2001, section 2.5). */
-export function ownPromiseSynced(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, ballot: number): void {
+export function onOwnPromiseSynced(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, ballot: number): void {
   if (state.role !== 'candidate' || state.ballot !== ballot) return
   for (let slot = state.chosen + 1; slot <= lastSlot(state); slot++) inherit(state, slot, entryAt(state, slot))
   state.promisedBy |= bit(state.self)
@@ -87,7 +87,7 @@ export function onPromise(
   for (let place = Math.max(chosen + 1, slot); place < slot + entries.length; place++)
     inherit(state, place, entries[place - slot])
   state.promisedBy |= bit(from)
-  if (state.role === 'leader') goOn(config, state, out)
+  if (state.role === 'leader') advanceLeader(config, state, out)
   else leadIfPromised(config, state, out)
 }
 

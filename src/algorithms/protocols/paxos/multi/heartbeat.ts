@@ -1,14 +1,14 @@
 import { isQuorum } from '../../../quorum/index.js'
 import { refuse } from './acceptor.js'
 import { countAccepted } from './acks.js'
-import { beat } from './beat.js'
+import { broadcastHeartbeat } from './beat.js'
 import { askFor } from './catch-up.js'
-import { grantedLease, isWitness, type MultiPaxosConfig, patientRounds } from './config.js'
+import { checkQuorumRounds, grantedLease, isWitness, type MultiPaxosConfig } from './config.js'
 import { configurationOf, peersOf } from './configuration.js'
 import { learnFrom } from './learner.js'
 import { answer, entryAt } from './log.js'
 import type { Heard, Heartbeat } from './messages.js'
-import { goOn } from './progress.js'
+import { advanceLeader } from './progress.js'
 import { sendAgain } from './propose.js'
 import { hearLeader, yieldTo } from './role.js'
 import type { MultiPaxosState, Out } from './state.js'
@@ -19,7 +19,7 @@ import type { MultiPaxosState, Out } from './state.js'
  */
 export function heartbeat(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   if (state.role !== 'leader') return
-  const patience = patientRounds(config)
+  const patience = checkQuorumRounds(config)
   for (const member of peersOf(config, state)) {
     const peer = state.peers[member]
     if (peer.silent < patience) peer.silent += 1
@@ -32,7 +32,7 @@ export function heartbeat(config: MultiPaxosConfig, state: MultiPaxosState, out:
       return
     }
   }
-  beat(config, state, out)
+  broadcastHeartbeat(config, state, out)
 }
 
 export function onHeartbeat(
@@ -76,6 +76,6 @@ export function onHeard(
   peer.round = Math.max(peer.round, round)
   peer.reading = Math.max(peer.reading, reading)
   countAccepted(state, from, chosen + 1, matched)
-  goOn(config, state, out)
+  advanceLeader(config, state, out)
   if (state.role === 'leader') sendAgain(config, state, out, from, matched + 1, last)
 }

@@ -1,8 +1,8 @@
 import { countAccepted } from './acks.js'
-import { beat } from './beat.js'
+import { broadcastHeartbeat } from './beat.js'
 import type { MultiPaxosConfig } from './config.js'
 import type { Accepted } from './messages.js'
-import { goOn } from './progress.js'
+import { advanceLeader } from './progress.js'
 import { setRole } from './role.js'
 import type { MultiPaxosState, Out } from './state.js'
 
@@ -26,8 +26,8 @@ export function lead(config: MultiPaxosConfig, state: MultiPaxosState, out: Out)
   setRole(state, out, 'leader')
   out.note('leader', state.self)
   out.every('heartbeat', config.heartbeat)
-  goOn(config, state, out)
-  beat(config, state, out)
+  advanceLeader(config, state, out)
+  broadcastHeartbeat(config, state, out)
 }
 
 /** Phase 2b. A set, so that a duplicate acceptance counts once. */
@@ -41,11 +41,11 @@ export function onAccepted(
   const { ballot, slot, last } = message
   if (state.role !== 'leader' || ballot !== state.ballot) return
   countAccepted(state, from, slot, last)
-  goOn(config, state, out)
+  advanceLeader(config, state, out)
 }
 
 /** The leader's own acceptances up to `slot` are on its disk: counted like another's. */
-export function ownAcceptedSynced(
+export function onOwnAcceptedSynced(
   config: MultiPaxosConfig,
   state: MultiPaxosState,
   out: Out,
@@ -54,5 +54,5 @@ export function ownAcceptedSynced(
 ): void {
   if (state.role !== 'leader' || ballot !== state.ballot) return
   countAccepted(state, state.self, 0, slot)
-  goOn(config, state, out)
+  advanceLeader(config, state, out)
 }

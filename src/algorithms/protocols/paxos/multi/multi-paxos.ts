@@ -6,23 +6,23 @@ import { onAccept, onPrepare } from './acceptor.js'
 import { onAsk, onLearn } from './catch-up.js'
 import { enqueue, onRead } from './clients.js'
 import {
+  checkQuorumRounds,
   defaultDriftBound,
   firstQuorums,
   grantedLease,
   leastElectionTimeout,
   type MultiPaxosConfig,
-  patientRounds,
 } from './config.js'
 import { chosenSynced } from './configuration.js'
-import { electionTimeout, onPromise, onRefuse, ownPromiseSynced, requestPromises } from './election.js'
+import { electionTimeout, onOwnPromiseSynced, onPromise, onRefuse, requestPromises } from './election.js'
 import { init } from './first-state.js'
 import { describe } from './format-message.js'
 import { heartbeat, onHeard, onHeartbeat } from './heartbeat.js'
-import { onAccepted, ownAcceptedSynced } from './leader.js'
+import { onAccepted, onOwnAcceptedSynced } from './leader.js'
 import { execute } from './learner.js'
 import type { MultiPaxosMessage } from './messages.js'
 import { onOperate } from './operations.js'
-import { goOn } from './progress.js'
+import { advanceLeader } from './progress.js'
 import { resetElectionTimer } from './role.js'
 import { leasedUntil } from './serving.js'
 import type { MultiPaxosState, Out } from './state.js'
@@ -143,14 +143,14 @@ function onTimer(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, nam
 }
 
 function onOwn(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, step: Deferred<MultiPaxosMessage>): void {
-  if (step.kind === 'own-promise') ownPromiseSynced(config, state, out, step.term)
-  else if (step.kind === 'own-chosen') ownChosenSynced(config, state, out, step.index)
-  else ownAcceptedSynced(config, state, out, step.term, step.index)
+  if (step.kind === 'own-promise') onOwnPromiseSynced(config, state, out, step.term)
+  else if (step.kind === 'own-chosen') onOwnChosenSynced(config, state, out, step.index)
+  else onOwnAcceptedSynced(config, state, out, step.term, step.index)
 }
 
-function ownChosenSynced(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, slot: number): void {
+function onOwnChosenSynced(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, slot: number): void {
   chosenSynced(state, slot)
-  if (state.role === 'leader') goOn(config, state, out)
+  if (state.role === 'leader') advanceLeader(config, state, out)
 }
 
 function budget(config: MultiPaxosConfig): FaultBudget {
@@ -164,6 +164,6 @@ function listening(config: MultiPaxosConfig): Listening {
   return {
     least: leastElectionTimeout(config),
     period,
-    leaderPatience: checkQuorum ? patientRounds(config) * period : 0,
+    leaderPatience: checkQuorum ? checkQuorumRounds(config) * period : 0,
   }
 }

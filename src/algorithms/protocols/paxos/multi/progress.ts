@@ -1,5 +1,5 @@
 import { isQuorum } from '../../../quorum/index.js'
-import { beat } from './beat.js'
+import { broadcastHeartbeat } from './beat.js'
 import type { MultiPaxosConfig } from './config.js'
 import { configurationOf, isHandedOver } from './configuration.js'
 import { choose } from './learner.js'
@@ -12,7 +12,7 @@ import { hasBit, type MultiPaxosState, type Out } from './state.js'
 /**
  * The work of a leader after every message: it chooses, executes, proposes, answers reads and ends a change of members.
  */
-export function goOn(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
+export function advanceLeader(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   chooseAccepted(config, state, out)
   proposeMore(config, state, out)
   if (!state.served && serves(state)) {
@@ -52,7 +52,7 @@ function endChange(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): 
   state.changeRequest = -1
   state.changeSlot = 0
   if (!leaving) return
-  beat(config, state, out)
+  broadcastHeartbeat(config, state, out)
   out.note('stepped-down', 'removed')
   yieldTo(config, state, out, -1)
 }

@@ -1,6 +1,6 @@
 import { committedIndex } from '../../../quorum/index.js'
 import type { Plain } from '../../contract.js'
-import { beat } from './beat.js'
+import { broadcastHeartbeat } from './beat.js'
 import type { MultiPaxosConfig } from './config.js'
 import { configurationOf } from './configuration.js'
 import { holdsLease, serves } from './serving.js'
@@ -26,7 +26,7 @@ export function confirmReads(config: MultiPaxosConfig, state: MultiPaxosState, o
     for (const { request, query } of done) answerRead(out, request, query)
     if (state.reads.length === 0 || state.reads[0].round <= state.round || confirmed < state.round) return
     state.round += 1
-    beat(config, state, out)
+    broadcastHeartbeat(config, state, out)
   }
 }
 

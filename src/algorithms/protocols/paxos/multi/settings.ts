@@ -45,23 +45,23 @@ export const settings = {
   'keep-entries': manyOrNone(0, 'number of slots before a snapshot that are kept for slow members'),
 } as const
 
-export function configure(said: ValuesOf<typeof settings>, members: number): MultiPaxosConfig {
-  const { heartbeat, members: voters, quorums, reads, lease, batch, window, backlog, sessions } = said
+export function configure(parsed: ValuesOf<typeof settings>, members: number): MultiPaxosConfig {
+  const { heartbeat, members: voters, quorums, reads, lease, batch, window, backlog, sessions } = parsed
   return {
     members,
-    electionTimeout: said['election-timeout'],
+    electionTimeout: parsed['election-timeout'],
     heartbeat,
     ...(voters !== null && { voters }),
     ...quorumOptions(quorums),
-    ...(said['check-quorum'] && { checkQuorum: true }),
+    ...(parsed['check-quorum'] && { checkQuorum: true }),
     reads,
     ...(lease !== null && { lease }),
-    driftBound: said['drift-bound'],
+    driftBound: parsed['drift-bound'],
     batch,
     window,
     backlog,
     sessions,
-    snapshotEvery: said['snapshot-every'],
-    keepEntries: said['keep-entries'],
+    snapshotEvery: parsed['snapshot-every'],
+    keepEntries: parsed['keep-entries'],
   }
 }

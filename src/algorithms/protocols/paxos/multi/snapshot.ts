@@ -19,7 +19,7 @@ export function takeSnapshot(config: MultiPaxosConfig, state: MultiPaxosState, o
     sessions: { open: sessions.open.slice() },
     machine: out.capture(),
   }
-  keep(state, out, snapshot, Math.max(base, executed - (config.keepEntries ?? 0)), executed)
+  writeSnapshot(state, out, snapshot, Math.max(base, executed - (config.keepEntries ?? 0)), executed)
 }
 
 /** Replaces the own state by another member's snapshot. Entries accepted after it stay accepted. */
@@ -36,13 +36,13 @@ export function install(state: MultiPaxosState, out: Out, snapshot: Snapshot): v
   state.configurations = configurations.slice()
   state.sessions = { open: sessions.open.slice() }
   out.restore(index, machine)
-  keep(state, out, snapshot, index, index)
+  writeSnapshot(state, out, snapshot, index, index)
   countChosen(state)
   out.note('commit', index)
 }
 
 /** Writes the snapshot and the log after `base`, both or neither. */
-function keep(state: MultiPaxosState, out: Out, snapshot: Snapshot, base: number, index: number): void {
+function writeSnapshot(state: MultiPaxosState, out: Out, snapshot: Snapshot, base: number, index: number): void {
   state.log.splice(0, base - state.base)
   state.base = base
   state.snapshot = snapshot

@@ -1,5 +1,5 @@
 import type { Status } from '../../contract.js'
-import { saidOf } from '../quorums.js'
+import { statusQuorumsOf } from '../quorums.js'
 import { isWitness, type MultiPaxosConfig } from './config.js'
 import { configurationOf } from './configuration.js'
 import { lastSlot } from './log.js'
@@ -14,7 +14,7 @@ export function status(config: MultiPaxosConfig, state: MultiPaxosState): Status
   const { self, role, promised, leader, chosen, queue, reads, outbox, told } = state
   const unsynced = outbox.written - outbox.synced
   const last = lastSlot(state)
-  const quorums = saidOf(configurationOf(state, chosen + 1), config.members)
+  const quorums = statusQuorumsOf(configurationOf(state, chosen + 1), config.members)
   if (isWitness(config, self)) {
     const to = { lastIndex: Math.max(told.last, told.chosen), commitIndex: told.chosen, pending: unsynced }
     return {

@@ -6,7 +6,7 @@ import { acceptorWrites, type Out, type SinglePaxosState } from './state.js'
 
 /** Phase 1b: the promise is sent when it is on disk, with the value that was accepted before. */
 export function onPrepare(state: SinglePaxosState, out: Out, from: number, { ballot }: Prepare): void {
-  if (!promises(state, out, ballot)) {
+  if (!tryPromise(state, out, ballot)) {
     refuse(state, out, from, ballot)
     return
   }
@@ -16,22 +16,22 @@ export function onPrepare(state: SinglePaxosState, out: Out, from: number, { bal
 
 /** Phase 2b. */
 export function onAccept(state: SinglePaxosState, out: Out, from: number, { ballot, value }: Accept): void {
-  if (accepts(state, out, ballot, value)) respond(state.outbox, out, from, { type: 'accepted', ballot })
+  if (tryAccept(state, out, ballot, value)) respond(state.outbox, out, from, { type: 'accepted', ballot })
   else refuse(state, out, from, ballot)
 }
 
 /** False if a higher ballot was promised before. */
-export function promises(state: SinglePaxosState, out: Out, ballot: number): boolean {
+export function tryPromise(state: SinglePaxosState, out: Out, ballot: number): boolean {
   const judgement = promise(state.memory, ballot)
   if (judgement === 'new') out.note('promise', ballot)
-  return written(state, out, ballot, judgement)
+  return persistIfNew(state, out, ballot, judgement)
 }
 
-export function accepts(state: SinglePaxosState, out: Out, ballot: number, value: Plain): boolean {
-  return written(state, out, ballot, accept(state.memory, ballot, value))
+export function tryAccept(state: SinglePaxosState, out: Out, ballot: number, value: Plain): boolean {
+  return persistIfNew(state, out, ballot, accept(state.memory, ballot, value))
 }
 
-function written(state: SinglePaxosState, out: Out, ballot: number, judgement: Judgement): boolean {
+function persistIfNew(state: SinglePaxosState, out: Out, ballot: number, judgement: Judgement): boolean {
   if (ballot > state.highest) state.highest = ballot
   if (judgement === 'new') persist(state.outbox, out, acceptorWrites(state))
   return judgement !== 'refused'

@@ -29,13 +29,13 @@ const traits: Traits<SinglePaxosConfig> = {
   decisions: { begins: 'election-started', ends: 'commit', many: false, longestPause: () => Number.POSITIVE_INFINITY },
 }
 
-function configure(said: ValuesOf<typeof settings>, members: number): SinglePaxosConfig {
-  const { backoff, patience, quorums, backlog } = said
-  return { members, heartbeat: said['ask-every'], backoff, patience, ...quorumOptions(quorums), backlog }
+function configure(parsed: ValuesOf<typeof settings>, members: number): SinglePaxosConfig {
+  const { backoff, patience, quorums, backlog } = parsed
+  return { members, heartbeat: parsed['ask-every'], backoff, patience, ...quorumOptions(quorums), backlog }
 }
 
 /** Clients that wait for a decision repeat their question, which fills a long trial without a proposal. */
-function doubts(_: SinglePaxosConfig, { service, orders, hasClients }: Group): readonly ConfigWarning[] {
+function configWarnings(_: SinglePaxosConfig, { service, orders, hasClients }: Group): readonly ConfigWarning[] {
   if (hasClients || orders.some(({ kind, inTime }) => kind === 'propose' && inTime)) return []
   const order = `operations: { red: { at: 1s, service: ${service}, propose: red, by: … } }`
   return [
@@ -47,12 +47,12 @@ function doubts(_: SinglePaxosConfig, { service, orders, hasClients }: Group): r
   ]
 }
 
-export const describedSinglePaxos: BuiltInProtocol<SinglePaxosConfig, typeof settings> = {
+export const singlePaxosDescriptor: BuiltInProtocol<SinglePaxosConfig, typeof settings> = {
   protocol: singlePaxos,
   settings,
   traits,
   title: 'single-decree paxos',
   about: 'single-decree Paxos: a single decision',
   configure,
-  doubts,
+  doubts: configWarnings,
 }

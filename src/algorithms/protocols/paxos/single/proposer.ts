@@ -1,11 +1,11 @@
 import { voteResult } from '../../../quorum/index.js'
 import { deferOwn } from '../../outbox.js'
 import { nextBallot } from '../ballot.js'
-import { accepts, promises } from './acceptor.js'
+import { tryAccept, tryPromise } from './acceptor.js'
 import { quorumsOf, type SinglePaxosConfig } from './config.js'
 import { learn } from './learner.js'
 import type { Accepted, Promised, Refuse } from './messages.js'
-import { type Out, type SinglePaxosState, tellAll } from './state.js'
+import { broadcast, type Out, type SinglePaxosState } from './state.js'
 
 /** Phase 1a. The number is used only once it is on this member's own disk, so that it is never used again. */
 export function attempt(config: SinglePaxosConfig, state: SinglePaxosState, out: Out): void {
@@ -18,16 +18,16 @@ export function attempt(config: SinglePaxosConfig, state: SinglePaxosState, out:
   state.bestBallot = acceptedBallot
   state.value = acceptedBallot > 0 ? acceptedValue : own.value
   out.note('election-started', state.ballot)
-  promises(state, out, state.ballot)
+  tryPromise(state, out, state.ballot)
   deferOwn(state.outbox, 'own-promise', state.ballot, 1)
   out.after('patience', { kind: 'constant', value: config.patience })
 }
 
 /** The ballot is on disk, so the others may hear of it. */
-export function ownPromiseSynced(config: SinglePaxosConfig, state: SinglePaxosState, out: Out, ballot: number): void {
+export function onOwnPromiseSynced(config: SinglePaxosConfig, state: SinglePaxosState, out: Out, ballot: number): void {
   if (state.phase !== 1 || state.ballot !== ballot) return
   state.answers[state.self] = 1
-  tellAll(config, state, out, { type: 'prepare', ballot })
+  broadcast(config, state, out, { type: 'prepare', ballot })
   proposeIfPromised(config, state, out)
 }
 
@@ -53,11 +53,11 @@ function proposeIfPromised(config: SinglePaxosConfig, state: SinglePaxosState, o
   const { ballot, value } = state
   state.phase = 2
   state.answers.fill(0)
-  if (accepts(state, out, ballot, value)) deferOwn(state.outbox, 'own-acceptance', ballot, 1)
-  tellAll(config, state, out, { type: 'accept', ballot, value })
+  if (tryAccept(state, out, ballot, value)) deferOwn(state.outbox, 'own-acceptance', ballot, 1)
+  broadcast(config, state, out, { type: 'accept', ballot, value })
 }
 
-export function ownAcceptanceSynced(
+export function onOwnAcceptanceSynced(
   config: SinglePaxosConfig,
   state: SinglePaxosState,
   out: Out,
@@ -82,7 +82,7 @@ function countAcceptance(config: SinglePaxosConfig, state: SinglePaxosState, out
   if (voteResult(quorumsOf(config).accept, member => state.answers[member]) !== 'won') return
   const { value } = state
   learn(state, out, value)
-  tellAll(config, state, out, { type: 'learn', value })
+  broadcast(config, state, out, { type: 'learn', value })
 }
 
 /**

@@ -1,13 +1,21 @@
 import { joint, mayBeDown } from '../../../quorum/index.js'
 import type { FaultBudget, Input, Protocol, Status } from '../../contract.js'
 import { type Deferred, settle } from '../../outbox.js'
-import { everyone, saidOf } from '../quorums.js'
+import { everyone, statusQuorumsOf } from '../quorums.js'
 import { onAccept, onPrepare } from './acceptor.js'
 import { isWitness, quorumsOf, type SinglePaxosConfig } from './config.js'
 import { answer, learn } from './learner.js'
 import { describe, type SinglePaxosMessage } from './messages.js'
-import { attempt, giveUp, onAccepted, onPromise, onRefuse, ownAcceptanceSynced, ownPromiseSynced } from './proposer.js'
-import { init, type Out, type SinglePaxosState, tellAll, type Waiting } from './state.js'
+import {
+  attempt,
+  giveUp,
+  onAccepted,
+  onOwnAcceptanceSynced,
+  onOwnPromiseSynced,
+  onPromise,
+  onRefuse,
+} from './proposer.js'
+import { broadcast, init, type Out, type SinglePaxosState, type Waiting } from './state.js'
 
 /**
  * Single-decree Paxos (Lamport, "Paxos Made Simple", 2001, section 2): the members choose one value, once and for good.
@@ -76,7 +84,7 @@ function start(config: SinglePaxosConfig, state: SinglePaxosState, out: Out): vo
   }
   if (isWitness(config, state.self)) return
   out.every('ask', config.heartbeat)
-  tellAll(config, state, out, { type: 'ask' })
+  broadcast(config, state, out, { type: 'ask' })
 }
 
 function onMessage(
@@ -119,14 +127,14 @@ function onMessage(
 
 function onTimer(config: SinglePaxosConfig, state: SinglePaxosState, out: Out, name: string): void {
   if (state.decided) return
-  if (name === 'ask') tellAll(config, state, out, { type: 'ask' })
+  if (name === 'ask') broadcast(config, state, out, { type: 'ask' })
   else if (name === 'backoff') attempt(config, state, out)
   else if (name === 'patience' && state.phase !== 0) giveUp(config, state, out)
 }
 
 function onOwn(config: SinglePaxosConfig, state: SinglePaxosState, out: Out, step: Deferred<SinglePaxosMessage>): void {
-  if (step.kind === 'own-promise') ownPromiseSynced(config, state, out, step.term)
-  else ownAcceptanceSynced(config, state, out, step.term)
+  if (step.kind === 'own-promise') onOwnPromiseSynced(config, state, out, step.term)
+  else onOwnAcceptanceSynced(config, state, out, step.term)
 }
 
 /**
@@ -166,7 +174,7 @@ function status(config: SinglePaxosConfig, state: SinglePaxosState): Status {
     lastIndex: memory.acceptedBallot > 0 ? 1 : index,
     commitIndex: index,
     pending: waiting.length + (outbox.written - outbox.synced),
-    ...saidOf(quorumsOf(config), config.members),
+    ...statusQuorumsOf(quorumsOf(config), config.members),
   }
 }
 

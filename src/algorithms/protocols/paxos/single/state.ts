@@ -68,7 +68,7 @@ export function decisionWrites(value: Plain): Write[] {
 }
 
 /** Messages outside phase 1 carry a value or ask for one, so they are not sent to witnesses. */
-export function tellAll(
+export function broadcast(
   config: SinglePaxosConfig,
   state: SinglePaxosState,
   out: Out,

@@ -6,7 +6,7 @@ import { type Silence, waitsFor } from '../../failover.js'
 import { positive } from '../../settings.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
-import { first } from '../members.js'
+import { firstPlaces } from '../members.js'
 import { presets } from '../presets.js'
 import { masterDown, type VrrpConfig, vrrp } from './vrrp.js'
 
@@ -30,7 +30,7 @@ function silence(config: VrrpConfig, factor: number): Silence {
   }
 }
 
-export const describedKeepalived: BuiltInProtocol<VrrpConfig, typeof settings> = {
+export const keepalivedDescriptor: BuiltInProtocol<VrrpConfig, typeof settings> = {
   protocol: vrrp,
   settings,
   traits: {
@@ -44,14 +44,14 @@ export const describedKeepalived: BuiltInProtocol<VrrpConfig, typeof settings> =
   title: 'keepalived',
   about: 'keepalived: a virtual address that moves by VRRP',
   preset: presets.keepalived,
-  configure: (said, members) => ({
+  configure: (parsed, members) => ({
     members,
-    interval: said.advert_int,
-    version: said.version,
-    priorities: first(members).map(m => said.priority?.[m] ?? 100),
-    preempt: !said.nopreempt,
-    preemptDelay: said.preempt_delay,
-    clientsLearn: said['clients-learn'],
+    interval: parsed.advert_int,
+    version: parsed.version,
+    priorities: firstPlaces(members).map(m => parsed.priority?.[m] ?? 100),
+    preempt: !parsed.nopreempt,
+    preemptDelay: parsed.preempt_delay,
+    clientsLearn: parsed['clients-learn'],
   }),
   owners: config => ({
     detect: { setting: 'advert_int', value: config.interval, silence: factor => silence(config, factor) },

@@ -1,6 +1,6 @@
 import { constant, uniform } from '../../../../base/laws/index.js'
 import { SECOND } from '../../../../base/units/index.js'
-import { type Copy, lead, moveTo, newCopy, noteAge, type Position } from '../replication.js'
+import { type Copy, comparePositions, moveTo, newCopy, noteAge, type Position } from '../replication.js'
 import { RETRANSMISSION } from '../tcp.js'
 import type { LockConfig } from './config.js'
 import { type Answer, type Ask, freeLock, type Lock, type Out, revisionOf } from './messages.js'
@@ -203,7 +203,7 @@ export function onState(
 ): void {
   if (me.late && other !== null) return release(config, me, out)
   if (!me.awaited?.includes(from)) return
-  const yields = leads(me) ? other === null : other !== null && lead(other.position, me.copy.position) > 0
+  const yields = leads(me) ? other === null : other !== null && comparePositions(other.position, me.copy.position) > 0
   if (yields || other?.leads) return stepDown(me, out)
   me.awaited = me.awaited.filter(m => m !== from)
   if (me.awaited.length > 0) return

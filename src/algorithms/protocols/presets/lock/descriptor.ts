@@ -10,7 +10,7 @@ import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
 import { etcdConfig } from '../etcd.js'
-import { atLeast, first, leaderAndVoters } from '../members.js'
+import { atLeast, firstPlaces, leaderAndVoters } from '../members.js'
 import { presets } from '../presets.js'
 import type { LockConfig, LockRules } from './config.js'
 import { lock } from './lock.js'
@@ -43,14 +43,14 @@ type Differences = Pick<LockRules, 'ttl' | 'period' | 'givesUp'> & Partial<LockR
 
 /** The configuration of a lease in etcd with its default times, except for `rules`. */
 export function lockConfig(
-  said: ValuesOf<typeof lockSettings>,
+  parsed: ValuesOf<typeof lockSettings>,
   members: number,
   own: number,
   rules: Differences,
 ): LockConfig {
-  const contenders = first(own)
-  const store = said.store ?? contenders
-  const resource = said.resource ?? []
+  const contenders = firstPlaces(own)
+  const store = parsed.store ?? contenders
+  const resource = parsed.resource ?? []
   const withResource = (quorum: Quorum): Quorum =>
     resource.length === 0 ? quorum : { kind: 'joint', of: [quorum, atLeast(1, resource)] }
   const serves = withResource(atLeast(1, contenders))
@@ -68,17 +68,17 @@ export function lockConfig(
     replicates: false,
     failsafe: false,
     releases: true,
-    recovery: said.promotion,
+    recovery: parsed.promotion,
     startTimeout: null,
     ...rules,
     members,
     contenders,
     store,
     resource,
-    fencing: said.fencing,
-    promotion: said.promotion,
-    demotion: said.demotion,
-    clientsLearn: said['clients-learn'],
+    fencing: parsed.fencing,
+    promotion: parsed.promotion,
+    demotion: parsed.demotion,
+    clientsLearn: parsed['clients-learn'],
     serves,
     quorums: { elect, commit: outlivesStore ? serves : elect },
   }
@@ -127,7 +127,7 @@ const notes: NoteTexts = {
 }
 
 /** What the descriptions of all locks share. */
-export function describedLock(name: keyof typeof presets) {
+export function lockDescriptor(name: keyof typeof presets) {
   return {
     protocol: { ...lock, name },
     traits,

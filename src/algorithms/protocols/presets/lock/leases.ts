@@ -5,7 +5,7 @@ import { positive } from '../../settings.js'
 import { consulConfig, multiplierSetting } from '../consul.js'
 import { type LockConfig, silenceOf } from './config.js'
 import { JITTER } from './contender.js'
-import { describedLock, lockConfig, lockConflicts, lockOwners, lockSettings } from './descriptor.js'
+import { lockConfig, lockConflicts, lockDescriptor, lockOwners, lockSettings } from './descriptor.js'
 
 /** For a client library that derives its other times from the `ttl`. */
 function ownedByTtl(config: LockConfig, value: number): Owners {
@@ -20,13 +20,13 @@ const ofEtcd = {
   ...lockSettings,
 } as const
 
-export const describedEtcdLock: BuiltInProtocol<LockConfig, typeof ofEtcd> = {
-  ...describedLock('etcd-lock'),
+export const etcdLockDescriptor: BuiltInProtocol<LockConfig, typeof ofEtcd> = {
+  ...lockDescriptor('etcd-lock'),
   settings: ofEtcd,
   about: 'a leader that holds a lease in etcd',
-  configure(said, members, own) {
-    const period = Math.ceil(said.ttl / 3)
-    return lockConfig(said, members, own, { ttl: said.ttl, period, givesUp: said.ttl - period })
+  configure(parsed, members, own) {
+    const period = Math.ceil(parsed.ttl / 3)
+    return lockConfig(parsed, members, own, { ttl: parsed.ttl, period, givesUp: parsed.ttl - period })
   },
   owners: config => ownedByTtl(config, config.ttl),
 }
@@ -42,21 +42,21 @@ const ofConsul = {
   ...lockSettings,
 } as const
 
-export const describedConsulLock: BuiltInProtocol<LockConfig, typeof ofConsul> = {
-  ...describedLock('consul-lock'),
+export const consulLockDescriptor: BuiltInProtocol<LockConfig, typeof ofConsul> = {
+  ...lockDescriptor('consul-lock'),
   settings: ofConsul,
   about: 'a leader that holds a lock with a session in Consul',
-  configure(said, members, own) {
-    const period = Math.ceil(said.ttl / 2)
-    return lockConfig(said, members, own, {
+  configure(parsed, members, own) {
+    const period = Math.ceil(parsed.ttl / 2)
+    return lockConfig(parsed, members, own, {
       engine: 'consul',
-      raft: consulConfig(said.store?.length ?? own, said.raft_multiplier),
-      ttl: 2 * said.ttl,
+      raft: consulConfig(parsed.store?.length ?? own, parsed.raft_multiplier),
+      ttl: 2 * parsed.ttl,
       period,
       givesUp: period,
       sweep: 0,
       extension: 0,
-      lockDelay: said['lock-delay'],
+      lockDelay: parsed['lock-delay'],
     })
   },
   owners: config => ownedByTtl(config, config.ttl / 2),
@@ -83,8 +83,8 @@ function leaseConflicts(config: LockConfig): ConfigWarning[] {
   return [{ code: 'S260', at: 'renew-deadline', message, help: [words('client-go does not start with other values')] }]
 }
 
-export const describedKubernetesLease: BuiltInProtocol<LockConfig, typeof ofKubernetes> = {
-  ...describedLock('kubernetes-lease'),
+export const kubernetesLeaseDescriptor: BuiltInProtocol<LockConfig, typeof ofKubernetes> = {
+  ...lockDescriptor('kubernetes-lease'),
   settings: ofKubernetes,
   conflicts: leaseConflicts,
   ranges: [
@@ -92,12 +92,12 @@ export const describedKubernetesLease: BuiltInProtocol<LockConfig, typeof ofKube
     ['renew-deadline', 'lease-duration'],
   ],
   about: 'leader election with a Lease of Kubernetes, as in client-go',
-  configure: (said, members, own) =>
-    lockConfig(said, members, own, {
-      ttl: said['lease-duration'],
-      period: said['retry-period'],
-      givesUp: said['renew-deadline'],
-      releases: said['release-on-cancel'],
+  configure: (parsed, members, own) =>
+    lockConfig(parsed, members, own, {
+      ttl: parsed['lease-duration'],
+      period: parsed['retry-period'],
+      givesUp: parsed['renew-deadline'],
+      releases: parsed['release-on-cancel'],
       expiry: 'contenders',
     }),
   owners: config =>

@@ -3,7 +3,7 @@ import { formatDuration } from '../../../../base/units/index.js'
 import type { BuiltInProtocol } from '../../built-in-protocol.js'
 import { positive } from '../../settings.js'
 import { type LockConfig, silenceOf } from './config.js'
-import { describedLock, lockConfig, lockOwners, lockSettings } from './descriptor.js'
+import { lockConfig, lockDescriptor, lockOwners, lockSettings } from './descriptor.js'
 
 /** The three laws are work of PostgreSQL. Their defaults are the recorded times of an idle database, rounded. */
 const settings = {
@@ -32,20 +32,20 @@ const settings = {
   },
 } as const
 
-export const describedPatroni: BuiltInProtocol<LockConfig, typeof settings> = {
-  ...describedLock('patroni'),
+export const patroniDescriptor: BuiltInProtocol<LockConfig, typeof settings> = {
+  ...lockDescriptor('patroni'),
   settings,
   ranges: [['loop_wait', 'ttl']],
   about: 'Patroni: PostgreSQL with a leader key in etcd',
-  configure: (said, members, own) =>
-    lockConfig(said, members, own, {
-      ttl: said.ttl,
-      period: said.loop_wait,
-      givesUp: said.retry_timeout,
-      failsafe: said.failsafe_mode,
-      recovery: said.recovery,
+  configure: (parsed, members, own) =>
+    lockConfig(parsed, members, own, {
+      ttl: parsed.ttl,
+      period: parsed.loop_wait,
+      givesUp: parsed.retry_timeout,
+      failsafe: parsed.failsafe_mode,
+      recovery: parsed.recovery,
       // Patroni looks at this time once a loop.
-      startTimeout: Math.ceil(said.primary_start_timeout / said.loop_wait) * said.loop_wait,
+      startTimeout: Math.ceil(parsed.primary_start_timeout / parsed.loop_wait) * parsed.loop_wait,
       replicates: true,
     }),
   owners: config =>

@@ -7,7 +7,7 @@ import { manyOrNone, positive, type ValuesOf } from '../../settings.js'
 import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
-import { atLeast, first, leaderAndVoters } from '../members.js'
+import { atLeast, firstPlaces, leaderAndVoters } from '../members.js'
 import { presets } from '../presets.js'
 import { redisCluster } from './shard.js'
 import { type ShardConfig, silenceOf } from './state.js'
@@ -31,19 +31,19 @@ const settings = {
   'clients-learn': clientsLearnSetting,
 } as const
 
-function configure(said: ValuesOf<typeof settings>, members: number, own: number): ShardConfig {
-  const shard = first(own)
-  const masters = said['other-masters'] ?? []
+function configure(parsed: ValuesOf<typeof settings>, members: number, own: number): ShardConfig {
+  const shard = firstPlaces(own)
+  const masters = parsed['other-masters'] ?? []
   const majority = moreThanHalf(masters.length + 1)
   return {
     members,
     shard,
     masters,
-    replicas: said['other-replicas'] ?? [],
+    replicas: parsed['other-replicas'] ?? [],
     majority,
-    timeout: said['cluster-node-timeout'],
-    validityFactor: said['cluster-replica-validity-factor'],
-    clientsLearn: said['clients-learn'],
+    timeout: parsed['cluster-node-timeout'],
+    validityFactor: parsed['cluster-replica-validity-factor'],
+    clientsLearn: parsed['clients-learn'],
     serves: atLeast(1, shard),
     quorums: {
       elect: leaderAndVoters(shard, majority, masters),
@@ -66,7 +66,7 @@ const notes: NoteTexts = {
   'master-failed': () => action('has a quorum of suspicions'),
 }
 
-export const describedRedisCluster: BuiltInProtocol<ShardConfig, typeof settings> = {
+export const redisClusterDescriptor: BuiltInProtocol<ShardConfig, typeof settings> = {
   protocol: redisCluster,
   settings,
   traits: {

@@ -1,6 +1,6 @@
 import { uniform } from '../../../../base/laws/index.js'
 import { SECOND } from '../../../../base/units/index.js'
-import { ageOf, lead, noteAge } from '../replication.js'
+import { ageOf, comparePositions, noteAge } from '../replication.js'
 import { gossip } from './gossip.js'
 import { adoptOwner, type Out, type ShardConfig, type ShardState, save, sendTo } from './state.js'
 
@@ -16,7 +16,7 @@ export function campaign(config: ShardConfig, me: ShardState, out: Out): void {
   if (validityFactor > 0 && ageOf(copy, out.clock()) - timeout > REPLICA_PING + validityFactor * timeout) return
   const rivals = shard.filter(m => m !== saved.owner && m !== me.self)
   // A replica waits a second for each other one that has more data.
-  const rank = rivals.filter(m => lead(peers[m].position, copy.position) > 0).length
+  const rank = rivals.filter(m => comparePositions(peers[m].position, copy.position) > 0).length
   if (election === null || now - election.at > 2 * electionTimeout(config)) {
     const at = now + out.draw('delay', uniform(SECOND / 2, SECOND)) + rank * SECOND
     me.election = { at, rank, epoch: 0, votes: [] }

@@ -4,7 +4,7 @@ import type { Quorum } from '../../../quorum/index.js'
 import type { Effects, PhaseQuorums, Stored } from '../../contract.js'
 import type { Silence } from '../../failover.js'
 import { type ConfigFile, newFile, rewrite, sendSynced } from '../config-file.js'
-import { first } from '../members.js'
+import { firstPlaces } from '../members.js'
 import { type Copy, newCopy, type Position } from '../replication.js'
 import { RETRANSMISSION } from '../tcp.js'
 
@@ -91,7 +91,7 @@ export function init({ members }: ShardConfig, self: number, { values }: Stored)
     now: 0,
     leapt: 0,
     ticks: 0,
-    peers: first(members).map(() => ({
+    peers: firstPlaces(members).map(() => ({
       pingedAt: NEVER,
       waitingSince: null,
       pongAt: NEVER,

@@ -6,7 +6,7 @@ import { many, manyOrNone, positive, type ValuesOf } from '../../settings.js'
 import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
-import { atLeast, first, leaderAndVoters } from '../members.js'
+import { atLeast, firstPlaces, leaderAndVoters } from '../members.js'
 import { presets } from '../presets.js'
 import { HELLO_PERIOD, type SentinelConfig, silenceOf } from './config.js'
 import { redisSentinel } from './sentinel.js'
@@ -43,10 +43,10 @@ const settings = {
   'clients-learn': clientsLearnSetting,
 } as const
 
-function configure(said: ValuesOf<typeof settings>, members: number, own: number): SentinelConfig {
-  const { quorum, gone, resync, 'min-replicas-to-write': minReplicas } = said
-  const servers = first(own)
-  const sentinels = said.sentinels ?? servers
+function configure(parsed: ValuesOf<typeof settings>, members: number, own: number): SentinelConfig {
+  const { quorum, gone, resync, 'min-replicas-to-write': minReplicas } = parsed
+  const servers = firstPlaces(own)
+  const sentinels = parsed.sentinels ?? servers
   const votes = Math.max(quorum, moreThanHalf(sentinels.length + gone))
   const commit = atLeast(1 + minReplicas, servers)
   const elect = leaderAndVoters(servers, votes, sentinels)
@@ -57,14 +57,14 @@ function configure(said: ValuesOf<typeof settings>, members: number, own: number
     quorum,
     votes,
     gone,
-    downAfter: said['down-after'],
-    failoverTimeout: said['failover-timeout'],
-    parallelSyncs: said['parallel-syncs'],
-    priorities: servers.map(m => said['replica-priority']?.[m] ?? 100),
+    downAfter: parsed['down-after'],
+    failoverTimeout: parsed['failover-timeout'],
+    parallelSyncs: parsed['parallel-syncs'],
+    priorities: servers.map(m => parsed['replica-priority']?.[m] ?? 100),
     minReplicas,
-    maxLag: said['min-replicas-max-lag'],
+    maxLag: parsed['min-replicas-max-lag'],
     resync,
-    clientsLearn: said['clients-learn'],
+    clientsLearn: parsed['clients-learn'],
     serves: atLeast(1, servers),
     quorums: { commit, elect: minReplicas === 0 ? elect : { kind: 'joint', of: [elect, commit] } },
   }
@@ -93,7 +93,7 @@ const notes: NoteTexts = {
   tilt: () => action('was paused, and only watches for 30s'),
 }
 
-export const describedSentinel: BuiltInProtocol<SentinelConfig, typeof settings> = {
+export const sentinelDescriptor: BuiltInProtocol<SentinelConfig, typeof settings> = {
   protocol: redisSentinel,
   settings,
   traits: {

@@ -1,7 +1,7 @@
 import { uniform } from '../../../../base/laws/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { sendSynced } from '../config-file.js'
-import { lead } from '../replication.js'
+import { comparePositions } from '../replication.js'
 import { ASK_PERIOD, ELECTION_TIMEOUT, INFO_PERIOD, type SentinelConfig } from './config.js'
 import type { Out } from './messages.js'
 import { type Failover, type Sentinel, save, suspectsMaster, switchMaster } from './state.js'
@@ -81,7 +81,9 @@ function bestReplica({ servers, priorities, downAfter }: SentinelConfig, { now, 
     if (m === saved.master || priorities[m] === 0 || info === null || downSince !== null || closed) return false
     return now - pongAt <= 5 * SECOND && now - infoAt <= validity && info.downFor <= longest
   })
-  good.sort((a, b) => priorities[a] - priorities[b] || lead(links[b].info!.position, links[a].info!.position))
+  good.sort(
+    (a, b) => priorities[a] - priorities[b] || comparePositions(links[b].info!.position, links[a].info!.position),
+  )
   return good[0] ?? -1
 }
 

@@ -4,7 +4,7 @@ import type { Input, Protocol, Status } from '../../contract.js'
 import type { FailoverStep } from '../../failover.js'
 import { answer } from '../clients.js'
 import { onSynced, sendSynced } from '../config-file.js'
-import { first } from '../members.js'
+import { firstPlaces } from '../members.js'
 import { passTime } from '../replication.js'
 import { RETRANSMISSION } from '../tcp.js'
 import { HELLO_PERIOD, INFO_PERIOD, type SentinelConfig, silenceOf, TILT_PERIOD, TILT_TRIGGER } from './config.js'
@@ -20,7 +20,7 @@ import {
   startServer,
 } from './server.js'
 import { newSentinel, type Sentinel, save, suspectsMaster, switchMaster } from './state.js'
-import { onInfo, poll, suspect, wander } from './watching.js'
+import { advancePingPhase, onInfo, poll, suspect } from './watching.js'
 
 /** The parts that run on one node. */
 interface SentinelState {
@@ -29,7 +29,7 @@ interface SentinelState {
 }
 
 /** After each tick a sentinel draws a new frequency of 10 to 19 Hz, which makes split votes rare. */
-const tickLength = empirical(first(10).map(i => Math.floor(1000 / (10 + i)) * MILLISECOND))
+const tickLength = empirical(firstPlaces(10).map(i => Math.floor(1000 / (10 + i)) * MILLISECOND))
 
 /** Redis servers with asynchronous replication, and the sentinels that watch them. */
 export const redisSentinel: Protocol<SentinelConfig, SentinelState, SentinelMessage> = {
@@ -107,7 +107,7 @@ function tick(config: SentinelConfig, me: Sentinel, out: Out): void {
   }
   me.tickedAt = me.now
   if (me.unticked > 0 && me.now > HELLO_PERIOD) {
-    wander(config, me, out, me.unticked)
+    advancePingPhase(config, me, out, me.unticked)
     me.unticked = 0
   }
   if (me.now >= me.tiltUntil) {

@@ -1,6 +1,6 @@
 import type { Stored } from '../../contract.js'
 import { type ConfigFile, newFile, rewrite } from '../config-file.js'
-import { first } from '../members.js'
+import { firstPlaces } from '../members.js'
 import type { SentinelConfig } from './config.js'
 import type { Info, Out, SentinelMessage } from './messages.js'
 
@@ -98,7 +98,7 @@ export function newSentinel({ servers, members }: SentinelConfig, self: number, 
     tiltUntil: NEVER,
     notBefore: NEVER,
     links: servers.map(newLink),
-    opinions: first(members).map(() => null),
+    opinions: firstPlaces(members).map(() => null),
     agreed: false,
     failover: null,
   }

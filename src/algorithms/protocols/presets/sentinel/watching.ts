@@ -40,7 +40,7 @@ export function poll({ downAfter, sentinels }: SentinelConfig, me: Sentinel, out
  * Every period ends with a tick of random length, so the phases of sentinels wander apart like a random walk. This
  * makes up for the periods of `time` that were not simulated.
  */
-export function wander({ downAfter }: SentinelConfig, me: Sentinel, out: Out, time: number): void {
+export function advancePingPhase({ downAfter }: SentinelConfig, me: Sentinel, out: Out, time: number): void {
   const moved = (period: number): ((at: number) => number) => {
     const by = out.draw('phase', uniform(0, Math.min(period, TICK_SPREAD * Math.sqrt(time / period))))
     return at => (me.now - at > period + TICK_SPREAD ? at : me.now - ((me.now - at + by) % period))

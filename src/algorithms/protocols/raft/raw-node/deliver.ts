@@ -4,7 +4,7 @@ import { termAt } from '../log.js'
 import { becomeProbe, isFull } from '../progress.js'
 import { onMessage } from '../raft.js'
 import { transfer } from '../transfer.js'
-import { earlierTerm, laterTerm } from '../voting.js'
+import { onEarlierTerm, onLaterTerm } from '../voting.js'
 import type { HandHost } from './hand-host.js'
 import { changeProposal, leave, onProposal } from './proposals.js'
 import { encodedSize, payloadSize, toMessage } from './wire.js'
@@ -48,8 +48,8 @@ function isOfThisTerm({ core, state, out }: HandHost, message: WireMessage): boo
   const { term } = message
   if (term === 0 || term === state.currentTerm) return true
   const later = term > state.currentTerm
-  if (later) laterTerm(core, state, out, toMessage(message))
-  else earlierTerm(core, state, out, toMessage(message))
+  if (later) onLaterTerm(core, state, out, toMessage(message))
+  else onEarlierTerm(core, state, out, toMessage(message))
   state.dirty = false
   return later
 }

@@ -1,5 +1,5 @@
 import { type Configuration, changed } from '../configuration.js'
-import { isPromotable, stand } from '../election.js'
+import { isPromotable, startCampaign } from '../election.js'
 import { hex } from '../journal.js'
 import { heartbeat, lookForQuorum } from '../leader.js'
 import { onRead } from '../reads.js'
@@ -67,7 +67,7 @@ export class RawNode {
     if (state.role !== 'leader') {
       if (host.electionElapsed < host.randomizedElectionTimeout || !isPromotable(core, state)) return
       host.electionElapsed = 0
-      stand(core, state, out, false)
+      startCampaign(core, state, out, false)
       return
     }
     host.heartbeatElapsed += 1
@@ -84,7 +84,7 @@ export class RawNode {
 
   campaign(): string {
     const { core, state, out } = this.#looked()
-    stand(core, state, out, false)
+    startCampaign(core, state, out, false)
     return ''
   }
 

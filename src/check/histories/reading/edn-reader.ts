@@ -1,5 +1,5 @@
 import { type Phrase, say } from '../../../base/diagnostics/index.js'
-import { Flaw } from '../history-error.js'
+import { HistoryError } from '../history-error.js'
 import type { Value } from '../value.js'
 
 const MOST_DEPTH = 200
@@ -10,7 +10,7 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b
 const CLOSERS: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}' }
 
 /** Reads EDN or JSON. `JSON.parse` is not used, because it gives no positions and rounds large integers. */
-export class Notation {
+export class EdnReader {
   /** Offset of the next character. */
   at: number
   private readonly text: string
@@ -41,15 +41,15 @@ export class Notation {
   }
 
   value(depth = 0): Value {
-    if (depth > MOST_DEPTH) throw this.flaw(say`values are nested too deeply`, `the maximum is ${MOST_DEPTH} levels`)
+    if (depth > MOST_DEPTH) throw this.errorAt(say`values are nested too deeply`, `the maximum is ${MOST_DEPTH} levels`)
     const c = this.peek(depth)
-    if (c === '') throw this.flaw(say`a value is missing`, 'if the file was cut off, remove its last event')
+    if (c === '') throw this.errorAt(say`a value is missing`, 'if the file was cut off, remove its last event')
     if (c === '"') return this.string()
     if (c === '[' || c === '(') return this.items(depth)
     if (c === '{') return this.map(depth)
     const { at } = this
     const token = this.match(TOKEN[this.syntax])
-    if (token === '') throw this.flaw(say`expected a value, found ${c}`, 'check the brackets and quotes before it')
+    if (token === '') throw this.errorAt(say`expected a value, found ${c}`, 'check the brackets and quotes before it')
     if (c !== '#' || token.startsWith('##') || this.syntax === 'json') return this.atom(token, at)
     if (token === '#' && this.text[this.at] === '{') return { kind: 'set', items: this.items(depth), at }
     // A tag such as `#jepsen.history.Op` only names the class of the next value.
@@ -66,12 +66,12 @@ export class Notation {
     }
     if (c !== '' && c !== ']' && c !== ')' && c !== '}') return true
     const help = `add \`${closer}\`; if the file was cut off, remove its last event`
-    throw this.flaw(say`this ${this.text[open]} is not closed`, help, open)
+    throw this.errorAt(say`this ${this.text[open]} is not closed`, help, open)
   }
 
   private skipBlockComment(): void {
     const close = this.text.indexOf('*/', this.at + 2)
-    if (close < 0 || close + 2 > this.end) throw this.flaw(say`this comment is not closed`, 'add `*/`')
+    if (close < 0 || close + 2 > this.end) throw this.errorAt(say`this comment is not closed`, 'add `*/`')
     this.at = close + 2
   }
 
@@ -88,10 +88,10 @@ export class Notation {
     while (this.continues(at, depth)) {
       items.push(this.value(depth + 1))
       if (this.syntax === 'edn' || items.length % 2 === 0) continue
-      if (this.peek(depth) !== ':') throw this.flaw(say`expected ${':'} after a key`, 'write {"key": value}')
+      if (this.peek(depth) !== ':') throw this.errorAt(say`expected ${':'} after a key`, 'write {"key": value}')
       this.at++
     }
-    if (items.length % 2 === 1) throw this.flaw(say`this map has a key without a value`, 'add the value', at)
+    if (items.length % 2 === 1) throw this.errorAt(say`this map has a key without a value`, 'add the value', at)
     return { kind: 'map', items, at }
   }
 
@@ -99,7 +99,7 @@ export class Notation {
     const { text } = this
     let close = this.at + 1
     while (close < this.end && text[close] !== '"') close += text[close] === '\\' ? 2 : 1
-    if (close >= this.end) throw this.flaw(say`this string is not closed`, 'add the closing quote')
+    if (close >= this.end) throw this.errorAt(say`this string is not closed`, 'add the closing quote')
     const raw = text.slice(this.at + 1, close)
     this.at = close + 1
     if (!raw.includes('\\')) return raw
@@ -115,7 +115,7 @@ export class Notation {
     const parts = NUMBER.exec(text)
     if (parts === null) {
       if (this.syntax === 'edn' || /^(NaN|-?Infinity)$/.test(text)) return { kind: 'atom', text }
-      throw this.flaw(say`${text} is not a JSON value`, 'put text in double quotes', at)
+      throw this.errorAt(say`${text} is not a JSON value`, 'put text in double quotes', at)
     }
     const number = Number.parseFloat(text)
     const whole = parts[1] === undefined && parts[2] === undefined
@@ -130,19 +130,19 @@ export class Notation {
     return this.text.slice(start, this.at)
   }
 
-  private flaw(message: Phrase, help: string, at = this.at): Flaw {
-    return new Flaw('H701', at, message, help)
+  private errorAt(message: Phrase, help: string, at = this.at): HistoryError {
+    return new HistoryError('H701', at, message, help)
   }
 }
 
 /** The one value in a text; undefined if the text is anything else. */
 export function valueIn(text: string): Value | undefined {
-  const notation = new Notation(text, /\{\s*"[^"]*":/.test(text) ? 'json' : 'edn')
+  const reader = new EdnReader(text, /\{\s*"[^"]*":/.test(text) ? 'json' : 'edn')
   try {
-    const value = notation.value()
-    return notation.peek() === '' ? value : undefined
+    const value = reader.value()
+    return reader.peek() === '' ? value : undefined
   } catch (error) {
-    if (error instanceof Flaw) return undefined
+    if (error instanceof HistoryError) return undefined
     throw error
   }
 }
