@@ -1,7 +1,7 @@
 // Raft messages a second through the core alone, beside a port of etcd's Raft; writes docs/measured/raft-speed.md.
 
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { machine } from './machine.js'
 import { markdownTable } from './markdown-table.js'
 import { InMemoryPort, loadPort } from './raft/etcd-port.js'
@@ -9,23 +9,12 @@ import { InMemoryRaft } from './raft/in-memory.js'
 import type { Work } from './raft/work.js'
 
 const PORT = '@coaty/consensus.raft@1.0.0'
-const FOLDER = `${process.cwd()}/.cache/bench/etcd-port`
+const FOLDER = 'test/app/testing/foreign-raft'
 const PAIRS = 11
 const MEMBERS = 3
 const REQUESTS = 20_000
 const AHEAD = [1, 16, 64]
 const WANTED = 1
-
-/** Without its scripts, which would build a database that is not used, and with that database stubbed. */
-function install(): void {
-  if (existsSync(`${FOLDER}/node_modules/sqlite3/stubbed`)) return
-  mkdirSync(FOLDER, { recursive: true })
-  writeFileSync(`${FOLDER}/package.json`, '{ "private": true }\n')
-  const words = ['install', '--ignore-scripts', '--no-audit', '--no-fund', PORT]
-  if (spawnSync('npm', words, { cwd: FOLDER, stdio: 'inherit' }).status !== 0) throw new Error(`no ${PORT}`)
-  writeFileSync(`${FOLDER}/node_modules/sqlite3/lib/sqlite3.js`, 'module.exports = {}\n')
-  writeFileSync(`${FOLDER}/node_modules/sqlite3/stubbed`, '')
-}
 
 interface Pace {
   readonly messages: number
@@ -46,8 +35,8 @@ function spread(values: readonly number[]): { low: number; middle: number; high:
   return { low: sorted[0], middle: sorted[(sorted.length - 1) / 2], high: sorted[sorted.length - 1] }
 }
 
-install()
-const port = loadPort(FOLDER)
+if (!existsSync(`${FOLDER}/node_modules`)) throw new Error(`${PORT} is not installed: npm ci --prefix ${FOLDER}`)
+const port = loadPort(resolve(FOLDER))
 const million = (x: number): string => (x / 1e6).toFixed(2)
 const ratio = (values: readonly number[]): string => {
   const { low, middle, high } = spread(values)

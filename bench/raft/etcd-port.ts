@@ -45,6 +45,9 @@ interface Ready {
 /** Loads the package from a folder it was installed in; its parts that reach for a database and a broker are left out. */
 export function loadPort(folder: string): Port {
   const require = createRequire(`${folder}/package.json`)
+  // The core takes one constant from the controller.
+  const controller = require.resolve('@coaty/consensus.raft/non-ported/raft-controller')
+  require.cache[controller] = { loaded: true, exports: { emptyRaftData: null } } as NodeJS.Module
   const part = (name: string) => require(`@coaty/consensus.raft/ported/${name}`) as object
   return Object.assign({}, ...['rawnode', 'raft', 'storage', 'raftpb/raft.pb', 'logger'].map(part)) as Port
 }

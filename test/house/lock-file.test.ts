@@ -3,15 +3,19 @@ import { describe, expect, it } from 'vitest'
 
 interface Locked {
   readonly resolved?: string
+  /** Then `resolved` is a folder. */
+  readonly link?: boolean
   readonly optionalDependencies?: Readonly<Record<string, string>>
 }
 
-const text = readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8')
-const packages: Readonly<Record<string, Locked>> = JSON.parse(text).packages
+const FILES = ['package-lock.json', 'test/app/testing/foreign-raft/package-lock.json']
 
-describe('package-lock.json', () => {
+describe.each(FILES)('%s', file => {
+  const text = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8')
+  const packages: Readonly<Record<string, Locked>> = JSON.parse(text).packages
+
   it('names no registry', () => {
-    expect(Object.entries(packages).filter(([, { resolved }]) => resolved !== undefined)).toEqual([])
+    expect(Object.entries(packages).filter(([, { resolved, link }]) => resolved !== undefined && !link)).toEqual([])
   })
 
   it('holds the optional packages of every platform, without which npm ci refuses it', () => {

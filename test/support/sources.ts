@@ -16,7 +16,7 @@ export interface SourceFile {
 export function sourcesUnder(folder: string): SourceFile[] {
   if (!existsSync(join(ROOT, folder))) return []
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .filter(name => name.endsWith('.ts'))
+    .filter(name => name.endsWith('.ts') && !name.includes('node_modules'))
     .map(name => join(folder, name).split(sep).join('/'))
     .sort()
     .map(path => parsed.get(path) ?? parse(path))

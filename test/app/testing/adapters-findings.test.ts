@@ -1,33 +1,47 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
-import { CheckFailure, type CheckProtocolOptions, checkProtocol } from '../../../src/app/api/testing.js'
+import { fileURLToPath } from 'node:url'
+import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { FULL_SIZE } from '../../support/effort.js'
-import { ROOT } from '../../support/sources.js'
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+const PACKAGE = 'test/app/testing/foreign-raft'
+const NODE_PATH = join(ROOT, PACKAGE, 'node_modules')
 
 const reports = join(ROOT, 'reports/foreign-code')
 const folder = mkdtempSync(join(tmpdir(), 'nines-findings-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
+beforeEach(({ skip }) => {
+  if (existsSync(NODE_PATH)) return
+  const message = `the Raft packages are not installed: npm ci --prefix ${PACKAGE}`
+  if (process.env['CI']) throw new Error(message)
+  skip(message)
+})
+
+/** Node reads `NODE_PATH` only when it starts, so each case is a process. */
+const node = (...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd: folder, env: { ...process.env, NODE_PATH }, encoding: 'utf8' })
+
 /** The broken property with its message, or `pass`. */
-async function verdict(name: string, options: CheckProtocolOptions<unknown, unknown>): Promise<string> {
-  const module = await import(join(ROOT, `docs/adapters/${name}.mjs`))
-  try {
-    return checkProtocol(module, { ...options, story: join(folder, 'story.yaml') }).verdict
-  } catch (error) {
-    if (!(error instanceof CheckFailure)) throw error
-    const { property, message } = error.result.counterexample!
-    return `${property}: ${message}`
-  }
+function verdict(name: string, scenario: string, ...options: string[]): string {
+  const protocol = ['--protocol', join(ROOT, `docs/adapters/${name}.mjs`)]
+  const fixed = ['--workers', '1', '--no-cost', '--format', 'json']
+  const { stdout, stderr } = node(join(ROOT, 'dist/cli/main.js'), 'check', scenario, ...protocol, ...fixed, ...options)
+  expect(stdout, stderr).not.toBe('')
+  const { verdict, counterexample } = JSON.parse(stdout)
+  return counterexample ? `${counterexample.property}: ${counterexample.message}` : verdict
 }
 
-const scenarioOf = (name: string, settings: string): string =>
-  readFileSync(join(ROOT, `docs/adapters/${name}.yaml`), 'utf8').replace(
-    `${name} }`,
-    `${name}, settings: { ${settings} } }`,
-  )
+/** The verdict of 100 runs of the adapter's scenario with other settings. */
+function search(name: string, settings: string, ...options: string[]): string {
+  const text = readFileSync(join(ROOT, `docs/adapters/${name}.yaml`), 'utf8')
+  const file = join(folder, `${name}.yaml`)
+  writeFileSync(file, text.replace(`${name} }`, `${name}, settings: { ${settings} } }`))
+  return verdict(name, file, '--runs', '100', ...options)
+}
 
 const stories = [
   ['coaty-raft', 'forget-vote', /^durability/],
@@ -43,8 +57,8 @@ const stories = [
 describe('the report on foreign code', () => {
   const quick = stories.filter(([, story]) => story === 'stale-read' || story === 'forgotten-vote')
 
-  it.each(FULL_SIZE ? [...stories] : quick)('has a story that breaks %s: %s', async (name, story, broken) => {
-    expect(await verdict(name, { scenario: join(reports, `${name}-${story}.story.yaml`) })).toMatch(broken)
+  it.each(FULL_SIZE ? [...stories] : quick)('has a story that breaks %s: %s', (name, story, broken) => {
+    expect(verdict(name, join(reports, `${name}-${story}.story.yaml`))).toMatch(broken)
   })
 
   it('has no other stories', () => {
@@ -52,24 +66,21 @@ describe('the report on foreign code', () => {
   })
 
   it.runIf(FULL_SIZE).each(['coaty-raft', 'liferaft'])('shows what %s does without an adapter', name => {
-    const printed = execFileSync(process.execPath, ['--no-deprecation', join(reports, `${name}-alone.cjs`)])
+    const { stdout: printed } = node('--no-deprecation', join(reports, `${name}-alone.cjs`))
     expect(readFileSync(join(reports, 'README.md'), 'utf8')).toContain(`$ node ${name}-alone.cjs\n${printed}\`\`\``)
   })
 })
 
 describe.runIf(FULL_SIZE)('a search through an adapter', () => {
-  const budget = { runs: 100 }
-
-  it('finds messages that are sent before the sync, and nothing without that bug', async () => {
-    const search = (bug: string) =>
-      verdict('coaty-raft', { scenario: scenarioOf('coaty-raft', `bug: ${bug}, follower-reads: false`), budget })
-    expect(await search('send-before-sync')).not.toBe('pass')
-    expect(await search('none')).toBe('pass')
+  it('finds messages that are sent before the sync, and nothing without that bug', () => {
+    expect(search('coaty-raft', 'bug: send-before-sync, follower-reads: false')).toMatch(/^agreement/)
+    expect(search('coaty-raft', 'bug: none, follower-reads: false')).toBe('pass')
   })
 
-  it('finds two leaders in liferaft with crashes, and none without them', async () => {
-    const options = { scenario: scenarioOf('liferaft', 'commands: none'), properties: ['one-leader'], budget }
-    expect(await verdict('liferaft', { ...options, faults: ['partition', 'crash'] })).toMatch(/^one-leader/)
-    expect(await verdict('liferaft', { ...options, faults: ['partition'] })).toBe('pass')
+  it('finds two leaders in liferaft with crashes, and none without them', () => {
+    const under = (faults: string) =>
+      search('liferaft', 'commands: none', '--properties', 'one-leader', '--faults', faults)
+    expect(under('partition,crash')).toMatch(/^one-leader/)
+    expect(under('partition')).toBe('pass')
   })
 })
