@@ -1,4 +1,4 @@
-import { hasErrors, makeSource, type Problem, type Source, sortProblems } from '../base/diagnostics/index.js'
+import { hasErrors, makeSource, type Problem, type SourceText, sortProblems } from '../base/diagnostics/index.js'
 import { BUDGET_WINDOWS, type BudgetWindow, parseRatio } from '../base/units/index.js'
 import { listOf } from './shape/collection.js'
 import { object, preset, required } from './shape/object.js'
@@ -28,7 +28,7 @@ export interface LoadedAgreement {
   /** Null if `problems` contains errors. */
   readonly agreement: Agreement | null
   readonly problems: readonly Problem[]
-  readonly sources: (file: string) => Source | undefined
+  readonly sources: (file: string) => SourceText | undefined
 }
 
 const below = scalar<number>({

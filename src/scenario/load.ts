@@ -1,4 +1,4 @@
-import { hasErrors, makeSource, type Problem, type Source, sortProblems } from '../base/diagnostics/index.js'
+import { hasErrors, makeSource, type Problem, type SourceText, sortProblems } from '../base/diagnostics/index.js'
 import { Draft } from './draft.js'
 import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
@@ -30,7 +30,7 @@ export interface LoadedScenario {
   /** Errors and warnings in order of position. */
   readonly problems: readonly Problem[]
   /** The text of every file that was read, for renderers of problems. */
-  readonly sources: (file: string) => Source | undefined
+  readonly sources: (file: string) => SourceText | undefined
   /** The file merged with everything it extends, for `printResolved`; null if there are errors. */
   readonly tree: MapTree | null
   /** The file in a form that can be evaluated with changes; null if there are errors. */
@@ -73,7 +73,7 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
     return { ...found, scenario: null, tree: null, draft: null }
   const whole = asked === parsed ? text.replace(/\r\n?/g, '\n') : printTree(asked)
   const original = { text: whole, tree: asked, readFile: readTable, tables }
-  return { ...found, scenario: made.scenario, tree: made.tree, draft: new Draft(made.said), original }
+  return { ...found, scenario: made.scenario, tree: made.tree, draft: new Draft(made.parsed), original }
 }
 
 /** Replaces values of the file by those of the options, which are checked in the same way. */
@@ -96,14 +96,14 @@ export function readTree(
   written: MapTree,
   readFile: ReadFile,
   problems: Problem[],
-): { readonly scenario: Scenario; readonly said: Root; readonly tree: MapTree } {
+): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
   const reading: Reading = { problems, where: [], readFile, broken: new WeakSet() }
   const { tree, uncertain } = withMiddles(written, problems)
-  const said = root.read(tree, reading)
-  const scenario = resolve(said, reading)
-  const expect = said.expect.filter(line => !isDifference(line))
-  if (!hasErrors(problems)) plausibility({ ...said, expect }, scenario, reading)
-  return { scenario: uncertain.length === 0 ? scenario : { ...scenario, uncertain }, said, tree }
+  const parsed = root.read(tree, reading)
+  const scenario = resolve(parsed, reading)
+  const expect = parsed.expect.filter(line => !isDifference(line))
+  if (!hasErrors(problems)) plausibility({ ...parsed, expect }, scenario, reading)
+  return { scenario: uncertain.length === 0 ? scenario : { ...scenario, uncertain }, parsed, tree }
 }
 
 /** Variants of a file name the same CSV files, which are read once. */

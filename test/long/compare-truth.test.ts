@@ -24,7 +24,7 @@ async function repeated(text: string, request: object, times = REPETITIONS, prep
   const file = { file: 'test.yaml', ...loadScenario(text, 'test.yaml') }
   const results = []
   for (let i = 0; i < times; i++) {
-    const design = built.designOf(new built.Inquiry([file], { ...request, simulate: true, seed: `${i}` }))
+    const design = built.designOf(new built.ComparisonInput([file], { ...request, simulate: true, seed: `${i}` }))
     prepare(design)
     results.push(await built.compare(design, { workers: 1 }))
   }
@@ -98,8 +98,8 @@ it('intervals of differences hold together', async () => {
 })
 
 it('the guard keeps the probability of a correct selection', async () => {
-  const blind = ({ contenders, by }) => {
-    for (const { evidence } of contenders) Object.defineProperty(evidence(by), 'kinds', { get: () => [], set() {} })
+  const blind = ({ runs, by }) => {
+    for (const { evidence } of runs) Object.defineProperty(evidence(by), 'kinds', { get: () => [], set() {} })
   }
   const rows = []
   for (const [name, request, prepare] of [

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
+  type CodePage,
   type Example,
   explain,
   makeSource,
-  type Page,
   type Problem,
   pages,
   renderPage,
@@ -39,7 +39,7 @@ async function problemsOf(example: Example, code: string): Promise<readonly Prob
   }).problems
 }
 
-type Shown = Page & { readonly wrong: Example; readonly right: Example }
+type Shown = CodePage & { readonly wrong: Example; readonly right: Example }
 
 const withExamples = pages.filter((page): page is Shown => page.wrong !== null)
 

@@ -1,5 +1,5 @@
 import { Chalk } from 'chalk'
-import type { Paint as FramePaint } from '../../base/diagnostics/index.js'
+import type { PaintRole as FramePaint } from '../../base/diagnostics/index.js'
 import { ascii, type Glyphs, type Paint, plain, unicode } from '../../results/report/index.js'
 import type { CliIo, CliStream } from './io.js'
 

@@ -1,6 +1,6 @@
 /** Formats of results. They are apart from the renderers, so that help does not load those. */
 export const FORMATS = ['text', 'json', 'markdown', 'junit', 'csv', 'html'] as const
-export type Format = (typeof FORMATS)[number]
+export type OutputFormat = (typeof FORMATS)[number]
 
 export const COMPARE_FORMATS = ['text', 'json', 'markdown', 'csv', 'html'] as const
 export type CompareFormat = (typeof COMPARE_FORMATS)[number]

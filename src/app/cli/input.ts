@@ -7,7 +7,7 @@ import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
 
 /** The content of a file on the command line. */
-export interface Input {
+export interface InputFile {
   /** The file as given on the command line. */
   readonly file: string
   /** Where it was found: a shipped scenario lies in the package. */
@@ -16,7 +16,7 @@ export interface Input {
 }
 
 /** Reads at most `most` bytes of a file. If the file does not exist, the shipped scenario of that name is read. */
-export async function readInput(environment: Environment, file: string, most: number): Promise<Input> {
+export async function readInput(environment: Environment, file: string, most: number): Promise<InputFile> {
   try {
     return { file, at: file, bytes: await environment.files.read(file, most) }
   } catch (error) {

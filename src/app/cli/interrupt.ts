@@ -5,12 +5,12 @@ import { EXIT } from './io.js'
  * The first Ctrl-C ends the study after the running trials, the second ends the process. Call `release` when the study
  * is over.
  */
-export interface Interruption {
+export interface InterruptListener {
   readonly stop: { requested: boolean }
   release(): void
 }
 
-export function listenForInterrupt(environment: Environment, clear: () => void): Interruption {
+export function listenForInterrupt(environment: Environment, clear: () => void): InterruptListener {
   const stop = { requested: false }
   const release = environment.onInterrupt(() => {
     clear()

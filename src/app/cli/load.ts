@@ -5,7 +5,7 @@ import { scenarioIn } from '../library/files/index.js'
 import type { ColorChoice } from './appearance.js'
 import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
-import { type Input, nameOf, readInput, showProblems } from './input.js'
+import { type InputFile, nameOf, readInput, showProblems } from './input.js'
 import { CliExit, EXIT } from './io.js'
 
 /** Reading one byte more than a scenario may have shows that it is too large. */
@@ -16,27 +16,27 @@ export interface Loaded extends ComparedFile {
 }
 
 /** A file that cannot run, with its first problem. */
-export interface Refused {
+export interface UnusableFile {
   readonly file: string
   readonly why: string
 }
 
 export interface LoadedFiles {
   readonly scenarios: readonly Loaded[]
-  readonly refused: readonly Refused[]
+  readonly refused: readonly UnusableFile[]
 }
 
-export interface Read extends LoadedScenario {
+export interface ScenarioFile extends LoadedScenario {
   readonly file: string
 }
 
 /** Reads a scenario with all its problems. Only a file that cannot be read at all ends the command. */
-export async function readScenario(environment: Environment, file: string): Promise<Read> {
+export async function readScenario(environment: Environment, file: string): Promise<ScenarioFile> {
   return scenarioFrom(environment, await readInput(environment, file, MOST_READ))
 }
 
 /** Parses the scenario in the content of a file. */
-export function scenarioFrom(environment: Environment, { file, at, bytes }: Input): Read {
+export function scenarioFrom(environment: Environment, { file, at, bytes }: InputFile): ScenarioFile {
   return { file, ...scenarioIn(bytes, nameOf(at), environment.files.readNow) }
 }
 
@@ -46,7 +46,7 @@ export async function loadAll(
   files: readonly string[],
   color: ColorChoice,
 ): Promise<LoadedFiles> {
-  const loaded: (Loaded | Refused)[] = []
+  const loaded: (Loaded | UnusableFile)[] = []
   for (const file of files) {
     try {
       loaded.push(shown(environment, await readScenario(environment, file), color))
@@ -60,7 +60,7 @@ export async function loadAll(
 }
 
 /** A scenario that can run, or the reason why it cannot. Its problems are printed in both cases. */
-export function shown(environment: Environment, read: Read, color: ColorChoice): Loaded | Refused {
+export function shown(environment: Environment, read: ScenarioFile, color: ColorChoice): Loaded | UnusableFile {
   showProblems(environment, read, color)
   const { file, scenario, original, problems } = read
   if (scenario !== null && original !== undefined) return { ...read, scenario, original }
@@ -69,7 +69,7 @@ export function shown(environment: Environment, read: Read, color: ColorChoice):
 }
 
 /** Separates the scenarios that can run from the files that cannot. Ends the command when none can run. */
-export function withoutRefused(loaded: readonly (Loaded | Refused)[]): LoadedFiles {
+export function withoutRefused(loaded: readonly (Loaded | UnusableFile)[]): LoadedFiles {
   const scenarios = loaded.filter(one => 'scenario' in one)
   if (scenarios.length === 0) throw new CliExit(EXIT.usage)
   return { scenarios, refused: loaded.filter(one => 'why' in one) }

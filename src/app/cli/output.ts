@@ -3,11 +3,11 @@ import { renderStudies, renderTrialsCsv, type TextOptions } from '../../results/
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
 import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
-import type { Format } from './formats.js'
-import type { Loaded, Refused } from './load.js'
+import type { OutputFormat } from './formats.js'
+import type { Loaded, UnusableFile } from './load.js'
 
 export interface OutputOptions {
-  readonly format: Format
+  readonly format: OutputFormat
   readonly color: ColorChoice
   readonly quiet: boolean
   readonly light?: boolean
@@ -15,19 +15,19 @@ export interface OutputOptions {
   readonly output: string | null
 }
 
-export interface Outcome {
+export interface RunOutput {
   readonly results: readonly RunResult[]
   /** The scenario of each result. */
   readonly files: readonly Loaded[]
   readonly rows: readonly TrialRow[]
   /** Files that could not run; JUnit output has an error for each. */
-  readonly refused: readonly Refused[]
+  readonly refused: readonly UnusableFile[]
 }
 
 /** All results as one document in the format asked for. */
 export async function renderResults(
   environment: Environment,
-  { results, files, rows, refused }: Outcome,
+  { results, files, rows, refused }: RunOutput,
   options: OutputOptions,
 ): Promise<string> {
   switch (options.format) {

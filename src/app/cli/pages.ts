@@ -10,7 +10,7 @@ import {
 } from '../../results/report/html/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import type { Environment } from './environment.js'
-import type { Refused } from './load.js'
+import type { UnusableFile } from './load.js'
 import { packageRoot } from './package-root.js'
 
 /** The bundles that `npm run build` made of room `studio`. */
@@ -42,7 +42,7 @@ interface PageOptions {
   /** The scenario of each result, where it has one that can run again. */
   readonly files?: readonly (ComparedFile | undefined)[]
   readonly light?: boolean
-  readonly refused?: readonly Refused[]
+  readonly refused?: readonly UnusableFile[]
 }
 
 /** Results as one HTML file. */

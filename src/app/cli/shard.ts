@@ -1,6 +1,6 @@
 import { type Part, partOptions } from '../../results/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
-import { Batches, type TrialStore } from '../../simulate/study/index.js'
+import { BatchRunner, type TrialStore } from '../../simulate/study/index.js'
 import type { TrialSummary } from '../../simulate/tallies/index.js'
 import type { Environment } from './environment.js'
 import { executing } from './executing.js'
@@ -10,7 +10,7 @@ import type { Loaded } from './load.js'
 import { emit } from './output.js'
 import { MOST_STORED, sealed } from './stored-file.js'
 
-export interface Share {
+export interface ShardOfStudy {
   readonly command: Part['study']['command']
   readonly shard: Part['shard']
   readonly files: readonly Loaded[]
@@ -29,7 +29,7 @@ interface ShardOptions {
 }
 
 /** Runs a share of the trials, and writes them with all that `nines merge` needs to finish the study. */
-export async function writePart(share: Share, options: ShardOptions, environment: Environment): Promise<number> {
+export async function writePart(share: ShardOfStudy, options: ShardOptions, environment: Environment): Promise<number> {
   if (options.format !== 'text' && options.format !== 'json')
     throw usageError(
       environment,
@@ -56,7 +56,7 @@ export async function writePart(share: Share, options: ShardOptions, environment
 
 /** The trials of each scenario in order; null after an interrupt. */
 function runShare(
-  { shard, scenarios, seed, store }: Share,
+  { shard, scenarios, seed, store }: ShardOfStudy,
   options: ShardOptions,
   environment: Environment,
 ): Promise<TrialSummary[][] | null> {
@@ -75,7 +75,7 @@ function runShare(
         })
       execution.onProgress(() => `${done[v].length} of ${until - before} trials`)
     }
-    const batches = new Batches(scenarios, { ...execution, seed, store })
+    const batches = new BatchRunner(scenarios, { ...execution, seed, store })
     try {
       const reached = await batches.extend(
         new Map(scenarios.map((_, v) => [v, before])),

@@ -1,15 +1,15 @@
 import { suggest } from '../../base/diagnostics/index.js'
 
 /** A description of allowed values, and a test for them. */
-export type Rule = readonly [must: string, holds: (value: unknown) => boolean]
+export type OptionRule = readonly [must: string, holds: (value: unknown) => boolean]
 
 const isWhole = (value: unknown, least: number): boolean => Number.isSafeInteger(value) && (value as number) >= least
 
-export const text: Rule = ['a text', value => typeof value === 'string']
-export const flag: Rule = ['true or false', value => typeof value === 'boolean']
-export const callback: Rule = ['a function', value => typeof value === 'function']
-export const wholeFrom = (least: number): Rule => [`a whole number from ${least}`, value => isWhole(value, least)]
-export const oneOf = (...words: readonly unknown[]): Rule => [
+export const text: OptionRule = ['a text', value => typeof value === 'string']
+export const flag: OptionRule = ['true or false', value => typeof value === 'boolean']
+export const callback: OptionRule = ['a function', value => typeof value === 'function']
+export const wholeFrom = (least: number): OptionRule => [`a whole number from ${least}`, value => isWhole(value, least)]
+export const oneOf = (...words: readonly unknown[]): OptionRule => [
   `one of ${words.join(', ')}`,
   value => words.includes(value),
 ]
@@ -20,7 +20,7 @@ export const oneOf = (...words: readonly unknown[]): Rule => [
  *
  * @throws TypeError that names the option
  */
-export function checkOptions(options: object, rules: Readonly<Record<string, Rule>>): void {
+export function checkOptions(options: object, rules: Readonly<Record<string, OptionRule>>): void {
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(rules, name)) {
       const near = suggest(name, Object.keys(rules))

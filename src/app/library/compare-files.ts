@@ -5,11 +5,11 @@ import {
   CannotCompare,
   type ComparedFile,
   type CompareRequest,
+  ComparisonInput,
   compare,
   designOf,
-  Inquiry,
 } from '../../simulate/compare/index.js'
-import { checkOptions, flag, oneOf, type Rule, text, wholeFrom } from './check-options.js'
+import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
 import { loadFile } from './files/index.js'
 
 export interface CompareFilesOptions extends CompareRequest {
@@ -17,7 +17,10 @@ export interface CompareFilesOptions extends CompareRequest {
   readonly workers?: number
 }
 
-const texts: Rule = ['a list of texts', value => Array.isArray(value) && value.every(one => typeof one === 'string')]
+const texts: OptionRule = [
+  'a list of texts',
+  value => Array.isArray(value) && value.every(one => typeof one === 'string'),
+]
 
 const rules = {
   ...{ by: text, service: text, reference: text, matters: text, target: text, seed: text, vary: texts, expect: texts },
@@ -27,7 +30,7 @@ const rules = {
   traffic: oneOf('full', 'sampled'),
   timeOnly: flag,
   simulate: flag,
-} satisfies Record<keyof CompareFilesOptions, Rule>
+} satisfies Record<keyof CompareFilesOptions, OptionRule>
 
 /**
  * Compares the variants of scenario files, like `nines compare --format json`.
@@ -47,10 +50,10 @@ export async function compareFiles(
     if (scenario === null || original === undefined) throw new CannotCompare(renderConcise(problems).trimEnd())
     files.push({ file, scenario, original, problems, sources })
   }
-  const inquiry = new Inquiry(files, options)
+  const input = new ComparisonInput(files, options)
   try {
-    return await compare(designOf(inquiry), { workers: options.workers ?? availableParallelism(), timelines: true })
+    return await compare(designOf(input), { workers: options.workers ?? availableParallelism(), timelines: true })
   } catch (error) {
-    throw hasErrors(inquiry.problems) ? new CannotCompare(renderConcise(inquiry.problems).trimEnd()) : error
+    throw hasErrors(input.problems) ? new CannotCompare(renderConcise(input.problems).trimEnd()) : error
   }
 }

@@ -3,7 +3,7 @@ import type { Problem } from '../../base/diagnostics/index.js'
 import type { RunResult } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/study/index.js'
-import { callback, checkOptions, flag, oneOf, type Rule, text, wholeFrom } from './check-options.js'
+import { callback, checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
 import { loadFile } from './files/index.js'
 
 export interface RunFileOptions
@@ -37,7 +37,7 @@ const rules = {
   onTurn: callback,
   signal: ['an AbortSignal', signal => typeof (signal as AbortSignal | null)?.throwIfAborted === 'function'],
   stop: ['an object', stop => typeof stop === 'object' && stop !== null],
-} satisfies Record<keyof RunFileOptions, Rule>
+} satisfies Record<keyof RunFileOptions, OptionRule>
 
 /**
  * Reads a scenario file and runs its study.

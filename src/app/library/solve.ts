@@ -2,7 +2,7 @@ import { operand, plain, shellCommand } from '../../base/diagnostics/index.js'
 import type { SolveResult } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
 import { solveScenario } from '../../solve/result/index.js'
-import { checkOptions, type Rule, wholeFrom } from './check-options.js'
+import { checkOptions, type OptionRule, wholeFrom } from './check-options.js'
 
 export interface SolveOptions {
   /** Number of most probable cut sets to list. Without it none are computed. */
@@ -11,7 +11,7 @@ export interface SolveOptions {
   readonly maxOrder?: number
 }
 
-const rules = { cutSets: wholeFrom(0), maxOrder: wholeFrom(1) } satisfies Record<keyof SolveOptions, Rule>
+const rules = { cutSets: wholeFrom(0), maxOrder: wholeFrom(1) } satisfies Record<keyof SolveOptions, OptionRule>
 
 /**
  * Solves a scenario by formula: its promises, importances and possible improvements, like `nines solve`.

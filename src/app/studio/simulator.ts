@@ -1,5 +1,5 @@
 import { dataIn } from './elements.js'
-import type { Answer, Jobs, Question } from './worker/jobs.js'
+import type { JobReply, JobRequest, Jobs } from './worker/jobs.js'
 
 let script: string | undefined
 
@@ -7,7 +7,7 @@ let script: string | undefined
 export class Simulator {
   #worker: Worker | null = null
   #asked = 0
-  readonly #waiting = new Map<number, (answer: Answer) => void>()
+  readonly #waiting = new Map<number, (answer: JobReply) => void>()
 
   ask<J extends keyof Jobs>(
     job: J,
@@ -16,7 +16,7 @@ export class Simulator {
   ): Promise<Awaited<ReturnType<Jobs[J]>>> {
     const id = ++this.#asked
     this.#worker ??= this.#start()
-    this.#worker.postMessage({ id, job, input } satisfies Question)
+    this.#worker.postMessage({ id, job, input } satisfies JobRequest)
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, answer => {
         if ('progress' in answer) return onProgress?.(answer.progress)
@@ -38,7 +38,7 @@ export class Simulator {
   #start(): Worker {
     script ??= URL.createObjectURL(new Blob([dataIn<string>(document, 'simulator')!], { type: 'text/javascript' }))
     const worker = new Worker(script)
-    worker.onmessage = ({ data }: MessageEvent<Answer>) => this.#waiting.get(data.id)?.(data)
+    worker.onmessage = ({ data }: MessageEvent<JobReply>) => this.#waiting.get(data.id)?.(data)
     worker.onerror = ({ message = 'the browser did not start it' }) => {
       this.#worker = null
       for (const [id, answer] of this.#waiting) answer({ id, error: `The simulator failed: ${message}` })

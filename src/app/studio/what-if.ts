@@ -1,6 +1,6 @@
 import type { Carried } from '../../results/report/html/index.js'
 import { html } from '../../results/report/timeline/index.js'
-import type { Setting } from '../../scenario/variants/index.js'
+import type { PathSetting } from '../../scenario/variants/index.js'
 import { enliven } from './article.js'
 import { dataIn, element, fill, part } from './elements.js'
 import { reader, Simulator } from './simulator.js'
@@ -27,7 +27,7 @@ async function working(status: HTMLElement, job: () => Promise<void>): Promise<v
 export function enlivenWithReplay(article: HTMLElement): void {
   const carried = dataIn<Carried>(article, 'scenario')
   if (carried === null) return enliven(article)
-  let settings: Promise<Setting[]> | undefined
+  let settings: Promise<PathSetting[]> | undefined
   enliven(article, viewer => {
     allowRecording(viewer, carried)
     settings ??= reader.ask('settings', carried).catch(() => [])
@@ -35,7 +35,7 @@ export function enlivenWithReplay(article: HTMLElement): void {
   })
 }
 
-function allowRecording(viewer: Viewer, carried: Carried, change?: Setting): void {
+function allowRecording(viewer: Viewer, carried: Carried, change?: PathSetting): void {
   const { service, trial } = viewer.original
   viewer.allowRecording((stretch, status) =>
     working(status, async () =>
@@ -44,9 +44,9 @@ function allowRecording(viewer: Viewer, carried: Carried, change?: Setting): voi
   )
 }
 
-function addForm(viewer: Viewer, carried: Carried, all: readonly Setting[]): void {
+function addForm(viewer: Viewer, carried: Carried, all: readonly PathSetting[]): void {
   const { service, trial, origin, focus } = viewer.original
-  const isOwn = ({ path }: Setting): number => Number(path.startsWith(`services.${service}.`))
+  const isOwn = ({ path }: PathSetting): number => Number(path.startsWith(`services.${service}.`))
   const settings = all.toSorted((a, b) => isOwn(b) - isOwn(a))
   const root = element(html`<div class="what-if"><form class="tools">
     <label>What if <select data-name="setting">${settings.map(({ path }) => html`<option>${path}</option>`)}</select></label>

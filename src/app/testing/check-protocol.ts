@@ -25,7 +25,7 @@ import type { CheckResult } from '../../results/index.js'
 import { renderCheckText } from '../../results/report/check/index.js'
 import { mostBytes } from '../../scenario/index.js'
 import { readWhole, scenarioIn } from '../library/files/index.js'
-import { checkOptions, flag, oneOf, type Rule, text, wholeFrom } from '../library/options/index.js'
+import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from '../library/options/index.js'
 
 /** What a module for `--protocol` exports. */
 export interface ProtocolModule<C, S, M> {
@@ -74,8 +74,11 @@ export class CheckFailure extends Error {
 /** Within the five seconds that vitest and Jest allow a test. */
 const RUNS = 300
 
-const names: Rule = ['a list of names', list => Array.isArray(list) && list.every(name => typeof name === 'string')]
-const counts = (least: number, ...keys: string[]): Rule => [
+const names: OptionRule = [
+  'a list of names',
+  list => Array.isArray(list) && list.every(name => typeof name === 'string'),
+]
+const counts = (least: number, ...keys: string[]): OptionRule => [
   `an object with whole numbers for ${keys.join(', ')}`,
   given =>
     typeof given === 'object' &&
@@ -103,7 +106,7 @@ const rules = {
   depth: wholeFrom(1),
   scope: counts(0, 'crashes', 'writes', 'reads', 'terms', 'depth', 'states'),
   symmetry: flag,
-} satisfies Record<keyof CheckProtocolOptions<never, never>, Rule>
+} satisfies Record<keyof CheckProtocolOptions<never, never>, OptionRule>
 
 /**
  * Does what `nines check` does, on this thread. Returns only if all properties hold.

@@ -1,4 +1,4 @@
-import { type Format, type Reading, rivals } from './format.js'
+import { type CellFormat, type CellReading, rivals } from './format.js'
 
 export interface Cell {
   readonly text: string
@@ -16,10 +16,10 @@ export type Settled =
   /** This cell does not have the format that was named. */
   | { readonly kind: 'contradicted'; readonly cell: Cell }
   /** The first ambiguous cell, with the meanings that the other cells allow. */
-  | { readonly kind: 'open'; readonly cell: Cell; readonly meanings: readonly Reading[] }
+  | { readonly kind: 'open'; readonly cell: Cell; readonly meanings: readonly CellReading[] }
 
 interface Choice {
-  left: readonly Format[]
+  left: readonly CellFormat[]
   /** The cell that excluded a format last. */
   by: Cell | null
 }
@@ -30,12 +30,12 @@ interface Choice {
  */
 export function settle(
   cells: readonly Cell[],
-  read: (text: string) => readonly Reading[],
-  preferred: Format | null,
+  read: (text: string) => readonly CellReading[],
+  preferred: CellFormat | null,
 ): Settled {
   const choices = rivals.map((formats): Choice => ({ left: formats, by: null }))
   const values: number[] = []
-  const open: { readonly at: number; readonly meanings: readonly Reading[] }[] = []
+  const open: { readonly at: number; readonly meanings: readonly CellReading[] }[] = []
   const wrong: Cell[] = []
   let mixed: readonly [Cell, Cell] | null = null
   for (const cell of cells) {
@@ -50,7 +50,7 @@ export function settle(
   if (wrong.length > 0) return { kind: 'wrong', cell: wrong[0], others: wrong.length - 1 }
   if (mixed !== null) return { kind: 'mixed', cells: mixed }
   const named = choices.find((_, i) => preferred !== null && rivals[i].includes(preferred))
-  if (named?.by && !named.left.includes(preferred as Format)) return { kind: 'contradicted', cell: named.by }
+  if (named?.by && !named.left.includes(preferred as CellFormat)) return { kind: 'contradicted', cell: named.by }
   const allowed = choices.flatMap(({ left }) => left)
   for (const { at, meanings } of open) {
     const left = meanings.filter(({ as }) => as === null || allowed.includes(as))
@@ -64,11 +64,15 @@ export function settle(
 }
 
 /** Keeps the formats that fit the cell. If none is left, returns this cell and the one that excluded its format. */
-function narrow(choices: readonly Choice[], meanings: readonly Reading[], cell: Cell): readonly [Cell, Cell] | null {
+function narrow(
+  choices: readonly Choice[],
+  meanings: readonly CellReading[],
+  cell: Cell,
+): readonly [Cell, Cell] | null {
   if (meanings[0].as === null) return null
   const choice = choices.find(({ left }) => left.some(format => meanings.some(({ as }) => as === format)))
   if (choice === undefined) {
-    const [first] = choices.filter((_, i) => rivals[i].includes(meanings[0].as as Format))
+    const [first] = choices.filter((_, i) => rivals[i].includes(meanings[0].as as CellFormat))
     return [first.by ?? cell, cell]
   }
   if (choice.left.every(format => meanings.some(({ as }) => as === format))) return null

@@ -1,5 +1,5 @@
 import { fromIso, HOUR, MINUTE, SECOND, unitLength } from '../units/index.js'
-import { type Reading, readings } from './format.js'
+import { type CellReading, readings } from './format.js'
 import { readNumber } from './numbers.js'
 
 /**
@@ -17,7 +17,7 @@ const part = /(\d[\d.,]*) ?([a-zµμ]+)\.?,? ?(?:and )?/iy
  * The possible meanings of a trimmed cell as a time in microseconds. A bare number counts in units of `unit`
  * microseconds.
  */
-export function readDuration(text: string, unit: number): readonly Reading[] {
+export function readDuration(text: string, unit: number): readonly CellReading[] {
   const bare = readNumber(text)
   if (bare.length > 0) return bare.map(({ value, as }) => ({ value: value * unit, as }))
   const colons = clock.exec(text)
@@ -39,7 +39,7 @@ export function readDuration(text: string, unit: number): readonly Reading[] {
 }
 
 /** The parts of a duration of ISO 8601, whose decimal separator is unambiguous. */
-function exactly(text: string): readonly Reading[] {
+function exactly(text: string): readonly CellReading[] {
   let sum = 0
   for (const [, amount, unit] of text.matchAll(/(\d+(?:\.\d+)?)([a-z]+)/g)) {
     const length = unitLength(unit)
@@ -55,8 +55,8 @@ function seconds(whole: string, fraction = ''): number {
 }
 
 /** `1h 30m`, `90 min`, `1 hour, 5 minutes`: from large units to small ones, each at most once. */
-function inParts(text: string): readonly Reading[] {
-  let sum: readonly Reading[] = []
+function inParts(text: string): readonly CellReading[] {
+  let sum: readonly CellReading[] = []
   let last = Number.POSITIVE_INFINITY
   part.lastIndex = 0
   for (let at = 0; at < text.length; at = part.lastIndex) {

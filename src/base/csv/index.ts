@@ -3,7 +3,7 @@
  * refused. It is never guessed.
  */
 export type { Cell } from './column.js'
-export { FORMATS, type Format, isOfDates } from './format.js'
+export { type CellFormat, FORMATS, isOfDates } from './format.js'
 export { holdsMoments, readDurations, readMoments } from './read-column.js'
-export { cellsOf, everyCell, findColumn, linesWithout, type Refusal, readTable, type Table } from './table.js'
+export { type CsvRefusal, type CsvTable, cellsOf, everyCell, findColumn, linesWithout, readTable } from './table.js'
 export { refuseTotal } from './total-row.js'

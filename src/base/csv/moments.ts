@@ -1,5 +1,5 @@
 import { DAY, dayNumber, daysInMonth, HOUR, MILLISECOND, MINUTE, SECOND } from '../units/index.js'
-import type { Format, Reading } from './format.js'
+import type { CellFormat, CellReading } from './format.js'
 
 const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
 
@@ -19,7 +19,7 @@ const leastMilliseconds = 1e11
  * The possible meanings of a trimmed cell as a time in microseconds since 1970, in UTC unless it has a zone.
  * `03/04/2025` may be in March or in April. A bare number counts seconds or, if it is large, milliseconds since 1970.
  */
-export function readMoment(text: string): readonly Reading[] {
+export function readMoment(text: string): readonly CellReading[] {
   if (/^\d{9,13}(\.\d+)?$/.test(text)) {
     const number = Number(text)
     return [{ value: number * (number < leastMilliseconds ? SECOND : MILLISECOND), as: null }]
@@ -39,7 +39,7 @@ function monthOf(name: string): number {
   return months.indexOf(name.slice(0, 3).toLowerCase()) + 1
 }
 
-function inDigits([, first, mark, second, third, time]: RegExpExecArray): readonly Reading[] {
+function inDigits([, first, mark, second, third, time]: RegExpExecArray): readonly CellReading[] {
   const [a, b, c] = [first, second, third].map(Number)
   if (first.length > 2) return momentOf(first, b, c, time, null)
   // In dates with dots the day comes first everywhere.
@@ -55,7 +55,13 @@ function inDigits([, first, mark, second, third, time]: RegExpExecArray): readon
  * A year of two digits is in this century. Dates before 1970 are refused, because `0001-01-01` and `1899-12-30` stand
  * for a missing date.
  */
-function momentOf(written: string, month: number, day: number, time: string | undefined, as: Format | null): Reading[] {
+function momentOf(
+  written: string,
+  month: number,
+  day: number,
+  time: string | undefined,
+  as: CellFormat | null,
+): CellReading[] {
   const year = Number(written.length === 2 ? `20${written}` : written)
   if (year < 1970 || year > 9999 || month < 1 || month > 12 || day < 1 || day > daysInMonth(year, month)) return []
   const clock = time === undefined || time === '' ? 0 : sinceMidnight(time)

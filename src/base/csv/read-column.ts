@@ -2,17 +2,17 @@ import { type Phrase, say, words } from '../diagnostics/index.js'
 import { addMonths, DAY, dayNumber, formatDuration, parseMeanDuration, printDate } from '../units/index.js'
 import { type Cell, settle } from './column.js'
 import { readDuration } from './durations.js'
-import type { Format, Reading } from './format.js'
+import type { CellFormat, CellReading } from './format.js'
 import { readMoment } from './moments.js'
-import { type Refusal, refuse, type Table } from './table.js'
+import { type CsvRefusal, type CsvTable, refuse } from './table.js'
 
 /** Reads times in microseconds. Bare numbers count in units of `unit`. */
 export function readDurations(
-  table: Table,
+  table: CsvTable,
   cells: readonly Cell[],
   unit: number,
-  format: Format | null,
-): readonly number[] | Refusal {
+  format: CellFormat | null,
+): readonly number[] | CsvRefusal {
   return read(table, cells, format, {
     read: text => readDuration(text, unit),
     what: 'a duration from zero on',
@@ -23,7 +23,11 @@ export function readDurations(
 }
 
 /** Reads dates and times in microseconds since 1970. */
-export function readMoments(table: Table, cells: readonly Cell[], format: Format | null): readonly number[] | Refusal {
+export function readMoments(
+  table: CsvTable,
+  cells: readonly Cell[],
+  format: CellFormat | null,
+): readonly number[] | CsvRefusal {
   const help = say`dates must be written as ${'2025-04-03 10:42:00'}`
   return read(table, cells, format, { read: readMoment, what: 'a date', help, show: dayOf })
 }
@@ -58,18 +62,18 @@ function causeOf(text: string): string | null {
 interface Kind {
   /** Explains the mistake in a cell, if it is known. */
   readonly why?: (text: string) => string | null
-  readonly read: (text: string) => readonly Reading[]
+  readonly read: (text: string) => readonly CellReading[]
   readonly what: string
   readonly help: Phrase
   readonly show: (value: number) => string
 }
 
 function read(
-  { file, lines, sure }: Table,
+  { file, lines, sure }: CsvTable,
   cells: readonly Cell[],
-  format: Format | null,
+  format: CellFormat | null,
   { read: meaningsOf, what, help, show, why }: Kind,
-): readonly number[] | Refusal {
+): readonly number[] | CsvRefusal {
   const settled = settle(cells, meaningsOf, format)
   if (settled.kind === 'values') return settled.values
   if (settled.kind === 'wrong') {

@@ -5,7 +5,7 @@ import { readMoment } from './moments.js'
 import { type Rows, readRows } from './rows.js'
 
 /** Why a file cannot be read, and what to do. */
-export interface Refusal {
+export interface CsvRefusal {
   readonly refused: Phrase
   readonly help: readonly Phrase[]
   /** True if naming a `format` would resolve it. */
@@ -17,7 +17,7 @@ export interface Refusal {
 }
 
 /** A file with named columns. */
-export interface Table {
+export interface CsvTable {
   readonly file: string
   /** Names as written, without surrounding spaces. */
   readonly header: readonly string[]
@@ -50,7 +50,7 @@ interface Layout {
  * the header. `asked` are the columns that will be read. The header is the first row that contains all of them, and the
  * separator is one for which there is such a row. Without names, the first row is the header.
  */
-export function readTable(text: string, file: string, asked: readonly string[]): Table | Refusal {
+export function readTable(text: string, file: string, asked: readonly string[]): CsvTable | CsvRefusal {
   const { body, line, separator } = unmarked(text)
   const layouts = (separator === null ? separators : [separator]).map((mark): Layout => {
     const rows = readRows(body, mark, line, sample)
@@ -66,17 +66,17 @@ export function readTable(text: string, file: string, asked: readonly string[]):
     return unnamed(widest.rows, file, asked)
   }
   const fitting = found.filter(({ rows, header }) => rows.badQuote === null && longRow(rows, header) < 0)
-  let refusal: Refusal | null = null
+  let refusal: CsvRefusal | null = null
   for (const layout of fitting.length > 0 ? fitting : found.slice(0, 1)) {
     const table = below(layout.header, readRows(body, layout.separator, line, mostRows + 1), file)
     if (!('refused' in table)) return { ...table, sure: asked.length > 0 }
     refusal ??= table
   }
-  return refusal as Refusal
+  return refusal as CsvRefusal
 }
 
 /** The rows below the header of a file. */
-function below(header: number, rows: Rows, file: string): Omit<Table, 'sure'> | Refusal {
+function below(header: number, rows: Rows, file: string): Omit<CsvTable, 'sure'> | CsvRefusal {
   const { cells, lines, blank, isCut, badQuote } = rows
   if (badQuote !== null)
     return refuse(say`the quotes in row ${badQuote} of ${file} are not closed, or text follows them`)
@@ -96,12 +96,12 @@ function below(header: number, rows: Rows, file: string): Omit<Table, 'sure'> | 
   return { file, header: names.map(name => name.trim()), rows: values, lines: lines.slice(header + 1), gaps }
 }
 
-export function refuse(refused: Phrase, ...help: readonly Phrase[]): Refusal {
+export function refuse(refused: Phrase, ...help: readonly Phrase[]): CsvRefusal {
   return { refused, help }
 }
 
 /** The index of a requested column, or of the only one. */
-export function findColumn({ header, file }: Table, name: string | null): number | Refusal {
+export function findColumn({ header, file }: CsvTable, name: string | null): number | CsvRefusal {
   if (name === null) {
     const names = header.filter(one => one !== '')
     if (names.length === 1) return header.indexOf(names[0])
@@ -119,18 +119,18 @@ export function findColumn({ header, file }: Table, name: string | null): number
 }
 
 /** The cells of a column without blank ones. */
-export function cellsOf(table: Table, column: number): Cell[] {
+export function cellsOf(table: CsvTable, column: number): Cell[] {
   return everyCell(table, column).filter(({ text }) => text !== '')
 }
 
 /** The lines of the rows that have no value in a column, in order. */
-export function linesWithout(table: Table, column: number): number[] {
+export function linesWithout(table: CsvTable, column: number): number[] {
   const empty = everyCell(table, column).filter(({ text }) => text === '')
   return [...table.gaps, ...empty.map(({ line }) => line)].sort((a, b) => a - b)
 }
 
 /** The cells of a column, one for each row, including blank ones. */
-export function everyCell({ rows, lines }: Table, column: number): Cell[] {
+export function everyCell({ rows, lines }: CsvTable, column: number): Cell[] {
   return rows.map((row, i) => ({ text: (row[column] ?? '').trim(), line: lines[i] }))
 }
 
@@ -183,7 +183,7 @@ function longRow({ cells }: Rows, header: number): number {
 /** The number of cells of the first row that are not blank. */
 const widthOf = ({ cells }: Rows): number => (cells[0] ?? []).filter(cell => !isBlank(cell)).length
 
-function unnamed({ cells, lines }: Rows, file: string, asked: readonly string[]): Refusal {
+function unnamed({ cells, lines }: Rows, file: string, asked: readonly string[]): CsvRefusal {
   const value = cells[0].find(isValue)
   if (value !== undefined) {
     const help = words('write the names of the columns above the values')
@@ -193,7 +193,7 @@ function unnamed({ cells, lines }: Rows, file: string, asked: readonly string[])
   return missing(cells[0], file, lost)
 }
 
-function missing(header: readonly string[], file: string, name: string): Refusal {
+function missing(header: readonly string[], file: string, name: string): CsvRefusal {
   const names = header.map(one => one.trim()).filter(one => one !== '')
   const meant = suggest(name, names)
   const help = meant === null ? say`the header names ${listing(names, 'and')}` : say`did you mean ${meant}?`

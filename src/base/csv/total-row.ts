@@ -1,6 +1,6 @@
 import { say, words } from '../diagnostics/index.js'
 import type { Cell } from './column.js'
-import { type Refusal, refuse, type Table } from './table.js'
+import { type CsvRefusal, type CsvTable, refuse } from './table.js'
 
 /** Common names of a last row that sums up the others. */
 const totals =
@@ -9,7 +9,7 @@ const totals =
 /**
  * Refuses a column whose last value is the sum or the mean of the others, if its row has such a name; otherwise null.
  */
-export function refuseTotal(table: Table, cells: readonly Cell[], values: readonly number[]): Refusal | null {
+export function refuseTotal(table: CsvTable, cells: readonly Cell[], values: readonly number[]): CsvRefusal | null {
   const { rows, lines, file } = table
   const last = rows.length - 1
   if (values.length < 3 || cells[cells.length - 1].line !== lines[last]) return null

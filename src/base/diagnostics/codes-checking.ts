@@ -1,7 +1,7 @@
-import { errorPage, type Page } from './page.js'
+import { type CodePage, errorPage } from './page.js'
 
 /** Errors in the schedule of a scenario. */
-export const schedulePages: readonly Page[] = [
+export const schedulePages: readonly CodePage[] = [
   errorPage(
     'S242',
     'a step of a schedule is not valid',

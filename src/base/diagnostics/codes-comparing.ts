@@ -1,7 +1,7 @@
-import { errorPage, notePage, type Page, warningPage } from './page.js'
+import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 /** Notes in the results of comparisons. */
-export const comparingPages: readonly Page[] = [
+export const comparingPages: readonly CodePage[] = [
   notePage(
     'R430',
     'the middle of an uncertain range was used',
@@ -55,7 +55,7 @@ export const comparingPages: readonly Page[] = [
 ]
 
 /** R44x of comparisons. */
-export const winnerPages: readonly Page[] = [
+export const winnerPages: readonly CodePage[] = [
   warningPage(
     'R442',
     'the winner is down longer',
@@ -64,7 +64,7 @@ export const winnerPages: readonly Page[] = [
 ]
 
 /** Errors in variants. */
-export const variantPages: readonly Page[] = [
+export const variantPages: readonly CodePage[] = [
   errorPage(
     'S240',
     'a path that cannot vary',

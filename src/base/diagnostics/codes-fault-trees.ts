@@ -1,4 +1,4 @@
-import { type Page, errorPage as page, warningPage } from './page.js'
+import { type CodePage, errorPage as page, warningPage } from './page.js'
 
 const model = (inside: string, more = '') =>
   `<opsa-mef>\n  <define-fault-tree name="T">\n${inside
@@ -21,7 +21,7 @@ const group = (factor: string) =>
     )
 
 /** F6xx: fault trees in the Open-PSA Model Exchange Format. */
-export const faultTreePages: readonly Page[] = [
+export const faultTreePages: readonly CodePage[] = [
   page(
     'F601',
     'not well-formed XML',

@@ -1,4 +1,4 @@
-import { errorPage, type Page } from './page.js'
+import { type CodePage, errorPage } from './page.js'
 
 const event = (process: number, type: string, f = 'write', value = '1'): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}\n`
@@ -6,7 +6,7 @@ const event = (process: number, type: string, f = 'write', value = '1'): string 
 const call = event(0, 'invoke')
 
 /** Errors in histories of operations. */
-export const historyPages: readonly Page[] = [
+export const historyPages: readonly CodePage[] = [
   errorPage(
     'H701',
     'a history that cannot be read',

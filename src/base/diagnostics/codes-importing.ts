@@ -1,7 +1,7 @@
-import { errorPage, type Page } from './page.js'
+import { type CodePage, errorPage } from './page.js'
 
 /** S27x: files that `nines init --import` rejects. */
-export const importingPages: readonly Page[] = [
+export const importingPages: readonly CodePage[] = [
   errorPage(
     'S270',
     'a file that cannot be imported',

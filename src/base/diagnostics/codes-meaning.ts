@@ -1,9 +1,9 @@
-import { type Page, errorPage as page } from './page.js'
+import { type CodePage, errorPage as page } from './page.js'
 
 const three = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
 
 /** S2xx: errors in the meaning of a scenario. */
-export const meaningPages: readonly Page[] = [
+export const meaningPages: readonly CodePage[] = [
   page(
     'S201',
     'an undefined name',

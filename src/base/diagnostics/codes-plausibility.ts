@@ -1,9 +1,9 @@
-import { type Page, warningPage as page } from './page.js'
+import { type CodePage, warningPage as page } from './page.js'
 
 const db = (count: number) => `nodes: { db: { count: ${count}, mtbf: 90d, mttr: 20m } }`
 
 /** S3xx: scenarios that can run but are probably mistaken. */
-export const plausibilityPages: readonly Page[] = [
+export const plausibilityPages: readonly CodePage[] = [
   page(
     'S301',
     'a very long latency',

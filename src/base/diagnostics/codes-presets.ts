@@ -1,4 +1,4 @@
-import { errorPage, type Page, warningPage } from './page.js'
+import { type CodePage, errorPage, warningPage } from './page.js'
 
 const db = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
 const runs = (protocol: string, nodes = db): string =>
@@ -10,7 +10,7 @@ const inZones = (...zones: string[]): string =>
   )
 
 /** S26x: settings with which a product cannot work. */
-export const presetErrorPages: readonly Page[] = [
+export const presetErrorPages: readonly CodePage[] = [
   errorPage(
     'S260',
     'settings of a preset contradict each other',
@@ -28,7 +28,7 @@ export const presetErrorPages: readonly Page[] = [
 ]
 
 /** S33x: settings of a product that are known to disappoint. */
-export const presetWarningPages: readonly Page[] = [
+export const presetWarningPages: readonly CodePage[] = [
   warningPage(
     'S330',
     'a setting outside the recorded range',

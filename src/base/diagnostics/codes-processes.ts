@@ -1,4 +1,4 @@
-import { errorPage, notePage, type Page, warningPage } from './page.js'
+import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const killed = 'faults: [{ mtbf: 7d, kill-process: web }]'
 const pods = (body: string, kind = 'deployments') => `kubernetes:\n  ${kind}: { app: { on: web, ${body} } }`
@@ -9,7 +9,7 @@ const rollout = 'operations: [{ at: 1m, rollout: app }]'
 const scaled = shop('pre-stop: 5s, autoscaler: { max-replicas: 5 }')
 
 /** S25x: errors in processes, replacements and Kubernetes. */
-export const processPages: readonly Page[] = [
+export const processPages: readonly CodePage[] = [
   errorPage(
     'S250',
     'a process without a supervisor',
@@ -48,7 +48,7 @@ export const processPages: readonly Page[] = [
 ]
 
 /** S32x: risky settings of rollouts and Kubernetes. */
-export const rolloutPages: readonly Page[] = [
+export const rolloutPages: readonly CodePage[] = [
   warningPage(
     'S320',
     'a disruption budget that allows no eviction',
@@ -101,7 +101,7 @@ export const rolloutPages: readonly Page[] = [
 ]
 
 /** R44x: limits of formulas where controllers react to faults. */
-export const controllerPages: readonly Page[] = [
+export const controllerPages: readonly CodePage[] = [
   errorPage(
     'R440',
     'no formula for controllers',

@@ -1,4 +1,4 @@
-import { errorPage, notePage, type Page, warningPage } from './page.js'
+import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const shop = 'services: { shop: { on: web } }'
 const longRepairs = '{ lognormal: { median: 5m, p99: 1d } }'
@@ -15,7 +15,7 @@ const rare = (promise: string) =>
   `horizon: 1y\ntrials: 20\nzones: { a: { mtbf: 1000y, mttr: 100d } }\nnodes: { web: { in: a, mtbf: 60d, mttr: 5m } }\n${shop}\nexpect: [availability(shop) >= ${promise}]`
 
 /** R40x and R41x: notes about the figures of a study, and limits that stop it. Their examples must be run. */
-export const runningPages: readonly Page[] = [
+export const runningPages: readonly CodePage[] = [
   warningPage(
     'R401',
     'outage lengths have a heavy tail',

@@ -1,4 +1,4 @@
-import { errorPage, notePage, type Page } from './page.js'
+import { type CodePage, errorPage, notePage } from './page.js'
 
 const shop = 'services: { shop: { on: web } }'
 const inZone = (web: string) =>
@@ -9,7 +9,7 @@ const store = (count: number, how: string) =>
   `nodes: { db: { count: ${count}, mtbf: 90d, mttr: 20m } }\nservices: { store: { on: db, ${how} } }`
 
 /** R42x: assumptions, omissions and limits of `nines solve`. Their examples must be solved. */
-export const solvingPages: readonly Page[] = [
+export const solvingPages: readonly CodePage[] = [
   errorPage(
     'R420',
     'too large to solve exactly',

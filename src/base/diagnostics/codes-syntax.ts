@@ -1,4 +1,4 @@
-import { type Page, errorPage as page, warningPage } from './page.js'
+import { type CodePage, errorPage as page, warningPage } from './page.js'
 
 const whole = (text: string) => ({ text, whole: true })
 const minimal = 'version: 1\nname: pair\nhorizon: 1y\nnodes: { web: { mtbf: 60d, mttr: 5m } }'
@@ -6,7 +6,7 @@ const story = (step: string): string =>
   `nodes: { db: { count: 3 } }\nservices: { store: { on: db, protocol: raft } }\nschedule: { version: 1, service: store, steps: [{ ${step} }] }`
 
 /** S1xx: errors in the text of a scenario file. */
-export const syntaxPages: readonly Page[] = [
+export const syntaxPages: readonly CodePage[] = [
   page(
     'S100',
     'the file is not valid YAML',

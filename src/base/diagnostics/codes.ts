@@ -12,7 +12,7 @@ import { runningPages } from './codes-running.js'
 import { solvingPages } from './codes-solving.js'
 import { syntaxPages } from './codes-syntax.js'
 import { escapeControls } from './escape.js'
-import { type Example, errorPage, type Page } from './page.js'
+import { type CodePage, type Example, errorPage } from './page.js'
 import { wrap } from './render-text.js'
 
 const internal = errorPage(
@@ -22,7 +22,7 @@ const internal = errorPage(
 )
 
 /** All codes in order. */
-export const pages: readonly Page[] = [
+export const pages: readonly CodePage[] = [
   ...expressionPages,
   ...faultTreePages,
   ...historyPages,
@@ -45,12 +45,12 @@ export const pages: readonly Page[] = [
 ]
 
 /** The page of a code in upper or lower case; null for an unknown code. */
-export function explain(code: string): Page | null {
+export function explain(code: string): CodePage | null {
   return pages.find(page => page.code === code.toUpperCase()) ?? null
 }
 
 /** A page as text of 80 columns. It ends with a line break. */
-export function renderPage({ severity, code, title, text, wrong, right }: Page): string {
+export function renderPage({ severity, code, title, text, wrong, right }: CodePage): string {
   // A note does not mark a mistake, so neither example is wrong.
   const [before, after] = severity === 'note' ? ['With this note', 'Without it'] : ['Wrong', 'Right']
   const parts = [

@@ -1,5 +1,5 @@
 import { characterWidth, displayed, displayWidth } from './display-width.js'
-import { lineAt, lineText, type Source, type Span } from './source.js'
+import { lineAt, lineText, type SourceText, type Span } from './source.js'
 
 /** A place to underline in a code frame. */
 export interface Mark {
@@ -9,19 +9,19 @@ export interface Mark {
 }
 
 /** The role of a piece of output, which determines its colour. The text is the same without colour. */
-export type Role = 'error' | 'warning' | 'title' | 'gutter' | 'primary' | 'secondary' | 'help'
-export type Paint = (role: Role, text: string) => string
+export type TextRole = 'error' | 'warning' | 'title' | 'gutter' | 'primary' | 'secondary' | 'help'
+export type PaintRole = (role: TextRole, text: string) => string
 
 /**
  * The lines of `source` with the marks underlined, and one line of context above the first. No line is wider than
  * `width`. Long lines are cut around the mark, with ellipses.
  */
 export function codeFrame(
-  source: Source,
+  source: SourceText,
   marks: readonly Mark[],
   gutter: number,
   width: number,
-  paint: Paint,
+  paint: PaintRole,
 ): string[] {
   const byLine = new Map<number, Mark[]>()
   for (const mark of marks) {
@@ -45,12 +45,12 @@ export function codeFrame(
 }
 
 function markedLine(
-  source: Source,
+  source: SourceText,
   line: number,
   marks: readonly Mark[],
   gutter: number,
   room: number,
-  paint: Paint,
+  paint: PaintRole,
 ): string[] {
   const start = source.lineStarts[line]
   const cells = layOut(lineText(source, line))
@@ -72,7 +72,7 @@ function markedLine(
   return out
 }
 
-function numbered(line: number, gutter: number, text: string, paint: Paint): string {
+function numbered(line: number, gutter: number, text: string, paint: PaintRole): string {
   const number = paint('gutter', String(line).padStart(gutter) + ' |')
   return text === '' ? number : number + ' ' + text
 }

@@ -14,7 +14,7 @@ export interface Example {
 }
 
 /** The explanation of a code, for `nines explain`. */
-export interface Page {
+export interface CodePage {
   readonly code: string
   readonly severity: Severity | 'note'
   readonly title: string
@@ -31,8 +31,8 @@ function example(of: Shown | undefined): Example | null {
   return of === undefined ? null : typeof of === 'string' ? { text: of } : of
 }
 
-function page(severity: Page['severity']) {
-  return (code: string, title: string, text: string, wrong?: Shown, right?: Shown): Page => ({
+function page(severity: CodePage['severity']) {
+  return (code: string, title: string, text: string, wrong?: Shown, right?: Shown): CodePage => ({
     code,
     severity,
     title,

@@ -1,19 +1,19 @@
 import { displayWidth } from './display-width.js'
 import { escapeControls } from './escape.js'
-import { codeFrame, type Mark, type Paint } from './frame.js'
+import { codeFrame, type Mark, type PaintRole } from './frame.js'
 import { plain } from './phrase.js'
 import { helpOf, messageOf, type Problem } from './problem.js'
-import type { Source, Span } from './source.js'
+import type { SourceText, Span } from './source.js'
 
 /** Returns the text of a file that a span names. */
-export type Sources = (file: string) => Source | undefined
+export type Sources = (file: string) => SourceText | undefined
 
-export interface TextOptions {
+export interface ProblemTextOptions {
   readonly sources?: Sources
   /** Width in columns; 80 by default. */
   readonly width?: number
   /** Without it the text has no colour. */
-  readonly paint?: Paint
+  readonly paint?: PaintRole
   /** Maximum number of printed problems; 20 by default. */
   readonly limit?: number
 }
@@ -22,7 +22,7 @@ export interface TextOptions {
  * Problems in the layout of rustc: header, place, code frame with carets, help. The text ends with a line break unless
  * it is empty.
  */
-export function renderText(problems: readonly Problem[], options: TextOptions = {}): string {
+export function renderText(problems: readonly Problem[], options: ProblemTextOptions = {}): string {
   const limit = options.limit ?? 20
   const blocks = problems.slice(0, limit).map(p => block(p, options).join('\n') + '\n')
   if (problems.length > limit) blocks.push(`…and ${problems.length - limit} more\n`)
@@ -30,7 +30,7 @@ export function renderText(problems: readonly Problem[], options: TextOptions = 
 }
 
 /** One line for each problem: `file:line:column: error[S101]: message (help)`. */
-export function renderConcise(problems: readonly Problem[], options: TextOptions = {}): string {
+export function renderConcise(problems: readonly Problem[], options: ProblemTextOptions = {}): string {
   const limit = options.limit ?? 20
   const lines = problems.slice(0, limit).map(p => {
     const help = helpOf(p)
@@ -41,7 +41,7 @@ export function renderConcise(problems: readonly Problem[], options: TextOptions
   return lines.join('')
 }
 
-function block(p: Problem, options: TextOptions): string[] {
+function block(p: Problem, options: ProblemTextOptions): string[] {
   const width = options.width ?? 80
   const paint = options.paint ?? ((_, text) => text)
   const name = `${p.severity}[${p.code}]`
@@ -60,7 +60,7 @@ function block(p: Problem, options: TextOptions): string[] {
   return out
 }
 
-function places(p: Problem, gutter: number, width: number, paint: Paint, sources: Sources | undefined): string[] {
+function places(p: Problem, gutter: number, width: number, paint: PaintRole, sources: Sources | undefined): string[] {
   if (p.span === null) return []
   const marks = [
     { span: p.span, mark: '^', text: plain(p.label) } as const,

@@ -11,7 +11,7 @@ export interface Span {
  * The text of a file with the offsets of its lines, so that offsets are converted to lines and columns in logarithmic
  * time.
  */
-export interface Source {
+export interface SourceText {
   readonly file: string
   readonly text: string
   /** Offset of the first character of each line. */
@@ -19,7 +19,7 @@ export interface Source {
 }
 
 /** Lines end with LF, CRLF or a lone CR, like in YAML. */
-export function makeSource(file: string, text: string): Source {
+export function makeSource(file: string, text: string): SourceText {
   const lineStarts = [0]
   for (let i = 0; i < text.length; i++) {
     const c = text.charCodeAt(i)
@@ -29,7 +29,7 @@ export function makeSource(file: string, text: string): Source {
 }
 
 /** Index of the line that contains `offset`. */
-export function lineAt(source: Source, offset: number): number {
+export function lineAt(source: SourceText, offset: number): number {
   let low = 0
   let high = source.lineStarts.length - 1
   while (low < high) {
@@ -41,7 +41,7 @@ export function lineAt(source: Source, offset: number): number {
 }
 
 /** The text of a line without its line break. */
-export function lineText(source: Source, line: number): string {
+export function lineText(source: SourceText, line: number): string {
   const start = source.lineStarts[line]
   const next = line + 1 < source.lineStarts.length ? source.lineStarts[line + 1] : source.text.length
   let end = next
@@ -50,7 +50,7 @@ export function lineText(source: Source, line: number): string {
 }
 
 /** The span between two offsets. Offsets beyond the end of the text are moved back to it. */
-export function spanIn(source: Source, start: number, end: number): Span {
+export function spanIn(source: SourceText, start: number, end: number): Span {
   const from = Math.min(start, source.text.length)
   const to = Math.min(Math.max(from, end), source.text.length)
   const line = lineAt(source, from)

@@ -2,7 +2,7 @@ import { exp, expm1, gammaP, gammaQ, log, logGamma, normalCdf, pow } from '../nu
 import type { Law } from './law.js'
 
 /** 0: probability; 1 and 2: first and second moment. */
-export type Order = 0 | 1 | 2
+export type MomentOrder = 0 | 1 | 2
 
 /**
  * E[X^order; X <= x]: the distribution function for order 0, the part of the mean below x for order 1, and so on. Mean,
@@ -10,7 +10,7 @@ export type Order = 0 | 1 | 2
  *
  * @param strict use X < x instead, which differs only at atoms
  */
-export function momentBelow(law: Law, order: Order, x: number, strict = false): number {
+export function momentBelow(law: Law, order: MomentOrder, x: number, strict = false): number {
   switch (law.kind) {
     case 'constant':
       return (strict ? law.value < x : law.value <= x) ? power(law.value, order) : 0
@@ -39,7 +39,7 @@ export function momentBelow(law: Law, order: Order, x: number, strict = false): 
     case 'mixture':
       return law.parts.reduce((sum, part) => sum + part.weight * momentBelow(part.law, order, x, strict), 0)
     case 'shifted': {
-      const of = (k: Order) => momentBelow(law.law, k, x - law.by, strict)
+      const of = (k: MomentOrder) => momentBelow(law.law, k, x - law.by, strict)
       return shiftedMoment(law.by, order, of)
     }
     case 'truncated': {
@@ -60,7 +60,7 @@ export function momentBelow(law: Law, order: Order, x: number, strict = false): 
  *
  * @param inclusive use X >= x instead, which differs only at atoms
  */
-export function momentAbove(law: Law, order: Order, x: number, inclusive = false): number {
+export function momentAbove(law: Law, order: MomentOrder, x: number, inclusive = false): number {
   switch (law.kind) {
     case 'constant':
       return (inclusive ? law.value >= x : law.value > x) ? power(law.value, order) : 0
@@ -92,7 +92,7 @@ export function momentAbove(law: Law, order: Order, x: number, inclusive = false
     case 'mixture':
       return law.parts.reduce((sum, part) => sum + part.weight * momentAbove(part.law, order, x, inclusive), 0)
     case 'shifted': {
-      const of = (k: Order) => momentAbove(law.law, k, x - law.by, inclusive)
+      const of = (k: MomentOrder) => momentAbove(law.law, k, x - law.by, inclusive)
       return shiftedMoment(law.by, order, of)
     }
     case 'truncated': {
@@ -115,7 +115,7 @@ export function momentAbove(law: Law, order: Order, x: number, inclusive = false
  */
 export function momentBetween(
   law: Law,
-  order: Order,
+  order: MomentOrder,
   low: number,
   high: number,
   open: { readonly low?: boolean; readonly high?: boolean } = {},
@@ -128,38 +128,38 @@ export function momentBetween(
 }
 
 /** The moment of the whole law; Infinity if it does not exist. */
-export function moment(law: Law, order: Order): number {
+export function moment(law: Law, order: MomentOrder): number {
   return momentAbove(law, order, 0, true)
 }
 
-function power(x: number, order: Order): number {
+function power(x: number, order: MomentOrder): number {
   return order === 0 ? 1 : order === 1 ? x : x * x
 }
 
-function uniformMoment(low: number, high: number, order: Order): number {
+function uniformMoment(low: number, high: number, order: MomentOrder): number {
   if (order === 0) return 1
   return order === 1 ? (low + high) / 2 : (low * low + low * high + high * high) / 3
 }
 
-function weibullMoment(shape: number, scale: number, order: Order): number {
+function weibullMoment(shape: number, scale: number, order: MomentOrder): number {
   return power(scale, order) * exp(logGamma(1 + order / shape))
 }
 
-function lognormalMoment(mu: number, sigma: number, order: Order): number {
+function lognormalMoment(mu: number, sigma: number, order: MomentOrder): number {
   return order === 0 ? 1 : exp(order * mu + (order * order * sigma * sigma) / 2)
 }
 
 /** Weighting a lognormal law with x^order shifts its `mu` by order * sigma^2. */
-function lognormalScore(law: { readonly mu: number; readonly sigma: number }, order: Order, x: number): number {
+function lognormalScore(law: { readonly mu: number; readonly sigma: number }, order: MomentOrder, x: number): number {
   return (log(x) - law.mu) / law.sigma - order * law.sigma
 }
 
-function gammaMoment(shape: number, scale: number, order: Order): number {
+function gammaMoment(shape: number, scale: number, order: MomentOrder): number {
   if (order === 0) return 1
   return order === 1 ? shape * scale : shape * (shape + 1) * scale * scale
 }
 
-function paretoBelow(minimum: number, shape: number, order: Order, x: number): number {
+function paretoBelow(minimum: number, shape: number, order: MomentOrder, x: number): number {
   if (x <= minimum) return 0
   const excess = shape - order
   if (x === Infinity) return excess > 0 ? (shape / excess) * power(minimum, order) : Infinity
@@ -168,7 +168,7 @@ function paretoBelow(minimum: number, shape: number, order: Order, x: number): n
   return shape * power(minimum, order) * integral
 }
 
-function paretoAbove(minimum: number, shape: number, order: Order, x: number): number {
+function paretoAbove(minimum: number, shape: number, order: MomentOrder, x: number): number {
   const excess = shape - order
   if (excess <= 0) return Infinity
   if (x === Infinity) return 0
@@ -176,7 +176,7 @@ function paretoAbove(minimum: number, shape: number, order: Order, x: number): n
   return (shape / excess) * power(from, order) * pow(minimum / from, shape)
 }
 
-function shiftedMoment(by: number, order: Order, of: (order: Order) => number): number {
+function shiftedMoment(by: number, order: MomentOrder, of: (order: MomentOrder) => number): number {
   if (order === 0) return of(0)
   if (order === 1) return by * of(0) + of(1)
   return by * by * of(0) + 2 * by * of(1) + of(2)
@@ -194,7 +194,7 @@ function countBelow(values: readonly number[], x: number, strict: boolean): numb
   return low
 }
 
-function empiricalMoment(values: readonly number[], from: number, to: number, order: Order): number {
+function empiricalMoment(values: readonly number[], from: number, to: number, order: MomentOrder): number {
   if (order === 0) return (to - from) / values.length
   let sum = 0
   for (let i = from; i < to; i++) sum += power(values[i], order)

@@ -4,7 +4,7 @@ import { log, log1p } from './log.js'
 import { deviance, gammaPeak } from './saddle-point.js'
 
 /** A point of the unit interval with its complement. The smaller of the two is exact. */
-export interface Point {
+export interface UnitPoint {
   readonly x: number
   readonly y: number
 }
@@ -13,14 +13,14 @@ export interface Point {
  * (a+b) x - a, the distance of the point above the mean. It is computed in two parts, because it is a small difference
  * of large numbers.
  */
-function excess(a: number, b: number, { x, y }: Point): number {
+function excess(a: number, b: number, { x, y }: UnitPoint): number {
   const n = a + b
   const mean = n * x
   const lostOfX = x > y ? 1 - x - y : 0
   return mean - a + (productError(n, x, mean) + sumError(a, b, n) * x + n * lostOfX)
 }
 
-function pairDeviance(a: number, b: number, { x, y }: Point, above: number): number {
+function pairDeviance(a: number, b: number, { x, y }: UnitPoint, above: number): number {
   return deviance(a, (a + b) * x, above) + deviance(b, (a + b) * y, -above)
 }
 
@@ -29,7 +29,7 @@ function peak(a: number, b: number): number {
 }
 
 /** log(x^a y^b / B(a,b)): x y times the density of the beta law. */
-export function logBetaWeight(a: number, b: number, at: Point): number {
+export function logBetaWeight(a: number, b: number, at: UnitPoint): number {
   return log(peak(a, b)) - pairDeviance(a, b, at, excess(a, b, at))
 }
 
@@ -38,7 +38,7 @@ export function logBetaWeight(a: number, b: number, at: Point): number {
  * H. Morris, ACM TOMS 18 (1992), equation 9), whose terms do not cancel for large parameters, by the modified Lentz
  * algorithm.
  */
-function fraction(a: number, b: number, { x, y }: Point, above: number): number {
+function fraction(a: number, b: number, { x, y }: UnitPoint, above: number): number {
   const start = 1 - above
   let c = (a * start) / (a + 1)
   let value = c
@@ -57,7 +57,7 @@ function fraction(a: number, b: number, { x, y }: Point, above: number): number 
   return 1 / value
 }
 
-function mirrored({ x, y }: Point): Point {
+function mirrored({ x, y }: UnitPoint): UnitPoint {
   return { x: y, y: x }
 }
 
@@ -67,7 +67,7 @@ function isBelowMean(a: number, b: number, x: number): boolean {
 }
 
 /** I at a point, for positive finite parameters. */
-export function lowerBeta(a: number, b: number, at: Point): number {
+export function lowerBeta(a: number, b: number, at: UnitPoint): number {
   const above = excess(a, b, at)
   const weight = peak(a, b) * exp(-pairDeviance(a, b, at, above))
   if (isBelowMean(a, b, at.x)) return weight * fraction(a, b, at, above)
@@ -77,7 +77,7 @@ export function lowerBeta(a: number, b: number, at: Point): number {
 }
 
 /** log I at a point. It is finite even if I underflows. */
-export function logLowerBeta(a: number, b: number, at: Point): number {
+export function logLowerBeta(a: number, b: number, at: UnitPoint): number {
   if (!isBelowMean(a, b, at.x)) return log1p(-lowerBeta(b, a, mirrored(at)))
   const above = excess(a, b, at)
   return log(peak(a, b)) - pairDeviance(a, b, at, above) + log(fraction(a, b, at, above))

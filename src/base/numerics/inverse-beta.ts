@@ -1,8 +1,8 @@
 import { exp } from './exp.js'
-import { logBetaWeight, logLowerBeta, type Point } from './incomplete-beta.js'
+import { logBetaWeight, logLowerBeta, type UnitPoint } from './incomplete-beta.js'
 import { log } from './log.js'
 
-function pointAtOdds(odds: number): Point {
+function pointAtOdds(odds: number): UnitPoint {
   return odds < 1 ? { x: odds / (1 + odds), y: 1 / (1 + odds) } : { x: 1 / (1 + 1 / odds), y: 1 / (1 + odds) }
 }
 

@@ -1,4 +1,4 @@
-import { type Draws, exponentialDraw, normalDraw } from './ziggurat.js'
+import { exponentialDraw, normalDraw, type ZigguratDraws } from './ziggurat.js'
 
 /** The complete state of a stream: four signed 32-bit integers. */
 export type StreamState = readonly [a: number, b: number, c: number, d: number]
@@ -83,12 +83,12 @@ export class Stream {
 
   /** Exponential with mean one, by a ziggurat. */
   exponential(): number {
-    return exponentialDraw(this as unknown as Draws)
+    return exponentialDraw(this as unknown as ZigguratDraws)
   }
 
   /** Normal with mean zero and standard deviation one, by a ziggurat. */
   normal(): number {
-    return normalDraw(this as unknown as Draws)
+    return normalDraw(this as unknown as ZigguratDraws)
   }
 
   /** Lemire, Fast random integer generation in an interval, 2019, algorithm 5. */

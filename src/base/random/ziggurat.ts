@@ -6,7 +6,7 @@ import { EXPONENTIAL_HEIGHTS, EXPONENTIAL_WIDTHS, NORMAL_HEIGHTS, NORMAL_WIDTHS 
 // X[i], the part left of X[i + 1] is below the curve, and the curve runs from height Y[i] to Y[i + 1].
 
 /** The two draws of a stream that the ziggurat uses. `int32` is private there, so that the released type does not grow. */
-export interface Draws {
+export interface ZigguratDraws {
   int32(): number
   unit(): number
 }
@@ -20,7 +20,7 @@ const TWO_29 = 536870912
 const TWO_30 = 1073741824
 const TWO_53 = 9007199254740992
 
-export function exponentialDraw(stream: Draws): number {
+export function exponentialDraw(stream: ZigguratDraws): number {
   // Beyond the base an exponential starts again, so the tail is a further draw with an offset.
   let offset = 0
   for (;;) {
@@ -33,7 +33,7 @@ export function exponentialDraw(stream: Draws): number {
   }
 }
 
-export function normalDraw(stream: Draws): number {
+export function normalDraw(stream: ZigguratDraws): number {
   const word = stream.int32()
   const layer = word & 255
   const x = (((word >>> 9) * TWO_30 + (stream.int32() >>> 2)) / TWO_53) * NORMAL_X[layer]
@@ -43,7 +43,7 @@ export function normalDraw(stream: Draws): number {
 }
 
 /** The rare rest of a draw. It is apart, so that V8 can inline the usual case. */
-function normalAtEdge(stream: Draws, layer: number, x: number, sign: number): number {
+function normalAtEdge(stream: ZigguratDraws, layer: number, x: number, sign: number): number {
   if (layer === 0) return sign * normalTail(stream)
   return isUnder(NORMAL_Y, layer, stream.unit(), exp((-x * x) / 2)) ? sign * x : normalDraw(stream)
 }
@@ -53,7 +53,7 @@ function isUnder(heights: Float64Array, layer: number, u: number, height: number
 }
 
 /** Marsaglia, Generating a variable from the tail of the normal distribution, 1964. */
-function normalTail(stream: Draws): number {
+function normalTail(stream: ZigguratDraws): number {
   const start = NORMAL_X[1]
   for (;;) {
     const excess = exponentialDraw(stream) / start

@@ -1,4 +1,4 @@
-import { lineAt, type Source } from '../../base/diagnostics/index.js'
+import { lineAt, type SourceText } from '../../base/diagnostics/index.js'
 import type { HistoryFailure, HistoryOperation } from '../../results/index.js'
 import { differenceOf } from './difference.js'
 import type { UnexplainedReturn } from './locate.js'
@@ -83,7 +83,7 @@ export function hintsFor({ model, operations, source, initial }: History, blocke
   return hints.slice(0, 1)
 }
 
-function historyOperationOf(source: Source, { exchange: { call, reply } }: Operation): HistoryOperation {
+function historyOperationOf(source: SourceText, { exchange: { call, reply } }: Operation): HistoryOperation {
   const line = lineAt(source, call.at)
   const hasResult = ['read', 'dequeue'].includes(standardName(call.f ?? ''))
   const value = hasResult && reply !== null ? reply.value : (reply?.value ?? call.value)

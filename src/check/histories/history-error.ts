@@ -1,4 +1,12 @@
-import { type Phrase, type Problem, plain, problem, type Source, spanIn, words } from '../../base/diagnostics/index.js'
+import {
+  type Phrase,
+  type Problem,
+  plain,
+  problem,
+  type SourceText,
+  spanIn,
+  words,
+} from '../../base/diagnostics/index.js'
 
 interface Related {
   readonly at: number
@@ -7,7 +15,7 @@ interface Related {
 
 /** The reason why a history cannot be judged. Reading stops at the first one, because later ones follow from it. */
 export class HistoryError extends Error {
-  readonly problemIn: (source: Source) => Problem
+  readonly problemIn: (source: SourceText) => Problem
 
   /** `at` is an offset in the text. */
   constructor(code: string, at: number, message: Phrase, help: string, related?: Related) {

@@ -7,13 +7,13 @@ import type { ClusterNode, Domain, FailureMode, Fault, Operation, Repair, Scenar
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import {
   autoscalers,
+  type BreachFinder,
   changedVoters,
   gracefulStops,
   hangsEndedEarly,
   movingPods,
   periodicFailures,
   periodicFaults,
-  type Rule,
   replacements,
   rollingRestarts,
   scheduledFaults,
@@ -22,7 +22,7 @@ import {
   transfers,
 } from './rules.js'
 
-type Rules<Key extends string> = { readonly [K in Key]: readonly Rule[] | null }
+type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
 
 const ofProcess: Rules<keyof ProcessSettings> = {
   start: [supervisors],
@@ -133,7 +133,7 @@ const ofScenario: Rules<keyof Scenario> = {
   schedule: null,
 }
 
-function all(rules: Rules<string>): Rule[] {
+function all(rules: Rules<string>): BreachFinder[] {
   return [...new Set(Object.values(rules).flatMap(some => some ?? []))]
 }
 

@@ -7,12 +7,12 @@ import type { Assumption, Breach } from './assumptions.js'
 type Found = Omit<Breach, 'assumption'>
 
 /** Finds the places at which a scenario breaks one assumption. */
-export interface Rule {
+export interface BreachFinder {
   readonly breaks: Assumption
   readonly find: (scenario: Scenario) => readonly Found[]
 }
 
-export const movingPods: Rule = {
+export const movingPods: BreachFinder = {
   breaks: 'fixed-members',
   find: ({ kubernetes, nodes }) =>
     kubernetes === undefined
@@ -20,7 +20,7 @@ export const movingPods: Rule = {
       : [{ reason: 'Kubernetes moves and restarts pods', of: kubernetes.sets[0]?.id ?? '', nodes: [...nodes.keys()] }],
 }
 
-export const autoscalers: Rule = {
+export const autoscalers: BreachFinder = {
   breaks: 'passive-traffic',
   find: scenario =>
     (scenario.kubernetes?.sets ?? []).flatMap(({ id, slots }, set) =>
@@ -28,7 +28,7 @@ export const autoscalers: Rule = {
     ),
 }
 
-export const replacements: Rule = {
+export const replacements: BreachFinder = {
   breaks: 'fixed-members',
   find: ({ services }) =>
     services.flatMap(({ id, members, replacement }) =>
@@ -48,7 +48,7 @@ function ofMachines(
   return nodes.length === 0 ? [] : [{ reason, of: scenario.nodes[nodes[0]].group, nodes }]
 }
 
-export const supervisors: Rule = {
+export const supervisors: BreachFinder = {
   breaks: 'independent-repairs',
   find: scenario =>
     ofMachines(scenario, 'processes have a supervisor or a start time', (n, kinds) => {
@@ -57,7 +57,7 @@ export const supervisors: Rule = {
     }),
 }
 
-export const hangsEndedEarly: Rule = {
+export const hangsEndedEarly: BreachFinder = {
   breaks: 'independent-repairs',
   find(scenario) {
     const restarted = new Set(rollingRestarts.find(scenario).flatMap(({ nodes }) => nodes))
@@ -69,13 +69,13 @@ export const hangsEndedEarly: Rule = {
   },
 }
 
-export const gracefulStops: Rule = {
+export const gracefulStops: BreachFinder = {
   breaks: 'immediate-stops',
   find: scenario =>
     ofMachines(scenario, 'shutdowns: they may outlast their faults', (_, kinds) => kinds.includes('stop-process')),
 }
 
-export const rollingRestarts: Rule = {
+export const rollingRestarts: BreachFinder = {
   breaks: 'no-restarts',
   find: ({ restarts = [], services }) =>
     restarts.map(({ id, service, members }) => ({
@@ -91,7 +91,7 @@ function orders({ operations = [], services }: Scenario, kind: Operation['order'
   )
 }
 
-export const transfers: Rule = {
+export const transfers: BreachFinder = {
   breaks: 'no-calendar',
   find: scenario =>
     orders(scenario, 'transfer').map(found => ({
@@ -101,7 +101,7 @@ export const transfers: Rule = {
     })),
 }
 
-export const changedVoters: Rule = {
+export const changedVoters: BreachFinder = {
   breaks: 'fixed-quorums',
   find: scenario => orders(scenario, 'members').map(found => ({ ...found, reason: `${found.of} changes the voters` })),
 }
@@ -112,7 +112,7 @@ function nodesOfDomains({ nodes, domains }: Scenario): number[][] {
   return inside
 }
 
-export const scheduledFaults: Rule = {
+export const scheduledFaults: BreachFinder = {
   breaks: 'no-calendar',
   find: scenario =>
     scenario.faults.flatMap(({ id, when, effect }) => {
@@ -124,7 +124,7 @@ export const scheduledFaults: Rule = {
     }),
 }
 
-export const strikesOnLeaders: Rule = {
+export const strikesOnLeaders: BreachFinder = {
   breaks: 'fixed-targets',
   find: ({ faults, services }) =>
     faults.flatMap(({ id, effect }) => {
@@ -148,7 +148,7 @@ function keepsPhase({ start, horizon }: Scenario, cycle: readonly Law[]): boolea
 
 const periodic = (of: string, nodes: readonly number[]): Found => ({ reason: `${of} is periodic`, of, nodes })
 
-export const periodicFaults: Rule = {
+export const periodicFaults: BreachFinder = {
   breaks: 'independent-failures',
   find: scenario =>
     scenario.faults.flatMap(({ id, when, duration, effect }) =>
@@ -158,7 +158,7 @@ export const periodicFaults: Rule = {
     ),
 }
 
-export const periodicFailures: Rule = {
+export const periodicFailures: BreachFinder = {
   breaks: 'independent-failures',
   find(scenario) {
     const among = (failures: readonly FailureMode[]): FailureMode[] =>

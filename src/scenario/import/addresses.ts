@@ -1,5 +1,5 @@
-import type { Call } from './system.js'
-import type { Written } from './values.js'
+import type { ImportedCall } from './system.js'
+import type { WrittenSetting } from './values.js'
 
 /** Host and port of an address, without scheme, user, password and path. A socket is a port of `localhost`. */
 export function hostAndPort(address: string): { readonly host: string; readonly port: string } {
@@ -50,7 +50,7 @@ const isRemote = (host: string): boolean =>
 const LONGEST_ADDRESS = 2000
 
 /** The hosts in the value of an environment variable or of an option. */
-export function callsIn({ key, text, place }: Written): Call[] {
+export function callsIn({ key, text, place }: WrittenSetting): ImportedCall[] {
   const name = wordsOf(key)
   // In `IMAGE: postgres:16` the number is not a port.
   if (/(^|_)image$/.test(name) && /^[\w./-]+:\d\d$/.test(text)) return []
@@ -61,7 +61,7 @@ export function callsIn({ key, text, place }: Written): Call[] {
   const plain = mayBeHost && /^[\w.,; -]+$/.test(text) ? text.toLowerCase().split(/[,; ]+/) : []
   // `admin:1234` has the form of an address too.
   const confidential = !isNamed || /[@=]/.test(text) || maybeSecret.test(name)
-  const calls = (hosts: readonly string[], strength: Call['strength']): Call[] =>
+  const calls = (hosts: readonly string[], strength: ImportedCall['strength']): ImportedCall[] =>
     hosts
       .filter(isRemote)
       .map(host => ({ host, place, confidential, strength: notCalled.test(name) ? 'mention' : strength }))
@@ -96,23 +96,23 @@ function addressesIn(text: string): string[] {
 }
 
 /** The hosts in a file that a unit reads. Such a file also names clients and optional peers, so they are only listed. */
-export const mentionsIn = ({ text, place }: Written): Call[] =>
+export const mentionsIn = ({ text, place }: WrittenSetting): ImportedCall[] =>
   addressesIn(text)
     .filter(isRemote)
     .map(host => ({ host, place, strength: 'mention' }))
 
 /** A call to an unknown host, if the name of a variable without a readable value stands for an address. */
-export function unreadCalls({ key, place }: Pick<Written, 'key' | 'place'>, source: string): Call[] {
+export function unreadCalls({ key, place }: Pick<WrittenSetting, 'key' | 'place'>, source: string): ImportedCall[] {
   const name = wordsOf(key)
   return namesHost.test(name) && !notCalled.test(name) ? [{ host: '', place, unread: source }] : []
 }
 
 /** The hosts in a command: in `--name=value`, `--name value` and `NAME=value`, and addresses among its other words. */
-export function callsInCommand(parts: readonly Written[]): Call[] {
+export function callsInCommand(parts: readonly WrittenSetting[]): ImportedCall[] {
   const all = parts.flatMap(({ text, place }) =>
     text.split(/\s+/).map(word => ({ word: word.replace(/^["']|["';]$/g, ''), place })),
   )
-  return all.flatMap(({ word, place }, i): Call[] => {
+  return all.flatMap(({ word, place }, i): ImportedCall[] => {
     const setting = /^-{0,2}([\w.-]+)=(.*)$/.exec(word)
     if (setting !== null) return callsIn({ key: setting[1], text: setting[2], place })
     const option = /^--?([\w.-]+)$/.exec(all[i - 1]?.word ?? '')

@@ -1,11 +1,11 @@
-import type { Place } from './place.js'
+import type { ImportPlace } from './place.js'
 
 /** A key of the scenario that is written, with its comment. The key `-` is an item of a list. */
-export interface Entry {
+export interface OutputEntry {
   readonly key: string
   /** YAML text, or the keys of a map. */
-  readonly value: string | readonly Entry[]
-  readonly place?: Place
+  readonly value: string | readonly OutputEntry[]
+  readonly place?: ImportPlace
   readonly note?: string
   /** Whether the user must replace the value. */
   readonly guessed?: boolean
@@ -13,7 +13,12 @@ export interface Entry {
   readonly off?: boolean
 }
 
-export const entry = (key: string, value: Entry['value'] | number | boolean, place?: Place, note?: string): Entry => ({
+export const entry = (
+  key: string,
+  value: OutputEntry['value'] | number | boolean,
+  place?: ImportPlace,
+  note?: string,
+): OutputEntry => ({
   key,
   value: typeof value === 'object' ? value : String(value),
   place,
@@ -21,13 +26,18 @@ export const entry = (key: string, value: Entry['value'] | number | boolean, pla
 })
 
 /** A value that the files do not contain. */
-export const guess = (key: string, value: Entry['value'] | number, note = '', place?: Place): Entry => ({
+export const guess = (
+  key: string,
+  value: OutputEntry['value'] | number,
+  note = '',
+  place?: ImportPlace,
+): OutputEntry => ({
   ...entry(key, value, place, note),
   guessed: true,
 })
 
 /** The entry of a map, or none if the map is empty. */
-export const unlessEmpty = (key: string, entries: readonly Entry[]): Entry[] =>
+export const unlessEmpty = (key: string, entries: readonly OutputEntry[]): OutputEntry[] =>
   entries.length === 0 ? [] : [entry(key, entries)]
 
 /** Text as YAML, in quotes unless it is a plain name. */
@@ -39,7 +49,7 @@ export const listOf = (names: readonly string[]): string =>
   names.length === 1 ? quoted(names[0]) : `[${names.map(quoted).join(', ')}]`
 
 /** Limits a number to the maximum that a scenario supports. */
-export const atMost = (most: number, written: Entry): Entry =>
+export const atMost = (most: number, written: OutputEntry): OutputEntry =>
   Number(written.value) > most
     ? guess(written.key, most, `the maximum, in place of ${written.value}`, written.place)
     : written

@@ -1,4 +1,4 @@
-import { type Problem, type Source, words } from '../../base/diagnostics/index.js'
+import { type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
 import { loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
 import { readHaproxy } from './haproxy/backends.js'
@@ -16,7 +16,7 @@ export interface Imported extends Printed {
 }
 
 /** A valid scenario from at least one file, or the first problem of the files. Lines must end with LF. */
-export async function importFiles(sources: readonly Source[], find: FindFiles): Promise<Imported | Problem> {
+export async function importFiles(sources: readonly SourceText[], find: FindFiles): Promise<Imported | Problem> {
   try {
     const system = await systemOf(sources, find)
     const joined = join(system)
@@ -29,9 +29,9 @@ export async function importFiles(sources: readonly Source[], find: FindFiles): 
   }
 }
 
-async function systemOf(sources: readonly Source[], find: FindFiles): Promise<System> {
+async function systemOf(sources: readonly SourceText[], find: FindFiles): Promise<System> {
   const files = sources.map(recognise)
-  const of = (kind: string): Source[] => files.filter(file => file.kind === kind).map(({ source }) => source)
+  const of = (kind: string): SourceText[] => files.filter(file => file.kind === kind).map(({ source }) => source)
   const system = new System()
   readKubernetes(
     system,
@@ -51,7 +51,7 @@ async function systemOf(sources: readonly Source[], find: FindFiles): Promise<Sy
 }
 
 /** The scenario language knows the ranges of values. Its errors are reported at the imported setting. */
-function validate({ text, origins }: Printed, source: Source): void {
+function validate({ text, origins }: Printed, source: SourceText): void {
   const error = loadScenario(text, 'imported.yaml').problems.find(({ severity }) => severity === 'error')
   if (error === undefined) return
   const place = origins[(error.span?.line ?? 0) - 1] ?? { source, offset: 0 }

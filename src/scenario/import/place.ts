@@ -3,18 +3,18 @@ import {
   type Phrase,
   type Problem,
   problem,
-  type Source,
+  type SourceText,
   spanIn,
   words,
 } from '../../base/diagnostics/index.js'
 
-export interface Place {
-  readonly source: Source
+export interface ImportPlace {
+  readonly source: SourceText
   readonly offset: number
 }
 
 /** The first word of a line. Lines count from 1. */
-export function placeOfLine(source: Source, line: number): Place {
+export function placeOfLine(source: SourceText, line: number): ImportPlace {
   const index = Math.min(line, source.lineStarts.length) - 1
   return { source, offset: source.lineStarts[index] + Math.max(0, lineText(source, index).search(/\S/)) }
 }
@@ -23,7 +23,7 @@ export function placeOfLine(source: Source, line: number): Place {
 export class Rejection extends Error {
   readonly problem: Problem
 
-  constructor(code: string, { source, offset }: Place, message: Phrase, ...help: string[]) {
+  constructor(code: string, { source, offset }: ImportPlace, message: Phrase, ...help: string[]) {
     super(code)
     this.problem = problem(code, 'error', message, { span: spanIn(source, offset, offset + 1), help: help.map(words) })
   }
@@ -40,7 +40,7 @@ export function syntaxErrorIn(error: unknown): { readonly line: number; readonly
 }
 
 /** Rejects a file with the marks of a template language outside comments. */
-export function rejectTemplate(source: Source, marks = /\{\{|\{%|<%|%\{~? /): void {
+export function rejectTemplate(source: SourceText, marks = /\{\{|\{%|<%|%\{~? /): void {
   const line = source.lineStarts.findIndex((_, i) => marks.test(lineText(source, i).replace(/(^|\s)#.*/, '')))
   if (line === -1) return
   const help = /\.(Values|Release|Chart)\b|\{\{-? *include /.test(source.text)

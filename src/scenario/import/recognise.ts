@@ -1,10 +1,10 @@
-import { commentInJson, type Source, words } from '../../base/diagnostics/index.js'
+import { commentInJson, type SourceText, words } from '../../base/diagnostics/index.js'
 import { Rejection, rejectTemplate } from './place.js'
-import { at, documentsOf, type Field } from './yaml-fields.js'
+import { at, documentsOf, type YamlField } from './yaml-fields.js'
 
 export type Recognised =
-  | { readonly kind: 'haproxy' | 'nginx' | 'compose'; readonly source: Source }
-  | { readonly kind: 'kubernetes'; readonly source: Source; readonly documents: readonly Field[] }
+  | { readonly kind: 'haproxy' | 'nginx' | 'compose'; readonly source: SourceText }
+  | { readonly kind: 'kubernetes'; readonly source: SourceText; readonly documents: readonly YamlField[] }
 
 const yamlStart = /^\s*(?:---|%YAML|\{\s*["\w]|\[\s*\{|(?:- +)?["']?[\w.-]+["']?[ \t]*:\s)/
 const yamlKey = /^(?:apiVersion|kind|services):/m
@@ -13,7 +13,7 @@ const nginxBlock = /(?:^|[;{}])[ \t]*(?:(?:http|stream|events|server)\s*|(?:upst
 const nginxDirective = /^[ \t]*(?:proxy_\w+|server|include|upstream)\s.*;[ \t]*$/m
 
 /** The kind of a file by its content. YAML is tested first, because a ConfigMap may contain the other kinds. */
-export function recognise(source: Source): Recognised {
+export function recognise(source: SourceText): Recognised {
   const comment = commentInJson(source.text)
   if (comment !== null) throw new Rejection('S271', { source, offset: comment.at }, words(comment.why), 'remove it')
   const text = source.text.replace(/(^|[ \t])#.*/gm, '')
@@ -27,7 +27,7 @@ export function recognise(source: Source): Recognised {
     if (has('replicaCount') || has('appVersion')) {
       throw reject('this is a part of a Helm chart', 'helm template CHART | nines init --import -')
     }
-    const isCompose = (one: Field): boolean => at(one, 'services')?.kind === 'map' || isFirstFormat(one)
+    const isCompose = (one: YamlField): boolean => at(one, 'services')?.kind === 'map' || isFirstFormat(one)
     if (has('include') || documents.some(isCompose)) return { kind: 'compose', source }
   } else if (nginxBlock.test(text)) return { kind: 'nginx', source }
   else if (haproxySection.test(text)) return { kind: 'haproxy', source }
@@ -40,6 +40,6 @@ export function recognise(source: Source): Recognised {
 }
 
 /** The first format of Compose has its services at the top. */
-export const isFirstFormat = (document: Field): boolean =>
+export const isFirstFormat = (document: YamlField): boolean =>
   document.inner.length > 0 &&
   document.inner.every(one => at(one, 'image')?.kind === 'text' || at(one, 'build') || at(one, 'extends'))

@@ -1,39 +1,39 @@
-import type { Source } from '../../base/diagnostics/index.js'
-import type { Entry } from './entry.js'
-import type { Place } from './place.js'
+import type { SourceText } from '../../base/diagnostics/index.js'
+import type { OutputEntry } from './entry.js'
+import type { ImportPlace } from './place.js'
 
 /** Reads the files that match a path relative to another file. Its last part may contain `*`. */
-export type FindFiles = (path: string, from: string) => Promise<readonly Source[]>
+export type FindFiles = (path: string, from: string) => Promise<readonly SourceText[]>
 
 /** A server of a backend or upstream. */
-export interface Server {
+export interface ImportedServer {
   readonly name: string
   readonly host: string
   readonly port: string
-  readonly place: Place
-  readonly settings: readonly Entry[]
+  readonly place: ImportPlace
+  readonly settings: readonly OutputEntry[]
   /** The number of servers of a `server-template`. */
   readonly slots?: number
 }
 
 /** A backend of HAProxy, or an upstream of nginx. */
-export interface Pool {
+export interface ImportedPool {
   readonly product: 'haproxy' | 'nginx'
   readonly name: string
-  readonly place: Place
-  readonly servers: readonly Server[]
-  readonly policy: readonly Entry[]
+  readonly place: ImportPlace
+  readonly servers: readonly ImportedServer[]
+  readonly policy: readonly OutputEntry[]
   /** Keys of the balancer other than its policy. */
-  readonly balancer: readonly Entry[]
-  readonly timeout: Entry
+  readonly balancer: readonly OutputEntry[]
+  readonly timeout: OutputEntry
   /** Present if the health check passes only on a primary. */
-  readonly standby?: Entry
+  readonly standby?: OutputEntry
 }
 
 /** A host that a unit refers to. */
-export interface Call {
+export interface ImportedCall {
   readonly host: string
-  readonly place: Place
+  readonly place: ImportPlace
   /** Whether it is declared as a dependency. Other calls are inferred from addresses. */
   readonly declared?: boolean
   readonly soft?: boolean
@@ -49,12 +49,12 @@ export interface Call {
 }
 
 /** A service of Compose, or a workload of Kubernetes. */
-export interface Unit {
+export interface ImportedUnit {
   /** The map of the scenario that it belongs in. */
   readonly section: 'nodes' | 'deployments' | 'replica-sets' | 'stateful-sets'
   readonly name: string
   readonly namespace: string
-  readonly place: Place
+  readonly place: ImportPlace
   readonly replicas: number
   /** The number of machines that it is assumed to be spread over. */
   readonly machines: number
@@ -62,32 +62,32 @@ export interface Unit {
   readonly image: string
   /** The names under which others reach it, in lower case. */
   readonly hosts: readonly string[]
-  readonly calls: readonly Call[]
-  readonly settings: readonly Entry[]
+  readonly calls: readonly ImportedCall[]
+  readonly settings: readonly OutputEntry[]
   /** Settings of a rolling update; absent if it has none. */
-  readonly update?: readonly Entry[]
+  readonly update?: readonly OutputEntry[]
 }
 
 /** Something in a file that the scenario lacks. The text has keywords and names, but no other values. */
-export interface Omission {
-  readonly place: Place
+export interface ImportOmission {
+  readonly place: ImportPlace
   readonly text: string
 }
 
 /** What the files describe. Each reader adds to it. */
 export class System {
-  readonly pools: Pool[] = []
-  readonly units: Unit[] = []
-  readonly omissions: Omission[] = []
+  readonly pools: ImportedPool[] = []
+  readonly units: ImportedUnit[] = []
+  readonly omissions: ImportOmission[] = []
   /** Keywords that are known to have no effect on a scenario. */
   readonly ignored = new Set<string>()
 
-  omit(place: Place, text: string): void {
+  omit(place: ImportPlace, text: string): void {
     this.omissions.push({ place, text })
   }
 
   /** Records a keyword that is not taken over. */
-  skip(place: Place, keyword: string, vocabulary: Vocabulary): void {
+  skip(place: ImportPlace, keyword: string, vocabulary: Vocabulary): void {
     // A stray line may be a part of a key or password.
     if (!/^[a-z][a-zA-Z_. -]{0,50}\d{0,3}[a-z_-]{0,30}$/.test(keyword)) this.omit(place, 'a setting is not understood')
     else if (vocabulary.unmodelled.test(keyword)) this.omit(place, `\`${keyword}\` is not modelled`)

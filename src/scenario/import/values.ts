@@ -1,17 +1,17 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { printDuration, SECOND } from '../../base/units/index.js'
-import { type Entry, entry, guess } from './entry.js'
-import { type Place, Rejection } from './place.js'
+import { entry, guess, type OutputEntry } from './entry.js'
+import { type ImportPlace, Rejection } from './place.js'
 
 /** A setting as a file has it. */
-export interface Written {
+export interface WrittenSetting {
   readonly key: string
   readonly text: string
-  readonly place: Place
+  readonly place: ImportPlace
 }
 
 /** A type of value. */
-export interface Form<T> {
+export interface ValueForm<T> {
   readonly expected: string
   readonly example: string
   /** Returns null or throws if the text is invalid. */
@@ -19,7 +19,7 @@ export interface Form<T> {
   readonly print: (value: T) => string
 }
 
-export const count: Form<number> = {
+export const count: ValueForm<number> = {
   expected: 'a whole number',
   example: '3',
   parse: text => (/^\+?\d{1,9}(\.0+)?$/.test(text) ? Number(text) : null),
@@ -33,14 +33,14 @@ export function printTime(us: number): string {
 }
 
 /** A duration whose parser returns microseconds. */
-export const time = (parse: (text: string) => number): Form<number> => ({
+export const time = (parse: (text: string) => number): ValueForm<number> => ({
   expected: 'a duration',
   example: '5s',
   parse: text => (Number.isSafeInteger(parse(text)) ? parse(text) : null),
   print: printTime,
 })
 
-export const oneOf = (...choices: string[]): Form<string> => ({
+export const oneOf = (...choices: string[]): ValueForm<string> => ({
   expected: `one of ${choices.join(', ')}`,
   example: choices[0],
   parse: text => (choices.includes(text) ? text : null),
@@ -60,7 +60,7 @@ export function attempt<T>(parse: () => T): T | null {
 }
 
 /** The value of a setting; `usual` if it is absent or a variable. */
-export function read<T>(written: Written | undefined, form: Form<T>, usual: T): T {
+export function read<T>(written: WrittenSetting | undefined, form: ValueForm<T>, usual: T): T {
   if (written === undefined || isVariable(written.text)) return usual
   const value = attempt(() => form.parse(written.text))
   if (value !== null) return value
@@ -69,12 +69,16 @@ export function read<T>(written: Written | undefined, form: Form<T>, usual: T): 
 }
 
 /** A setting as a key of the scenario, with the product's default if it is absent. */
-export function taken<T>(key: string, written: Written | undefined, form: Form<T>, usual: T): Entry {
+export function taken<T>(key: string, written: WrittenSetting | undefined, form: ValueForm<T>, usual: T): OutputEntry {
   const value = form.print(read(written, form, usual))
   if (written === undefined) return entry(key, value, undefined, 'default')
   return isVariable(written.text) ? guess(key, value, 'a variable', written.place) : entry(key, value, written.place)
 }
 
 /** The same, but without an entry for an absent setting. */
-export const takenIfSet = <T>(key: string, written: Written | undefined, form: Form<T>, usual: T): Entry[] =>
-  written === undefined ? [] : [taken(key, written, form, usual)]
+export const takenIfSet = <T>(
+  key: string,
+  written: WrittenSetting | undefined,
+  form: ValueForm<T>,
+  usual: T,
+): OutputEntry[] => (written === undefined ? [] : [taken(key, written, form, usual)])

@@ -1,16 +1,16 @@
 import { type DetectorConfig, detectors } from '../../algorithms/detectors/index.js'
 import { filled } from '../../base/options/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
-import { type Field, maybe, object } from '../shape/object.js'
+import { type KeyField, maybe, object } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
-import { exactlyOne, needs, type Rule } from '../shape/rule.js'
+import { exactlyOne, type KeyRule, needs } from '../shape/rule.js'
 import { choice } from '../shape/scalar.js'
 import { type Located, located, type Shape } from '../shape/shape.js'
 import { type Tree, treeOf } from '../text/tree.js'
 import { fieldsOf, keyOf, shapeOf, valuesOf } from './policy-options.js'
 
-const fields: { [key: string]: Field<unknown> } = {}
-const rules: Rule[] = [exactlyOne(detectors.map(({ name }) => name))]
+const fields: { [key: string]: KeyField<unknown> } = {}
+const rules: KeyRule[] = [exactlyOne(detectors.map(({ name }) => name))]
 
 for (const { name, description } of detectors) {
   if (description.main === null) {

@@ -1,5 +1,5 @@
 import { mapOf, type Named, refine } from '../shape/collection.js'
-import { type Fields, type FieldsOf, maybe, object, preset } from '../shape/object.js'
+import { type FieldsOf, type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { count, text } from '../shape/scalar.js'
 import { named, type Shape } from '../shape/shape.js'
 import { domainFailures, effectsOf, failureFields, failureRules } from './failures.js'
@@ -9,7 +9,7 @@ const ownFields = {
   effect: preset(effectsOf('domain'), 'power', 'whether its failure crashes the nodes inside or disconnects them'),
   failures: preset(domainFailures, {}, 'further ways to fail, by name'),
   count: maybe(count(1, 100_000), 'number of such domains, named `r-1` to `r-4`', { slips: ['replicas', 'number'] }),
-} satisfies Fields
+} satisfies KeyFields
 
 /** The content of a region, zone, rack or domain of another kind. */
 export interface DomainBody extends FieldsOf<typeof ownFields>, Nested {
@@ -29,7 +29,7 @@ export const nestedFields = {
   zones: preset(mapOf('zone', body(null)), {}, 'zones'),
   racks: preset(mapOf('rack', body(null)), {}, 'racks'),
   domains: preset(mapOf('domain', body('domain')), {}, 'failure domains of a kind of your own'),
-} satisfies Fields
+} satisfies KeyFields
 
 /** `kind` is null if the key of the domain determines its kind. */
 function body(kind: string | null): Shape<DomainBody> {

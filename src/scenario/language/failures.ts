@@ -2,8 +2,8 @@ import { constant, type Law } from '../../base/laws/index.js'
 import type { FailureMode, Repair } from '../scenario.js'
 import { mapOf } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'
-import { type Fields, maybe, object, preset } from '../shape/object.js'
-import { atMostOne, needs, type Rule } from '../shape/rule.js'
+import { type KeyFields, maybe, object, preset } from '../shape/object.js'
+import { atMostOne, type KeyRule, needs } from '../shape/rule.js'
 import { choice, positiveNumber } from '../shape/scalar.js'
 import { type Located, located, named, type Shape } from '../shape/shape.js'
 
@@ -17,7 +17,7 @@ export const repair: Shape<Repair> = named('repair', () =>
   }),
 )
 
-export const failureRules: readonly Rule[] = [
+export const failureRules: readonly KeyRule[] = [
   atMostOne(['mttr', 'repair']),
   needs('mtbf', ['mttr', 'repair']),
   needs('mttr', ['mtbf']),
@@ -36,7 +36,7 @@ export const failureFields = {
   }),
   repair: maybe(located(repair), 'the phases of the repair, instead of `mttr`'),
   aging: preset(choice(['while-up', 'always']), 'while-up', agingAbout),
-} satisfies Fields
+} satisfies KeyFields
 
 /** Whether nodes or domains can fail with each effect. */
 const owners: Readonly<Record<FailureMode['effect'], 'node' | 'domain'>> = {

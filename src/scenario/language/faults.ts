@@ -1,9 +1,9 @@
 import type { FaultEffect } from '../scenario.js'
 import { byForm, isListTree, isMapTree, listOf, mapOf, type Named, oneOrMany, refine } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'
-import { type Fields, type FieldsOf, maybe, object, required } from '../shape/object.js'
+import { type FieldsOf, type KeyFields, maybe, object, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
-import { atMostOne, exactlyOne, needs, type Rule } from '../shape/rule.js'
+import { atMostOne, exactlyOne, type KeyRule, needs } from '../shape/rule.js'
 import { duration, flag, positiveNumber, share, signedDuration } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
 
@@ -15,9 +15,13 @@ const direction = {
   from: maybe(endpoints, 'messages from these'),
   to: maybe(endpoints, 'to these'),
   between: maybe(groups, 'both ways between these two groups'),
-} satisfies Fields
+} satisfies KeyFields
 
-const directionRules: readonly Rule[] = [exactlyOne(['from', 'between']), needs('from', ['to']), needs('to', ['from'])]
+const directionRules: readonly KeyRule[] = [
+  exactlyOne(['from', 'between']),
+  needs('from', ['to']),
+  needs('to', ['from']),
+]
 
 const effects = {
   crash: maybe(endpoints, 'these nodes stop and lose unsynced data'),
@@ -61,7 +65,7 @@ const effects = {
   'kill-leader': maybe(reference('a service with a protocol'), 'the process of the current leader dies'),
   'stop-leader': maybe(reference('a service with a protocol'), 'the process of the current leader is asked to end'),
   'hang-leader': maybe(reference('a service with a protocol'), 'the process of the current leader hangs'),
-} satisfies Fields & Record<FaultEffect['kind'], unknown>
+} satisfies KeyFields & Record<FaultEffect['kind'], unknown>
 
 const timing = {
   at: maybe(oneOrMany(located(duration)), 'when it begins, counted from the start of measuring'),
@@ -73,7 +77,7 @@ const timing = {
   factor: maybe(positiveNumber(), 'for `slow`: the slowdown factor'),
   after: maybe(duration, 'for `crash-loop`: how long the process serves after each restart; 0s by default'),
   meant: maybe(flag, 'whether a fault beyond the tolerance of a protocol is intended, which suppresses the warning'),
-} satisfies Fields
+} satisfies KeyFields
 
 /** The keys for the effect of a fault. A fault has exactly one of them. */
 export type EffectKey = keyof typeof effects

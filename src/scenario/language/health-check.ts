@@ -2,18 +2,18 @@ import { healthChecks } from '../../algorithms/balancers/index.js'
 import type { Law } from '../../base/laws/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
-import { type Fields, maybe, object } from '../shape/object.js'
+import { type KeyFields, maybe, object } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
 import { atMostOne, needs } from '../shape/rule.js'
 import { choice } from '../shape/scalar.js'
 import type { Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf } from '../text/tree.js'
-import { type Watch, watchFields } from './monitor.js'
+import { type MonitorBody, watchFields } from './monitor.js'
 import { fieldsOf, valuesOf } from './policy-options.js'
 
 /** The health checks of a balancer: heartbeats from the members, or the checks of a product. */
 export type HealthCheckBody =
-  | { readonly kind: 'heartbeats'; readonly watch: Watch }
+  | { readonly kind: 'heartbeats'; readonly watch: MonitorBody }
   | {
       readonly kind: 'active'
       readonly name: string
@@ -24,7 +24,7 @@ export type HealthCheckBody =
 
 const names = healthChecks.map(({ description }) => description.name)
 
-const products: Fields = Object.fromEntries(
+const products: KeyFields = Object.fromEntries(
   healthChecks.map(({ description: { name, about, options } }) => [
     name,
     maybe(
@@ -34,14 +34,14 @@ const products: Fields = Object.fromEntries(
   ]),
 )
 
-const ofProducts: Fields = {
+const ofProducts: KeyFields = {
   ...products,
   work: maybe(time, 'for checks of a product: the work of a member for an answer; none by default', {
     slips: ['service-time', 'service'],
   }),
 }
 
-const whole = object({ ...watchFields, ...ofProducts } as Fields, [
+const whole = object({ ...watchFields, ...ofProducts } as KeyFields, [
   atMostOne([...names, 'heartbeat']),
   ...names.map(name => atMostOne([name, 'detector'])),
   needs('work', names),
@@ -49,7 +49,7 @@ const whole = object({ ...watchFields, ...ofProducts } as Fields, [
 
 const long: Shape<HealthCheckBody> = refine(whole, (read): HealthCheckBody => {
   const name = names.find(one => read[one] !== null)
-  if (name === undefined) return { kind: 'heartbeats', watch: read as unknown as Watch }
+  if (name === undefined) return { kind: 'heartbeats', watch: read as unknown as MonitorBody }
   return {
     kind: 'active',
     name,

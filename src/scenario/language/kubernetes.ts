@@ -1,7 +1,7 @@
 import type { Amount } from '../kubernetes.js'
 import { mapOf, oneOrMany } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'
-import { type Fields, type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
+import { type FieldsOf, type KeyFields, maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { exactlyOne, needs } from '../shape/rule.js'
 import { choice, count, duration, flag, positiveDuration, scalar, share } from '../shape/scalar.js'
@@ -34,7 +34,7 @@ const probe = {
   period: preset(positiveDuration, '10s', 'time between probes'),
   timeout: preset(positiveDuration, '1s', 'time after which a probe without an answer fails'),
   'failure-threshold': preset(count(1, 1_000), 3, 'number of failures in a row after which the kubelet acts'),
-} satisfies Fields
+} satisfies KeyFields
 
 const readiness = object({
   ...probe,
@@ -75,7 +75,7 @@ const pods = {
   }),
   failures: preset(mapOf('failure', failure), {}, 'ways in which a container fails, by name'),
   meant: maybe(flag, 'whether its risky settings are intended, which suppresses their warnings'),
-} satisfies Fields
+} satisfies KeyFields
 
 const autoscaler = object({
   'min-replicas': preset(count(1, mostReplicas), 1, 'minimum number of replicas'),
@@ -92,7 +92,7 @@ const updating = {
   strategy: preset(choice(['rolling-update', 'recreate']), 'rolling-update', 'how a rollout replaces pods'),
   'max-surge': preset(amount, '25%', 'pods beyond the replicas in a rolling update, rounded up'),
   'max-unavailable': preset(amount, '25%', 'replicas that may be missing in a rolling update, rounded down'),
-} satisfies Fields
+} satisfies KeyFields
 
 const ordering = {
   'pod-management': preset(
@@ -100,7 +100,7 @@ const ordering = {
     'ordered-ready',
     'whether a pod is created only when all before it are ready',
   ),
-} satisfies Fields
+} satisfies KeyFields
 
 export const kubernetes = object({
   'node-lease-renewal': preset(positiveDuration, '10s', 'time between heartbeats of a kubelet'),

@@ -2,7 +2,7 @@ import { suggest } from '../../base/diagnostics/index.js'
 import { scalar } from '../shape/scalar.js'
 
 /** Number of members that a service needs. `of` is the number of members that the author expects, or null. */
-export type Needs =
+export type NeededMembers =
   | { readonly kind: 'number'; readonly least: number; readonly of: number | null }
   | { readonly kind: 'any' | 'all' | 'majority' }
 
@@ -16,7 +16,7 @@ function meant(text: string): string | undefined {
   return Object.hasOwn(WORDS, lower) ? WORDS[lower] : (suggest(lower, ['any', 'all', 'majority']) ?? undefined)
 }
 
-export const needs = scalar<Needs>({
+export const needs = scalar<NeededMembers>({
   name: 'needs',
   expected: '`any`, `all`, `majority`, a number, or `2 of 3`',
   parse(written) {

@@ -1,6 +1,6 @@
 import { byForm, isListTree, isMapTree, listOf, mapOf, type Named, oneOrMany, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
-import { type Fields, type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
+import { type FieldsOf, type KeyFields, maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { atMostOne, exactlyOne, needs } from '../shape/rule.js'
 import { count, duration, flag, text } from '../shape/scalar.js'
@@ -33,7 +33,7 @@ const toKubernetes = {
   scale: maybe(mapOf('set', count(0, mostReplicas)), 'Kubernetes changes the replicas of these sets'),
   'drain-nodes': maybe(drainNodes, 'Kubernetes evicts the pods of these nodes, within their disruption budgets'),
   'delete-node': maybe(someNodes, 'Kubernetes forgets these nodes until they start again, and removes their pods'),
-} satisfies Fields
+} satisfies KeyFields
 
 const orders = {
   transfer: maybe(reference('a node'), 'the leader hands over to this member (Raft)'),
@@ -61,7 +61,7 @@ const orders = {
     { slips: ['weights'] },
   ),
   restart: maybe(restart, 'a rolling restart of its processes', { slips: ['rolling-update', 'update'] }),
-} satisfies Fields
+} satisfies KeyFields
 
 const operation = object(
   {

@@ -1,6 +1,6 @@
 import { type OwnProtocol, ownProtocol, ownProtocolNames } from '../../algorithms/protocols/index.js'
 import { listing, makeSource, type Problem, say, suggest, words } from '../../base/diagnostics/index.js'
-import { type Field, object, preset } from '../shape/object.js'
+import { type KeyField, object, preset } from '../shape/object.js'
 import { type Reading, readingAside, report, within } from '../shape/reading.js'
 import { type JsonSchema, mismatch, type Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf, withEntry } from '../text/tree.js'
@@ -16,7 +16,7 @@ export interface OwnBody {
 
 /** The settings of one protocol as a map, with the defaults that it declares. */
 function settingsOf({ settings }: OwnProtocol) {
-  const fields: { [key: string]: Field<unknown> } = {}
+  const fields: { [key: string]: KeyField<unknown> } = {}
   for (const [key, setting] of Object.entries(settings)) {
     fields[key] = preset(plainShapeOf(setting), setting.default, setting.about)
   }

@@ -1,6 +1,6 @@
 import { balancerPolicies, type PlainDescription, policies } from '../../algorithms/balancers/index.js'
 import { byForm, isMapTree, isScalarTree, mapOf, type Named, refine } from '../shape/collection.js'
-import { type Fields, maybe, object, preset } from '../shape/object.js'
+import { type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
 import { choice, count, text } from '../shape/scalar.js'
 import type { Shape } from '../shape/shape.js'
@@ -30,7 +30,7 @@ function bodyOf({ name, options, server }: PlainDescription): Shape<PolicyBody> 
       weight: preset(count(0, heaviest(name)), 1, 'relative weight; 0: no requests'),
       address: maybe(text, 'its address in hashes, `host:port`; `NODE:80` by default'),
       ...fieldsOf(server),
-    } as Fields),
+    } as KeyFields),
     read => ({
       weight: read.weight as number,
       address: read.address as string | null,
@@ -38,7 +38,7 @@ function bodyOf({ name, options, server }: PlainDescription): Shape<PolicyBody> 
     }),
   )
   const servers = preset(mapOf('server', told), {}, 'settings of its servers, by node or group of nodes')
-  return refine(object({ ...fieldsOf(options), servers } as Fields), read => ({
+  return refine(object({ ...fieldsOf(options), servers } as KeyFields), read => ({
     name,
     options: valuesOf(options, read),
     servers: read.servers as readonly Named<ServerBody>[],

@@ -2,7 +2,7 @@ import { say, words } from '../../base/diagnostics/index.js'
 import type { Cases, Kind, Options } from '../../base/options/index.js'
 import { printDuration } from '../../base/units/index.js'
 import { listOf, mapOf, refine } from '../shape/collection.js'
-import { type Field, type Fields, maybe, object, preset } from '../shape/object.js'
+import { type KeyField, type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import {
   choice,
@@ -27,20 +27,22 @@ const most = 1_000_000_000
 export const keyOf = (name: string): string => name.replace(/[A-Z]|\d+/g, part => `-${part.toLowerCase()}`)
 
 /** The options that a room describes, as keys of a map. */
-export function fieldsOf(options: Options): Fields {
-  const fields: { [key: string]: Field<unknown> } = {}
+export function fieldsOf(options: Options): KeyFields {
+  const fields: { [key: string]: KeyField<unknown> } = {}
   for (const [name, option] of Object.entries(options)) {
     const shape = shapeOf(option)
     const byDefault = written(option)
     fields[keyOf(name)] =
-      byDefault === null ? maybe(shape, option.about) : preset(shape, byDefault, option.about, { slips: slipsOf(name) })
+      byDefault === null
+        ? maybe(shape, option.about)
+        : preset(shape, byDefault, option.about, { slips: misspellingsOf(name) })
   }
   return fields
 }
 
 /** Spellings of other tools: words run together, `maxfails`, or joined by `_`. */
-function slipsOf(name: string): string[] {
-  return [name, name.toLowerCase(), keyOf(name).replaceAll('-', '_')].filter(slip => slip !== keyOf(name))
+function misspellingsOf(name: string): string[] {
+  return [name, name.toLowerCase(), keyOf(name).replaceAll('-', '_')].filter(spelling => spelling !== keyOf(name))
 }
 
 /** The values under the names that the room uses. Unset options are left out. */

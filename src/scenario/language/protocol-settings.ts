@@ -1,7 +1,7 @@
 import type { BuiltInSetting, BuiltInSettings } from '../../algorithms/protocols/index.js'
 import { mapOf, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
-import { type Field, type Fields, maybe, preset } from '../shape/object.js'
+import { type KeyField, type KeyFields, maybe, preset } from '../shape/object.js'
 import { choice, count, drift, duration, flag, positiveDuration, share, size } from '../shape/scalar.js'
 import { type Located, located, type Shape } from '../shape/shape.js'
 import { detector } from './detector.js'
@@ -10,13 +10,13 @@ import { placedQuorums, someMembers, weights } from './quorums.js'
 const largest = 1_000_000_000
 
 /** Settings as they were read, with their places; null where one without a default is not given. */
-export interface SaidSettings {
+export interface ParsedSettings {
   readonly [name: string]: Located<unknown> | null
 }
 
 /** The settings that a protocol describes, as keys of a map. */
-export function fieldsOf(settings: BuiltInSettings): Fields {
-  const fields: { [key: string]: Field<unknown> } = {}
+export function fieldsOf(settings: BuiltInSettings): KeyFields {
+  const fields: { [key: string]: KeyField<unknown> } = {}
   for (const [key, setting] of Object.entries(settings)) {
     const { default: byDefault, about, slips = [] } = setting
     const shape = placedShapeOf(setting)

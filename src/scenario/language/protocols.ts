@@ -7,16 +7,16 @@ import {
 import { refine } from '../shape/collection.js'
 import { object } from '../shape/object.js'
 import type { Shape } from '../shape/shape.js'
-import { type Case, taggedOrWord } from '../shape/tagged.js'
+import { type TaggedCase, taggedOrWord } from '../shape/tagged.js'
 import { entryOf, type Tree, treeOf, withEntry } from '../text/tree.js'
 import { type OwnBody, ownBody } from './own-protocol.js'
-import { fieldsOf, type SaidSettings } from './protocol-settings.js'
+import { fieldsOf, type ParsedSettings } from './protocol-settings.js'
 import { noWitnesses } from './quorums.js'
 
 /** The settings of a built-in protocol in a scenario. */
 export interface BuiltInBody {
   readonly kind: BuiltInKind
-  readonly settings: SaidSettings
+  readonly settings: ParsedSettings
 }
 
 export type ProtocolBody = BuiltInBody | OwnBody
@@ -29,7 +29,7 @@ function bodyOf(kind: BuiltInKind): Shape<BuiltInBody> {
     read: (tree, reading) => body.read(broughtInto(tree, settings), reading),
     complete: tree => body.complete(broughtInto(tree, settings)),
   }
-  return refine(withBrought, read => ({ kind, settings: read as SaidSettings }))
+  return refine(withBrought, read => ({ kind, settings: read as ParsedSettings }))
 }
 
 /** The map with the defaults that some of its values set, such as `ways: etcd`. */
@@ -50,7 +50,7 @@ function broughtInto(tree: Tree, settings: BuiltInSettings): Tree {
 export const standby = bodyOf('standby')
 
 const named = Object.keys(builtIn).filter(kind => kind !== 'standby') as BuiltInKind[]
-const cases: { readonly [name: string]: Case<ProtocolBody> } = {
+const cases: { readonly [name: string]: TaggedCase<ProtocolBody> } = {
   ...Object.fromEntries(named.map(kind => [kind, { shape: bodyOf(kind), about: builtIn[kind].about }])),
   own: { shape: ownBody, about: 'a protocol of your own, loaded with `--protocol`' },
 }

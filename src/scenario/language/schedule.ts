@@ -1,7 +1,7 @@
 import { plainSteps } from '../schedule.js'
 import { listOf, mapOf } from '../shape/collection.js'
 import { storedObject } from '../shape/later-keys.js'
-import { type Fields, maybe, preset, required } from '../shape/object.js'
+import { type KeyFields, maybe, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { exactlyOne, needs } from '../shape/rule.js'
 import { choice, count, duration, flag, integer, positiveNumber, signedDuration, text } from '../shape/scalar.js'
@@ -21,7 +21,7 @@ const events = {
   members: maybe(listOf(member, 1), 'an operator orders that these members vote'),
   suspect: maybe(member, 'the failure detector suspects this member'),
   'clock-step': maybe(signedDuration, 'the wall clock steps by this time'),
-} satisfies Fields
+} satisfies KeyFields
 
 const step = storedObject(
   {

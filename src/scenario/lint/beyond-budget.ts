@@ -10,7 +10,7 @@ import type { FaultEffect, Scenario, Service } from '../scenario.js'
 import { firstQuorums } from '../service-quorums.js'
 import { type Reading, report } from '../shape/reading.js'
 import { type Place, spanOf } from '../text/tree.js'
-import { type Losses, overlaps } from './overlapping-faults.js'
+import { overlaps, type SimultaneousLosses } from './overlapping-faults.js'
 
 /** A service with the faults that its protocol tolerates. */
 interface TolerantService {
@@ -71,7 +71,11 @@ function budgetOf({ redundancy }: Service): FaultBudget | null {
  * The nodes that a fault in the file takes down, by name or as leader of a service; null for a fault that takes none
  * down.
  */
-function lossesOf(scenario: Scenario, effect: FaultEffect, inside: readonly (readonly number[])[]): Losses | null {
+function lossesOf(
+  scenario: Scenario,
+  effect: FaultEffect,
+  inside: readonly (readonly number[])[],
+): SimultaneousLosses | null {
   const nature = natureOf(effect.kind)
   if (nature !== 'stop' && nature !== 'pause') return null
   const forgets = nature === 'stop'
@@ -84,7 +88,7 @@ function lossesOf(scenario: Scenario, effect: FaultEffect, inside: readonly (rea
 function warnOfLostQuorum(
   what: Phrase,
   place: Place,
-  losses: Losses,
+  losses: SimultaneousLosses,
   tolerant: readonly TolerantService[],
   reading: Reading,
 ): void {

@@ -11,7 +11,7 @@ import type { Place } from '../text/tree.js'
 type Warn = (code: string, place: Place, message: Phrase, help?: Phrase[]) => void
 
 /** Warns of settings of rollouts and of Kubernetes that are known to cause outages. */
-export function controllerDoubts(root: Root, scenario: Scenario, warn: Warn): void {
+export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): void {
   const { kubernetes, services, restarts = [] } = scenario
   for (const { id, service, preStop, endpointLag } of restarts) {
     const { namePlace } = root.operations.find(({ name }) => name === id)!

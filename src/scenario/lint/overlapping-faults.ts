@@ -3,7 +3,7 @@ import type { Root } from '../language/root.js'
 import type { FaultEffect, Scenario } from '../scenario.js'
 
 /** Nodes that are down at once, and services whose current leader is down. */
-export interface Losses {
+export interface SimultaneousLosses {
   readonly nodes: ReadonlySet<number>
   readonly leaders: ReadonlySet<number>
   /** Whether they lose the data that was not on disk. */
@@ -16,7 +16,7 @@ export interface Losses {
 export interface Overlap {
   readonly fault: number
   readonly during: readonly number[]
-  readonly losses: Losses
+  readonly losses: SimultaneousLosses
 }
 
 /** Maximum number of scheduled faults that are checked. */
@@ -29,7 +29,7 @@ const mostTimes = 1000
 export function overlaps(
   { faults }: Root,
   scenario: Scenario,
-  lossesOf: (effect: FaultEffect) => Losses | null,
+  lossesOf: (effect: FaultEffect) => SimultaneousLosses | null,
 ): readonly Overlap[] {
   const times = scenario.faults.flatMap(({ when, effect, duration }, fault) => {
     const losses = when.kind === 'at' && faults[fault].value.meant !== true ? lossesOf(effect) : null
@@ -47,7 +47,11 @@ export function overlaps(
  * Of the leaders, only one that this fault strikes is counted in addition to the named nodes. A leader that was struck
  * earlier may be among them.
  */
-function overlap(fault: number, before: readonly { fault: number; losses: Losses }[], now: Losses): Overlap {
+function overlap(
+  fault: number,
+  before: readonly { fault: number; losses: SimultaneousLosses }[],
+  now: SimultaneousLosses,
+): Overlap {
   const nodes = new Set(now.nodes)
   for (const { losses } of before) for (const node of losses.nodes) nodes.add(node)
   const forgets = now.forgets && before.every(({ losses }) => losses.forgets)

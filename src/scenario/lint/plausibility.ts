@@ -2,12 +2,12 @@ import { detectorFor } from '../../algorithms/detectors/index.js'
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.js'
 import { type Law, mean, quantile } from '../../base/laws/index.js'
-import { type Cycle, failuresBy, meanRepair } from '../../base/laws/renewal/index.js'
+import { failuresBy, meanRepair, type RenewalCycle } from '../../base/laws/renewal/index.js'
 import { formatDuration, MINUTE, SECOND } from '../../base/units/index.js'
 import { presetOf } from '../failover-owners.js'
 import type { Nested } from '../language/domains.js'
 import { repairOf } from '../language/failures.js'
-import type { Watch } from '../language/monitor.js'
+import type { MonitorBody } from '../language/monitor.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import { shortTrials } from '../periods.js'
@@ -20,9 +20,9 @@ import { type Reading, report } from '../shape/reading.js'
 import { type Place, spanOf } from '../text/tree.js'
 import { requestExpectations } from '../time-only.js'
 import { beyondBudget } from './beyond-budget.js'
-import { controllerDoubts } from './controller-warnings.js'
+import { warnOfControllers } from './controller-warnings.js'
 import { impatientChecks } from './impatient-checks.js'
-import { protocolDoubts } from './protocol-warnings.js'
+import { warnOfProtocols } from './protocol-warnings.js'
 
 /** With fewer outages an interval is too wide to be useful. */
 const enoughFailures = 30
@@ -36,7 +36,7 @@ export function plausibility(root: Root, scenario: Scenario, reading: Reading): 
   repairs(root, warn)
   root.services.forEach((entry, i) => {
     quorums(entry, scenario.services[i], warn)
-    protocolDoubts(root, scenario, i, slowest(scenario, scenario.services[i].members), reading)
+    warnOfProtocols(root, scenario, i, slowest(scenario, scenario.services[i].members), reading)
     const impatient = impatientChecks(scenario, scenario.services[i])
     if (impatient !== null) warn('S316', entry.namePlace, impatient.message, [impatient.help])
     const watch = watchOf(entry)
@@ -46,7 +46,7 @@ export function plausibility(root: Root, scenario: Scenario, reading: Reading): 
     silences(value.watch, slowest(scenario, scenario.detectors[i].members), warn)
   })
   beyondBudget(root, scenario, reading)
-  controllerDoubts(root, scenario, warn)
+  warnOfControllers(root, scenario, warn)
   lateFaults(root, scenario, warn)
   shortTrials(root, scenario, reading)
   fewFailures(root, scenario, warn)
@@ -142,14 +142,15 @@ function votersOf(service: Service): number {
   return commit?.kind === 'majority' ? commit.of.length : service.members.length
 }
 
-function watchOf({ value }: ServiceEntry): Watch | null {
+function watchOf({ value }: ServiceEntry): MonitorBody | null {
   const body = value.standby ?? value.protocol?.value ?? null
-  if (body !== null && body.kind !== 'own' && 'detector' in body.settings) return body.settings as unknown as Watch
+  if (body !== null && body.kind !== 'own' && 'detector' in body.settings)
+    return body.settings as unknown as MonitorBody
   const check = value.balancer?.['health-check'] ?? null
   return check?.kind === 'heartbeats' ? check.watch : null
 }
 
-function silences({ heartbeat, detector }: Watch, latency: Law, warn: Warn): void {
+function silences({ heartbeat, detector }: MonitorBody, latency: Law, warn: Warn): void {
   if (detectorFor(detector.value).memory(detector.value) > 0) return
   const needed = 2 * heartbeat.value + quantile(latency, 0.99)
   const allowed = horizonOf({ heartbeat: heartbeat.value, detector: detector.value })
@@ -212,7 +213,7 @@ function failsByChance({ nodes, domains, faults }: Scenario): boolean {
 }
 
 function failuresPerTrial({ nodes, domains, faults, horizon, start }: Scenario): number {
-  const within = (cycle: Cycle): number =>
+  const within = (cycle: RenewalCycle): number =>
     start === 'new' ? failuresBy(cycle, horizon) : horizon / (mean(cycle.life) + meanRepair(cycle))
   // Equal nodes share their failure modes.
   const known = new Map<FailureMode, number>()

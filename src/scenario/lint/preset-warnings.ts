@@ -1,19 +1,19 @@
 import type { AnyBuiltInProtocol, ConfigWarning } from '../../algorithms/protocols/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import { formatDuration } from '../../base/units/index.js'
-import type { SaidSettings } from '../language/protocol-settings.js'
+import type { ParsedSettings } from '../language/protocol-settings.js'
 import type { Scenario, Service } from '../scenario.js'
 
 /** Warnings that apply to every preset: about its voters, and about settings that no recording covers. */
-export function presetDoubts(
+export function presetWarnings(
   protocol: AnyBuiltInProtocol,
-  said: SaidSettings,
+  parsed: ParsedSettings,
   scenario: Scenario,
   service: Service,
 ): ConfigWarning[] {
   const { id, redundancy, members } = service
   const voters = ('config' in redundancy && protocol.voters?.(redundancy.config).map(m => members[m])) || []
-  return [...evenVoters(id, voters.length), ...crowdedZone(scenario, id, voters), ...unrecorded(protocol, said)]
+  return [...evenVoters(id, voters.length), ...crowdedZone(scenario, id, voters), ...unrecorded(protocol, parsed)]
 }
 
 function evenVoters(id: string, n: number): ConfigWarning[] {
@@ -40,10 +40,10 @@ function crowdedZone({ nodes, domains }: Scenario, id: string, voters: readonly 
   ]
 }
 
-function unrecorded({ preset, settings }: AnyBuiltInProtocol, said: SaidSettings): ConfigWarning[] {
+function unrecorded({ preset, settings }: AnyBuiltInProtocol, parsed: ParsedSettings): ConfigWarning[] {
   if (preset === undefined) return []
   return Object.entries(preset.recorded).flatMap(([at, [least, most]]): ConfigWarning[] => {
-    const value = said[at]?.value as number
+    const value = parsed[at]?.value as number
     if (value >= least && value <= most) return []
     const shown = (one: number): string => (settings[at].is === 'duration' ? formatDuration(one) : String(one))
     const range = least === most ? shown(least) : `${shown(least)} to ${shown(most)}`

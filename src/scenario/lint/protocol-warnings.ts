@@ -8,10 +8,10 @@ import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 import { type Place, spanOf } from '../text/tree.js'
-import { presetDoubts } from './preset-warnings.js'
+import { presetWarnings } from './preset-warnings.js'
 
 /** Warnings about the protocol of a service, whose members are `latency` away from each other. */
-export function protocolDoubts(root: Root, scenario: Scenario, s: number, latency: Law, reading: Reading): void {
+export function warnOfProtocols(root: Root, scenario: Scenario, s: number, latency: Law, reading: Reading): void {
   const entry = root.services[s]
   const { redundancy, members } = scenario.services[s]
   if (entry.value.protocol === null || entry.value.protocol.value.kind === 'own' || !('config' in redundancy)) return
@@ -24,9 +24,9 @@ export function protocolDoubts(root: Root, scenario: Scenario, s: number, latenc
     }
   }
   const own = protocol.doubts?.(redundancy.config, groupOf(root, scenario, s)) ?? []
-  for (const doubt of [...own, ...presetDoubts(protocol, body.settings, scenario, scenario.services[s])]) {
-    const at = doubt.at === undefined ? place : (body.settings[doubt.at]?.place ?? place)
-    report(reading, doubt.code, at, doubt.message, detailsOf(doubt, at, body, root), 'warning')
+  for (const warning of [...own, ...presetWarnings(protocol, body.settings, scenario, scenario.services[s])]) {
+    const at = warning.at === undefined ? place : (body.settings[warning.at]?.place ?? place)
+    report(reading, warning.code, at, warning.message, detailsOf(warning, at, body, root), 'warning')
   }
 }
 

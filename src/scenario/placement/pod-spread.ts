@@ -1,7 +1,7 @@
 import { log } from '../../base/numerics/index.js'
 
 /** A node that a pod fits on. */
-export interface Candidate {
+export interface CandidateNode {
   readonly node: number
   /** Index of its zone, or -1. */
   readonly zone: number
@@ -16,7 +16,7 @@ export type PodCounts = { [place: number]: number | undefined }
  * the emptier node, and then to the first.
  */
 export function spreadPod(
-  candidates: readonly Candidate[],
+  candidates: readonly CandidateNode[],
   pods: { readonly onNode: PodCounts; readonly inZone: PodCounts; readonly ofAllSets: PodCounts },
 ): number | undefined {
   const nodeWeight = log(2 + candidates.length)

@@ -6,7 +6,7 @@ import type { BalancerOrder, BalancerUse, Service } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
-import type { Group } from './members.js'
+import type { GroupContext } from './members.js'
 import { placesOf } from './members.js'
 
 /** HAProxy's `SRV_UWGHT_MAX`. */
@@ -16,7 +16,7 @@ export const isForBalancer = ({ drain, maintenance, ready, weight }: OperationEn
   [drain, maintenance, ready, weight].some(order => order !== null)
 
 /** An operator's order to the balancer of a service. If the order is not possible, reports this and returns null. */
-export function balancerOrderOf(value: OperationEntry, service: Service, group: Group): BalancerOrder | null {
+export function balancerOrderOf(value: OperationEntry, service: Service, group: GroupContext): BalancerOrder | null {
   const { reading, place } = group
   const { balancer, id } = service
   if (keepsLog(service)) {
@@ -37,7 +37,7 @@ export function balancerOrderOf(value: OperationEntry, service: Service, group: 
 function weightsOf(
   entries: readonly Named<Located<number>>[],
   balancer: BalancerUse,
-  group: Group,
+  group: GroupContext,
 ): { member: number; weight: number }[] {
   const isGroup = ({ name }: Named<unknown>) => group.names.groups.has(name)
   const weights = new Map<number, number>()
@@ -53,7 +53,7 @@ function checkWeight(
   { value: weight, place }: Located<number>,
   members: readonly number[],
   { config }: BalancerUse,
-  { name, reading }: Group,
+  { name, reading }: GroupContext,
 ): void {
   // The simple policies support weights, all of which are 1 at first.
   if ('policy' in config || weight === 0) return

@@ -5,12 +5,12 @@ import type { ServiceEntry } from '../language/services.js'
 import type { BalancerUse, ClusterNode, Domain } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
-import { membersOf, type Names } from './context.js'
+import { membersOf, type NameIndex } from './context.js'
 import { monitorOf } from './monitor.js'
 
 /** The data about the nodes that a balancer uses. */
 export interface Machines {
-  readonly names: Names
+  readonly names: NameIndex
   readonly nodes: readonly ClusterNode[]
   readonly domains: readonly Domain[]
 }
@@ -45,13 +45,13 @@ function useOf(
   const zoned = Object.hasOwn(policyNamed(name)?.description.server ?? {}, 'zone')
   const all = members.map(n => {
     const { id } = machines.nodes[n]
-    const said = told.get(n)
+    const parsed = told.get(n)
     const zone = zoned ? zoneOf(machines, n) : null
     return {
-      name: said?.address ?? `${id}:80`,
-      weight: said?.weight ?? 1,
+      name: parsed?.address ?? `${id}:80`,
+      weight: parsed?.weight ?? 1,
       ...(zone !== null && { zone }),
-      ...said?.told,
+      ...parsed?.told,
     }
   })
   const plain = balancerPolicies.find(one => one === name)

@@ -7,7 +7,7 @@ import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
-import { type Names, unknownService } from './context.js'
+import { type NameIndex, unknownService } from './context.js'
 import { findCycles } from './cycles.js'
 import { leastOf } from './services.js'
 import { ordersOf } from './workload.js'
@@ -18,7 +18,7 @@ const mostDeep = 100
 const mostWorkloads = 8000
 
 interface Resolved {
-  readonly names: Names
+  readonly names: NameIndex
   readonly services: readonly Service[]
   /** Workloads of clients. */
   readonly workloads: readonly Workload[]
@@ -38,14 +38,14 @@ export function resolveCalls(
   const workloads = [...written]
   const ids = new Set<string>()
   const calling = services.map((service, s): Service => {
-    const { calls: said, calling: how, 'after-calls': after } = entries[s].value
-    if (said === null) return service
+    const { calls: parsed, calling: how, 'after-calls': after } = entries[s].value
+    if (parsed === null) return service
     if (keepsLog(service)) {
       const why = say`${service.id} has a replicated log, whose members cannot call other services`
-      report(reading, 'S224', said.place, why)
+      report(reading, 'S224', parsed.place, why)
       return service
     }
-    const stages = said.value.map(stage =>
+    const stages = parsed.value.map(stage =>
       stage.flatMap((entry): Call[] => {
         const to = names.services.get(entry.to.value)
         if (to === undefined) {
@@ -132,7 +132,7 @@ function tellCycle(entries: readonly ServiceEntry[], cycle: readonly number[], r
   const entry = (entries[first].value.calls?.value ?? []).flat().find(({ to }) => to.value === entries[second].name)
   const place = entry?.to.place ?? entries[first].namePlace
   const chain = cycle.map(i => say`${entries[i].name}`)
-  const told = chain.slice(1).reduce((said, link) => say`${said}, which calls ${link}`)
+  const told = chain.slice(1).reduce((text, link) => say`${text}, which calls ${link}`)
   report(reading, 'S223', place, say`services call each other in a circle: ${chain[0]} calls ${told}`)
 }
 

@@ -4,7 +4,7 @@ import type { Reference } from '../shape/reference.js'
 import { type Place, spanOf } from '../text/tree.js'
 
 /** Everything with a name, and its index. */
-export interface Names {
+export interface NameIndex {
   readonly domains: ReadonlyMap<string, number>
   readonly nodes: ReadonlyMap<string, number>
   /** Nodes of each group in the file. */
@@ -13,7 +13,7 @@ export interface Names {
   readonly brokenGroups: ReadonlySet<string>
   readonly services: ReadonlyMap<string, number>
   /** Sections with errors. References to their content are not reported as unknown. */
-  readonly unread: ReadonlySet<Section>
+  readonly unread: ReadonlySet<NamedSection>
   readonly memberships: Memberships
 }
 
@@ -38,7 +38,7 @@ const mostMemberships = 1_000_000
 
 const isReference = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}_./-]*$/u.test(name)
 
-export type Section = 'nodes' | 'services' | 'domains'
+export type NamedSection = 'nodes' | 'services' | 'domains'
 
 export function unknownName(reading: Reading, what: string, ref: Reference, known: readonly string[]): void {
   // A value that is not in the file replaces a missing key, which was reported already.
@@ -55,7 +55,7 @@ export function unknownName(reading: Reading, what: string, ref: Reference, know
   })
 }
 
-export function unknownService(reading: Reading, names: Names, ref: Reference): void {
+export function unknownService(reading: Reading, names: NameIndex, ref: Reference): void {
   if (!names.unread.has('services')) unknownName(reading, 'service', ref, [...names.services.keys()])
 }
 
@@ -63,7 +63,7 @@ export function unknownService(reading: Reading, names: Names, ref: Reference): 
  * The nodes of a name that refers to a node or a group. Null if it is unknown (reported), or belongs to a section with
  * errors.
  */
-function nodesNamed(reading: Reading, names: Names, ref: Reference): readonly number[] | null {
+function nodesNamed(reading: Reading, names: NameIndex, ref: Reference): readonly number[] | null {
   const group = names.groups.get(ref.value)
   if (group !== undefined) return names.brokenGroups.has(ref.value) ? null : group
   const node = names.nodes.get(ref.value)
@@ -78,7 +78,7 @@ function nodesNamed(reading: Reading, names: Names, ref: Reference): readonly nu
 /** The nodes of several names, in the order of the names. A duplicate node is reported. */
 export function membersOf(
   reading: Reading,
-  names: Names,
+  names: NameIndex,
   refs: readonly Reference[],
   nodeIds: readonly string[],
 ): readonly number[] | null {

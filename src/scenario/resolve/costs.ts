@@ -4,10 +4,10 @@ import type { CostsEntry } from '../language/costs.js'
 import { leadService } from '../lead-service.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { membersOf, type Names, unknownName, unknownService } from './context.js'
+import { membersOf, type NameIndex, unknownName, unknownService } from './context.js'
 
 /** Applies prices to the nodes and services of a scenario that has no errors. */
-export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: Names, reading: Reading): Costs {
+export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameIndex, reading: Reading): Costs {
   const ids = scenario.nodes.map(({ id }) => id)
   const gigabytes = (entry.transfers ?? []).map(({ from, to, gigabytes, each }) => {
     const [senders, receivers] = [from, to].map(name => membersOf(reading, names, [name], ids) ?? [])
@@ -23,7 +23,7 @@ export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: Names
   }
 }
 
-function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: Names, reading: Reading): number {
+function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: NameIndex, reading: Reading): number {
   if (typeof value === 'number') return value * names.nodes.size
   const unpriced = [...names.groups.keys()].filter(group => !value.some(({ name }) => name === group))
   const unknown = value.filter(({ name }) => !names.groups.has(name))
@@ -39,7 +39,7 @@ function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: Name
 function outagePrices(
   { value }: CostsEntry['per-outage-hour'],
   scenario: Scenario,
-  names: Names,
+  names: NameIndex,
   reading: Reading,
 ): number[] {
   const lead = leadService(scenario)

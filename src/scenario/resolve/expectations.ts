@@ -141,7 +141,7 @@ function boundOf(
   return { text: line.tree.text.trim(), ...measure, op, threshold, level }
 }
 
-function complain(
+function reportPiece(
   line: Line,
   code: string,
   piece: Piece,
@@ -165,7 +165,7 @@ function metricOf(line: Line): Metric | null {
   if (found !== undefined) return found
   const names = metrics.map(metric => metric.name)
   const meant = suggest(piece.text, names)
-  return complain(
+  return reportPiece(
     line,
     'S208',
     piece,
@@ -182,12 +182,19 @@ function subjectOf(line: Line, metric: Metric, subjects: Subjects, broken: boole
   const elsewhere = (Object.keys(subjects) as SubjectKind[]).find(kind => subjects[kind].has(piece.text))
   if (elsewhere !== undefined) {
     const message = say`${metric.name} needs a ${words(kinds)}, but ${piece.text} is a ${words(elsewhere)}`
-    return complain(line, 'S209', piece, message, null)
+    return reportPiece(line, 'S209', piece, message, null)
   }
   const known = metric.subjects.flatMap(kind => [...subjects[kind]])
   const few = known.length > 0 && known.length <= 8 ? [say`known names: ${listing(known, 'and')}`] : []
   const meant = suggest(piece.text, known)
-  return complain(line, 'S201', piece, say`there is no ${words(kinds)} ${piece.text}`, meant, meant === null ? few : [])
+  return reportPiece(
+    line,
+    'S201',
+    piece,
+    say`there is no ${words(kinds)} ${piece.text}`,
+    meant,
+    meant === null ? few : [],
+  )
 }
 
 /** 0.99 for `p99`, 1 for `max`, 0 for a metric without a quantile. */
@@ -196,7 +203,7 @@ function quantileOf(line: Line, metric: Metric): number | null {
   if (!metric.quantile) {
     return piece === null
       ? 0
-      : complain(
+      : reportPiece(
           line,
           'S209',
           piece,
@@ -206,11 +213,11 @@ function quantileOf(line: Line, metric: Metric): number | null {
   }
   const form = [say`write ${metric.example}`]
   if (piece === null)
-    return complain(line, 'S209', line.piece('metric')!, say`${metric.name} needs a quantile`, null, form)
+    return reportPiece(line, 'S209', line.piece('metric')!, say`${metric.name} needs a quantile`, null, form)
   if (piece.text === 'max') return 1
   const digits = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(piece.text)
   const value = digits === null ? 0 : Number(`${digits[1]}e-2`)
-  return value > 0 ? value : complain(line, 'S209', piece, say`${piece.text} is not a quantile`, null, form)
+  return value > 0 ? value : reportPiece(line, 'S209', piece, say`${piece.text} is not a quantile`, null, form)
 }
 
 function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): number | null {
@@ -269,5 +276,11 @@ function levelOf(line: Line): number | null {
   if (piece === null) return 0.95
   const parsed = parseRatio(piece.text)
   if (parsed.ok && parsed.value.value >= 0.5 && parsed.value.value < 1) return parsed.value.value
-  return complain(line, 'S107', piece, say`a confidence level must be from 50% to below 100%, not ${piece.text}`, null)
+  return reportPiece(
+    line,
+    'S107',
+    piece,
+    say`a confidence level must be from 50% to below 100%, not ${piece.text}`,
+    null,
+  )
 }

@@ -5,13 +5,13 @@ import type { Fault, FaultEffect } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
-import type { Names } from './context.js'
+import type { NameIndex } from './context.js'
 import { unknownName, unknownService } from './context.js'
 import { clients } from './nodes.js'
 
 /** The data for resolving names in faults. */
-export interface World {
-  readonly names: Names
+export interface FaultContext {
+  readonly names: NameIndex
   readonly nodeIds: readonly string[]
   readonly nodesOfDomain: (domain: number) => readonly number[]
   /** Whether the members of a service run a protocol with a leader. */
@@ -20,7 +20,7 @@ export interface World {
 
 type Direction = NonNullable<FaultEntry['loss']>
 
-export function resolveFaults(entries: readonly Named<FaultEntry>[], world: World, reading: Reading): Fault[] {
+export function resolveFaults(entries: readonly Named<FaultEntry>[], world: FaultContext, reading: Reading): Fault[] {
   return entries.map(({ name, namePlace, value }): Fault => {
     const law = value.every ?? value.mtbf
     if (law !== null && !(mean(law) >= 1))
@@ -64,17 +64,17 @@ const effects: { readonly [K in EffectKey]: (value: Written<K>, look: Looking, f
 }
 
 type Written<K extends EffectKey> = NonNullable<FaultEntry[K]>
-type Looking = readonly [world: World, reading: Reading]
+type Looking = readonly [world: FaultContext, reading: Reading]
 
 const nodesNamed = (refs: readonly Reference[], look: Looking): number[] => endpoints(refs, false, ...look)
 
 /** A fault without any effect was reported elsewhere. It becomes a partition of no groups. */
-function effectOf<K extends EffectKey>(fault: FaultEntry, world: World, reading: Reading): FaultEffect {
+function effectOf<K extends EffectKey>(fault: FaultEntry, world: FaultContext, reading: Reading): FaultEffect {
   const key = (effectNames.find(name => fault[name] !== null) ?? 'partition') as K
   return effects[key]((fault[key] ?? []) as Written<K>, [world, reading], fault)
 }
 
-function sides(value: Omit<Direction, 'probability'>, world: World, reading: Reading) {
+function sides(value: Omit<Direction, 'probability'>, world: FaultContext, reading: Reading) {
   if (value.between === null) {
     return {
       from: endpoints(value.from ?? [], true, world, reading),
@@ -90,7 +90,11 @@ function sides(value: Omit<Direction, 'probability'>, world: World, reading: Rea
   return { from: groups[0] ?? [], to: groups[1] ?? [], both: true }
 }
 
-function partition(written: readonly (readonly Reference[])[], world: World, reading: Reading): (readonly number[])[] {
+function partition(
+  written: readonly (readonly Reference[])[],
+  world: FaultContext,
+  reading: Reading,
+): (readonly number[])[] {
   const groups = apart(written, world, reading)
   if (groups.length !== 1) return groups
   const cut = new Set(groups[0])
@@ -101,7 +105,11 @@ function partition(written: readonly (readonly Reference[])[], world: World, rea
 }
 
 /** Groups of endpoints. An endpoint must not be in two groups. */
-function apart(written: readonly (readonly Reference[])[], world: World, reading: Reading): (readonly number[])[] {
+function apart(
+  written: readonly (readonly Reference[])[],
+  world: FaultContext,
+  reading: Reading,
+): (readonly number[])[] {
   const groupOf = new Map<number, number>()
   return written.map((refs, g) => {
     const members = endpoints(refs, true, world, reading)
@@ -118,7 +126,7 @@ function apart(written: readonly (readonly Reference[])[], world: World, reading
 }
 
 /** Nodes (and -1 for the clients) of names that refer to nodes, groups, domains or the clients, ascending. */
-function endpoints(refs: readonly Reference[], withClients: boolean, world: World, reading: Reading): number[] {
+function endpoints(refs: readonly Reference[], withClients: boolean, world: FaultContext, reading: Reading): number[] {
   const found = new Set<number>()
   for (const ref of refs) {
     if (withClients && ref.value === clients) found.add(-1)
@@ -131,7 +139,7 @@ function endpoints(refs: readonly Reference[], withClients: boolean, world: Worl
   return [...found].sort((a, b) => a - b)
 }
 
-function nodesOf(ref: Reference, withClients: boolean, world: World, reading: Reading): readonly number[] {
+function nodesOf(ref: Reference, withClients: boolean, world: FaultContext, reading: Reading): readonly number[] {
   const { domains, nodes, groups, brokenGroups } = world.names
   const domain = domains.get(ref.value)
   const group = groups.get(ref.value)
@@ -149,14 +157,14 @@ function nodesOf(ref: Reference, withClients: boolean, world: World, reading: Re
   return []
 }
 
-function domainNamed(ref: Reference, world: World, reading: Reading): number {
+function domainNamed(ref: Reference, world: FaultContext, reading: Reading): number {
   const found = world.names.domains.get(ref.value)
   if (found === undefined && !world.names.unread.has('domains'))
     unknownName(reading, 'failure domain', ref, [...world.names.domains.keys()])
   return found ?? 0
 }
 
-function ledService(ref: Reference, world: World, reading: Reading): number {
+function ledService(ref: Reference, world: FaultContext, reading: Reading): number {
   const found = world.names.services.get(ref.value)
   if (found === undefined) unknownService(reading, world.names, ref)
   else if (!world.hasLeader(found))

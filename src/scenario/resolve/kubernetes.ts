@@ -6,11 +6,11 @@ import type { Root } from '../language/root.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
-import { membersOf, type Names, unknownName } from './context.js'
+import { membersOf, type NameIndex, unknownName } from './context.js'
 
 interface Known {
   readonly sets: readonly PodSet[]
-  readonly names: Names
+  readonly names: NameIndex
   readonly nodeIds: readonly string[]
 }
 

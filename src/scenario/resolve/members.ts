@@ -2,14 +2,14 @@ import { say } from '../../base/diagnostics/index.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import type { Place } from '../text/tree.js'
-import { membersOf, type Names } from './context.js'
+import { membersOf, type NameIndex } from './context.js'
 
 /** The service whose protocol is read. */
-export interface Group {
+export interface GroupContext {
   readonly name: string
   /** Nodes in the order of the members. */
   readonly members: readonly number[]
-  readonly names: Names
+  readonly names: NameIndex
   readonly nodeIds: readonly string[]
   readonly place: Place
   readonly reading: Reading
@@ -19,7 +19,7 @@ export interface Group {
  * Whether the whole protocol could be read. Otherwise it contains placeholders, which must not be reported as
  * contradictions.
  */
-export function isWhole({ reading, place }: Pick<Group, 'reading' | 'place'>): boolean {
+export function isWhole({ reading, place }: Pick<GroupContext, 'reading' | 'place'>): boolean {
   return !reading.problems.some(
     ({ span }) =>
       span !== null && span.file === place.source.file && span.start >= place.start && span.end <= place.end,
@@ -27,7 +27,7 @@ export function isWhole({ reading, place }: Pick<Group, 'reading' | 'place'>): b
 }
 
 /** The places of named nodes among the members, ascending. A node that is not a member is reported. */
-export function placesOf(refs: readonly Reference[], group: Group): number[] {
+export function placesOf(refs: readonly Reference[], group: GroupContext): number[] {
   const { members, names, nodeIds, reading, name } = group
   const seen = new Set<number>()
   const places = refs.flatMap(ref => {

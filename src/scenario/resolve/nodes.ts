@@ -3,7 +3,7 @@ import type { NodeGroup } from '../language/nodes.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import { spanOf } from '../text/tree.js'
-import { type Section, unknownName } from './context.js'
+import { type NamedSection, unknownName } from './context.js'
 import { failuresOf, mostParts, numbered, type Placed, spreadOrder } from './domains.js'
 
 interface ResolvedNodes {
@@ -18,7 +18,7 @@ export const clients = 'clients'
 export function resolveNodes(
   entries: readonly NodeGroup[],
   domains: readonly Placed[],
-  unread: ReadonlySet<Section>,
+  unread: ReadonlySet<NamedSection>,
   reading: Reading,
 ): ResolvedNodes {
   const nodes: ClusterNode[] = []

@@ -6,13 +6,13 @@ import type { Operation, Service } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import { balancerOrderOf, isForBalancer } from './balancer-orders.js'
-import { type Names, unknownService } from './context.js'
+import { type NameIndex, unknownService } from './context.js'
 import { placesOf } from './members.js'
 
 export function resolveOperations(
   entries: readonly Named<OperationEntry>[],
   services: readonly Service[],
-  { names, nodeIds }: { readonly names: Names; readonly nodeIds: readonly string[] },
+  { names, nodeIds }: { readonly names: NameIndex; readonly nodeIds: readonly string[] },
   reading: Reading,
 ): Operation[] {
   return entries.flatMap(({ name, value }): Operation[] => {
@@ -70,7 +70,7 @@ export function resolveOperations(
 export function resolveRestarts(
   entries: readonly Named<OperationEntry>[],
   services: readonly Service[],
-  { names, nodeIds }: { readonly names: Names; readonly nodeIds: readonly string[] },
+  { names, nodeIds }: { readonly names: NameIndex; readonly nodeIds: readonly string[] },
   reading: Reading,
 ): Restart[] {
   return entries.flatMap(({ name, value: { at, service: ref, restart } }): Restart[] => {

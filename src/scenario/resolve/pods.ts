@@ -4,11 +4,11 @@ import type { PodSet, Probe } from '../kubernetes.js'
 import { repairOf } from '../language/failures.js'
 import type { KubernetesEntry, PodSetEntry } from '../language/kubernetes.js'
 import type { Root } from '../language/root.js'
-import { type Candidate, type PodCounts, spreadPod } from '../placement/pod-spread.js'
+import { type CandidateNode, type PodCounts, spreadPod } from '../placement/pod-spread.js'
 import type { ClusterNode, Domain, FailureMode } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
-import { membersOf, type Names } from './context.js'
+import { membersOf, type NameIndex } from './context.js'
 import { clients } from './nodes.js'
 
 type SetEntry = Named<PodSetEntry> & Pick<PodSet, 'kind'>
@@ -33,12 +33,12 @@ interface Placed {
 
 interface WithPods {
   readonly nodes: readonly ClusterNode[]
-  readonly names: Names
+  readonly names: NameIndex
   readonly sets: readonly PodSet[]
 }
 
 /** Adds the slots of all sets to the nodes, each set as a group. */
-export function withPods(root: Root, { machines, domains }: Placed, known: Names, reading: Reading): WithPods {
+export function withPods(root: Root, { machines, domains }: Placed, known: NameIndex, reading: Reading): WithPods {
   const { kubernetes } = root
   if (kubernetes === null) return { nodes: machines, names: known, sets: [] }
   const nodes = [...machines]
@@ -89,14 +89,14 @@ function slotsFor({ name, value, kind }: SetEntry, { operations }: Root): number
 /** The first pods are placed like later ones. The scenario has their nodes, so that a fault can be aimed at one. */
 function homesOf(
   { name, namePlace, value }: SetEntry,
-  hosts: readonly Candidate[],
+  hosts: readonly CandidateNode[],
   cluster: { readonly ofAllSets: PodCounts; readonly maxPods: number },
   reading: Reading,
 ): number[] {
   const homes: number[] = []
   const { ofAllSets, maxPods } = cluster
   const [onNode, inZone]: PodCounts[] = [{}, {}]
-  const fits = ({ node }: Candidate): boolean =>
+  const fits = ({ node }: CandidateNode): boolean =>
     (ofAllSets[node] ?? 0) < maxPods && !(value['anti-affinity'] && onNode[node])
   while (homes.length < value.replicas) {
     const home = spreadPod(hosts.filter(fits), { onNode, inZone, ofAllSets })

@@ -2,33 +2,33 @@ import type { AnyBuiltInProtocol, BuiltInSettings } from '../../algorithms/proto
 import { say, words } from '../../base/diagnostics/index.js'
 import { type Law, mean, quantile } from '../../base/laws/index.js'
 import { formatDuration } from '../../base/units/index.js'
-import type { SaidSettings } from '../language/protocol-settings.js'
+import type { ParsedSettings } from '../language/protocol-settings.js'
 import type { QuorumBody } from '../language/quorums.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import type { Located } from '../shape/shape.js'
-import { type Group, isWhole, placesOf } from './members.js'
+import { type GroupContext, isWhole, placesOf } from './members.js'
 import { quorumsOf, weightedBy } from './quorums.js'
 
 type Values = { readonly [name: string]: unknown }
 
 /** The values of settings, with members by place. Contradictions are reported. */
-export function resolvedSettings(protocol: AnyBuiltInProtocol, said: SaidSettings, group: Group): Values {
+export function resolvedSettings(protocol: AnyBuiltInProtocol, parsed: ParsedSettings, group: GroupContext): Values {
   const { settings } = protocol
   for (const [name, { means }] of Object.entries(settings)) {
-    if (means === 'silence') checkTimeout(said[name] as Located<Law>, said['heartbeat'] as Located<number>, group)
+    if (means === 'silence') checkTimeout(parsed[name] as Located<Law>, parsed['heartbeat'] as Located<number>, group)
   }
-  checkRanges(protocol, said, group)
-  const { voters, members } = membersAmong(settings, said, group)
+  checkRanges(protocol, parsed, group)
+  const { voters, members } = membersAmong(settings, parsed, group)
   const values: { [name: string]: unknown } = { ...members }
   for (const [name, { is }] of Object.entries(settings)) {
     if (is === 'members' || is === 'detector') continue
-    if (is === 'quorums') values[name] = quorumsOf(said[name] as Located<QuorumBody> | null, voters, group)
-    else if (is === 'votes') values[name] = votesOf(said[name] as Located<Votes> | null, voters, group)
-    else if (is === 'nodes') values[name] = placesNamed(said[name], group)
-    else if (is === 'numbers') values[name] = numbersOf(said[name] as Located<Votes> | null, group)
-    else values[name] = said[name]?.value ?? null
+    if (is === 'quorums') values[name] = quorumsOf(parsed[name] as Located<QuorumBody> | null, voters, group)
+    else if (is === 'votes') values[name] = votesOf(parsed[name] as Located<Votes> | null, voters, group)
+    else if (is === 'nodes') values[name] = placesNamed(parsed[name], group)
+    else if (is === 'numbers') values[name] = numbersOf(parsed[name] as Located<Votes> | null, group)
+    else values[name] = parsed[name]?.value ?? null
   }
   return values
 }
@@ -36,8 +36,8 @@ export function resolvedSettings(protocol: AnyBuiltInProtocol, said: SaidSetting
 /** The initial voters, and the settings that name members. */
 function membersAmong(
   settings: BuiltInSettings,
-  said: SaidSettings,
-  group: Group,
+  parsed: ParsedSettings,
+  group: GroupContext,
 ): { readonly voters: readonly number[]; readonly members: { readonly [name: string]: readonly number[] | null } } {
   const named = Object.entries(settings).filter(([, { is }]) => is === 'members')
   const withoutVote: number[] = []
@@ -45,12 +45,12 @@ function membersAmong(
   let voters: readonly number[] = group.members.map((_, m) => m)
   let place = group.place
   for (const [name] of named.filter(([, { vote }]) => vote === false)) {
-    members[name] = placesNamed(said[name], group)
+    members[name] = placesNamed(parsed[name], group)
     withoutVote.push(...(members[name] ?? []))
-    place = said[name]?.place ?? place
+    place = parsed[name]?.place ?? place
   }
   for (const [name] of named.filter(([, { vote }]) => vote !== false)) {
-    const places = placesNamed(said[name], group)
+    const places = placesNamed(parsed[name], group)
     members[name] = places?.filter(member => !withoutVote.includes(member)) ?? null
     if (places !== null && places.length > 0) voters = places
   }
@@ -60,15 +60,15 @@ function membersAmong(
   return { voters, members }
 }
 
-function placesNamed(said: Located<unknown> | null, group: Group): readonly number[] | null {
-  return said === null ? null : placesOf(said.value as readonly Reference[], group)
+function placesNamed(parsed: Located<unknown> | null, group: GroupContext): readonly number[] | null {
+  return parsed === null ? null : placesOf(parsed.value as readonly Reference[], group)
 }
 
 type Votes = readonly Named<number>[]
 
-function numbersOf(said: Located<Votes> | null, group: Group): (number | null)[] {
+function numbersOf(parsed: Located<Votes> | null, group: GroupContext): (number | null)[] {
   const numbers: (number | null)[] = group.members.map(() => null)
-  const entries = (said?.value ?? []).map(({ name, namePlace, value }) => ({
+  const entries = (parsed?.value ?? []).map(({ name, namePlace, value }) => ({
     value,
     places: placesOf([{ value: name, place: namePlace }], group),
   }))
@@ -79,18 +79,18 @@ function numbersOf(said: Located<Votes> | null, group: Group): (number | null)[]
 }
 
 /** Null for a majority of the voters, and for invalid votes, which are reported. */
-function votesOf(said: Located<Votes> | null, voters: readonly number[], group: Group) {
-  if (said === null || voters.length === 0) return null
-  const quorum = weightedBy(said.value, voters, group)
-  if (quorum === null) report(group.reading, 'S218', said.place, say`no member of ${group.name} has a vote`)
+function votesOf(parsed: Located<Votes> | null, voters: readonly number[], group: GroupContext) {
+  if (parsed === null || voters.length === 0) return null
+  const quorum = weightedBy(parsed.value, voters, group)
+  if (quorum === null) report(group.reading, 'S218', parsed.place, say`no member of ${group.name} has a vote`)
   return quorum
 }
 
 /** A minimum must not exceed its maximum. */
-function checkRanges({ settings, ranges = [] }: AnyBuiltInProtocol, said: SaidSettings, group: Group): void {
+function checkRanges({ settings, ranges = [] }: AnyBuiltInProtocol, parsed: ParsedSettings, group: GroupContext): void {
   for (const [least, most] of ranges) {
-    const { value, place } = said[least] as Located<number>
-    const end = said[most]?.value as number
+    const { value, place } = parsed[least] as Located<number>
+    const end = parsed[most]?.value as number
     const shown = settings[least].is === 'duration' ? formatDuration : String
     if (value > end && isWhole(group))
       report(
@@ -103,7 +103,7 @@ function checkRanges({ settings, ranges = [] }: AnyBuiltInProtocol, said: SaidSe
 }
 
 /** A timeout must be above zero, and longer than the time between two heartbeats. */
-function checkTimeout(timeout: Located<Law>, heartbeat: Located<number>, { reading, place }: Group): void {
+function checkTimeout(timeout: Located<Law>, heartbeat: Located<number>, { reading, place }: GroupContext): void {
   if (!(mean(timeout.value) >= 1)) report(reading, 'S107', place, words('an election timeout must be above zero'))
   const longest = quantile(timeout.value, 1)
   if (!(longest >= 1) || heartbeat.value < longest) return

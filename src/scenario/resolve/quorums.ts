@@ -13,7 +13,7 @@ import type { QuorumBody } from '../language/quorums.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
-import { type Group, isWhole, placesOf } from './members.js'
+import { type GroupContext, isWhole, placesOf } from './members.js'
 
 /** The quorums for electing a leader and for commits. */
 export interface Quorums {
@@ -27,7 +27,7 @@ export interface Quorums {
 export function quorumsOf(
   written: Located<QuorumBody> | null,
   voters: readonly number[],
-  group: Group,
+  group: GroupContext,
 ): Quorums | null {
   if (written === null || voters.length === 0 || !isWhole(group)) return null
   const { elect, commit, grid: size, witnesses, weights } = written.value
@@ -62,7 +62,7 @@ function witnessed(
   witnesses: readonly number[],
   voters: readonly number[],
   { place }: Located<QuorumBody>,
-  { reading, name }: Group,
+  { reading, name }: GroupContext,
 ): Quorums | null {
   if (witnesses.length === 0) return null
   if (witnesses.some(witness => !voters.includes(witness))) {
@@ -83,7 +83,11 @@ function witnessed(
 }
 
 /** More than half of all votes; null if there are none. */
-export function weightedBy(entries: readonly Named<number>[], voters: readonly number[], group: Group): Quorum | null {
+export function weightedBy(
+  entries: readonly Named<number>[],
+  voters: readonly number[],
+  group: GroupContext,
+): Quorum | null {
   const votes = voters.map(() => 1)
   for (const { name, namePlace, value } of entries) {
     for (const member of placesOf([{ value: name, place: namePlace }], group)) {
@@ -98,7 +102,11 @@ export function weightedBy(entries: readonly Named<number>[], voters: readonly n
 }
 
 /** Every quorum that elects a leader must intersect every one that commits (Howard, Malkhi & Spiegelman 2016). */
-function meeting(quorums: Quorums, written: Located<QuorumBody>, { reading, members, nodeIds }: Group): Quorums | null {
+function meeting(
+  quorums: Quorums,
+  written: Located<QuorumBody>,
+  { reading, members, nodeIds }: GroupContext,
+): Quorums | null {
   const missed = apart(quorums.elect, quorums.commit)
   if (missed === null) return quorums
   const [first, second] = missed.map(set =>

@@ -8,7 +8,7 @@ import { sampledTraffic } from '../sampled-traffic.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import { resolveCalls, servicesCalled } from './calls.js'
-import { countMemberships, membersOf, type Names, type Section } from './context.js'
+import { countMemberships, membersOf, type NamedSection, type NameIndex } from './context.js'
 import { checkControllers } from './controller-limits.js'
 import { resolveCosts } from './costs.js'
 import { nodesInside } from './domain-nodes.js'
@@ -39,7 +39,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
   const unread = unreadSections(root, reading)
   const placed = resolveDomains(root, reading)
   const { nodes: machines, groups, brokenGroups } = resolveNodes(root.nodes, placed, unread, reading)
-  const ofMachines: Names = {
+  const ofMachines: NameIndex = {
     domains: indexed(placed.map(domain => domain.id)),
     nodes: indexed(machines.map(node => node.id)),
     groups,
@@ -147,8 +147,8 @@ function checkTimes(root: Root, warmup: number, reading: Reading): void {
 }
 
 /** Sections that could not be read, or that contain domains that could not be read. */
-function unreadSections(root: Root, reading: Reading): Set<Section> {
-  const unread = new Set<Section>()
+function unreadSections(root: Root, reading: Reading): Set<NamedSection> {
+  const unread = new Set<NamedSection>()
   if (reading.broken.has(root.nodes)) unread.add('nodes')
   if (reading.broken.has(root.services)) unread.add('services')
   const blind = (nested: Nested): boolean =>

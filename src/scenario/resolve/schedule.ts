@@ -5,21 +5,21 @@ import type { Schedule, ScheduleStep } from '../schedule.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { spanOf } from '../text/tree.js'
-import { type Names, unknownService } from './context.js'
+import { type NameIndex, unknownService } from './context.js'
 
 const detailed = ['receive', 'timer', 'write', 'open-session', 'transfer', 'members', 'suspect', 'clock-step'] as const
 
 export function resolveSchedule(
-  said: ScheduleSection,
+  parsed: ScheduleSection,
   services: readonly Service[],
-  { names, nodeIds }: { readonly names: Names; readonly nodeIds: readonly string[] },
+  { names, nodeIds }: { readonly names: NameIndex; readonly nodeIds: readonly string[] },
   reading: Reading,
 ): Schedule | null {
   // One error in the members would be repeated for every step.
   if (hasErrors(reading.problems)) return null
-  const service = names.services.get(said.service.value)
+  const service = names.services.get(parsed.service.value)
   if (service === undefined) {
-    unknownService(reading, names, said.service)
+    unknownService(reading, names, parsed.service)
     return null
   }
   const { id, members } = services[service]
@@ -33,9 +33,10 @@ export function resolveSchedule(
     return Math.max(0, ids.indexOf(value))
   }
   const drift = ids.map(() => 0)
-  for (const { name, namePlace, value } of said['drift-ppm']) drift[indexOf({ value: name, place: namePlace })] = value
-  const steps = said.steps.map(({ value: step, place }, i): ScheduleStep => {
-    if (i > 0 && step.at < said.steps[i - 1].value.at) {
+  for (const { name, namePlace, value } of parsed['drift-ppm'])
+    drift[indexOf({ value: name, place: namePlace })] = value
+  const steps = parsed.steps.map(({ value: step, place }, i): ScheduleStep => {
+    if (i > 0 && step.at < parsed.steps[i - 1].value.at) {
       report(reading, 'S242', place, words('this step is earlier than the step before it'), {
         help: [words('list the steps in order of time')],
       })
@@ -56,13 +57,13 @@ export function resolveSchedule(
       span: spanOf(place),
     }
   })
-  const { breaks, properties, draws } = said
+  const { breaks, properties, draws } = parsed
   return {
     service,
     breaks,
     properties,
-    lateTimers: said.timers === 'late',
-    loses: said.messages === 'lost',
+    lateTimers: parsed.timers === 'late',
+    loses: parsed.messages === 'lost',
     drift,
     draws,
     steps,

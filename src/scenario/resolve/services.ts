@@ -2,14 +2,14 @@ import { say, words } from '../../base/diagnostics/index.js'
 import type { Law } from '../../base/laws/index.js'
 import { keepsLog } from '../keeps-log.js'
 import type { Kubernetes } from '../kubernetes.js'
-import type { Needs } from '../language/needs.js'
+import type { NeededMembers } from '../language/needs.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Redundancy, Service } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { balancerOf, type Machines, settingsByNode } from './balancer.js'
 import { builtInOf, consensusOf, withJoined } from './consensus.js'
-import { membersOf, type Names, unknownService } from './context.js'
+import { membersOf, type NameIndex, unknownService } from './context.js'
 import { findCycles } from './cycles.js'
 import { podsAmong } from './kubernetes.js'
 
@@ -60,7 +60,7 @@ export function resolveServices(
     const chain = cycle.map(i => say`${entries[i].name}`)
     const message = chain
       .slice(1)
-      .reduce((said, link) => say`${said} on ${link}`, say`services depend on each other in a circle: ${chain[0]}`)
+      .reduce((text, link) => say`${text} on ${link}`, say`services depend on each other in a circle: ${chain[0]}`)
     report(reading, 'S202', place, message)
   }
   return services
@@ -70,7 +70,7 @@ function redundancyOf(
   { name, namePlace, value }: ServiceEntry,
   members: readonly number[] | null,
   own: number,
-  { names, nodeIds }: { readonly names: Names; readonly nodeIds: readonly string[] },
+  { names, nodeIds }: { readonly names: NameIndex; readonly nodeIds: readonly string[] },
   reading: Reading,
 ): Redundancy {
   const n = members?.length ?? 0
@@ -85,7 +85,7 @@ function redundancyOf(
       report(reading, 'S205', namePlace, say`${name} needs at least two members for a standby`)
     return builtInOf(value.standby, { name, members: members ?? [], names, nodeIds, place: namePlace, reading })
   }
-  const needs = value.needs ?? { value: { kind: 'any' } as Needs, place: namePlace }
+  const needs = value.needs ?? { value: { kind: 'any' } as NeededMembers, place: namePlace }
   if (members !== null) checkNeeds(needs.value, n, name, needs.place, reading)
   return { kind: 'k-of-n', needs: leastOf(needs.value, n) }
 }
@@ -109,13 +109,13 @@ function tooMany(name: string, members: number, place: Place, reading: Reading):
   )
 }
 
-export function leastOf(needs: Needs, members: number): number {
+export function leastOf(needs: NeededMembers, members: number): number {
   if (needs.kind === 'number') return needs.least
   if (needs.kind === 'all') return members
   return needs.kind === 'any' ? 1 : Math.floor(members / 2) + 1
 }
 
-function checkNeeds(needs: Needs, members: number, name: string, place: Place, reading: Reading): void {
+function checkNeeds(needs: NeededMembers, members: number, name: string, place: Place, reading: Reading): void {
   if (needs.kind !== 'number') return
   if (needs.of !== null && needs.of !== members) {
     report(reading, 'S205', place, say`${name} has ${members} members, not ${needs.of}`, {
@@ -128,7 +128,7 @@ function checkNeeds(needs: Needs, members: number, name: string, place: Place, r
   }
 }
 
-function dependenciesOf({ name, value }: ServiceEntry, names: Names, reading: Reading): Service['dependsOn'] {
+function dependenciesOf({ name, value }: ServiceEntry, names: NameIndex, reading: Reading): Service['dependsOn'] {
   const out: { service: number; kind: 'hard' | 'soft' }[] = []
   const seen = new Set<number>()
   for (const { service, kind } of value['depends-on']) {

@@ -4,7 +4,7 @@ import { keepsLog } from '../keeps-log.js'
 import type { WorkloadEntry } from '../language/watchers.js'
 import type { Arrivals, RequestClass, Service, Workload } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { type Names, unknownService } from './context.js'
+import { type NameIndex, unknownService } from './context.js'
 
 /** Default pause of a rejected client before its next request. */
 const defaultPause = 50 * MILLISECOND
@@ -67,7 +67,7 @@ function arrivalsOf(
 
 export function resolveWorkloads(
   entries: readonly WorkloadEntry[],
-  names: Names,
+  names: NameIndex,
   services: readonly Service[],
   reading: Reading,
 ): Workload[] {

@@ -1,4 +1,11 @@
-import { everyCell, type Format, holdsMoments, isOfDates, readMoments, type Table } from '../../base/csv/index.js'
+import {
+  type CellFormat,
+  type CsvTable,
+  everyCell,
+  holdsMoments,
+  isOfDates,
+  readMoments,
+} from '../../base/csv/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import { formatDuration, HOUR } from '../../base/units/index.js'
 import { entryOf, type Place, type Tree } from '../text/tree.js'
@@ -13,7 +20,7 @@ interface ArrivalsFile {
   readonly workUnit: string
   readonly key: string | null
   readonly class: string | null
-  readonly format: Format | null
+  readonly format: CellFormat | null
 }
 
 /** The classes in a file by row, and the place in the scenario where errors are reported. */
@@ -70,14 +77,20 @@ export function readArrivals(file: ArrivalsFile, tree: Tree, reading: Reading): 
   }
 }
 
-function workOf(table: Table, column: number, { workUnit: unit, format }: ArrivalsFile, tree: Tree, reading: Reading) {
+function workOf(
+  table: CsvTable,
+  column: number,
+  { workUnit: unit, format }: ArrivalsFile,
+  tree: Tree,
+  reading: Reading,
+) {
   const cells = everyCell(table, column)
   return durationsOf({ table, column, cells }, tree, { unit, unitKey: 'work-unit', format }, reading)
 }
 
 /** The times of requests since the start of measuring, or for dates since the first request. Each row is a request. */
 function timesOf(
-  table: Table,
+  table: CsvTable,
   column: number,
   { unit, format, work }: ArrivalsFile,
   tree: Tree,
@@ -102,7 +115,7 @@ function timesOf(
  * Warns of times that are probably seconds since 1970 or day numbers of a spreadsheet: they begin late and cover little
  * time.
  */
-function lateStart({ file }: Table, times: readonly number[], tree: Tree, reading: Reading): void {
+function lateStart({ file }: CsvTable, times: readonly number[], tree: Tree, reading: Reading): void {
   const [first] = times
   const span = times[times.length - 1] - first
   if (first < HOUR || first < 10 * span) return

@@ -1,15 +1,15 @@
 import {
   type Cell,
+  type CellFormat,
+  type CsvRefusal,
+  type CsvTable,
   cellsOf,
-  type Format,
   findColumn,
   isOfDates,
   linesWithout,
-  type Refusal,
   readDurations,
   readTable,
   refuseTotal,
-  type Table,
 } from '../../base/csv/index.js'
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { DURATION_UNITS, unitLength } from '../../base/units/index.js'
@@ -20,7 +20,7 @@ interface Samples {
   readonly csv: string
   readonly column: string | null
   readonly unit: string
-  readonly format: Format | null
+  readonly format: CellFormat | null
 }
 
 export const csvFormat = 'format of the values, if they are ambiguous, such as `1.234`'
@@ -34,7 +34,7 @@ export function fetchTable(
   columns: Readonly<Record<string, string | null>>,
   tree: Tree,
   reading: Reading,
-): Table | null {
+): CsvTable | null {
   const entry = entryOf(tree, 'csv')
   // The missing key was reported already.
   if (entry === undefined && csv === '') return null
@@ -56,13 +56,19 @@ export function fetchTable(
 }
 
 /** The index of the column that a map names under `key`, or of the only column. Returns null after a report. */
-export function columnOf(table: Table, name: string | null, key: string, tree: Tree, reading: Reading): number | null {
+export function columnOf(
+  table: CsvTable,
+  name: string | null,
+  key: string,
+  tree: Tree,
+  reading: Reading,
+): number | null {
   const found = findColumn(table, name)
   return typeof found === 'number' ? found : refused(found, key, tree, reading)
 }
 
 /** Reports why a file cannot be used, at the key that must be changed. */
-export function refused(refusal: Refusal, key: string, tree: Tree, reading: Reading): null {
+export function refused(refusal: CsvRefusal, key: string, tree: Tree, reading: Reading): null {
   const { refused: message, help, open, misnamed } = refusal
   const place = entryOf(tree, misnamed ? 'format' : key)?.value.place ?? tree.place
   report(reading, open ? 'S124' : 'S123', place, message, { help })
@@ -70,7 +76,7 @@ export function refused(refusal: Refusal, key: string, tree: Tree, reading: Read
 }
 
 /** Refuses a format of dates for a file without dates, and vice versa. */
-export function misfit(format: Format, { file }: Table, tree: Tree, reading: Reading): null {
+export function misfit(format: CellFormat, { file }: CsvTable, tree: Tree, reading: Reading): null {
   const [has, lacks] = isOfDates(format) ? ['durations', 'dates'] : ['dates', 'durations']
   const message = say`the format ${format} is for ${words(lacks)}, but the column of ${file} contains ${words(has)}`
   return refused({ refused: message, help: [words('leave out `format`')], misnamed: true }, 'csv', tree, reading)
@@ -86,9 +92,9 @@ export function bad(message: Phrase, tree: Tree, reading: Reading): null {
  * plain numbers.
  */
 export function durationsOf(
-  { table, column, cells }: { readonly table: Table; readonly column: number; readonly cells: readonly Cell[] },
+  { table, column, cells }: { readonly table: CsvTable; readonly column: number; readonly cells: readonly Cell[] },
   tree: Tree,
-  { unit, unitKey, format }: { readonly unit: string; readonly unitKey: string; readonly format: Format | null },
+  { unit, unitKey, format }: { readonly unit: string; readonly unitKey: string; readonly format: CellFormat | null },
   reading: Reading,
 ): readonly number[] | null {
   const [, length] = DURATION_UNITS.find(([name]) => name === unit)!
@@ -118,7 +124,7 @@ const LISTED = 5
 
 /** Warns of the rows without a value in a column, at the key that names it. `effect` is what becomes of them. */
 export function warnOfEmpty(
-  { table, column, key }: { readonly table: Table; readonly column: number; readonly key: string },
+  { table, column, key }: { readonly table: CsvTable; readonly column: number; readonly key: string },
   effect: string,
   tree: Tree,
   reading: Reading,

@@ -1,15 +1,15 @@
 import { say, suggest, words } from '../../base/diagnostics/index.js'
 import type { Tree } from '../text/tree.js'
-import { type Fields, type FieldsOf, object } from './object.js'
+import { type FieldsOf, type KeyFields, object } from './object.js'
 import { inWhere, report } from './reading.js'
-import type { Rule } from './rule.js'
+import type { KeyRule } from './rule.js'
 import type { Shape } from './shape.js'
 
 /**
  * A map that `nines` itself writes, so a later version may have added keys. These are skipped with a warning. A key
  * that resembles a known one is still a mistake.
  */
-export function storedObject<F extends Fields>(fields: F, rules: readonly Rule[] = []): Shape<FieldsOf<F>> {
+export function storedObject<F extends KeyFields>(fields: F, rules: readonly KeyRule[] = []): Shape<FieldsOf<F>> {
   const shape = object(fields, rules)
   const keys = Object.keys(fields)
   const isLater = (key: string): boolean =>

@@ -11,7 +11,7 @@ import { inWhere, type Reading, report } from './reading.js'
 import { exactlyOne, needs } from './rule.js'
 import { choice, count, lawDuration, positiveNumber, refused, replacing, share, text } from './scalar.js'
 import { defined, named, type Shape, wrongType } from './shape.js'
-import { type Case, tagged } from './tagged.js'
+import { type TaggedCase, tagged } from './tagged.js'
 
 /** The law of a duration without further keys. */
 type Bare = 'exponential' | 'constant'
@@ -198,7 +198,7 @@ const samples = object({
   format: maybe(choice(FORMATS), csvFormat),
 })
 
-const cases: { readonly [name: string]: Case<Law> } = {
+const cases: { readonly [name: string]: TaggedCase<Law> } = {
   exponential: { shape: body(lawDuration, mean => laws.exponential(mean)), about: 'exponential with this mean' },
   constant: { shape: body(lawDuration, value => laws.constant(value)), about: 'a constant' },
   uniform: { shape: range, about: 'uniform between two durations' },

@@ -2,11 +2,11 @@ import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
 import { type Entry, type MapTree, type Place, type PlainYaml, spanOf, type Tree, treeOf } from '../text/tree.js'
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'
-import { atMostOne, exactlyOne, type Rule } from './rule.js'
+import { atMostOne, exactlyOne, type KeyRule } from './rule.js'
 import { type JsonSchema, mismatch, type Schemas, type Shape } from './shape.js'
 
 /** One key of a map with a fixed set of keys. */
-export interface Field<T> {
+export interface KeyField<T> {
   readonly shape: Shape<T>
   readonly about: string
   readonly required: boolean
@@ -26,41 +26,41 @@ function field<T>(
   required: boolean,
   preset: PlainYaml | null,
   extras: Extras,
-): Field<T> {
+): KeyField<T> {
   return { shape, about, required, preset, alias: extras.alias ?? null, slips: extras.slips ?? [] }
 }
 
-export function required<T>(shape: Shape<T>, about: string, extras: Extras = {}): Field<T> {
+export function required<T>(shape: Shape<T>, about: string, extras: Extras = {}): KeyField<T> {
   return field(shape, about, true, null, extras)
 }
 
 /** A key with a default. */
-export function preset<T>(shape: Shape<T>, value: PlainYaml, about: string, extras: Extras = {}): Field<T> {
+export function preset<T>(shape: Shape<T>, value: PlainYaml, about: string, extras: Extras = {}): KeyField<T> {
   return field(shape, about, false, value, extras)
 }
 
 /** An optional key, whose value is null if it is missing. */
-export function maybe<T>(shape: Shape<T>, about: string, extras: Extras = {}): Field<T | null> {
+export function maybe<T>(shape: Shape<T>, about: string, extras: Extras = {}): KeyField<T | null> {
   return field<T | null>(shape as Shape<T | null>, about, false, null, extras)
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the type of each field is recovered by FieldsOf
-export type Fields = { readonly [key: string]: Field<any> }
-export type FieldsOf<F extends Fields> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never }
+export type KeyFields = { readonly [key: string]: KeyField<any> }
+export type FieldsOf<F extends KeyFields> = { readonly [K in keyof F]: F[K] extends KeyField<infer T> ? T : never }
 
 /** Why a key that users may expect does not exist. */
-export interface Refusal {
+export interface KeyRefusal {
   readonly code: string
   readonly why: Phrase
   readonly help: Phrase
 }
 
-export type Refusals = { readonly [key: string]: Refusal }
+export type Refusals = { readonly [key: string]: KeyRefusal }
 
 /** A map with a fixed set of keys. `rules` connect keys, and `refused` has explanations for keys that do not exist. */
-export function object<F extends Fields>(
+export function object<F extends KeyFields>(
   fields: F,
-  rules: readonly Rule[] = [],
+  rules: readonly KeyRule[] = [],
   refused: Refusals = {},
 ): Shape<FieldsOf<F>> {
   const keys = Object.keys(fields)
@@ -79,14 +79,14 @@ export function object<F extends Fields>(
 const nowhere: Place = { source: { file: '', text: '', lineStarts: [0] }, start: 0, end: 0, byDefault: true }
 
 /** The value of a missing key. Defaults belong to the language and are read without problems. */
-function absent(of: Field<unknown>, place: Place = nowhere): unknown {
+function absent(of: KeyField<unknown>, place: Place = nowhere): unknown {
   if (of.preset === null) return of.required ? of.shape.fallback() : null
   return of.shape.read(treeOf(of.preset, place), readingAside())
 }
 
 function read(
-  fields: Fields,
-  rules: readonly Rule[],
+  fields: KeyFields,
+  rules: readonly KeyRule[],
   refused: Refusals,
   tree: Tree,
   reading: Reading,
@@ -116,7 +116,7 @@ function read(
 }
 
 /** Finds the entry of each key. A misspelt key is reported once and then read as the intended one. */
-function match(fields: Fields, refused: Refusals, tree: MapTree, reading: Reading): Map<string, Entry> {
+function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Reading): Map<string, Entry> {
   const present = new Map<string, Entry>()
   const unknown: Entry[] = []
   for (const written of tree.entries) {
@@ -154,7 +154,7 @@ function apart(entry: Entry, reading: Reading): Entry {
   return spaced
 }
 
-function unknownKey(entry: Entry, meant: string | null, fields: Fields, reading: Reading): void {
+function unknownKey(entry: Entry, meant: string | null, fields: KeyFields, reading: Reading): void {
   const keys = Object.keys(fields)
   const text = meant === null ? null : say`did you mean ${meant}?`
   // A variant misspells a key that its file already has.
@@ -170,13 +170,13 @@ function keyList(keys: readonly string[]): Phrase {
   return [`the allowed keys are ${keys.map(key => `\`${key}\``).join(', ')}`]
 }
 
-function lacking(key: string, of: Field<unknown>, tree: MapTree, reading: Reading): void {
+function lacking(key: string, of: KeyField<unknown>, tree: MapTree, reading: Reading): void {
   report(reading, 'S102', tree.place, say`missing key ${key}${inWhere(reading)}`, {
     help: [[`\`${key}\`: ${of.about}`]],
   })
 }
 
-function complete(fields: Fields, tree: Tree): Tree {
+function complete(fields: KeyFields, tree: Tree): Tree {
   if (tree.kind !== 'map') return tree
   const entries: Entry[] = []
   for (const key of Object.keys(fields)) {
@@ -195,7 +195,7 @@ function isEmpty(tree: Tree): boolean {
   return (tree.kind === 'map' && tree.entries.length === 0) || (tree.kind === 'list' && tree.items.length === 0)
 }
 
-function schemaOf(fields: Fields, rules: readonly Rule[], schemas: Schemas): JsonSchema {
+function schemaOf(fields: KeyFields, rules: readonly KeyRule[], schemas: Schemas): JsonSchema {
   const properties: { [key: string]: JsonSchema } = {}
   for (const key of Object.keys(fields)) {
     const { shape, about, preset, alias } = fields[key]

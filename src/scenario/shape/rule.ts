@@ -4,13 +4,13 @@ import { inWhere, type Reading, report } from './reading.js'
 import type { JsonSchema } from './shape.js'
 
 /** A condition that connects keys of a map. */
-export interface Rule {
+export interface KeyRule {
   check(present: ReadonlyMap<string, Entry>, tree: MapTree, reading: Reading): void
   readonly schema: JsonSchema
 }
 
 /** At most one of these keys. */
-export function atMostOne(keys: readonly string[]): Rule {
+export function atMostOne(keys: readonly string[]): KeyRule {
   return {
     check(present, _tree, reading) {
       const found = keys.filter(key => present.has(key)).map(key => present.get(key)!)
@@ -32,7 +32,7 @@ export function atMostOne(keys: readonly string[]): Rule {
 }
 
 /** Exactly one of these keys. */
-export function exactlyOne(keys: readonly string[]): Rule {
+export function exactlyOne(keys: readonly string[]): KeyRule {
   const most = atMostOne(keys)
   return {
     check(present, tree, reading) {
@@ -47,7 +47,7 @@ export function exactlyOne(keys: readonly string[]): Rule {
 }
 
 /** If `key` is present, one of `others` must be present too. */
-export function needs(key: string, others: readonly string[]): Rule {
+export function needs(key: string, others: readonly string[]): KeyRule {
   return {
     check(present, _tree, reading) {
       const entry = present.get(key)

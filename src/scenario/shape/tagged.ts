@@ -6,13 +6,13 @@ import { choice } from './scalar.js'
 import { type JsonSchema, mismatch, type Shape } from './shape.js'
 
 /** One case of a choice: `raft` in `{ raft: {…} }`. */
-export interface Case<T> {
+export interface TaggedCase<T> {
   readonly shape: Shape<T>
   readonly about: string
 }
 
 /** A map with a single key, which determines the kind of its value. */
-export function tagged<T>(noun: string, cases: { readonly [key: string]: Case<T> }): Shape<T> {
+export function tagged<T>(noun: string, cases: { readonly [key: string]: TaggedCase<T> }): Shape<T> {
   const keys = Object.keys(cases)
   const expected = `a map with one key for the ${noun}, such as \`${keys[0]}\``
   const shape: Shape<T> = {
@@ -66,7 +66,7 @@ export function tagged<T>(noun: string, cases: { readonly [key: string]: Case<T>
 /** Like `tagged`, for cases that may be written as a single word: `raft` is `{ raft: {} }`. `words` lists them. */
 export function taggedOrWord<T>(
   noun: string,
-  cases: { readonly [key: string]: Case<T> },
+  cases: { readonly [key: string]: TaggedCase<T> },
   words: readonly string[] = Object.keys(cases),
 ): Shape<T> {
   const long = tagged(noun, cases)

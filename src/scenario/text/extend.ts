@@ -1,4 +1,4 @@
-import { makeSource, type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
+import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
 import { type Entry, entryOf, isNull, type MapTree, type ScalarTree, type Tree } from './tree.js'
@@ -7,7 +7,7 @@ interface Extending {
   readonly problems: Problem[]
   readonly readFile: ReadFile
   /** The text of every file that was read. */
-  readonly sources: Map<string, Source>
+  readonly sources: Map<string, SourceText>
 }
 
 /** Maximum number of files that extend each other. */
@@ -49,7 +49,7 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
   }
   if (chain.includes(found.file) || chain.length >= mostFiles) {
     const links = [...chain.slice(chain.indexOf(found.file)), found.file]
-    const circle = links.slice(1).reduce((said, link) => say`${said} extends ${link}`, say`${links[0]}`)
+    const circle = links.slice(1).reduce((text, link) => say`${text} extends ${link}`, say`${links[0]}`)
     report(extending, 'S122', name.place, say`files extend each other in a circle: ${circle}`)
     return null
   }

@@ -1,4 +1,4 @@
-import { type Problem, problem, type Source, spanIn, words } from '../../base/diagnostics/index.js'
+import { type Problem, problem, type SourceText, spanIn, words } from '../../base/diagnostics/index.js'
 
 interface Format {
   /** Patterns that a file of this format must all match. */
@@ -60,7 +60,7 @@ const formats: readonly Format[] = [
 const looked = 4000
 
 /** The single problem for a file of another format, instead of all its mistakes as a scenario; null for other files. */
-export function otherFormat(source: Source): Problem | null {
+export function otherFormat(source: SourceText): Problem | null {
   const text = source.text.slice(0, looked)
   // A scenario with mistakes is still a scenario.
   if (/^(version:\s*1|extends:|horizon:|nodes:)/m.test(text)) return null

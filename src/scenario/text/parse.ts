@@ -18,7 +18,7 @@ import {
   lineText,
   type Problem,
   problem,
-  type Source,
+  type SourceText,
   say,
   spanIn,
   words,
@@ -35,7 +35,7 @@ const mostSyntaxErrors = 5
 const MERGE = '<<'
 
 interface Parsing {
-  readonly source: Source
+  readonly source: SourceText
   readonly problems: Problem[]
   /** The values of anchors; null while a value is being read, so that circles are detected. */
   readonly anchors: Map<string, Measured | null>
@@ -59,7 +59,7 @@ type Member = readonly [Entry, Measured]
  * Parses YAML 1.2 (core schema, with merge keys) to a tree whose root is a map. Returns null if that fails; `problems` then has the
  * reason.
  */
-export function parseTree(source: Source, problems: Problem[]): MapTree | null {
+export function parseTree(source: SourceText, problems: Problem[]): MapTree | null {
   const parsing: Parsing = { source, problems, anchors: new Map(), merged: 0 }
   const comment = commentInJson(source.text)
   if (comment !== null)
@@ -109,8 +109,8 @@ function compose(parsing: Parsing): Document.Parsed | null {
   if (!shallow(tokens, parsing)) return null
   const composer = new Composer({ version: '1.2', schema: 'core', uniqueKeys: false, prettyErrors: false })
   const [document] = [...composer.compose(tokens, true, parsing.source.text.length)] as Document.Parsed[]
-  const complaints = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
-  if (complaints.length > 0) return syntaxErrors(complaints, parsing)
+  const errors = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
+  if (errors.length > 0) return syntaxErrors(errors, parsing)
   if (document?.directives?.yaml.explicit && document.directives.yaml.version !== '1.2') {
     return refuse(parsing, 'S120', 0, 5, 'the file needs another version of YAML than 1.2', 'remove the directive')
   }
@@ -198,7 +198,7 @@ function collect(node: Node, place: Place, parsing: Parsing): Measured | null {
   return refuse(parsing, 'S100', place.start, place.end, 'this cannot be read')
 }
 
-function placeOf(node: Node, source: Source): Place {
+function placeOf(node: Node, source: SourceText): Place {
   const [start, end] = node.range!
   return { source, start, end, byDefault: false }
 }

@@ -11,7 +11,7 @@ export interface Quantity {
 }
 
 /** Two values with the same unit, the lower one first. */
-export interface Range {
+export interface ValueRange {
   readonly low: Quantity
   readonly high: Quantity
 }
@@ -53,7 +53,7 @@ export function quantityOf(written: string): Quantity | null {
 }
 
 /** Reads `5m..2h`, or returns what is wrong with it. */
-export function rangeOf(text: string): Range | string {
+export function rangeOf(text: string): ValueRange | string {
   const ends = text.split('..')
   const [low, high] = ends.map(quantityOf)
   if (ends.length !== 2 || low === null || high === null)
@@ -63,7 +63,7 @@ export function rangeOf(text: string): Range | string {
 }
 
 /** The value at a share of the way from the lower end. */
-export function along({ low, high }: Range, share: number, scale: 'linear' | 'log' = 'linear'): number {
+export function along({ low, high }: ValueRange, share: number, scale: 'linear' | 'log' = 'linear'): number {
   if (scale === 'log') return low.value * exp(share * log(high.value / low.value))
   return low.value + share * (high.value - low.value)
 }

@@ -1,8 +1,8 @@
-import { type Source, type Span, spanIn } from '../../base/diagnostics/index.js'
+import { type SourceText, type Span, spanIn } from '../../base/diagnostics/index.js'
 
 /** The place of a value in the file. For a default it is that of the object without the key. */
 export interface Place {
-  readonly source: Source
+  readonly source: SourceText
   readonly start: number
   readonly end: number
   readonly byDefault: boolean

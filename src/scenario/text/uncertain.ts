@@ -1,6 +1,6 @@
 import { type Problem, say, words } from '../../base/diagnostics/index.js'
 import { report } from '../shape/reading.js'
-import { along, type Range, rangeOf } from './range.js'
+import { along, rangeOf, type ValueRange } from './range.js'
 import { type MapTree, mapTree, type ScalarTree, type Tree, withText } from './tree.js'
 
 /** The range in `{ uncertain: 40d..90d }`; null for any other value. */
@@ -27,4 +27,4 @@ export function withMiddles(whole: MapTree, problems: Problem[]): { tree: MapTre
   return { tree, uncertain }
 }
 
-const middleOf = (range: Range): string => range.low.write(along(range, 0.5))
+const middleOf = (range: ValueRange): string => range.low.write(along(range, 0.5))

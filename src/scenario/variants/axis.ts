@@ -1,23 +1,23 @@
-import { makeSource, type Phrase, type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
+import { makeSource, type Phrase, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { report } from '../shape/reading.js'
 import { parseTree } from '../text/parse.js'
-import { type Range, rangeOf } from '../text/range.js'
+import { rangeOf, type ValueRange } from '../text/range.js'
 import type { Place, Tree } from '../text/tree.js'
 
 /** One path of `--vary` with its values. */
-export interface Varied {
+export interface VariedPath {
   readonly key: string
   readonly keyPlace: Place
   readonly values: readonly { readonly text: string; readonly tree: Tree }[]
   /** Set if the only value is a range. */
-  readonly range: Range | null
+  readonly range: ValueRange | null
 }
 
 /** The text of an option begins after this, so that diagnostics show it as it was typed. */
 export const VARY = '--vary '
 
 /** Reads `--vary a=1,2 with b=3,4`: paths whose values vary together. Null after a report. */
-export function readAxis(source: Source, problems: Problem[]): Varied[] | null {
+export function readAxis(source: SourceText, problems: Problem[]): VariedPath[] | null {
   const whole: Place = { source, start: VARY.length, end: source.text.length, byDefault: false }
   const all = split(whole, /\s+with\s+(?=[^\s=]+\s*=)/y).map(place => readVaried(place, problems))
   if (!all.every(one => one !== null)) return null
@@ -34,11 +34,11 @@ function refuse(problems: Problem[], place: Place, message: Phrase, help = ''): 
   return null
 }
 
-function readVaried(place: Place, problems: Problem[]): Varied | null {
+function readVaried(place: Place, problems: Problem[]): VariedPath | null {
   const [keyPlace, next] = split(place, /=/y)
   if (next === undefined || textAt(keyPlace) === '')
     return refuse(problems, place, words('expected a path, `=` and values'), 'write `nodes.db.count=3,5`')
-  const values: Varied['values'][number][] = []
+  const values: VariedPath['values'][number][] = []
   const places = split({ ...place, start: next.start }, /,/y)
   for (const at of places) {
     const text = textAt(at)

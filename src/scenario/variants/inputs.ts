@@ -1,11 +1,11 @@
 import { exp, log } from '../../base/numerics/index.js'
 import { LAW_NAMES } from '../shape/law.js'
-import { along, quantityOf, type Range, rangeOf } from '../text/range.js'
+import { along, quantityOf, rangeOf, type ValueRange } from '../text/range.js'
 import { type Entry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
 import { uncertainIn } from '../text/uncertain.js'
 
 /** A value of a scenario that is not known exactly. */
-export interface Input {
+export interface UncertainInput {
   readonly name: string
   /** Its range, for reports. */
   readonly range: string
@@ -14,11 +14,11 @@ export interface Input {
 }
 
 /** The values written as `{ uncertain: … }`, each uniform over its range. */
-export function uncertainInputs(tree: MapTree): Input[] {
+export function uncertainInputs(tree: MapTree): UncertainInput[] {
   return inputsWhere(tree, part => {
     const written = uncertainIn(part)
     if (written === null) return null
-    const range = rangeOf(written.text) as Range
+    const range = rangeOf(written.text) as ValueRange
     return { range: written.text, valueAt: share => withText(written, range.low.write(along(range, share))) }
   })
 }
@@ -41,7 +41,7 @@ export const SYSTEM = [
  * Every other duration, rate and law of time of the system, from `1 / factor` to `factor` times its value, uniform on
  * a logarithmic scale. A law is scaled as a whole, so that it keeps its shape.
  */
-export function scaledInputs(tree: MapTree, factor: number): Input[] {
+export function scaledInputs(tree: MapTree, factor: number): UncertainInput[] {
   return inputsWhere(tree, (part, path) => {
     if (!SYSTEM.includes(path[0]) || path.includes('at') || path.includes('uncertain')) return null
     const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)
@@ -66,10 +66,10 @@ function scaled(tree: Tree, by: number): Tree | null {
   return changed && !uncertain ? result : null
 }
 
-type Found = Pick<Input, 'range'> & { valueAt(share: number): Tree }
+type Found = Pick<UncertainInput, 'range'> & { valueAt(share: number): Tree }
 
 /** Aliases of one YAML anchor are one input. */
-function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): Input[] {
+function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): UncertainInput[] {
   const all = new Map<Tree, Found & { readonly keys: string[] }>()
   mapTree(tree, (part, path) => {
     if (path[0] === 'variants') return part

@@ -1,11 +1,11 @@
-import { hasErrors, makeSource, type Problem, type Source } from '../../base/diagnostics/index.js'
+import { hasErrors, makeSource, type Problem, type SourceText } from '../../base/diagnostics/index.js'
 import type { Law } from '../../base/laws/index.js'
 import { time } from '../shape/law.js'
 import { type ReadFile, readingAside } from '../shape/reading.js'
 import { parseTree } from '../text/parse.js'
 
 /** Reads an option of one line whose value is a law of time, such as `--latency 1ms..5ms`. Null after a report. */
-export function readLawOption({ file, text }: Source, readFile: ReadFile, problems: Problem[]): Law | null {
+export function readLawOption({ file, text }: SourceText, readFile: ReadFile, problems: Problem[]): Law | null {
   const start = text.indexOf(' ') + 1
   // The padding gives the value the place that it has in the option.
   const tree = parseTree(makeSource(file, 'v:'.padEnd(start) + text.slice(start)), problems)

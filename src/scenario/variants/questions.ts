@@ -1,4 +1,4 @@
-import { type Problem, type Source, say, words } from '../../base/diagnostics/index.js'
+import { type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { differenceParts, measureParts } from '../language/expectations.js'
 import { COST, metricNamed } from '../metrics.js'
 import { missingPeriod } from '../periods.js'
@@ -8,14 +8,14 @@ import { readingAside, report } from '../shape/reading.js'
 import type { ScalarTree } from '../text/tree.js'
 
 /** The value in the text of an option, such as `--by downtime(shop)`. */
-function valueIn(source: Source): ScalarTree {
+function valueIn(source: SourceText): ScalarTree {
   const start = source.text.indexOf(' ') + 1
   const place = { source, start, end: source.text.length, byDefault: false }
   return { kind: 'scalar', place, text: source.text.slice(start), type: 'text', offset: 0 }
 }
 
 /** Reads an option that names a metric of the scenario. Null after a report. */
-export function readMeasure(source: Source, scenario: Scenario, problems: Problem[]): Measure | null {
+export function readMeasure(source: SourceText, scenario: Scenario, problems: Problem[]): Measure | null {
   const tree = valueIn(source)
   if (measureParts(tree.text) !== null) return resolveMeasure(tree, subjectsOf(scenario), readingAside(problems))
   const help = [words('write `availability(shop)`, `latency(users, p99)` or `cost`')]
@@ -24,7 +24,11 @@ export function readMeasure(source: Source, scenario: Scenario, problems: Proble
 }
 
 /** Reads an option that states an expectation on a difference. Null after a report. */
-export function readDifference(source: Source, scenario: Scenario, problems: Problem[]): DifferenceExpectation | null {
+export function readDifference(
+  source: SourceText,
+  scenario: Scenario,
+  problems: Problem[],
+): DifferenceExpectation | null {
   const tree = valueIn(source)
   if (differenceParts(tree.text) !== null)
     return resolveDifference(tree, subjectsOf(scenario), false, readingAside(problems))

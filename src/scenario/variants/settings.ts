@@ -3,14 +3,14 @@ import type { Original } from '../load.js'
 import { type MapTree, mapTree } from '../text/tree.js'
 import { SYSTEM } from './inputs.js'
 
-export interface Setting {
+export interface PathSetting {
   /** As `--vary` names it. */
   readonly path: string
   readonly value: string
 }
 
 /** The numbers and switches of the system that a file states, and then the defaults of its protocols. */
-export function settingsOf({ tree }: Original, read: MapTree): Setting[] {
+export function settingsOf({ tree }: Original, read: MapTree): PathSetting[] {
   const found = new Map<string, string>()
   const collect = (whole: MapTree, wanted: (path: readonly string[]) => boolean): unknown =>
     mapTree(whole, (part, path) => {

@@ -7,32 +7,32 @@ import {
   readAxis,
   readVariant,
   VARY,
-  type Varied,
+  type VariedPath,
   withText,
 } from '../../scenario/variants/index.js'
-import { CannotCompare, type Inquiry } from './request.js'
+import { CannotCompare, type ComparisonInput } from './request.js'
 
 /** One `--vary`: a patch for each of its values. */
-export interface Axis extends ComparedAxis {
+export interface VariantAxis extends ComparedAxis {
   readonly patches: readonly Patch[]
 }
 
 const POINTS = 12
 
-export const readVaried = (inquiry: Inquiry): Varied[][] =>
-  (inquiry.request.vary ?? []).map(text => inquiry.read(VARY + text, readAxis))
+export const readVaried = (input: ComparisonInput): VariedPath[][] =>
+  (input.request.vary ?? []).map(text => input.read(VARY + text, readAxis))
 
-export function axesOf(inquiry: Inquiry): Axis[] {
-  const all = readVaried(inquiry)
+export function axesOf(input: ComparisonInput): VariantAxis[] {
+  const all = readVaried(input)
   const keys = all.flat().map(({ key }) => key)
   const twice = keys.find((key, i) => keys.indexOf(key) < i)
   if (twice !== undefined) throw new CannotCompare(`\`${twice}\` is varied twice`, 'list all its values in one --vary')
-  const { points, scale } = inquiry.request
+  const { points, scale } = input.request
   if ((points ?? scale) !== undefined && all.every(([{ range }]) => range === null))
     throw new CannotCompare('--points and --scale need a range', 'write one as in --vary nodes.web.mttr=5m..2h')
   return all.map(together => {
     const [{ key, range }] = together
-    const values = range === null ? listed(together) : spaced(together, inquiry)
+    const values = range === null ? listed(together) : spaced(together, input)
     const distinct = new Set(values.map(({ texts }) => texts[0])).size === values.length
     const labels = values.map(({ texts }) => (distinct ? texts[0] : texts.join('/')))
     // Words and maps explain themselves. Numbers need their key.
@@ -50,28 +50,28 @@ interface Values {
   readonly changes: Entry[]
 }
 
-function listed(together: readonly Varied[]): Values[] {
+function listed(together: readonly VariedPath[]): Values[] {
   return together[0].values.map((_, i) => ({
     texts: together.map(({ values }) => values[i].text),
     changes: together.map(({ key, keyPlace, values }) => ({ key, keyPlace, value: values[i].tree })),
   }))
 }
 
-function spaced(together: readonly Varied[], inquiry: Inquiry): Values[] {
-  const { points = POINTS } = inquiry.request
-  const at = within(together, inquiry)
+function spaced(together: readonly VariedPath[], input: ComparisonInput): Values[] {
+  const { points = POINTS } = input.request
+  const at = within(together, input)
   const all = Array.from({ length: points }, (_, i) => at(i / (points - 1)))
   return all.filter(({ texts }, i) => i === 0 || texts.join() !== all[i - 1].texts.join())
 }
 
 /** Returns the values at a share of their ranges. */
-export function within(together: readonly Varied[], inquiry: Inquiry): (share: number) => Values {
-  const { scale } = inquiry.request
+export function within(together: readonly VariedPath[], input: ComparisonInput): (share: number) => Values {
+  const { scale } = input.request
   if (scale === 'log' && together.some(({ range }) => range?.low.value === 0))
     throw new CannotCompare('a range with --scale log must begin above zero')
   const writers = together.map(varied => {
     const range = varied.range!
-    const round = range.low.unit === '' && mustBeWhole(varied, inquiry) ? Math.round : (value: number) => value
+    const round = range.low.unit === '' && mustBeWhole(varied, input) ? Math.round : (value: number) => value
     return (share: number): string => range.low.write(round(along(range, share, scale)))
   })
   return share => {
@@ -80,14 +80,14 @@ export function within(together: readonly Varied[], inquiry: Inquiry): (share: n
   }
 }
 
-const changeTo = ({ key, keyPlace, values }: Varied, text: string): Entry => ({
+const changeTo = ({ key, keyPlace, values }: VariedPath, text: string): Entry => ({
   key,
   keyPlace,
   value: withText(values[0].tree, text),
 })
 
 /** `count=1..4` takes whole numbers and `speed=1..4` does not. Only the language knows that, so a fraction is tried. */
-function mustBeWhole(varied: Varied, { files }: Inquiry): boolean {
+function mustBeWhole(varied: VariedPath, { files }: ComparisonInput): boolean {
   const { low, high } = varied.range!
   if (!Number.isInteger(low.value) || !Number.isInteger(high.value)) return false
   return readVariant(files[0].original, { name: '', changes: [changeTo(varied, `${low.value}.5`)] }, []) === null

@@ -6,11 +6,11 @@ import { hasFailed, withFailed } from './latencies.js'
 import { failuresOf, textOf } from './measures.js'
 import { estimatorOf } from './observing.js'
 import { CannotCompare } from './request.js'
-import type { Contender, Side } from './variant-run.js'
+import type { ComparedSide, VariantRun } from './variant-run.js'
 
 /** The trials of a finished comparison, so that those of a later one can be paired with them. */
-export function baselineOf(contenders: readonly Contender[], seed: string): Baseline {
-  const variants = contenders.map(({ name, scenario, text, measures, evidence }) => {
+export function baselineOf(runs: readonly VariantRun[], seed: string): Baseline {
+  const variants = runs.map(({ name, scenario, text, measures, evidence }) => {
     const metrics = measures.map(measure => {
       const { digest, exact, error, kinds, observations } = evidence(measure)
       return {
@@ -25,7 +25,7 @@ export function baselineOf(contenders: readonly Contender[], seed: string): Base
     return { name, horizon: scenario.horizon, text, metrics }
   })
   const trials = variants[0].metrics[0].observations.length
-  return { format: 'nines.baseline/1', version, name: contenders[0].scenario.name, seed, trials, variants }
+  return { format: 'nines.baseline/1', version, name: runs[0].scenario.name, seed, trials, variants }
 }
 
 /**
@@ -35,35 +35,35 @@ export function baselineOf(contenders: readonly Contender[], seed: string): Base
  */
 export function earlierVariants(
   { file, baseline }: { readonly file: string; readonly baseline: Baseline },
-  contenders: readonly Contender[],
+  runs: readonly VariantRun[],
   measures: readonly Measure[],
   seed: string,
-): Side[] {
+): ComparedSide[] {
   const foreign = (why: string) =>
     new CannotCompare(`the baseline \`${file}\` ${why}`, 'write a new one with --save-baseline')
-  const { name } = contenders[0].scenario
+  const { name } = runs[0].scenario
   if (baseline.name !== name) throw foreign(`belongs to the scenario \`${baseline.name}\`, not to \`${name}\``)
   if (baseline.seed !== seed) throw foreign(`has the seed \`${baseline.seed}\`, not \`${seed}\``)
-  return contenders.map(contender => {
-    const old = baseline.variants.find(one => baseline.variants.length === 1 || one.name === contender.name)
-    if (old === undefined) throw foreign(`has no variant \`${contender.name}\``)
-    if (old.horizon !== contender.scenario.horizon) throw foreign('has another horizon')
+  return runs.map(run => {
+    const old = baseline.variants.find(one => baseline.variants.length === 1 || one.name === run.name)
+    if (old === undefined) throw foreign(`has no variant \`${run.name}\``)
+    if (old.horizon !== run.scenario.horizon) throw foreign('has another horizon')
     const storedOf = (measure: Measure) => old.metrics.find(({ metric }) => metric === textOf(measure))
     const absent = measures.find(measure => storedOf(measure) === undefined)
     if (absent !== undefined) throw foreign(`has no \`${textOf(absent)}\``)
-    const restored = contender.measures.flatMap((measure): [string, Evidence][] => {
+    const restored = run.measures.flatMap((measure): [string, Evidence][] => {
       const stored = storedOf(measure)
       if (stored === undefined) return []
       if (measure.metric === 'latency')
         return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
       // A formula counts only against another formula. Both sides have trials otherwise.
-      const exact = contender.evidence(measure).exact === null ? null : stored.exact
+      const exact = run.evidence(measure).exact === null ? null : stored.exact
       return [[stored.metric, filled(new Evidence(estimatorOf(measure), exact, stored.digest), stored)]]
     })
     const known = new Map(restored)
     return {
       name: 'baseline',
-      measures: contender.measures.filter(measure => known.has(textOf(measure))),
+      measures: run.measures.filter(measure => known.has(textOf(measure))),
       evidence: measure => known.get(textOf(measure))!,
     }
   })

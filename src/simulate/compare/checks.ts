@@ -1,8 +1,8 @@
 import { type ExpectationResult, judge, type Note } from '../../results/index.js'
 import type { DifferenceExpectation } from '../../scenario/index.js'
 import { metricNamed, patchesOf, readDifference } from '../../scenario/variants/index.js'
-import type { Duel } from './ranking.js'
-import { CannotCompare, type Inquiry } from './request.js'
+import type { PairwiseTest } from './ranking.js'
+import { CannotCompare, type ComparisonInput } from './request.js'
 import { BASE, type Variant, variantNamed } from './variants.js'
 
 /** An expectation on a difference, with the indices of the variants that it names. */
@@ -13,11 +13,11 @@ export interface Check {
 
 /** The expectations of the files and of `--expect`. Those of a file that concern another comparison get a note. */
 export function checksOf(
-  inquiry: Inquiry,
+  input: ComparisonInput,
   variants: readonly Variant[],
   hasBaseline: boolean,
 ): { readonly checks: Check[]; readonly notes: Note[] } {
-  const { files, request } = inquiry
+  const { files, request } = input
   const written = new Map(variants.flatMap(({ scenario }) => scenario.differences ?? []).map(one => [one.text, one]))
   const patches = [BASE, ...files.flatMap(({ original }) => patchesOf(original).map(({ name }) => name))]
   const whyNot = ({ variants: names }: DifferenceExpectation): string | null => {
@@ -30,7 +30,7 @@ export function checksOf(
     return why === null ? [] : [{ code: 'R431', severity: 'note', message: `\`${one.text}\` was not checked: ${why}` }]
   })
   const typed = (request.expect ?? []).map(text =>
-    inquiry.read(`--expect ${text}`, (source, problems) => readDifference(source, variants[0].scenario, problems)),
+    input.read(`--expect ${text}`, (source, problems) => readDifference(source, variants[0].scenario, problems)),
   )
   if (typed.length > 0 && variants.length === 1 && !hasBaseline)
     throw new CannotCompare('--expect needs a second variant or --baseline')
@@ -45,12 +45,17 @@ export function checksOf(
 export function judgeDifference(
   expectation: DifferenceExpectation,
   pair: string,
-  duel: Duel | null,
+  test: PairwiseTest | null,
 ): ExpectationResult {
   const { unit } = metricNamed(expectation.metric)
   const name = expectation.name === expectation.text ? pair : `${expectation.name}: ${pair}`
-  const context = { unit, trials: duel?.gap.trials ?? 0, why: 'too little was seen to bound it', moreTrials: null }
+  const context = {
+    unit,
+    trials: test?.difference.trials ?? 0,
+    why: 'too little was seen to bound it',
+    moreTrials: null,
+  }
   // `asWritten` would take the difference for an unavailability.
-  const { asWritten: _, ...result } = judge({ ...expectation, name }, duel?.estimate ?? null, context)
+  const { asWritten: _, ...result } = judge({ ...expectation, name }, test?.estimate ?? null, context)
   return result
 }

@@ -2,15 +2,15 @@ import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
 import type { CompareResult, Estimate, TrialRow } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
-import { Batches, eventsOfPiece, measured, rowsOf } from '../study/index.js'
+import { BatchRunner, eventsOfPiece, measured, rowsOf } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
-import type { Design } from './design.js'
+import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
 import { failuresOf, needsRequests } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import type { Execution } from './request.js'
-import { type Ending, resultOf } from './result.js'
-import { deciding, standingOf } from './selection-state.js'
+import { type ComparisonEnd, resultOf } from './result.js'
+import { deciding, selectionStateOf } from './selection-state.js'
 import { Tally } from './tally.js'
 
 export interface CompareExecution extends Execution {
@@ -28,16 +28,16 @@ const EVENTS_OF_VARIANT = 25_000_000
 const MOST_TRIALS = 1_000_000
 
 /** The default maximum of trials for a variant. It rests on events, so that it is the same on every machine. */
-export function affordableTrials({ rules }: Design, eventsPerTrial: number): number {
+export function affordableTrials({ rules }: ComparisonDesign, eventsPerTrial: number): number {
   const trials = Number((EVENTS_OF_VARIANT / (eventsPerTrial + eventsOfPiece)).toPrecision(1))
   return Math.min(MOST_TRIALS, Math.max(FIRST_LOOK, rules.enough, trials))
 }
 
 /** The variants that need trials from the start. */
-export function unsolved({ contenders, stored, earlier, by, checks }: Design): number[] {
+export function unsolved({ runs, stored, earlier, by, checks }: ComparisonDesign): number[] {
   const asked = [by, ...checks.map(({ expectation }) => expectation)]
-  return [...contenders.keys()].filter(v => {
-    const { measures, evidence } = contenders[v]
+  return [...runs.keys()].filter(v => {
+    const { measures, evidence } = runs[v]
     const old = earlier === null ? [] : asked.map(earlier[v].evidence)
     return stored.save !== undefined || [...measures.map(evidence), ...old].some(({ exact }) => exact === null)
   })
@@ -48,7 +48,7 @@ export function unsolved({ contenders, stored, earlier, by, checks }: Design): n
  *
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
-export async function compare(design: Design, execution: CompareExecution): Promise<CompareResult> {
+export async function compare(design: ComparisonDesign, execution: CompareExecution): Promise<CompareResult> {
   const run = new Run(design, execution)
   try {
     const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
@@ -71,23 +71,23 @@ function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null)
 }
 
 class Run {
-  readonly batches: Batches
+  readonly batches: BatchRunner
   readonly tallies = new Map<number, Tally>()
-  readonly #design: Design
+  readonly #design: ComparisonDesign
   readonly #execution: CompareExecution
   readonly #stop: { readonly requested: boolean }
   /** Trials that wait for the second pass of sampled traffic. */
   readonly #unweighted: TrialSummary[][] = []
 
-  constructor(design: Design, execution: CompareExecution) {
+  constructor(design: ComparisonDesign, execution: CompareExecution) {
     this.#design = design
     this.#execution = execution
     this.#stop = execution.stop ?? { requested: false }
-    const scenarios = design.contenders.map(({ simulated }) => simulated)
-    this.batches = new Batches(scenarios, { ...execution, seed: design.seed })
+    const scenarios = design.runs.map(({ simulated }) => simulated)
+    this.batches = new BatchRunner(scenarios, { ...execution, seed: design.seed })
   }
 
-  async fixed(asked: number): Promise<Ending> {
+  async fixed(asked: number): Promise<ComparisonEnd> {
     const variants = unsolved(this.#design)
     if (variants.length === 0) return { stopped: 'decided', cutAt: null }
     const trials = await this.#extend(variants, asked)
@@ -96,9 +96,9 @@ class Run {
     return { stopped: !whole && this.#stop.requested ? 'interrupted' : 'count', cutAt: trials < asked ? trials : null }
   }
 
-  async untilSettled(): Promise<Ending> {
+  async untilSettled(): Promise<ComparisonEnd> {
     const design = this.#design
-    const { maxTrials = this.#execution.isLate === undefined ? null : MOST_TRIALS } = design.inquiry.request
+    const { maxTrials = this.#execution.isLate === undefined ? null : MOST_TRIALS } = design.input.request
     let most = maxTrials
     let trials = 0
     for (let wanted = unsolved(design); wanted.length > 0; ) {
@@ -109,7 +109,7 @@ class Run {
       trials = await this.#extend(wanted, until)
       const tallies = [...this.tallies.values()]
       most ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
-      const { open, unjudged, unseen } = standingOf(deciding(design))
+      const { open, unjudged, unseen } = selectionStateOf(deciding(design))
       // With a smallest difference the needs of the guard do not depend on the trials.
       const hopeless =
         maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > most
@@ -124,11 +124,11 @@ class Run {
   readonly #isStopped = (): boolean => this.#stop.requested || this.#execution.isLate?.() === true
 
   #extend(variants: readonly number[], until: number): Promise<number> {
-    const { contenders, rules } = this.#design
+    const { runs, rules } = this.#design
     const have = new Map(variants.map(v => [v, this.tallies.get(v)?.trials ?? 0]))
-    const names = variants.map(v => contenders[v].name).join(', ')
+    const names = variants.map(v => runs[v].name).join(', ')
     const open = rules.sequential
-      ? `${variants.length} of ${contenders.length} open: ${names}`
+      ? `${variants.length} of ${runs.length} open: ${names}`
       : `${variants.length} variants`
     const sink = (v: number, trials: readonly TrialSummary[]): void => {
       if (this.batches.plans.of(v).plan.exposed.length === 0) this.#count(v, trials)
@@ -139,28 +139,27 @@ class Run {
   }
 
   #count(v: number, trials: readonly TrialSummary[]): void {
-    const { contenders, availability } = this.#design
-    const tally = this.tallies.get(v) ?? new Tally(contenders[v], this.batches.plans.of(v).plan, availability?.subject)
+    const { runs, availability } = this.#design
+    const tally = this.tallies.get(v) ?? new Tally(runs[v], this.batches.plans.of(v).plan, availability?.subject)
     this.tallies.set(v, tally)
     for (const trial of trials) {
       tally.add(trial)
-      this.#execution.onRows?.(rowsOf(contenders[v].name, contenders[v].simulated, trial))
+      this.#execution.onRows?.(rowsOf(runs[v].name, runs[v].simulated, trial))
     }
   }
 
   /** The samples of two variants are not paired. So the whole interval of each counts as an error of the difference. */
   async #addRequests(v: number): Promise<void> {
-    const { contenders, rules } = this.#design
-    this.#execution.onProgress?.(() => `sampling the requests of ${contenders[v].name}`)
+    const { runs, rules } = this.#design
+    this.#execution.onProgress?.(() => `sampling the requests of ${runs[v].name}`)
     const study = await this.batches.withRequests(v, this.#unweighted[v], this.#stop)
     if (study === null) return
     this.#count(v, study.trials)
-    const level = levelOfOne(LEVEL, contenders.length, study.trials.length, rules)
+    const level = levelOfOne(LEVEL, runs.length, study.trials.length, rules)
     const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
-    for (const measure of contenders[v].measures.filter(needsRequests)) {
+    for (const measure of runs[v].measures.filter(needsRequests)) {
       const found = measure.metric === 'latency' ? amongAll(measure, seen) : seen(measure)
-      if (found !== null)
-        contenders[v].evidence(measure).error = Math.max(found.high - found.value, found.value - found.low)
+      if (found !== null) runs[v].evidence(measure).error = Math.max(found.high - found.value, found.value - found.low)
     }
   }
 }

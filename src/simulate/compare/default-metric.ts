@@ -4,10 +4,10 @@ import type { Measure, Scenario, Workload } from '../../scenario/index.js'
 import { metricNamed, readAmount, readMeasure } from '../../scenario/variants/index.js'
 import { balancerOf, differ, pathOf, reached, requestSettings, systemOf, used, uses } from './changes.js'
 import { availabilityOf, failuresOf, textOf } from './measures.js'
-import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
+import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
 
 /** The metric that decides. */
-export interface Choice {
+export interface MetricChoice {
   readonly by: Measure
   /** Where `by` is a latency by default: the failed requests, which may decide instead. */
   readonly otherwise: Measure | null
@@ -27,8 +27,12 @@ const DEFAULT_QUANTILE = 0.99
  *
  * @throws CannotCompare
  */
-export function decidingMeasure(inquiry: Inquiry, scenarios: readonly Scenario[], byRequests: ByRequests): Choice {
-  const { request } = inquiry
+export function decidingMeasure(
+  input: ComparisonInput,
+  scenarios: readonly Scenario[],
+  byRequests: ByRequests,
+): MetricChoice {
+  const { request } = input
   const { by, service } = request
   const [first] = scenarios
   const ids = first.services.map(({ id }) => id)
@@ -37,7 +41,7 @@ export function decidingMeasure(inquiry: Inquiry, scenarios: readonly Scenario[]
     throw new CannotCompare(`there is no service \`${service}\``, meant === null ? '' : `did you mean \`${meant}\`?`)
   }
   if (by !== undefined)
-    return just(inquiry.read(`--by ${by}`, (source, problems) => readMeasure(source, first, problems)))
+    return just(input.read(`--by ${by}`, (source, problems) => readMeasure(source, first, problems)))
   const written = [...first.expectations, ...(first.differences ?? [])]
   const promised = service === undefined ? outermost(first, written) : written.find(one => one.subject === service)
   const services = service === undefined ? topServices(scenarios) : [service]
@@ -59,7 +63,7 @@ export function decidingMeasure(inquiry: Inquiry, scenarios: readonly Scenario[]
   return (workloads.length > 0 && ofRequests(workloads, written, usual, request)) || plain
 }
 
-function just(by: Measure, why?: string, option = '--by'): Choice {
+function just(by: Measure, why?: string, option = '--by'): MetricChoice {
   const notes = why === undefined ? [] : [note(`${why}; ${textOf(by)} decides, and ${option} chooses another`)]
   return { by, otherwise: null, notes }
 }
@@ -134,7 +138,7 @@ function ofRequests(
   written: readonly Measure[],
   usual: Measure,
   { target, matters }: CompareRequest,
-): Choice | null {
+): MetricChoice | null {
   const why = 'the variants treat requests differently'
   const promised = written.find(one => ofWorkload(one) && workloads.includes(one.subject))
   const failures = failuresOf(promised?.subject ?? workloads[0])

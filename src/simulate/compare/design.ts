@@ -9,16 +9,16 @@ import { type Check, checksOf } from './checks.js'
 import { decidingMeasure, topServices } from './default-metric.js'
 import { availabilityOf, failuresBeside, needsRequests, requireMeasure, TOTAL_COST, textOf } from './measures.js'
 import type { Rules } from './ranking.js'
-import { CannotCompare, type CompareRequest, type Inquiry } from './request.js'
-import { type Contender, contenderOf, type Side } from './variant-run.js'
+import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
+import { type ComparedSide, type VariantRun, variantRunOf } from './variant-run.js'
 import { type Variant, variantNamed, variantsOf } from './variants.js'
 
 /** A comparison that has been checked and is ready to run. What formulas can answer is answered. */
-export interface Design {
-  readonly inquiry: Inquiry
+export interface ComparisonDesign {
+  readonly input: ComparisonInput
   readonly simulate: boolean
   readonly question: CompareResult['question']
-  readonly contenders: readonly Contender[]
+  readonly runs: readonly VariantRun[]
   readonly axes: readonly ComparedAxis[]
   readonly seed: string
   readonly by: Measure
@@ -35,7 +35,7 @@ export interface Design {
   /** The number of trials if it is fixed, or null. */
   readonly trials: number | null
   /** The baseline of each variant, or null. */
-  readonly earlier: readonly Side[] | null
+  readonly earlier: readonly ComparedSide[] | null
   readonly stored: Stored
   readonly notes: readonly Note[]
 }
@@ -50,16 +50,16 @@ interface Stored {
 }
 
 /** @throws CannotCompare */
-export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
-  const { variants, axes } = variantsOf(inquiry)
+export function designOf(input: ComparisonInput, stored: Stored = {}): ComparisonDesign {
+  const { variants, axes } = variantsOf(input)
   const [{ scenario: first }] = variants
-  const question = questionOf(inquiry.request, variants.length, axes, stored)
-  const request = { ...inquiry.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
+  const question = questionOf(input.request, variants.length, axes, stored)
+  const request = { ...input.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
   const scenarios = variants.map(({ scenario }) => scenario)
   // A baseline has only the metrics that were asked for, so later variants must not change the choice.
-  const choice = decidingMeasure(inquiry, scenarios, (stored.against ?? stored.save) ? 'never' : 'balancers')
+  const choice = decidingMeasure(input, scenarios, (stored.against ?? stored.save) ? 'never' : 'balancers')
   const { by, otherwise } = choice
-  const { checks, notes } = checksOf(inquiry, variants, stored.against !== undefined)
+  const { checks, notes } = checksOf(input, variants, stored.against !== undefined)
   const asked = [by, ...checks.map(({ expectation }) => expectation)]
   for (const { name, scenario } of variants) for (const measure of asked) requireMeasure(name, scenario, measure)
   const isCommon = (measure: Measure): boolean => variants.every(v => whyUnmeasured(v.scenario, measure) === null)
@@ -69,28 +69,28 @@ export function designOf(inquiry: Inquiry, stored: Stored = {}): Design {
     TOTAL_COST,
     ...failuresBeside(by, first),
     ...(availability === null ? [] : [availability]),
-    ...(stored.save ? worthSaving(first, request) : []),
+    ...(stored.save ? measuresToSave(first, request) : []),
   ]
   const measures = [...asked, ...further.filter(isCommon)]
-  const contenders = variants.map(variant => contenderOf(variant, measures, request))
+  const runs = variants.map(variant => variantRunOf(variant, measures, request))
   const old = stored.against?.baseline
-  const trials = request.trials ?? fixedTrials(question, contenders, stored, request)
+  const trials = request.trials ?? fixedTrials(question, runs, stored, request)
   const seed = request.seed ?? old?.seed ?? first.seed
   const rules = {
     sign: isHigherBetter(by.metric) ? -1 : 1,
-    matters: request.matters === undefined ? mattersByCost(contenders, by) : readMatters(request.matters, by, first),
+    matters: request.matters === undefined ? mattersByCost(runs, by) : readMatters(request.matters, by, first),
     sequential: trials === null,
     enough: first.trials,
   }
   return {
-    ...{ inquiry, question, contenders, axes, seed, by, otherwise, availability, checks, rules, trials, stored },
+    ...{ input, question, runs, axes, seed, by, otherwise, availability, checks, rules, trials, stored },
     simulate: request.simulate === true && request.trials === undefined,
     reference: request.reference === undefined ? null : variantNamed(variants, request.reference),
     target:
       request.target === undefined
         ? null
         : accepted('--target', by, readThreshold(metricNamed(by.metric), request.target)),
-    earlier: stored.against === undefined ? null : earlierVariants(stored.against, contenders, asked, seed),
+    earlier: stored.against === undefined ? null : earlierVariants(stored.against, runs, asked, seed),
     notes: [...choice.notes, ...notes, ...costNotes(variants, question)],
   }
 }
@@ -110,7 +110,7 @@ function questionOf(
   variants: number,
   axes: readonly ComparedAxis[],
   { against, save }: Stored,
-): Design['question'] {
+): ComparisonDesign['question'] {
   if (against !== undefined && (target ?? reference) !== undefined)
     throw new CannotCompare('--baseline cannot be combined with --target or --reference')
   if (target !== undefined) return 'target'
@@ -129,7 +129,10 @@ function questionOf(
 }
 
 /** Later comparisons with a baseline may ask for other metrics than this one does. */
-function worthSaving({ services, expectations, differences = [] }: Scenario, { timeOnly }: CompareRequest): Measure[] {
+function measuresToSave(
+  { services, expectations, differences = [] }: Scenario,
+  { timeOnly }: CompareRequest,
+): Measure[] {
   const usual = services.flatMap(({ id }) =>
     ['availability', 'downtime', 'outages'].map(metric => ({ ...availabilityOf(id), metric })),
   )
@@ -137,15 +140,15 @@ function worthSaving({ services, expectations, differences = [] }: Scenario, { t
 }
 
 function fixedTrials(
-  question: Design['question'],
-  contenders: readonly Contender[],
+  question: ComparisonDesign['question'],
+  runs: readonly VariantRun[],
   { against, save }: Stored,
   { maxTrials = Infinity }: CompareRequest,
 ): number | null {
   // The second pass of sampled traffic needs all trials.
-  const sampled = contenders.some(({ simulated }) => simulated.traffic !== undefined)
+  const sampled = runs.some(({ simulated }) => simulated.traffic !== undefined)
   if (question !== 'curve' && (against ?? save) === undefined && !sampled) return null
-  return Math.min(maxTrials, against?.baseline.trials ?? Math.max(FIRST_LOOK, contenders[0].scenario.trials))
+  return Math.min(maxTrials, against?.baseline.trials ?? Math.max(FIRST_LOOK, runs[0].scenario.trials))
 }
 
 function accepted(option: string, by: Measure, parsed: Parsed<number>): number {
@@ -172,18 +175,18 @@ function readMatters(text: string, by: Measure, { calendar }: Scenario): number 
 const SAME_COST = 0.01
 
 /** The downtime that costs as much as the smallest step between running costs; null if prices do not say. */
-function mattersByCost(contenders: readonly Contender[], { metric, subject }: Measure): number | null {
-  const [{ scenario }] = contenders
+function mattersByCost(runs: readonly VariantRun[], { metric, subject }: Measure): number | null {
+  const [{ scenario }] = runs
   const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
   if (priced === undefined || (metric !== 'availability' && metric !== 'downtime')) return null
-  const costs = contenders.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
+  const costs = runs.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
   const steps = costs.slice(1).map((cost, i) => cost - costs[i])
   // Between variants of equal cost any difference matters.
   if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
   return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? yearLength(scenario.calendar) : 1)
 }
 
-function costNotes(variants: readonly Variant[], question: Design['question']): Note[] {
+function costNotes(variants: readonly Variant[], question: ComparisonDesign['question']): Note[] {
   const currencies = new Set(variants.flatMap(({ scenario }) => scenario.costs?.currency ?? []))
   if (currencies.size > 1)
     throw new CannotCompare(`the variants have different currencies: ${[...currencies].join(', ')}`)

@@ -1,10 +1,10 @@
 import { normalQuantile, sum } from '../../base/numerics/index.js'
-import { halfWidth, type Linearised, type Observation } from '../../base/statistics/decisions/index.js'
+import { halfWidth, type Linearised, type TrialObservation } from '../../base/statistics/decisions/index.js'
 import { type Spread, spreadOf } from '../../base/statistics/index.js'
 import type { Estimate } from '../../results/index.js'
 import { enoughOutages } from '../study/index.js'
 import type { Estimator } from './observing.js'
-import type { OutageEffect, Shown } from './outage-effects.js'
+import type { ObservedMetric, OutageEffect } from './outage-effects.js'
 
 /** What is known about one metric of one variant. */
 export class Evidence {
@@ -13,9 +13,9 @@ export class Evidence {
   /** Equal for variants that describe the same system. */
   readonly digest: string
   /** In order of trials. */
-  observations: Observation[] = []
+  observations: TrialObservation[] = []
   /** Finds the faults behind the metric, whose effects may depend on what was seen. */
-  effects: (shown?: Shown) => readonly OutageEffect[] = () => []
+  effects: (shown?: ObservedMetric) => readonly OutageEffect[] = () => []
   /** Half-width for the error of sampled traffic, which all trials share. */
   error = 0
   readonly #estimator: Estimator
@@ -55,7 +55,7 @@ export class Evidence {
 }
 
 /** The metric of one variant minus that of another. */
-export interface Gap extends Spread {
+export interface PairedDifference extends Spread {
   readonly value: number
   /** Third cumulant divided by the variance: the rate at which the variance grows with the value. */
   readonly skew: number
@@ -77,17 +77,18 @@ export interface Gap extends Spread {
 const ROUNDING = 1e-12
 
 /** Null if too little was seen. If one variant has both a formula and trials, the sharper of the two is used. */
-export function gapBetween(a: Evidence, b: Evidence): Gap | null {
-  if (a.exact !== null && b.exact !== null) return exactGap(a.exact, b.exact)
-  const paired = gapAfter(a, b, Math.min(a.trials, b.trials), true)
-  if (paired?.equal && a.digest === b.digest) return exactGap(paired.size, paired.size)
+export function differenceBetween(a: Evidence, b: Evidence): PairedDifference | null {
+  if (a.exact !== null && b.exact !== null) return exactDifference(a.exact, b.exact)
+  const paired = differenceAfter(a, b, Math.min(a.trials, b.trials), true)
+  if (paired?.equal && a.digest === b.digest) return exactDifference(paired.size, paired.size)
   if (a.exact === null && b.exact === null) return paired
-  const mixed = gapAfter(a, b, a.exact === null ? a.trials : b.trials, false)
-  const width = (gap: Gap): number => intervalOf(gap, 0.95).high - intervalOf(gap, 0.95).low
+  const mixed = differenceAfter(a, b, a.exact === null ? a.trials : b.trials, false)
+  const width = (difference: PairedDifference): number =>
+    intervalOf(difference, 0.95).high - intervalOf(difference, 0.95).low
   return mixed === null || (paired !== null && width(paired) < width(mixed)) ? paired : mixed
 }
 
-function exactGap(a: number, b: number): Gap {
+function exactDifference(a: number, b: number): PairedDifference {
   const size = Math.max(a, b)
   const value = Math.abs(a - b) <= ROUNDING * size ? 0 : a - b
   const certain = { variance: 0, dof: 1, skew: 0, resolution: 0, kinds: [], pairing: null }
@@ -95,7 +96,7 @@ function exactGap(a: number, b: number): Gap {
 }
 
 /** The difference by the first trials. Unless they are `paired`, a variant with a formula counts as that constant. */
-export function gapAfter(a: Evidence, b: Evidence, trials: number, paired: boolean): Gap | null {
+export function differenceAfter(a: Evidence, b: Evidence, trials: number, paired: boolean): PairedDifference | null {
   const [x, y] = [a, b].map(side => {
     if (!paired && side.exact !== null) return { value: side.exact, influences: [], grain: 0, resolution: 0, kinds: [] }
     const found = side.after(trials)
@@ -149,26 +150,28 @@ export const trialsToSee = ({ perTrial, cutOff }: OutageEffect): number =>
 /** The fault that these trials lack and that widens an interval most, if it does so more than chance does. */
 export function largestLacking(all: readonly Evidence[]): OutageEffect | null {
   const lacking = all.flatMap(evidence => {
-    const gap = evidence.exact === null ? gapBetween(evidence, ZERO) : null
-    if (gap === null) return []
-    return gap.kinds.filter(kind => trialsToSee(kind) > gap.trials && Math.abs(kind.effect) > halfWidth(gap, 0.95))
+    const difference = evidence.exact === null ? differenceBetween(evidence, ZERO) : null
+    if (difference === null) return []
+    return difference.kinds.filter(
+      kind => trialsToSee(kind) > difference.trials && Math.abs(kind.effect) > halfWidth(difference, 0.95),
+    )
   })
   return lacking.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
 }
 
 /** The interval of a difference. Outages that are too rare for the trials widen it by their effect. */
-export function intervalOf(gap: Gap, level: number): Estimate {
-  const { value, trials } = gap
+export function intervalOf(difference: PairedDifference, level: number): Estimate {
+  const { value, trials } = difference
   if (trials === 0) return { value, low: value, high: value, level, method: 'exact' }
-  const [half, z] = [halfWidth(gap, level), normalQuantile((1 + level) / 2)]
+  const [half, z] = [halfWidth(difference, level), normalQuantile((1 + level) / 2)]
   // Trials with too little downtime also show too little variance. The far end uses the variance that it implies.
-  const [down, up] = [-gap.skew, gap.skew].map(skew => {
+  const [down, up] = [-difference.skew, difference.skew].map(skew => {
     const shift = (z * z * Math.max(0, skew)) / 2
-    return shift + Math.sqrt(half * half + shift * shift) + gap.resolution
+    return shift + Math.sqrt(half * half + shift * shift) + difference.resolution
   })
-  const rare = gap.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
+  const rare = difference.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
   const [below, above] = [sum(rare.filter(effect => effect < 0)), sum(rare.filter(effect => effect > 0))]
-  const method = `${gap.paired ? 'paired ' : ''}jackknife, ${trials} trials`
+  const method = `${difference.paired ? 'paired ' : ''}jackknife, ${trials} trials`
   return { value, low: value - down + below, high: value + up + above, level, method }
 }
 
@@ -176,8 +179,8 @@ const ZERO = new Evidence(() => null, 0, '')
 
 /** The interval of the metric itself; null if too little was seen. */
 export function estimateOf(evidence: Evidence, level: number): Estimate | null {
-  const gap = gapBetween(evidence, ZERO)
-  if (gap === null) return null
-  const found = intervalOf(gap, level)
+  const difference = differenceBetween(evidence, ZERO)
+  if (difference === null) return null
+  const found = intervalOf(difference, level)
   return { ...found, low: Math.max(0, found.low) }
 }

@@ -1,7 +1,7 @@
 import { sum } from '../../base/numerics/index.js'
 import { pooledRatio } from '../../base/statistics/decisions/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../results/index.js'
-import { Evidence, estimateOf, gapBetween, trialsToSee } from './evidence.js'
+import { differenceBetween, Evidence, estimateOf, trialsToSee } from './evidence.js'
 import { HALF_BUCKET, pooled, quantileOf } from './latencies.js'
 import type { Estimator } from './observing.js'
 import type { OutageEffect } from './outage-effects.js'
@@ -91,7 +91,7 @@ export function boundsOf(evidence: Evidence, level: number): Estimate | null {
 /** The kinds of outages that fail the requests of one variant more, with their effects on a difference of latencies. */
 export function outagesBehind(a: Evidence, b: Evidence): OutageEffect[] {
   if (!(a instanceof LatencyEvidence && b instanceof LatencyEvidence)) return []
-  const kinds = gapBetween(a.failures, b.failures)?.kinds ?? []
+  const kinds = differenceBetween(a.failures, b.failures)?.kinds ?? []
   return kinds.map(kind => ({ ...kind, effect: kind.effect > 0 ? a.riseBy(kind.effect) : -b.riseBy(-kind.effect) }))
 }
 

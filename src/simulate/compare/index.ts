@@ -1,6 +1,6 @@
 /** Variants of a scenario against each other, a target or a baseline, and the influence of uncertain inputs. */
 export { baselineOf } from './baseline.js'
 export { affordableTrials, compare, unsolved } from './compare.js'
-export { type Design, designOf } from './design.js'
+export { type ComparisonDesign, designOf } from './design.js'
 export { whatMatters } from './influence.js'
-export { CannotCompare, type ComparedFile, type CompareRequest, type Execution, Inquiry } from './request.js'
+export { CannotCompare, type ComparedFile, type CompareRequest, ComparisonInput, type Execution } from './request.js'

@@ -1,11 +1,11 @@
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
-import { type Observation, sobolIndices } from '../../base/statistics/decisions/index.js'
+import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
 import { INFINITE_LATENCY, type InfluenceResult, type Note, version } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
-import { type Input, readVariant, scaledInputs, uncertainInputs } from '../../scenario/variants/index.js'
+import { readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
 import { formulaFor, Model } from '../../solve/model/index.js'
-import { Batches, eventsOfPiece, turn } from '../study/index.js'
+import { BatchRunner, eventsOfPiece, turn } from '../study/index.js'
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
 import { trialsToSee } from './evidence.js'
@@ -14,7 +14,7 @@ import { described, protocolOptions, requireMeasure, textOf, toSimulate } from '
 import { estimatorOf, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'
 import { LEVEL } from './ranking.js'
-import { CannotCompare, type Execution, type Inquiry } from './request.js'
+import { CannotCompare, type ComparisonInput, type Execution } from './request.js'
 
 const MOST_INPUTS = 50
 const FACTOR = 2
@@ -48,40 +48,40 @@ interface Sample {
  * @throws CannotCompare
  */
 export async function whatMatters(
-  inquiry: Inquiry,
+  input: ComparisonInput,
   factor: number | undefined,
   execution: Execution,
 ): Promise<InfluenceResult | null> {
-  const [{ scenario, original }] = inquiry.files
-  const inputs = inputsOf(inquiry, factor)
+  const [{ scenario, original }] = input.files
+  const inputs = inputsOf(input, factor)
   const ends = inputs.flatMap(({ name, at }) =>
     [0, 1].flatMap(share => readVariant(original, { name, changes: at(share) }, [])?.scenario ?? []),
   )
-  const { by, otherwise, notes } = decidingMeasure(inquiry, [scenario, ...ends], 'nothing-else')
+  const { by, otherwise, notes } = decidingMeasure(input, [scenario, ...ends], 'nothing-else')
   // Failed requests come first. Where none fails, the latency is left.
-  const failed = otherwise && (await influenceOn(otherwise, inquiry, inputs, factor, execution))
+  const failed = otherwise && (await influenceOn(otherwise, input, inputs, factor, execution))
   const found =
-    otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, inquiry, inputs, factor, execution)
+    otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, input, inputs, factor, execution)
   return found && { ...found, notes: [...found.notes, ...notes] }
 }
 
 async function influenceOn(
   by: Measure,
-  inquiry: Inquiry,
-  inputs: readonly Input[],
+  input: ComparisonInput,
+  inputs: readonly UncertainInput[],
   factor: number | undefined,
   execution: Execution,
-  simulate = inquiry.request.simulate,
+  simulate = input.request.simulate,
 ): Promise<InfluenceResult | null> {
-  const { request } = inquiry
-  const [{ file, scenario, original }] = inquiry.files
+  const { request } = input
+  const [{ file, scenario, original }] = input.files
   requireMeasure(file, scenario, by)
   const solvable = !simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
   const { seed = scenario.seed, points = solvable ? POINTS.solved : POINTS.simulated } = request
   if (points < FEWEST_POINTS) throw new CannotCompare(`--what-matters needs at least ${FEWEST_POINTS} --points`)
-  const sample = sampleOf(inquiry, inputs, { by, seed }, points)
-  const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, inquiry, execution))
-  if (found === 'no-formula') return influenceOn(by, inquiry, inputs, factor, execution, true)
+  const sample = sampleOf(input, inputs, { by, seed }, points)
+  const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, input, execution))
+  if (found === 'no-formula') return influenceOn(by, input, inputs, factor, execution, true)
   if (found === null) return null
   const rows = Array.from({ length: points }, (_, row) => {
     const [a, b, ...mixed] = found.values.slice(row * sample.width, (row + 1) * sample.width)
@@ -100,22 +100,22 @@ async function influenceOn(
       .sort((a, b) => b.total.value - a.total.value),
     notes: found.notes,
     text: original.text,
-    reproduce: inquiry.command({ seed }, [...options, ...protocolOptions([scenario])]),
+    reproduce: input.command({ seed }, [...options, ...protocolOptions([scenario])]),
   }
 }
 
-function inputsOf(inquiry: Inquiry, factor: number | undefined): Input[] {
-  const { tree } = inquiry.files[0].original
-  const typed = readVaried(inquiry).map((together): Input => {
+function inputsOf(input: ComparisonInput, factor: number | undefined): UncertainInput[] {
+  const { tree } = input.files[0].original
+  const typed = readVaried(input).map((together): UncertainInput => {
     const [{ key, values, range }] = together
     if (range === null)
       throw new CannotCompare(`--what-matters needs a range for \`${key}\``, 'write one such as 5m..2h')
-    const at = within(together, inquiry)
+    const at = within(together, input)
     return { name: key, range: values[0].text, at: share => at(share).changes }
   })
   const written = uncertainInputs(tree)
   const scaled = factor !== undefined || typed.length + written.length === 0 ? scaledInputs(tree, factor ?? FACTOR) : []
-  const isTyped = ({ name }: Input): boolean => typed.some(input => `.${name}.`.includes(`.${input.name}.`))
+  const isTyped = ({ name }: UncertainInput): boolean => typed.some(input => `.${name}.`.includes(`.${input.name}.`))
   const inputs = [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
   if (inputs.length > 0 && inputs.length <= MOST_INPUTS) return inputs
   const help = 'mark the inputs in the file, as in `mtbf: { uncertain: 40d..90d }`'
@@ -123,8 +123,8 @@ function inputsOf(inquiry: Inquiry, factor: number | undefined): Input[] {
 }
 
 function sampleOf(
-  inquiry: Inquiry,
-  inputs: readonly Input[],
+  input: ComparisonInput,
+  inputs: readonly UncertainInput[],
   study: Pick<Sample, 'by' | 'seed'>,
   rows: number,
 ): Sample {
@@ -137,9 +137,9 @@ function sampleOf(
       return at(seeds.stream(name, `${row}`, side).unit())
     })
     const problems: Problem[] = []
-    const read = readVariant(inquiry.files[0].original, { name: `point ${row + 1}`, changes }, problems)
+    const read = readVariant(input.files[0].original, { name: `point ${row + 1}`, changes }, problems)
     if (read !== null) return read.scenario
-    inquiry.problems.push(...problems.filter(({ severity }) => severity === 'error'))
+    input.problems.push(...problems.filter(({ severity }) => severity === 'error'))
     throw new CannotCompare(
       'the ranges of the inputs contain a scenario with errors',
       'use narrower ranges or a smaller --factor',
@@ -170,7 +170,11 @@ async function solveAll(
 }
 
 /** The points of a row share their trials, and different rows have different ones. */
-async function simulateAll(sample: Sample, { request }: Inquiry, execution: Execution): Promise<Evaluated | null> {
+async function simulateAll(
+  sample: Sample,
+  { request }: ComparisonInput,
+  execution: Execution,
+): Promise<Evaluated | null> {
   const { by, seed, count, width } = sample
   if (count > MOST_SIMULATED)
     throw new CannotCompare(
@@ -183,7 +187,7 @@ async function simulateAll(sample: Sample, { request }: Inquiry, execution: Exec
       '--what-matters does not support sampled traffic',
       'use --traffic full with a short horizon',
     )
-  const batches = new Batches(scenarios, { ...execution, seed })
+  const batches = new BatchRunner(scenarios, { ...execution, seed })
   try {
     const half = Math.ceil((request.trials ?? EVENTS_OF_EVALUATION / (batches.eventsPerTrial(0) + eventsOfPiece)) / 2)
     function* ranges() {
@@ -194,7 +198,7 @@ async function simulateAll(sample: Sample, { request }: Inquiry, execution: Exec
     const estimator = estimatorOf(by)
     let infinite = false
     // An infinite latency has no variance.
-    const finite = (trials: readonly Observation[]) => {
+    const finite = (trials: readonly TrialObservation[]) => {
       const found = estimator(trials)
       if (by.metric !== 'latency' || found?.value !== INFINITE_LATENCY) return found
       infinite = true

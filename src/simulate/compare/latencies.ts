@@ -1,25 +1,25 @@
 import { sum } from '../../base/numerics/index.js'
-import type { Linearised, Observation } from '../../base/statistics/decisions/index.js'
+import type { Linearised, TrialObservation } from '../../base/statistics/decisions/index.js'
 import { INFINITE_LATENCY } from '../../results/index.js'
 
 /** In a comparison a failed request is slower than any answered one. So a latency may be infinite. */
 
 /** What a trial says about a latency: the observation of its answers, then the failed requests as one more pair. */
-export const withFailed = (answered: Observation, failed: number): Observation => [
+export const withFailed = (answered: TrialObservation, failed: number): TrialObservation => [
   ...answered,
   INFINITE_LATENCY,
   failed,
 ]
 
 /** Baselines before version 0.8.0 have only the answers. */
-export const hasFailed = (trial: Observation): boolean => trial.at(-2) === INFINITE_LATENCY
+export const hasFailed = (trial: TrialObservation): boolean => trial.at(-2) === INFINITE_LATENCY
 
-type Estimator = (trials: readonly Observation[]) => Linearised | null
+type Estimator = (trials: readonly TrialObservation[]) => Linearised | null
 
 const INFINITE: Linearised = { value: INFINITE_LATENCY, influences: [], grain: 0, resolution: 0 }
 
 /** The latencies of all trials in ascending order, with their counts. */
-export function pooled(trials: readonly Observation[]): [number, number][] {
+export function pooled(trials: readonly TrialObservation[]): [number, number][] {
   const counts = new Map<number, number>()
   for (const trial of trials)
     for (let i = 0; i < trial.length; i += 2) counts.set(trial[i], (counts.get(trial[i]) ?? 0) + trial[i + 1])
@@ -32,7 +32,7 @@ export function quantileOf(sorted: readonly [number, number][], p: number): numb
 }
 
 /** The trials with every failed request as slow as the slowest answer. Their quantile function has a finite slope. */
-export function capped(trials: readonly Observation[], quantile: number): Observation[] {
+export function capped(trials: readonly TrialObservation[], quantile: number): TrialObservation[] {
   if (quantile === 1) return trials.map(trial => trial.with(-1, 0))
   const slowest = pooled(trials).findLast(([value]) => value < INFINITE_LATENCY)?.[0] ?? 0
   return trials.map(trial => trial.with(-2, slowest))

@@ -1,14 +1,14 @@
 import { INFINITE_LATENCY, type Note, notesOnComparing, version } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
-import type { Design } from './design.js'
+import type { ComparisonDesign } from './design.js'
 import { largestLacking, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
-import { duel, LEVEL } from './ranking.js'
-import type { Standing } from './selection-state.js'
+import { LEVEL, pairwiseTest } from './ranking.js'
+import type { SelectionState } from './selection-state.js'
 import { unfinishedOf } from './unfinished.js'
-import type { Side } from './variant-run.js'
+import type { ComparedSide } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -23,17 +23,17 @@ const some = (names: readonly string[]): string =>
  * @param blind the variants whose trials show too little for the metric
  */
 export function notesOf(
-  design: Design,
-  standing: Standing,
+  design: ComparisonDesign,
+  selection: SelectionState,
   best: number | undefined,
   blind: readonly string[],
 ): Note[] {
-  const { uncertain } = design.contenders[0].scenario
+  const { uncertain } = design.runs[0].scenario
   return [
-    ...onTrials(design, standing, blind),
-    ...onDowntime(design, standing, best),
+    ...onTrials(design, selection, blind),
+    ...onDowntime(design, selection, best),
     ...onFailures(design),
-    ...onMetric(design, standing),
+    ...onMetric(design, selection),
     ...onBaseline(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
@@ -41,16 +41,16 @@ export function notesOf(
 }
 
 function* onTrials(
-  { contenders, by, rules, question, checks }: Design,
-  standing: Standing,
+  { runs, by, rules, question, checks }: ComparisonDesign,
+  selection: SelectionState,
   blind: readonly string[],
 ): Generator<Note> {
   const more = rules.sequential ? '--max-trials' : '--trials'
-  const { open, unjudged } = standing
+  const { open, unjudged } = selection
   const behind = (variants: readonly number[], measure: Measure) =>
-    variants.map(v => contenders[v].evidence(measure.metric === 'latency' ? failuresOf(measure.subject) : measure))
+    variants.map(v => runs[v].evidence(measure.metric === 'latency' ? failuresOf(measure.subject) : measure))
   const unseen =
-    standing.unseen ??
+    selection.unseen ??
     largestLacking([
       ...(question === 'target' ? behind(open, by) : []),
       ...checks.flatMap(({ expectation }) => behind(unjudged, expectation)),
@@ -72,25 +72,22 @@ function* onTrials(
       `the trials of ${some(blind)} show too little for ${textOf(by)}; raise ${more} or the horizon`,
     )
   } else if (open.length > 0) {
-    yield note(
-      'R433',
-      `still open when the trials ended: ${some(open.map(v => contenders[v].name))}; ${more} allows more`,
-    )
+    yield note('R433', `still open when the trials ended: ${some(open.map(v => runs[v].name))}; ${more} allows more`)
   }
-  if (contenders.some(({ scenario }) => scenario.horizon !== contenders[0].scenario.horizon))
+  if (runs.some(({ scenario }) => scenario.horizon !== runs[0].scenario.horizon))
     yield warning('R436', 'the variants have different horizons, so they share only a part of their faults')
 }
 
-function* onMetric(design: Design, { duels }: Standing): Generator<Note> {
-  const { contenders, by, earlier } = design
+function* onMetric(design: ComparisonDesign, { tests }: SelectionState): Generator<Note> {
+  const { runs, by, earlier } = design
   const metric = textOf(by)
   if (by.quantile === 1 || ['longest-outage', 'two-at-once', 'imbalance'].includes(by.metric))
     yield note('R434', `${metric} is taken in each trial, and averaged over trials`)
-  const isSame = (v: number): boolean => duels[v]?.gap.equal === true && contenders[v].scenario.workloads.length > 0
+  const isSame = (v: number): boolean => tests[v]?.difference.equal === true && runs[v].scenario.workloads.length > 0
   const unseen =
     earlier === null
-      ? new Set(contenders.map(({ evidence }) => evidence(by).digest)).size < contenders.length
-      : contenders.some(
+      ? new Set(runs.map(({ evidence }) => evidence(by).digest)).size < runs.length
+      : runs.some(
           ({ text }, v) => isSame(v) && !design.stored.against!.baseline.variants.some(old => old.text === text),
         )
   if (unseen && !needsRequests(by))
@@ -101,8 +98,8 @@ function* onMetric(design: Design, { duels }: Standing): Generator<Note> {
 }
 
 /** Requests without an answer, where they affect a metric that was asked for. */
-function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Note> {
-  const waiting = contenders.flatMap(one => {
+function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator<Note> {
+  const waiting = runs.flatMap(one => {
     const share = unfinishedOf(one, by)
     return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
   })
@@ -113,7 +110,7 @@ function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Not
     )
   const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => metric === 'latency')
   for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
-    const sides = [...contenders, ...(earlier ?? [])]
+    const sides = [...runs, ...(earlier ?? [])]
     const names = sides.flatMap(({ name, evidence }) =>
       boundsOf(evidence(measure), LEVEL)?.high === INFINITE_LATENCY ? [name] : [],
     )
@@ -123,7 +120,7 @@ function* onFailures({ contenders, by, checks, earlier }: Design): Generator<Not
         : `over ${Number((100 * (1 - measure.quantile)).toPrecision(9))}% of requests fail`
     const found = `${textOf(measure)} is infinite where ${limit}`
     const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
-    if (contenders.every(({ evidence }) => isInfinite(evidence(measure))))
+    if (runs.every(({ evidence }) => isInfinite(evidence(measure))))
       yield warning('R438', `${found}, as in every variant; ${instead}`)
     else if (names.length > 0) yield note('R438', `${found}; that is so, or may be, for ${some([...new Set(names)])}`)
     if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
@@ -141,9 +138,9 @@ const COUNTS_DOWNTIME = ['availability', 'nines', 'downtime', 'request-availabil
  * Other metrics can improve because a service is down: one long outage is fewer outages than two short ones, and a
  * service that is down is not degraded. So the winner is held against the variants that it beats.
  */
-function* onDowntime(design: Design, standing: Standing, best: number | undefined): Generator<Note> {
-  const { contenders, by, rules, availability, earlier, question } = design
-  const [{ scenario }] = contenders
+function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: number | undefined): Generator<Note> {
+  const { runs, by, rules, availability, earlier, question } = design
+  const [{ scenario }] = runs
   const isPriced = by.metric === 'cost' && outagePrices(scenario).length > 0
   if (by.metric === 'cost' && scenario.workloads.length > 0)
     yield note(
@@ -152,17 +149,17 @@ function* onDowntime(design: Design, standing: Standing, best: number | undefine
     )
   if (COUNTS_DOWNTIME.includes(by.metric) || isPriced) return
   const wins = (v: number): boolean =>
-    question === 'target' ? standing.meets[v] === 'fail' : !standing.tied.includes(v)
-  const pairs = contenders.flatMap((variant, v): [Side, Side][] => {
-    if (earlier !== null) return standing.duels[v]?.finding === 'better' ? [[variant, earlier[v]]] : []
-    return best === undefined || v === best || !wins(v) ? [] : [[contenders[best], variant]]
+    question === 'target' ? selection.meets[v] === 'fail' : !selection.tied.includes(v)
+  const pairs = runs.flatMap((variant, v): [ComparedSide, ComparedSide][] => {
+    if (earlier !== null) return selection.tests[v]?.finding === 'better' ? [[variant, earlier[v]]] : []
+    return best === undefined || v === best || !wins(v) ? [] : [[runs[best], variant]]
   })
   for (const measure of [...(availability === null ? [] : [availability]), ...failuresBeside(by, scenario)]) {
     const found = pairs.find(
       sides =>
         sides.every(({ measures }) => measures.some(one => textOf(one) === textOf(measure))) &&
-        duel(sides[0].evidence(measure), sides[1].evidence(measure), pairs.length, { ...rules, sign: 1 })?.finding ===
-          'worse',
+        pairwiseTest(sides[0].evidence(measure), sides[1].evidence(measure), pairs.length, { ...rules, sign: 1 })
+          ?.finding === 'worse',
     )
     if (found === undefined) continue
     yield warning(
@@ -173,7 +170,7 @@ function* onDowntime(design: Design, standing: Standing, best: number | undefine
   }
 }
 
-function* onBaseline({ stored: { against }, checks }: Design): Generator<Note> {
+function* onBaseline({ stored: { against }, checks }: ComparisonDesign): Generator<Note> {
   if (against === undefined) return
   const old = against.baseline.version
   if (old !== version) yield note('R436', `the baseline was written by nines ${old}, whose random draws may differ`)

@@ -1,9 +1,9 @@
 import { log, sum } from '../../base/numerics/index.js'
 import {
   type Linearised,
-  type Observation,
   pooledQuantile,
   pooledRatio,
+  type TrialObservation,
 } from '../../base/statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
 import { nines, SECOND, yearLength } from '../../base/units/index.js'
@@ -15,9 +15,9 @@ import type { ServiceSummary, TrialSummary } from '../tallies/index.js'
 import { countingFailed, HALF_BUCKET, withFailed } from './latencies.js'
 
 /** Reduces a trial to what it says about one metric. */
-export type Observer = (trial: TrialSummary) => Observation
+export type Observer = (trial: TrialSummary) => TrialObservation
 /** Null if too little was seen. */
-export type Estimator = (trials: readonly Observation[]) => Linearised | null
+export type Estimator = (trials: readonly TrialObservation[]) => Linearised | null
 
 interface Subject {
   readonly plan: Plan
@@ -28,14 +28,14 @@ interface Subject {
 }
 
 const ofService =
-  (observe: (service: ServiceSummary, years: number) => Observation) =>
+  (observe: (service: ServiceSummary, years: number) => TrialObservation) =>
   ({ place, years }: Subject): Observer =>
   trial =>
     observe(trial.services[place], years)
 
 const begun = ({ outages, downAtStart }: ServiceSummary): number => outages - (downAtStart ? 1 : 0)
-const eachOnce = (values: readonly number[]): Observation => values.flatMap(value => [value, 1])
-const buckets = (histogram: Histogram): Observation =>
+const eachOnce = (values: readonly number[]): TrialObservation => values.flatMap(value => [value, 1])
+const buckets = (histogram: Histogram): TrialObservation =>
   bucketsOf(histogram).flatMap(({ value, count }) => [value, count])
 
 /** One observer for each metric. A metric without an entry does not compile. */
@@ -88,7 +88,7 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
 }
 
 /** The maximum of a study grows with its trials and has no interval. That of a trial has a mean. */
-function maximumOf(values: Observation): Observation {
+function maximumOf(values: TrialObservation): TrialObservation {
   const most = values.reduce((a, b, i) => (i % 2 === 0 ? Math.max(a, b) : a), 0)
   return [most, 1, Math.min(1, most)]
 }

@@ -1,9 +1,9 @@
 import { log10, sum } from '../../base/numerics/index.js'
-import type { Observation } from '../../base/statistics/decisions/index.js'
+import type { TrialObservation } from '../../base/statistics/decisions/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
-import { type Exposure, exposureOf, isRare, type Missed, reachOf, weightOf } from '../study/index.js'
+import { exposureOf, isRare, type MetricExposure, type Missed, reachOf, weightOf } from '../study/index.js'
 
 /** A kind of outage or another fault, by the rates in the scenario. */
 export interface OutageEffect {
@@ -19,13 +19,13 @@ export interface OutageEffect {
 }
 
 /** The trials of a variant so far, and the metric by them. */
-export interface Shown {
+export interface ObservedMetric {
   readonly value: number
-  readonly observations: readonly Observation[]
+  readonly observations: readonly TrialObservation[]
 }
 
 /** The faults that affect a metric. Their effect on a quantile follows from the values seen, and is absent without. */
-export function outageEffects(plan: Plan, measure: Measure, shown?: Shown): OutageEffect[] {
+export function outageEffects(plan: Plan, measure: Measure, shown?: ObservedMetric): OutageEffect[] {
   const { scenario } = plan
   if (measure.metric === 'cost') {
     return outagePrices(scenario).flatMap(({ s, price }) => {
@@ -48,7 +48,7 @@ export function outageEffects(plan: Plan, measure: Measure, shown?: Shown): Outa
   })
 
   /** A cause that trials show often enough in part can at most have caused all that they measured. */
-  function limitOf(cause: Missed, { value, observations }: Shown): number {
+  function limitOf(cause: Missed, { value, observations }: ObservedMetric): number {
     if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
     if (measure.metric === 'nines') return log10(1 + cause.growth)
     return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
@@ -63,7 +63,7 @@ function entryOf({ label, perTrial, exact, cutOff }: Missed, effect: number): Ou
 /** Without the only kind a logarithm or a mean would be infinite. */
 const rest = (part: number, all: number): number => Math.max(0.01, 1 - part / all)
 
-function amountOf({ form, target, missed }: Exposure, cause: Missed, inNines: boolean): number {
+function amountOf({ form, target, missed }: MetricExposure, cause: Missed, inNines: boolean): number {
   const { share, rate, events, exact } = cause
   const all = { share: sum(missed.map(one => one.share)), rate: sum(missed.map(one => one.rate * one.events)) }
   if (inNines) return log10(rest(share, all.share))
@@ -84,7 +84,7 @@ function amountOf({ form, target, missed }: Exposure, cause: Missed, inNines: bo
 }
 
 /** The faults that trials lack move a quantile together. Each gets its share of that. */
-function onQuantile(exposure: Exposure, { value, observations }: Shown): OutageEffect[] {
+function onQuantile(exposure: MetricExposure, { value, observations }: ObservedMetric): OutageEffect[] {
   const trials = observations.length
   const lacking = exposure.missed.filter(cause => cause.cutOff || isRare(cause, trials))
   if (lacking.length === 0) return []

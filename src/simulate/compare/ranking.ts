@@ -6,7 +6,14 @@ import {
   zoneFreeMargin,
 } from '../../base/statistics/decisions/index.js'
 import { type Difference, type Estimate, INFINITE_LATENCY } from '../../results/index.js'
-import { type Evidence, type Gap, gapAfter, gapBetween, intervalOf, trialsToSee } from './evidence.js'
+import {
+  differenceAfter,
+  differenceBetween,
+  type Evidence,
+  intervalOf,
+  type PairedDifference,
+  trialsToSee,
+} from './evidence.js'
 import { failedShareOf, isInfinite, openDifference, outagesBehind } from './failed-requests.js'
 import type { OutageEffect } from './outage-effects.js'
 
@@ -30,8 +37,8 @@ export function levelOfOne(level: number, intervals: number, trials: number, { s
 }
 
 /** One variant against another. */
-export interface Duel {
-  readonly gap: Gap
+export interface PairwiseTest {
+  readonly difference: PairedDifference
   readonly estimate: Estimate
   /** `unknown` where infinite latencies leave it open. */
   readonly finding: Difference['finding']
@@ -47,50 +54,60 @@ const GUARDED = 0.05
 const NEGLIGIBLE = 0.001
 
 /** @param intervals the number of intervals that must hold together */
-export function duel(a: Evidence, b: Evidence, intervals: number, rules: Rules, level = LEVEL): Duel | null {
-  const seen = gapBetween(a, b)
+export function pairwiseTest(
+  a: Evidence,
+  b: Evidence,
+  intervals: number,
+  rules: Rules,
+  level = LEVEL,
+): PairwiseTest | null {
+  const seen = differenceBetween(a, b)
   if (seen === null) return null
-  const gap = seen.trials === 0 ? seen : { ...seen, kinds: [...seen.kinds, ...outagesBehind(a, b)] }
+  const difference = seen.trials === 0 ? seen : { ...seen, kinds: [...seen.kinds, ...outagesBehind(a, b)] }
   // Where only one has a formula, the sharper of two intervals was chosen.
   const own = levelOfOne(
     level,
     (a.exact === null) === (b.exact === null) ? intervals : 2 * intervals,
-    gap.trials,
+    difference.trials,
     rules,
   )
-  const open = gap.trials === 0 ? null : openDifference(a, b, own)
+  const open = difference.trials === 0 ? null : openDifference(a, b, own)
   if (open !== null) {
     const { low, high } = open.estimate
     const finding = low > 0 ? 'worse' : high < 0 ? 'better' : 'unknown'
     const estimate = { ...open.estimate, level }
     return {
-      gap: { ...gap, pairing: null },
+      difference: { ...difference, pairing: null },
       estimate,
       finding,
       unseen: finding === 'unknown' ? open.unseen : null,
       settled: finding !== 'unknown' || open.hopeless,
     }
   }
-  const estimate = { ...intervalOf(gap, own), level }
-  const noise = halfWidth(gap, own)
+  const estimate = { ...intervalOf(difference, own), level }
+  const noise = halfWidth(difference, own)
   const found = estimate.low > 0 || estimate.high < 0
   // The interval has the most that these can do. So they cannot undo a finding. Between variants that were equal in
   // every trial they matter only if they exceed one event.
   const isCovered = ({ atMost, cutOff, effect }: OutageEffect): boolean =>
-    (atMost === true || cutOff === true) && (found || (rules.matters === null && gap.equal && Math.abs(effect) < noise))
+    (atMost === true || cutOff === true) &&
+    (found || (rules.matters === null && difference.equal && Math.abs(effect) < noise))
   const rarest = rarestAbove(
-    { ...gap, kinds: gap.kinds.filter(kind => !isCovered(kind)) },
-    rules.matters ?? Math.max(Math.abs(gap.value) - noise, GUARDED * gap.size),
+    { ...difference, kinds: difference.kinds.filter(kind => !isCovered(kind)) },
+    rules.matters ?? Math.max(Math.abs(difference.value) - noise, GUARDED * difference.size),
   )
-  const unseen = rarest !== null && trialsToSee(rarest) > gap.trials ? rarest : null
-  const small = Math.max(-estimate.low, estimate.high) <= (rules.matters ?? NEGLIGIBLE * gap.size)
-  const tied = gap.equal && gap.trials > 0 ? gap.trials >= rules.enough : small || noise < gap.resolution
-  const finding = !found ? 'none' : rules.sign * gap.value > 0 ? 'worse' : 'better'
-  return { gap, estimate, finding, unseen, settled: unseen === null && (found || tied) }
+  const unseen = rarest !== null && trialsToSee(rarest) > difference.trials ? rarest : null
+  const small = Math.max(-estimate.low, estimate.high) <= (rules.matters ?? NEGLIGIBLE * difference.size)
+  const tied =
+    difference.equal && difference.trials > 0
+      ? difference.trials >= rules.enough
+      : small || noise < difference.resolution
+  const finding = !found ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
+  return { difference, estimate, finding, unseen, settled: unseen === null && (found || tied) }
 }
 
 /** The rarest kind of outage that could move the difference by more than half of the one that matters. */
-function rarestAbove({ kinds }: Gap, matters: number): OutageEffect | null {
+function rarestAbove({ kinds }: PairedDifference, matters: number): OutageEffect | null {
   return (
     kinds.filter(({ effect }) => Math.abs(effect) > matters / 2).sort((a, b) => trialsToSee(b) - trialsToSee(a))[0] ??
     null
@@ -107,26 +124,26 @@ export function leaderOf(all: readonly Evidence[], { sign }: Rules): number {
   const beats = (v: number, other: number): boolean =>
     isInfinite(all[v]) && isInfinite(all[other])
       ? failedShareOf(all[v]) < failedShareOf(all[other])
-      : sign * (gapBetween(all[v], all[other])?.value ?? 0) < 0
+      : sign * (differenceBetween(all[v], all[other])?.value ?? 0) < 0
   return current.reduce((leader, v) => (beats(v, leader) ? v : leader), current[0] ?? 0)
 }
 
 /** Whether the selection of the best needs no further trials of a variant. */
 export function isDropped(variant: Evidence, leader: Evidence, variants: number, rules: Rules): boolean {
-  const found = duel(variant, leader, pairsAmong(variants), rules)
+  const found = pairwiseTest(variant, leader, pairsAmong(variants), rules)
   if (found === null || found.unseen !== null) return false
-  const { gap, settled, finding } = found
-  const { trials, paired } = gap
+  const { difference, settled, finding } = found
+  const { trials, paired } = difference
   if (trials === 0) return true
   if (Math.max(-found.estimate.low, found.estimate.high) === INFINITE_LATENCY) return settled
-  const behind = rules.sign * gap.value
-  const race = { variants, error: 1 - LEVEL, trials, variance: trials * gap.variance }
+  const behind = rules.sign * difference.value
+  const race = { variants, error: 1 - LEVEL, trials, variance: trials * difference.variance }
   const { matters } = rules
   if (matters === null) return settled && (finding === 'none' || !rules.sequential || behind >= zoneFreeMargin(race))
   if (!rules.sequential && settled) return true
-  const rarest = rarestAbove(gap, matters)
+  const rarest = rarestAbove(difference, matters)
   const stage = Math.min(trials, Math.max(FIRST_LOOK, rarest === null ? 0 : trialsToSee(rarest)))
   // The procedure assumes normal differences. Downtime has heavier tails, which a first stage tends to miss.
-  const variance = Math.max(race.variance, stage * (gapAfter(variant, leader, stage, paired)?.variance ?? 0))
-  return behind >= kimNelsonMargin({ ...race, variance }, matters, Math.min(stage - 1, gap.dof))
+  const variance = Math.max(race.variance, stage * (differenceAfter(variant, leader, stage, paired)?.variance ?? 0))
+  return behind >= kimNelsonMargin({ ...race, variance }, matters, Math.min(stage - 1, difference.dof))
 }

@@ -1,4 +1,4 @@
-import { makeSource, operand, type Problem, type Source, shellCommand } from '../../base/diagnostics/index.js'
+import { makeSource, operand, type Problem, type SourceText, shellCommand } from '../../base/diagnostics/index.js'
 import type { LoadedScenario, Scenario } from '../../scenario/index.js'
 import type { Original } from '../../scenario/variants/index.js'
 import type { BatchOptions, Variation } from '../study/index.js'
@@ -51,12 +51,12 @@ export class CannotCompare extends Error {
 }
 
 /** The files and options of a comparison, and the problems found in them so far. */
-export class Inquiry {
+export class ComparisonInput {
   readonly files: readonly ComparedFile[]
   readonly request: CompareRequest
   /** Those of the files come first. */
   readonly problems: Problem[]
-  readonly #options = new Map<string, Source>()
+  readonly #options = new Map<string, SourceText>()
 
   constructor(files: readonly ComparedFile[], request: CompareRequest) {
     this.files = files
@@ -65,11 +65,11 @@ export class Inquiry {
   }
 
   /** The text of a file or an option, for renderers of problems. */
-  readonly sources = (name: string): Source | undefined =>
+  readonly sources = (name: string): SourceText | undefined =>
     this.#options.get(name) ?? this.files.map(file => file.sources(name)).find(source => source !== undefined)
 
   /** Reads the text of an option with a function that returns null after a report. */
-  read<T>(text: string, reader: (source: Source, problems: Problem[]) => T | null): T {
+  read<T>(text: string, reader: (source: SourceText, problems: Problem[]) => T | null): T {
     const source = makeSource(`<option ${this.#options.size + 1}>`, text.replace(/[\r\n]/g, ' '))
     this.#options.set(source.file, source)
     const value = reader(source, this.problems)

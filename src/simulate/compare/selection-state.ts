@@ -1,17 +1,17 @@
 import { type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
 import { judgeDifference } from './checks.js'
-import type { Design } from './design.js'
+import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import type { OutageEffect } from './outage-effects.js'
-import { type Duel, duel, isDropped, LEVEL, leaderOf, levelOfOne, pairsAmong } from './ranking.js'
-import type { Side } from './variant-run.js'
+import { isDropped, LEVEL, leaderOf, levelOfOne, type PairwiseTest, pairsAmong, pairwiseTest } from './ranking.js'
+import type { ComparedSide } from './variant-run.js'
 
 /** What the trials so far say about the question. Variants are given by index. */
-export interface Standing {
+export interface SelectionState {
   readonly leader: number
   /** Each variant against its reference; null for the reference itself, and if too little was seen. */
-  readonly duels: readonly ((Duel & { readonly to: string }) | null)[]
+  readonly tests: readonly ((PairwiseTest & { readonly to: string }) | null)[]
   /** Verdict of each variant on the target; empty without one. */
   readonly meets: readonly Verdict[]
   /** Variants that were not found worse than the leader. */
@@ -31,14 +31,14 @@ export interface Standing {
  * The design with the metric that decides by the trials so far. A latency that was chosen by default gives way to the failed
  * requests if it is infinite in the fastest variants, or if one of the fastest is found to fail more of them than another.
  */
-export function deciding(design: Design): Design {
-  const { contenders, by, otherwise, rules } = design
+export function deciding(design: ComparisonDesign): ComparisonDesign {
+  const { runs, by, otherwise, rules } = design
   if (otherwise === null) return design
-  const [latencies, failures] = [by, otherwise].map(measure => contenders.map(({ evidence }) => evidence(measure)))
+  const [latencies, failures] = [by, otherwise].map(measure => runs.map(({ evidence }) => evidence(measure)))
   const [fastest, safest] = [latencies, failures].map(all => leaderOf(all, rules))
   const finding = (all: typeof latencies, v: number, other: number) =>
-    v === other ? 'none' : duel(all[v], all[other], pairsAmong(all.length), rules)?.finding
-  const misleads = [...contenders.keys()].some(v => {
+    v === other ? 'none' : pairwiseTest(all[v], all[other], pairsAmong(all.length), rules)?.finding
+  const misleads = [...runs.keys()].some(v => {
     const slower = finding(latencies, v, fastest)
     return slower === 'unknown' || (slower !== 'worse' && finding(failures, v, safest) === 'worse')
   })
@@ -46,20 +46,20 @@ export function deciding(design: Design): Design {
 }
 
 /** A pure function of the trials so far. So a comparison that is resumed, or stopped by the clock, can be repeated. */
-export function standingOf(design: Design): Standing {
-  const { contenders, by, rules, question, earlier, reference } = design
-  const all = contenders.map(({ evidence }) => evidence(by))
+export function selectionStateOf(design: ComparisonDesign): SelectionState {
+  const { runs, by, rules, question, earlier, reference } = design
+  const all = runs.map(({ evidence }) => evidence(by))
   const leader = leaderOf(all, rules)
-  const referenceOf = (v: number): Side => earlier?.[v] ?? contenders[reference ?? leader]
+  const referenceOf = (v: number): ComparedSide => earlier?.[v] ?? runs[reference ?? leader]
   const intervals = earlier === null ? pairsAmong(all.length) : all.length
-  const duels = contenders.map((contender, v) => {
+  const tests = runs.map((run, v) => {
     const other = referenceOf(v)
-    const found = other === contender ? null : duel(all[v], other.evidence(by), intervals, rules)
+    const found = other === run ? null : pairwiseTest(all[v], other.evidence(by), intervals, rules)
     return found === null ? null : { ...found, to: other.name }
   })
   const common = {
     leader,
-    duels,
+    tests,
     meets: [],
     tied: [],
     open: [],
@@ -70,11 +70,11 @@ export function standingOf(design: Design): Standing {
   if (question === 'target') return { ...common, ...againstTarget(design) }
   if (question !== 'ranking') return common
   const rivals = [...all.keys()].filter(v => v !== leader && !isDropped(all[v], all[leader], all.length, rules))
-  const unsettled = reference === null ? [] : [...all.keys()].filter(v => v !== reference && !duels[v]?.settled)
+  const unsettled = reference === null ? [] : [...all.keys()].filter(v => v !== reference && !tests[v]?.settled)
   const open = [...rivals.flatMap(v => [v, leader]), ...unsettled.flatMap(v => [v, reference ?? v])]
-  const toLeader = reference === null ? duels : all.map(one => duel(one, all[leader], intervals, rules))
+  const toLeader = reference === null ? tests : all.map(one => pairwiseTest(one, all[leader], intervals, rules))
   const tied = [...all.keys()].filter(v => v !== leader && toLeader[v]?.finding !== 'worse')
-  const [unseen = null] = [...duels, ...toLeader]
+  const [unseen = null] = [...tests, ...toLeader]
     .flatMap(one => one?.unseen ?? [])
     .sort((a, b) => trialsToSee(b) - trialsToSee(a))
   const unranked = isInfinite(all[leader]) || tied.some(v => toLeader[v]?.finding === 'unknown')
@@ -82,15 +82,15 @@ export function standingOf(design: Design): Standing {
 }
 
 function judged(
-  { checks, contenders, rules }: Design,
-  referenceOf: (v: number) => Side,
-): Pick<Standing, 'expectations' | 'unjudged'> {
+  { checks, runs, rules }: ComparisonDesign,
+  referenceOf: (v: number) => ComparedSide,
+): Pick<SelectionState, 'expectations' | 'unjudged'> {
   const all = checks.flatMap(({ expectation, named }) => {
-    const chosen = named.length > 0 ? [named[0]] : [...contenders.keys()].filter(v => referenceOf(v) !== contenders[v])
+    const chosen = named.length > 0 ? [named[0]] : [...runs.keys()].filter(v => referenceOf(v) !== runs[v])
     return chosen.map(v => {
-      const sides = [contenders[v], named.length > 1 ? contenders[named[1]] : referenceOf(v)]
+      const sides = [runs[v], named.length > 1 ? runs[named[1]] : referenceOf(v)]
       const [a, b] = sides.map(side => side.evidence(expectation))
-      const found = duel(a, b, chosen.length, rules, expectation.level)
+      const found = pairwiseTest(a, b, chosen.length, rules, expectation.level)
       // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
       const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
       const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
@@ -99,25 +99,24 @@ function judged(
     })
   })
   const unknown = new Set(all.flatMap(one => (one.result.verdict === 'unknown' && !one.hopeless ? one.sides : [])))
-  const unjudged = [...contenders.keys()].filter(v => unknown.has(contenders[v]))
+  const unjudged = [...runs.keys()].filter(v => unknown.has(runs[v]))
   return { expectations: all.map(({ result }) => result), unjudged }
 }
 
 /** Without prices, the number of nodes stands for the cost. */
-export const priceOf = ({ contenders }: Design, v: number): number =>
-  contenders[v].cost?.running ?? contenders[v].scenario.nodes.length
+export const priceOf = ({ runs }: ComparisonDesign, v: number): number =>
+  runs[v].cost?.running ?? runs[v].scenario.nodes.length
 
 /** Only variants that might be cheaper than one that meets the target need a verdict. */
-function againstTarget(design: Design): Pick<Standing, 'meets' | 'open'> {
-  const { contenders, by, rules, target } = design
-  const meets = contenders.map(({ evidence }): Verdict => {
-    const found = boundsOf(evidence(by), levelOfOne(LEVEL, contenders.length, evidence(by).trials, rules))
+function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' | 'open'> {
+  const { runs, by, rules, target } = design
+  const meets = runs.map(({ evidence }): Verdict => {
+    const found = boundsOf(evidence(by), levelOfOne(LEVEL, runs.length, evidence(by).trials, rules))
     if (found === null) return 'unknown'
     const [low, high] = [found.low, found.high].map(end => rules.sign * (end - target!) <= 0)
     return low && high ? 'pass' : low || high ? 'unknown' : 'fail'
   })
   const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
-  const mayWin = (v: number): boolean =>
-    priceOf(design, v) < least || (priceOf(design, v) === least && !contenders[v].cost)
+  const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)
   return { meets, open: [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v)) }
 }

@@ -5,7 +5,7 @@ import type { TrialSummary } from '../tallies/index.js'
 import type { Evidence } from './evidence.js'
 import { type Observer, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'
-import type { Contender } from './variant-run.js'
+import type { VariantRun } from './variant-run.js'
 
 /** Adds the trials of one variant to its evidence, and keeps what its result needs. The trials themselves are dropped. */
 export class Tally {
@@ -19,7 +19,7 @@ export class Tally {
   readonly #early = new Map<number, TrialSummary>()
   #worst = { trial: 0, start: 0, length: 0 }
 
-  constructor({ measures, evidence }: Contender, plan: Plan, service: string | undefined) {
+  constructor({ measures, evidence }: VariantRun, plan: Plan, service: string | undefined) {
     this.#plan = plan
     this.#main = plan.scenario.services.findIndex(({ id }) => id === service)
     this.#observers = measures.map(measure => [evidence(measure), observerOf(plan, measure)])
@@ -46,7 +46,7 @@ export class Tally {
   }
 
   /** Runs the trial with the longest outage again. */
-  worstOutage({ simulated }: Contender, seed: string): Pick<ComparedVariant, 'worstOutage'> {
+  worstOutage({ simulated }: VariantRun, seed: string): Pick<ComparedVariant, 'worstOutage'> {
     if (this.#worst.trial === 0) return {}
     return worstOutageIn(simulated, { ...this.#worst, seed, service: simulated.services[this.#main].id })
   }

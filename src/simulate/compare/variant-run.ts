@@ -9,20 +9,20 @@ import type { CompareRequest } from './request.js'
 import type { Variant } from './variants.js'
 
 /** A variant, or its baseline, with what is known about its metrics. */
-export interface Side {
+export interface ComparedSide {
   readonly name: string
   readonly measures: readonly Measure[]
   evidence(measure: Measure): Evidence
 }
 
-export interface Contender extends Variant, Side {
+export interface VariantRun extends Variant, ComparedSide {
   /** The scenario as it is simulated. */
   readonly simulated: Scenario
   /** Null unless all variants have prices. */
   readonly cost: RunningCost | null
 }
 
-export function contenderOf(variant: Variant, wanted: readonly Measure[], request: CompareRequest): Contender {
+export function variantRunOf(variant: Variant, wanted: readonly Measure[], request: CompareRequest): VariantRun {
   // A latency needs the evidence of its failed requests, which therefore comes first.
   const failures = wanted.flatMap(({ metric, subject }) => (metric === 'latency' ? [failuresOf(subject)] : []))
   const measures = [...new Map([...failures, ...wanted].map(measure => [textOf(measure), measure])).values()]

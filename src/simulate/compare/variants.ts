@@ -3,7 +3,7 @@ import type { ComparedAxis } from '../../results/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { type Patch, patchesOf, printTree, readVariant } from '../../scenario/variants/index.js'
 import { axesOf } from './axes.js'
-import { CannotCompare, type ComparedFile, type Inquiry } from './request.js'
+import { CannotCompare, type ComparedFile, type ComparisonInput } from './request.js'
 
 export interface Variant {
   readonly name: string
@@ -21,12 +21,12 @@ const MOST_VARIANTS = 500
 export const BASE = 'base'
 
 /** Every combination of a file, one of its `variants`, and one value of each `--vary`. */
-export function variantsOf(inquiry: Inquiry): { readonly variants: Variant[]; readonly axes: ComparedAxis[] } {
-  const varied = axesOf(inquiry)
+export function variantsOf(input: ComparisonInput): { readonly variants: Variant[]; readonly axes: ComparedAxis[] } {
+  const varied = axesOf(input)
   // A single value is a setting of all variants, and not part of their names.
   const settings = varied.flatMap(({ patches }) => (patches.length === 1 ? patches : []))
   const axes = varied.filter(({ patches }) => patches.length > 1)
-  const starts = inquiry.files.flatMap(file => startsOf(file, inquiry))
+  const starts = input.files.flatMap(file => startsOf(file, input))
   const count = axes.reduce((all, { patches }) => all * patches.length, starts.length)
   if (count > MOST_VARIANTS) {
     const help = 'use fewer values or --points; --what-matters finds the inputs that are worth varying'
@@ -39,7 +39,7 @@ export function variantsOf(inquiry: Inquiry): { readonly variants: Variant[]; re
       const patches = at.map((i, a) => axes[a].patches[i])
       const name = [...(named ? [start] : []), ...patches].map(patch => patch.name).join(' ')
       const changes = [start, ...settings, ...patches].flatMap(patch => patch.changes)
-      const read = readVariant(start.file.original, { name, changes }, inquiry.problems)
+      const read = readVariant(start.file.original, { name, changes }, input.problems)
       if (read === null) throw new CannotCompare()
       const labels = at.map((i, a) => axes[a].labels[i])
       const aliases = [
@@ -57,7 +57,7 @@ export function variantsOf(inquiry: Inquiry): { readonly variants: Variant[]; re
 }
 
 /** The `variants` of a file. The file itself takes part unless one of them equals it, or has its name. */
-function startsOf(file: ComparedFile, { files }: Inquiry): (Patch & { readonly file: ComparedFile })[] {
+function startsOf(file: ComparedFile, { files }: ComparisonInput): (Patch & { readonly file: ComparedFile })[] {
   const stem = ({ file: path }: ComparedFile): string => path.replace(/^.*[/\\]|\.(ya?ml|json)$/gi, '')
   const own = files.some(other => other !== file && stem(other) === stem(file)) ? file.file : stem(file)
   const patches = patchesOf(file.original)

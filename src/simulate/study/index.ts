@@ -6,7 +6,7 @@ export { subjectOf } from './estimates/subject.js'
 export { forecast } from './forecast.js'
 export { addWindows, byPeriod } from './result/by-period.js'
 export { rowsOf } from './result/trial-rows.js'
-export { Batches, type BatchOptions } from './run/batches.js'
+export { type BatchOptions, BatchRunner } from './run/batches.js'
 export type { TrialStore } from './run/trial-store.js'
 export { turn } from './run/trials.js'
 export { type TrafficMode, type Variation, variationIn, vary } from './run/variation.js'
@@ -23,6 +23,14 @@ export {
 export { type TraceOptions, traceOutage, worstOutageIn } from './trace/trace-outage.js'
 export { type TrialOptions, traceTrial, traceTrialInTurns } from './trace/trace-trial.js'
 export { traceWindow, type WindowOptions } from './trace/trace-window.js'
-export { type Exposure, enoughOutages, exposureOf, isRare, type Missed, reachOf, weightOf } from './unseen/index.js'
+export {
+  enoughOutages,
+  exposureOf,
+  isRare,
+  type MetricExposure,
+  type Missed,
+  reachOf,
+  weightOf,
+} from './unseen/index.js'
 export { measured } from './verdicts/metric-values.js'
 export { unfinishedShare } from './verdicts/unfinished.js'

@@ -10,7 +10,7 @@ import { leadService, type Scenario } from '../../scenario/index.js'
 import type { Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import { watchedServices } from './estimates/objectives.js'
-import { type Circumstances, collect } from './result/collect.js'
+import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
 import { beginStudy } from './run/pace.js'
 import { PackedTrials } from './run/packed-trials.js'
@@ -20,7 +20,7 @@ import type { TrialStore } from './run/trial-store.js'
 import { localRunner } from './run/trials.js'
 import { type Variation, vary } from './run/variation.js'
 import { VersionCount } from './run/version-count.js'
-import { rangeSize, shortRanges, Team } from './run/worker-pool.js'
+import { rangeSize, shortRanges, WorkerPool } from './run/worker-pool.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { isPrecise } from './verdicts/precision.js'
 import { unavailability } from './verdicts/unavailability.js'
@@ -94,9 +94,9 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const rule = precision > 0 && scenario.services.length > 0 ? ruleFor(plan, precision, asked) : null
   const begun = beginStudy(plan, seed, options.onTurn)
   const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
-  const team = new Team(here, [scenario], options.workers, options.store)
+  const pool = new WorkerPool(here, [scenario], options.workers, options.store)
   try {
-    const trials = await runTrials(team, {
+    const trials = await runTrials(pool, {
       plan,
       seed,
       eventsPerTrial: begun.events,
@@ -108,18 +108,18 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     })
     options.onDowntimes?.(downtimesOf(scenario, trials))
     const stopped = rule?.decide(trials)?.reason ?? (trials.length < asked ? 'interrupted' : 'count')
-    const how: Circumstances = { seed, asked, stopped, file: options.file, precision, ...variation }
+    const context: StudyContext = { seed, asked, stopped, file: options.file, precision, ...variation }
     const sampled = plan.exposed.length > 0 && trials.length > 0
-    const weighed = sampled ? await secondPass({ team, plans, variant: 0, seed, stop }, trials) : null
+    const weighed = sampled ? await secondPass({ pool, plans, variant: 0, seed, stop }, trials) : null
     options.onRows?.((weighed?.trials ?? trials).flatMap(trial => rowsOf(options.file, scenario, trial)))
     const collected =
       weighed === null
-        ? collect(plan, trials, sampled ? { ...how, stopped: 'interrupted' } : how)
-        : collect(plan, weighed.trials, how, { scenario, sample: weighed.sample })
+        ? collect(plan, trials, sampled ? { ...context, stopped: 'interrupted' } : context)
+        : collect(plan, weighed.trials, context, { scenario, sample: weighed.sample })
     const result = options.store === undefined ? collected : new VersionCount().add(trials).stated(collected)
     return options.text === undefined ? result : { ...result, text: options.text, ...worstOutageOf(scenario, result) }
   } finally {
-    await team.close()
+    await pool.close()
   }
 }
 
@@ -154,13 +154,13 @@ interface Running {
 }
 
 /** Runs trials until the stopping rule ends the study. Returns the completed trials in order of number. */
-async function runTrials(team: Team, running: Running): Promise<TrialSummary[]> {
+async function runTrials(pool: WorkerPool, running: Running): Promise<TrialSummary[]> {
   const { asked, rule, stop } = running
   let trials: TrialSummary[] = []
   const packed = new PackedTrials()
   while (trials.length < asked && !stop.requested) {
     const until = rule === null ? asked : rule.nextLook(trials.length)
-    trials = await extend(team, running, { trials, packed }, until)
+    trials = await extend(pool, running, { trials, packed }, until)
     const decision = rule?.decide(trials) ?? null
     if (decision !== null) return trials.slice(0, decision.trials)
   }
@@ -169,7 +169,7 @@ async function runTrials(team: Team, running: Running): Promise<TrialSummary[]> 
 
 /** Adds trials up to number `until`, several ranges at a time. Keeps the completed trials up to the first gap. */
 async function extend(
-  team: Team,
+  pool: WorkerPool,
   running: Running,
   { trials: have, packed }: { readonly trials: readonly TrialSummary[]; readonly packed: PackedTrials },
   until: number,
@@ -181,9 +181,9 @@ async function extend(
   let next = have.length
   // With a precision the number of further trials is unknown. It is assumed to equal the number so far.
   const ahead = Math.max(until - next, next)
-  team.expect(ahead, ahead * eventsPerTrial)
+  pool.expect(ahead, ahead * eventsPerTrial)
   const left = (): number => shortRanges(until - next, eventsPerTrial)
-  await team.share(async runner => {
+  await pool.share(async runner => {
     if (next >= until || stop.requested || failures.length > 0) return false
     const first = next + 1
     const count = Math.min(rangeSize(events, finished.length), until - next)

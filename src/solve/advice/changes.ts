@@ -1,14 +1,19 @@
 import type { Draft, Scenario, Service } from '../../scenario/index.js'
 import { byText, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
-import type { Candidate, Design, Revision } from './design.js'
+import type { CandidateChange, Revision, TunedScenario } from './design.js'
 import { moreMembers } from './more-members.js'
 
 /**
  * Possible improvements of a service: faster repair, fewer failures, faster failover, one more replica, one more
  * domain.
  */
-export function candidatesFor(model: Model, design: Design, s: number, components: readonly number[]): Candidate[] {
+export function candidatesFor(
+  model: Model,
+  design: TunedScenario,
+  s: number,
+  components: readonly number[],
+): CandidateChange[] {
   const families = [...new Set(components.map(c => model.components[c].family))].sort(byText)
   const services = model.needed(s)
   const { draft, scenario } = design
@@ -30,10 +35,10 @@ const estimated = (model: Model, s: number): boolean => {
   return failover !== null && 'estimate' in failover && failover.estimate.rate > 0
 }
 
-function tunings(design: Design, family: string): Candidate[] {
+function tunings(design: TunedScenario, family: string): CandidateChange[] {
   const { families } = design.tuning
   const before = Object.hasOwn(families, family) ? families[family] : { up: 1, down: 1 }
-  const scaled = (up: number, down: number): Design => {
+  const scaled = (up: number, down: number): TunedScenario => {
     const after = { up: before.up * up, down: before.down * down }
     return { ...design, tuning: { ...design.tuning, families: { ...families, [family]: after } } }
   }
@@ -44,7 +49,7 @@ function tunings(design: Design, family: string): Candidate[] {
   ]
 }
 
-function fasterFailover(design: Design, { id }: Service): Candidate {
+function fasterFailover(design: TunedScenario, { id }: Service): CandidateChange {
   const { failover } = design.tuning
   const before = Object.hasOwn(failover, id) ? failover[id] : 1
   const tuning = { ...design.tuning, failover: { ...failover, [id]: before / 2 } }

@@ -2,7 +2,7 @@ import type { Draft, Scenario } from '../../scenario/index.js'
 import type { Tuning } from '../model/index.js'
 
 /** A scenario with the tuning of its components. A change produces another design. */
-export interface Design {
+export interface TunedScenario {
   readonly scenario: Scenario
   /** The scenario's file; null if numbers of nodes and domains cannot be changed. */
   readonly draft: Draft | null
@@ -10,9 +10,9 @@ export interface Design {
 }
 
 /** A possible change: its description, and the design with it. */
-export interface Candidate {
+export interface CandidateChange {
   readonly what: string
-  readonly design: Design
+  readonly design: TunedScenario
 }
 
 /** A change of the scenario's file, and the resulting scenario. */

@@ -4,7 +4,7 @@ import { AnalysisLimitError } from './limit-error.js'
 import { HIGH, LOW, NODE_WORDS, NodeTable } from './node-table.js'
 
 /** A lower bound implies the exact function, and an upper bound is implied by it. */
-export type Side = 'lower' | 'upper'
+export type BoundSide = 'lower' | 'upper'
 
 /** Fields of a pair of operands. A branch is an edge, or ~i for the result of pair i. */
 const PAIR_WORDS = 4
@@ -49,7 +49,7 @@ export class Truncation {
   }
 
   /** @throws {AnalysisLimitError} if there are too many steps or nodes */
-  and(f: number, g: number, side: Side): number {
+  and(f: number, g: number, side: BoundSide): number {
     const { variables, table } = this.#store
     const pairs = new NodeTable(1, variables, table.maxNodes)
     const root = this.#branch(pairs, f, g, 1)
@@ -62,7 +62,7 @@ export class Truncation {
   }
 
   /** Finds the branches of the pairs of a level, or truncates them. Returns the number of pairs. */
-  #expand(pairs: NodeTable, level: number, side: Side): number {
+  #expand(pairs: NodeTable, level: number, side: BoundSide): number {
     const store = this.#store
     const chance = this.#chance
     const p = this.#probabilities[level]

@@ -1,6 +1,6 @@
 import { SeedTree, type Stream } from '../../base/random/index.js'
-import type { Section } from './section.js'
-import type { Structure } from './structure.js'
+import type { TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** Maximum number of positions to read. Large sections get fewer sweeps. */
 const MOST_READS = 200_000_000
@@ -18,8 +18,8 @@ const STEPS = 16
  * @param sweeps how often each node may move
  */
 export function annealedOrder(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   leaves: readonly number[],
   sweeps: number,
 ): number[] {

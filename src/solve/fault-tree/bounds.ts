@@ -1,5 +1,12 @@
 import { AnalysisLimitError, tooManyNodes } from '../bdd/index.js'
-import { ANY_CHANCE, type Chance, type ChanceRange, closeness, diagramRange, intersection } from './chance-range.js'
+import {
+  ANY_CHANCE,
+  type ChanceRange,
+  closeness,
+  diagramRange,
+  intersection,
+  type ProbabilityPair,
+} from './chance-range.js'
 import { DEFAULT_MAX_NODES, sizedSection } from './compile.js'
 import { countedChance } from './counted-chances.js'
 import type { CountedGate } from './counted-gate.js'
@@ -7,8 +14,8 @@ import type { FaultTree } from './fault-tree.js'
 import { findModules } from './modules.js'
 import { quickDiagram } from './order-search.js'
 import { rewritten } from './rewrite.js'
-import { type Section, sectionsOf } from './section.js'
-import { type Structure, structureOf } from './structure.js'
+import { sectionsOf, type TreeSection } from './section.js'
+import { type SimplifiedTree, structureOf } from './structure.js'
 import { truncatedSection } from './truncated-section.js'
 import { byAnnealing, byReassignedWeight, smallPartsFirst } from './variable-order.js'
 
@@ -68,8 +75,8 @@ export function probabilityBounds(tree: FaultTree, limits: BoundLimits = {}): Pr
 }
 
 interface Task {
-  readonly structure: Structure
-  readonly section: Section
+  readonly structure: SimplifiedTree
+  readonly section: TreeSection
   /** By node, for events and finished modules. */
   readonly ranges: readonly ChanceRange[]
   readonly maxNodes: number
@@ -119,7 +126,7 @@ function sectionRange(task: Task, maxSteps: number): Bounded {
 
 /** A counted gate is monotone in its leaves. */
 function countedRange(gate: CountedGate, leaves: readonly ChanceRange[]): ChanceRange {
-  const at = (side: keyof ChanceRange): Chance =>
+  const at = (side: keyof ChanceRange): ProbabilityPair =>
     countedChance(gate, {
       yes: Float64Array.from(leaves, leaf => leaf[side].yes),
       no: Float64Array.from(leaves, leaf => leaf[side].no),

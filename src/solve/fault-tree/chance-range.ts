@@ -1,21 +1,21 @@
 import type { LinearDiagram } from '../bdd/index.js'
 
 /** The probability of an event and that of its complement. Neither is computed from the other. */
-export interface Chance {
+export interface ProbabilityPair {
   readonly yes: number
   readonly no: number
 }
 
 /** The least and the most probable that an event can be. */
 export interface ChanceRange {
-  readonly lower: Chance
-  readonly upper: Chance
+  readonly lower: ProbabilityPair
+  readonly upper: ProbabilityPair
 }
 
 export const ANY_CHANCE: ChanceRange = { lower: { yes: 0, no: 1 }, upper: { yes: 1, no: 0 } }
 
 /** Cross products tell probabilities apart near 1 as well as near 0. */
-const isBelow = (a: Chance, b: Chance): boolean => a.yes * b.no < b.yes * a.no
+const isBelow = (a: ProbabilityPair, b: ProbabilityPair): boolean => a.yes * b.no < b.yes * a.no
 
 export function intersection(a: ChanceRange, b: ChanceRange): ChanceRange {
   return { lower: isBelow(a.lower, b.lower) ? b.lower : a.lower, upper: isBelow(a.upper, b.upper) ? a.upper : b.upper }

@@ -6,8 +6,8 @@ import { type LargeGate, largestGate, pivotOf, withKnown } from './large-gate.js
 import { findModules } from './modules.js'
 import { quickDiagram, searchedDiagram } from './order-search.js'
 import { rewritten } from './rewrite.js'
-import { type Section, sectionsOf } from './section.js'
-import { type Structure, structureOf } from './structure.js'
+import { sectionsOf, type TreeSection } from './section.js'
+import { type SimplifiedTree, structureOf } from './structure.js'
 
 /** Limits of an analysis. Beyond them it throws an `AnalysisLimitError`. */
 export interface AnalysisLimits {
@@ -91,7 +91,7 @@ function compileTree(tree: FaultTree, limits: AnalysisLimits, splits: { left: nu
 /** Null if `diagramOf` finds no diagram for some section. */
 function compileStructure(
   tree: FaultTree,
-  structure: Structure,
+  structure: SimplifiedTree,
   limits: AnalysisLimits,
   splits: { left: number },
   diagramOf: typeof searchedDiagram,
@@ -136,14 +136,14 @@ const nodesOf = (module: CompiledModule): number => ('counted' in module ? 1 : m
 
 /** A section with its estimated size. */
 interface SizedSection {
-  readonly section: Section
+  readonly section: TreeSection
   readonly largest: LargeGate | null
   readonly counted: CountedGate | null
 }
 
 export function sizedSection(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   { countedFrom = COUNTED_FROM }: AnalysisLimits,
 ): SizedSection {
   const largest = largestGate(structure, section)
@@ -152,7 +152,7 @@ export function sizedSection(
 }
 
 /** The event to split by, for the first large gate that cannot be counted yet. */
-function pivotAmong(structure: Structure, sections: readonly SizedSection[], from: number): number | null {
+function pivotAmong(structure: SimplifiedTree, sections: readonly SizedSection[], from: number): number | null {
   for (const { section, largest, counted } of sections) {
     if (counted !== null || largest === null || largest.leastNodes <= from) continue
     const pivot = pivotOf(structure, section, largest)
@@ -161,14 +161,14 @@ function pivotAmong(structure: Structure, sections: readonly SizedSection[], fro
   return null
 }
 
-function wholeOnly({ events, gates, top }: Structure): Uint8Array {
+function wholeOnly({ events, gates, top }: SimplifiedTree): Uint8Array {
   const isModule = new Uint8Array(events + gates.length)
   isModule[Math.abs(Number(top)) - 1] = 1
   return isModule
 }
 
 function variablesOf(
-  { events }: Structure,
+  { events }: SimplifiedTree,
   leaves: readonly number[],
   numberOf: ReadonlyMap<number, number>,
 ): readonly number[] {

@@ -1,6 +1,6 @@
 import { LevelSums } from '../bdd/index.js'
 import type { CompiledModule, Diagram, DiagramModule } from './compile.js'
-import { countedInfluence, type Local, localOf } from './counted-chances.js'
+import { countedInfluence, type LocalConditionals, localOf } from './counted-chances.js'
 import { type Chances, chancesOf, leavesOf, literalChance } from './probability.js'
 
 /**
@@ -103,7 +103,7 @@ function withinModule(
   events: number,
   { yes, no }: Chances,
   edges: Float64Array,
-): Local {
+): LocalConditionals {
   const { variable, high, low, levelOf, roots } = linear
   const count = variables.length
   const local = localOf(count)
@@ -154,7 +154,7 @@ function descend(
   { variables }: CompiledModule,
   events: number,
   module: number,
-  local: Local,
+  local: LocalConditionals,
 ): void {
   const { topIfTrue, topIfFalse, notTopIfTrue, notTopIfFalse, difference } = result
   for (let v = 0; v < variables.length; v++) {

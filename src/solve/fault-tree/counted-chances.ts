@@ -1,5 +1,5 @@
 import { binomialLaw } from './binomial.js'
-import type { CountedGate, Group } from './counted-gate.js'
+import type { ArgumentGroup, CountedGate } from './counted-gate.js'
 import { added, type Counts, countsOfEqual, countsOfNone, expected, type Given, givenPart, orAll } from './counts.js'
 
 /** Probabilities of leaves and of their complements, by place in the section. */
@@ -9,7 +9,7 @@ export interface Leaves {
 }
 
 /** For each leaf, the probabilities of a gate if the leaf is known, as in `Conditionals`. */
-export interface Local {
+export interface LocalConditionals {
   readonly rootIfTrue: Float64Array
   readonly rootIfFalse: Float64Array
   readonly notRootIfTrue: Float64Array
@@ -18,7 +18,7 @@ export interface Local {
   readonly difference: Float64Array
 }
 
-export const localOf = (leaves: number): Local => ({
+export const localOf = (leaves: number): LocalConditionals => ({
   rootIfTrue: new Float64Array(leaves),
   rootIfFalse: new Float64Array(leaves),
   notRootIfTrue: new Float64Array(leaves),
@@ -35,7 +35,7 @@ export function countedChance({ k, all }: CountedGate, leaves: Leaves): { yes: n
  * The effect of each leaf on the gate. Distributions are added up from the leaves, and their effect on the gate is
  * passed down.
  */
-export function countedInfluence({ k, all }: CountedGate, leaves: Leaves): Local {
+export function countedInfluence({ k, all }: CountedGate, leaves: Leaves): LocalConditionals {
   const local = localOf(leaves.yes.length)
   partOf(all, leaves, k).tell(reaching(k, all.size), local)
   return local
@@ -55,10 +55,10 @@ interface Part {
    * Computes the effects of its leaves on the gate. `given` has the probability of the gate for each number of true
    * arguments in this part.
    */
-  tell(given: Given, local: Local): void
+  tell(given: Given, local: LocalConditionals): void
 }
 
-function partOf(group: Group, leaves: Leaves, cap: number): Part {
+function partOf(group: ArgumentGroup, leaves: Leaves, cap: number): Part {
   const parts = [...equalArguments(group.own, leaves, cap), ...group.inner.map(inner => partOf(inner, leaves, cap))]
   const inside = joined(parts, cap)
   return group.common.length === 0 ? inside : withCommon(group, inside, leaves, cap)
@@ -80,7 +80,7 @@ function joined(parts: readonly Part[], cap: number): Part {
   }
 }
 
-function withCommon({ common, size }: Group, inside: Part, leaves: Leaves, cap: number): Part {
+function withCommon({ common, size }: ArgumentGroup, inside: Part, leaves: Leaves, cap: number): Part {
   const { yes: p, no: q } = anyOf(common, leaves)
   const all = Math.min(size, cap)
   return {
@@ -109,7 +109,7 @@ function withCommon({ common, size }: Group, inside: Part, leaves: Leaves, cap: 
 }
 
 /** Arguments with leaves of their own. Those of equal probability are grouped. */
-function equalArguments(own: Group['own'], leaves: Leaves, cap: number): Part[] {
+function equalArguments(own: ArgumentGroup['own'], leaves: Leaves, cap: number): Part[] {
   const equal = new Map<number, { readonly p: number; readonly q: number; readonly args: (readonly number[])[] }>()
   for (const arg of own) {
     const { yes, no } = anyOf(arg, leaves)

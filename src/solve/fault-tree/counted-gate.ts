@@ -1,5 +1,5 @@
-import type { Section } from './section.js'
-import type { Structure } from './structure.js'
+import type { TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /**
  * A gate "at least k of these" whose arguments have shared leaves and leaves of their own that can be separated. The
@@ -7,22 +7,22 @@ import type { Structure } from './structure.js'
  */
 export interface CountedGate {
   readonly k: number
-  readonly all: Group
+  readonly all: ArgumentGroup
 }
 
 /** Arguments that share some leaves, like the servers of a rack that share its power. */
-export interface Group {
+export interface ArgumentGroup {
   /** Leaves that each make all arguments in the group true. */
   readonly common: readonly number[]
   /** For each argument, the leaves that each make it true, and no other argument. */
   readonly own: readonly (readonly number[])[]
-  readonly inner: readonly Group[]
+  readonly inner: readonly ArgumentGroup[]
   /** Number of arguments, including those of inner groups. */
   readonly size: number
 }
 
 /** Null if the section is another gate, or if shared leaves overlap without nesting. */
-export function countedGate(structure: Structure, section: Section): CountedGate | null {
+export function countedGate(structure: SimplifiedTree, section: TreeSection): CountedGate | null {
   const below = argumentsOf(structure, section, section.module)
   const all = below === null || below.entangled.includes(1) ? null : groupOf(below)
   return all === null ? null : { k: structure.gates[section.module - structure.events]!.k, all }
@@ -42,7 +42,7 @@ export interface Arguments {
 const MOST_VISITS = 3_000_000
 
 /** Null if the gate is not "at least k", or if there are too many gates below it. */
-export function argumentsOf(structure: Structure, section: Section, node: number): Arguments | null {
+export function argumentsOf(structure: SimplifiedTree, section: TreeSection, node: number): Arguments | null {
   const { op, args } = structure.gates[node - structure.events]!
   if (op !== 'atleast') return null
   const placeOf = new Map(section.leaves.map((leaf, place) => [leaf, place]))
@@ -82,7 +82,7 @@ interface Growing {
 }
 
 /** Groups are nested by the number of arguments that share a leaf, so that each argument is in one place. */
-function groupOf({ args, uses }: Arguments): Group | null {
+function groupOf({ args, uses }: Arguments): ArgumentGroup | null {
   const all: Growing = { common: [], own: [], inner: [], size: 0 }
   const groups = new Map<number, { readonly group: Growing; readonly around: Growing }>()
   for (const arg of args) {
@@ -110,7 +110,7 @@ function groupOf({ args, uses }: Arguments): Group | null {
 const MOST_NESTED = 200
 
 /** Merges the leaves that the same arguments share into one group. */
-function together({ common, own, inner, size }: Group): Group {
+function together({ common, own, inner, size }: ArgumentGroup): ArgumentGroup {
   const [only] = inner
   if (own.length === 0 && inner.length === 1 && only.size === size) {
     return together({ ...only, common: [...common, ...only.common] })

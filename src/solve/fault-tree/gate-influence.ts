@@ -1,6 +1,6 @@
 import type { Gate } from './fault-tree.js'
-import type { Section } from './section.js'
-import type { Structure } from './structure.js'
+import type { TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** An estimate of 0 would hide a gate at every cutoff. */
 const LEAST_INFLUENCE = 1e-200
@@ -10,8 +10,8 @@ const LEAST_INFLUENCE = 1e-200
  * as independent. The estimate only directs effort.
  */
 export function gateInfluence(
-  { events, gates }: Structure,
-  section: Section,
+  { events, gates }: SimplifiedTree,
+  section: TreeSection,
   leaves: readonly number[],
   probabilities: Float64Array,
 ): Map<number, number> {

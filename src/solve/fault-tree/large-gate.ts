@@ -1,7 +1,7 @@
 import { type Arguments, argumentsOf } from './counted-gate.js'
 import type { FaultTree } from './fault-tree.js'
-import type { Section } from './section.js'
-import type { Structure } from './structure.js'
+import type { TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** A gate "at least k of these" with the minimum number of nodes that its section needs as a diagram. */
 export interface LargeGate {
@@ -13,7 +13,7 @@ export interface LargeGate {
  * The gate of a section that makes its diagram largest; null if no gate has two arguments. Counting k of n arguments
  * takes k (n - k + 1) nodes for any order of variables.
  */
-export function largestGate(structure: Structure, section: Section): LargeGate | null {
+export function largestGate(structure: SimplifiedTree, section: TreeSection): LargeGate | null {
   let largest: LargeGate | null = null
   for (const node of section.gates) {
     const { op, k, args } = structure.gates[node - structure.events]!
@@ -40,7 +40,7 @@ const MOST_SHARED = 24
  * come first, because the gate is a module of its own once they are known. Events that its arguments share come next.
  * Of each kind, the event that most arguments have is chosen. Null if there is none, or if there are too many.
  */
-export function pivotOf(structure: Structure, section: Section, { node }: LargeGate): number | null {
+export function pivotOf(structure: SimplifiedTree, section: TreeSection, { node }: LargeGate): number | null {
   const below = argumentsOf(structure, section, node)
   if (below === null) return null
   const inGate = below.uses

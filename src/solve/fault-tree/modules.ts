@@ -1,4 +1,4 @@
-import type { Structure } from './structure.js'
+import type { SimplifiedTree } from './structure.js'
 
 /**
  * The gates that share no nodes below them with the rest of the tree. The rest can treat each of them as a single
@@ -8,7 +8,7 @@ import type { Structure } from './structure.js'
  *
  * @returns by node, 1 for modules; the top is always one
  */
-export function findModules({ events, gates, top, order }: Structure): Uint8Array {
+export function findModules({ events, gates, top, order }: SimplifiedTree): Uint8Array {
   const nodes = events + gates.length
   const isModule = new Uint8Array(nodes)
   if (typeof top === 'boolean') return isModule

@@ -1,7 +1,7 @@
 import { tooManyNodes } from '../bdd/index.js'
-import type { Section } from './section.js'
+import type { TreeSection } from './section.js'
 import { type SectionDiagram, sectionDiagram, type Unfinished } from './section-diagram.js'
-import type { Structure } from './structure.js'
+import type { SimplifiedTree } from './structure.js'
 import {
   byAnnealing,
   byReassignedWeight,
@@ -30,8 +30,8 @@ const FEW_LEAVES = 64
  * @throws {AnalysisLimitError} if that is more than `maxNodes`
  */
 export function quickDiagram(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   least: number,
   maxNodes: number,
 ): SectionDiagram | null {
@@ -53,8 +53,8 @@ const PROBED: readonly Ordering[] = [byReassignedWeight, largePartsFirst, byAnne
  * factors of ten and more. So all are tried with rising limits, first those that finished the most gates before.
  */
 export function searchedDiagram(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   least: number,
   maxNodes: number,
   maxSifted: number = maxNodes,

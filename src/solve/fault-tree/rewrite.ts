@@ -1,6 +1,6 @@
 import type { FaultTree, Gate } from './fault-tree.js'
 import { findModules } from './modules.js'
-import { gatesBelow, type Structure, structureOf } from './structure.js'
+import { gatesBelow, type SimplifiedTree, structureOf } from './structure.js'
 
 type Junction = 'and' | 'or'
 
@@ -14,14 +14,14 @@ const ROUNDS = 2
  * The same function of the same events, with gates that are cheaper to build as diagrams. Equal gates are merged,
  * common arguments are factored out, and arguments that always occur together get a gate of their own.
  */
-export function rewritten(tree: FaultTree, structure: Structure): Structure {
+export function rewritten(tree: FaultTree, structure: SimplifiedTree): SimplifiedTree {
   let simpler = structure
   for (let round = 0; round < ROUNDS && simpler.order.length > 0; round++)
     simpler = structureOf(factored(tree, simpler))
   return grouped(tree, simpler)
 }
 
-function factored(tree: FaultTree, { events, gates, order, top }: Structure): FaultTree {
+function factored(tree: FaultTree, { events, gates, order, top }: SimplifiedTree): FaultTree {
   const table = new GateTable(events)
   const literalOf = Int32Array.from({ length: events + gates.length }, (_, node) => node + 1)
   const moved = (literal: number): number => (literal > 0 ? literalOf[literal - 1] : -literalOf[-literal - 1])
@@ -99,7 +99,7 @@ class GateTable {
 }
 
 /** Gives a gate to arguments that have the same parents, all `and` or all `or`. Such a group of events is a module. */
-function grouped(tree: FaultTree, structure: Structure): Structure {
+function grouped(tree: FaultTree, structure: SimplifiedTree): SimplifiedTree {
   const { events, order, top } = structure
   if (order.length === 0) return structure
   const gates = [...structure.gates] as Gate[]

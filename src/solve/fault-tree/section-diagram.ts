@@ -1,7 +1,7 @@
 import { AnalysisLimitError, BddManager, FALSE, type SiftOptions } from '../bdd/index.js'
 import type { Gate } from './fault-tree.js'
-import { lastUses, type Section } from './section.js'
-import type { Structure } from './structure.js'
+import { lastUses, type TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 export interface SectionDiagram {
   /** The node of each variable. */
@@ -18,8 +18,8 @@ export interface Unfinished {
 
 /** Builds the diagram of a section gate by gate, with its leaves in the given order. */
 export function sectionDiagram(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   leaves: readonly number[],
   maxNodes: number,
   reorder?: SiftOptions,

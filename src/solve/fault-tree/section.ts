@@ -1,7 +1,7 @@
-import type { Structure } from './structure.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** A module with its gates, and the events and modules below them. */
-export interface Section {
+export interface TreeSection {
   /** The node of the module. */
   readonly module: number
   /** Nodes of its gates, each after those it depends on. The module itself is last. */
@@ -11,12 +11,12 @@ export interface Section {
 }
 
 /** The sections of a structure, each after those inside it. The last one is the whole tree. */
-export function sectionsOf(structure: Structure, isModule: Uint8Array): Section[] {
+export function sectionsOf(structure: SimplifiedTree, isModule: Uint8Array): TreeSection[] {
   const { events, order } = structure
   return order.filter(node => isModule[node] === 1).map(module => section(structure, isModule, module, events))
 }
 
-function section({ gates }: Structure, isModule: Uint8Array, module: number, events: number): Section {
+function section({ gates }: SimplifiedTree, isModule: Uint8Array, module: number, events: number): TreeSection {
   const inside: number[] = []
   const leaves: number[] = []
   const met = new Set<number>([module])
@@ -39,7 +39,7 @@ function section({ gates }: Structure, isModule: Uint8Array, module: number, eve
 }
 
 /** For each gate of a section, in their order, the gates that are not needed after it. */
-export function lastUses({ events, gates }: Structure, section: Section): number[][] {
+export function lastUses({ events, gates }: SimplifiedTree, section: TreeSection): number[][] {
   const unmet = new Set(section.gates)
   return [...section.gates]
     .reverse()

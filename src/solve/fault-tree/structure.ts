@@ -7,7 +7,7 @@ import { isCoherent, pushNegations } from './negations.js'
  * A simplified tree. It has no constants, gates with one argument or duplicate arguments, as far as local rules find
  * them, and its negations are near the events. Nodes have the numbers of the original tree.
  */
-export interface Structure {
+export interface SimplifiedTree {
   readonly events: number
   /** Gates by node number minus `events`; null for gates that are not needed or were replaced by something simpler. */
   readonly gates: readonly (Gate | null)[]
@@ -28,7 +28,7 @@ const MOST_ROUNDS = 10
  * @throws {RangeError} for literals of missing nodes, a k that is not a whole number from 0 to the number of arguments,
  * circular gates, duplicate ids of events, and probabilities outside [0, 1]
  */
-export function structureOf(tree: FaultTree): Structure {
+export function structureOf(tree: FaultTree): SimplifiedTree {
   checkEvents(tree)
   const events = tree.events.length
   const order = gatesBelow(tree)

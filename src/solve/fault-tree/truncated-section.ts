@@ -1,8 +1,8 @@
 import { BddManager, FALSE, type LinearDiagram, TRUE, Truncation } from '../bdd/index.js'
 import type { Gate } from './fault-tree.js'
 import { gateInfluence } from './gate-influence.js'
-import { lastUses, type Section } from './section.js'
-import type { Structure } from './structure.js'
+import { lastUses, type TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** Two functions: the first implies a gate, and the gate implies the second. */
 type Between = readonly [lower: number, upper: number]
@@ -23,8 +23,8 @@ export interface Truncating {
  * @throws {AnalysisLimitError} if there are too many steps or nodes
  */
 export function truncatedSection(
-  structure: Structure,
-  section: Section,
+  structure: SimplifiedTree,
+  section: TreeSection,
   { leaves, probabilities, cutoff, maxNodes, maxSteps }: Truncating,
 ): { readonly linear: LinearDiagram; readonly steps: number } {
   const manager = new BddManager({ variables: leaves.length, maxNodes })

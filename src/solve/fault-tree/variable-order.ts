@@ -1,9 +1,9 @@
 import { annealedOrder } from './annealed-order.js'
-import type { Section } from './section.js'
-import type { Structure } from './structure.js'
+import type { TreeSection } from './section.js'
+import type { SimplifiedTree } from './structure.js'
 
 /** An order of the leaves of a section, from the root of its diagram down. */
-export type Ordering = (structure: Structure, section: Section) => number[]
+export type Ordering = (structure: SimplifiedTree, section: TreeSection) => number[]
 
 /**
  * Orderings to try, the most promising first. None is best for all trees. Visiting small parts first keeps early
@@ -19,24 +19,24 @@ export const ORDERINGS: readonly Ordering[] = [
 ]
 
 /** Depth first, in the order in which the file lists the arguments (Fujita, Fujisawa and Kawato 1988). */
-function asListed(_: Structure, { leaves }: Section): number[] {
+function asListed(_: SimplifiedTree, { leaves }: TreeSection): number[] {
   return [...leaves]
 }
 
 /** Depth first, with events before gates and small gates before large ones. */
-export function smallPartsFirst(structure: Structure, section: Section): number[] {
+export function smallPartsFirst(structure: SimplifiedTree, section: TreeSection): number[] {
   const size = sizesOf(structure, section)
   return depthFirst(structure, section, node => size.get(node) ?? 0)
 }
 
 /** Depth first, with large gates before small ones and events last. */
-export function largePartsFirst(structure: Structure, section: Section): number[] {
+export function largePartsFirst(structure: SimplifiedTree, section: TreeSection): number[] {
   const size = sizesOf(structure, section)
   return depthFirst(structure, section, node => -(size.get(node) ?? 0))
 }
 
 /** For each gate, the number of nodes that it would have without sharing. */
-function sizesOf(structure: Structure, section: Section): Map<number, number> {
+function sizesOf(structure: SimplifiedTree, section: TreeSection): Map<number, number> {
   const size = new Map<number, number>()
   for (const node of section.gates) {
     let sum = 1
@@ -50,7 +50,7 @@ function sizesOf(structure: Structure, section: Section): Map<number, number> {
  * Weight 1 at the top is divided evenly among the arguments on each path down (Minato, Ishiura and Yajima 1990, without
  * the reassignment). The heaviest leaf comes first, followed by its neighbours.
  */
-function byWeight(structure: Structure, section: Section): number[] {
+function byWeight(structure: SimplifiedTree, section: TreeSection): number[] {
   const weight = weightsOf(structure, section, new Set())
   return depthFirst(structure, section, node => -weight.get(node)!)
 }
@@ -59,7 +59,7 @@ function byWeight(structure: Structure, section: Section): number[] {
 const MOST_VISITS = 1_000_000
 
 /** The same with the reassignment: the heaviest leaf is removed, and the weight is divided again among the rest. */
-export function byReassignedWeight(structure: Structure, section: Section): number[] {
+export function byReassignedWeight(structure: SimplifiedTree, section: TreeSection): number[] {
   const { gates, leaves } = section
   const atOnce = Math.ceil((leaves.length * (gates.length + leaves.length)) / MOST_VISITS)
   const removed = new Set<number>()
@@ -76,7 +76,7 @@ export function byReassignedWeight(structure: Structure, section: Section): numb
   return order
 }
 
-function weightsOf(structure: Structure, section: Section, removed: ReadonlySet<number>): Map<number, number> {
+function weightsOf(structure: SimplifiedTree, section: TreeSection, removed: ReadonlySet<number>): Map<number, number> {
   const weight = new Map<number, number>([[section.module, 1]])
   for (let i = section.gates.length - 1; i >= 0; i--) {
     const node = section.gates[i]
@@ -100,8 +100,8 @@ export function byAnnealing(sweeps: number): Ordering {
 
 /** Depth first, with arguments of smaller `rank` first and equal ones in the given order. */
 function depthFirst(
-  structure: Structure,
-  { module, gates, leaves }: Section,
+  structure: SimplifiedTree,
+  { module, gates, leaves }: TreeSection,
   rank: (node: number) => number,
 ): number[] {
   const inside = new Set(gates)
@@ -126,7 +126,7 @@ const ROUNDS = 60
  * gates that use it, and each leaf in the middle of its gates. The order in which the gates span the fewest leaves is
  * kept. The result depends on the initial order.
  */
-function byGravity(structure: Structure, section: Section, leaves: readonly number[]): number[] {
+function byGravity(structure: SimplifiedTree, section: TreeSection, leaves: readonly number[]): number[] {
   const { gates } = section
   const edges = gates.map(node => argsOf(structure, node))
   const position = new Map<number, number>()
@@ -182,6 +182,6 @@ function spanOf(nodes: readonly number[], position: ReadonlyMap<number, number>)
   return high - low
 }
 
-function argsOf({ events, gates }: Structure, node: number): number[] {
+function argsOf({ events, gates }: SimplifiedTree, node: number): number[] {
   return gates[node - events]!.args.map(arg => Math.abs(arg) - 1)
 }

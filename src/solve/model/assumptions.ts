@@ -1,7 +1,7 @@
 import { formatDuration } from '../../base/units/index.js'
 import { type Note, notesOnComparing } from '../../results/index.js'
 import type { Model } from './model.js'
-import { unreplacedOf } from './unelectable.js'
+import { unelectableTimeOf } from './unelectable.js'
 
 /** A value counts as exact while each assumption in the notes changes it by at most this share. */
 export const TOLERANCE = 0.01
@@ -14,7 +14,7 @@ export function assumptionsOf(model: Model): Note[] {
     ...boots(model),
     ...endless(model),
     ...failovers(model),
-    ...unreplaced(model),
+    ...unelectable(model),
     ...notesOnComparing(model.scenario),
   ]
 }
@@ -37,19 +37,19 @@ function longRun({ scenario }: Model): Note[] {
  * known exactly, only that it is near the share of all time.
  */
 function interruptedAgeing(model: Model): Note[] {
-  const awake = leastAwake(model)
-  if (awake === 1 || awake === 0) return []
+  const ageingShare = leastAgeingShare(model)
+  if (ageingShare === 1 || ageingShare === 0) return []
   return [
     note(
       'R422',
-      `parts do not age while something else keeps them down; if that is not random, or stops several of them together, the downtime of each is off by at most ${percent(1 / awake - 1)}`,
+      `parts do not age while something else keeps them down; if that is not random, or stops several of them together, the downtime of each is off by at most ${percent(1 / ageingShare - 1)}`,
     ),
   ]
 }
 
 /** The smallest share of time in which a part ages. */
-export const leastAwake = ({ components }: Model): number =>
-  components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.awake) : least), 1)
+export const leastAgeingShare = ({ components }: Model): number =>
+  components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.ageingShare) : least), 1)
 
 const percent = (share: number): string => `${Number((100 * share).toPrecision(2))} %`
 
@@ -60,10 +60,10 @@ export function bootError(model: Model, s?: number): number {
   const random = new Set([...scenario.nodes.keys()].filter(n => scenario.nodes[n].boot.kind !== 'constant'))
   const off = services.map(({ members }) => {
     const booting = new Set(members.filter(n => random.has(n)))
-    return components.reduce((sum, { effect, unavailability, repairing, awake }) => {
+    return components.reduce((sum, { effect, unavailability, repairing, ageingShare }) => {
       if (effect.kind !== 'stop' || effect.nodes.length < 2) return sum
       const together = effect.nodes.filter(n => booting.has(n)).length
-      return together < 2 ? sum : sum + (together - 1) * awake * (unavailability - repairing)
+      return together < 2 ? sum : sum + (together - 1) * ageingShare * (unavailability - repairing)
     }, 0)
   })
   return Math.max(0, ...off)
@@ -96,9 +96,9 @@ function endless({ components }: Model): Note[] {
   ]
 }
 
-function unreplaced(model: Model): Note[] {
+function unelectable(model: Model): Note[] {
   return model.scenario.services.flatMap(({ id }, s) => {
-    const lost = unreplacedOf(model, s)
+    const lost = unelectableTimeOf(model, s)
     if (lost === null) return []
     const share = `about ${percent(lost.estimate)} of the time, and at most ${percent(lost.most)}`
     return [note('R426', `${id}: it has no leader, and too few members to elect one, for ${share}`)]

@@ -1,9 +1,9 @@
 import { type Law, mean, representatives } from '../../base/laws/index.js'
 import { expm1, log1p } from '../../base/numerics/index.js'
-import type { Cycle } from './cycles.js'
+import type { ModeCycle } from './cycles.js'
 
 /** The boots of one node, after its own repairs and after everything else that stops it. */
-export interface Boots {
+export interface NodeBoots {
   /** While no striker is active, the share of time in which the node has booted since the last one. */
   readonly booted: number
   /**
@@ -24,7 +24,7 @@ export interface BootsAfter {
 
 /** Strikers that exclude each other, and those among them that cause a boot. */
 export interface Excluding {
-  readonly cycles: readonly Cycle[]
+  readonly cycles: readonly ModeCycle[]
   readonly stops: readonly boolean[]
 }
 
@@ -36,7 +36,7 @@ const VALUES = 64
  * striker's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the same for
  * all.
  */
-export function bootsOf(boot: Law, groups: readonly Excluding[]): Boots {
+export function bootsOf(boot: Law, groups: readonly Excluding[]): NodeBoots {
   if (boot.kind === 'constant' && boot.value === 0) return noBoots(groups)
   const values = representatives(boot, VALUES)
   const overValues = (of: (boot: number, place: number) => number): number =>
@@ -69,7 +69,7 @@ export function bootsOf(boot: Law, groups: readonly Excluding[]): Boots {
 }
 
 /** Share of lives that are longer than boots near the i-th value. Lives of constant length are between two values. */
-function outliving({ meanUp, outlives, within }: Cycle, values: readonly number[], i: number): number {
+function outliving({ meanUp, outlives, within }: ModeCycle, values: readonly number[], i: number): number {
   const value = values[i]
   const low = i === 0 ? value : (values[i - 1] + value) / 2
   const high = i === values.length - 1 ? value : (value + values[i + 1]) / 2
@@ -77,18 +77,18 @@ function outliving({ meanUp, outlives, within }: Cycle, values: readonly number[
   return (meanUp * (within(high) - within(low))) / (high - low)
 }
 
-const stopsOf = ({ cycles, stops }: Excluding): Cycle[] => cycles.filter((_, i) => stops[i])
+const stopsOf = ({ cycles, stops }: Excluding): ModeCycle[] => cycles.filter((_, i) => stops[i])
 
 /** While none of them is active, the probability that one was active within t. */
 const since =
-  (cycles: readonly Cycle[]) =>
+  (cycles: readonly ModeCycle[]) =>
   (t: number): number =>
     -expm1(cycles.reduce((sum, { within }) => sum + log1p(-within(t)), 0))
 
-const rateOf = (cycles: readonly Cycle[]): number =>
+const rateOf = (cycles: readonly ModeCycle[]): number =>
   cycles.reduce((sum, { meanUp }) => sum + (meanUp === Infinity ? 0 : 1 / meanUp), 0)
 
-const noBoots = (groups: readonly Excluding[]): Boots => ({
+const noBoots = (groups: readonly Excluding[]): NodeBoots => ({
   booted: 1,
   own: 0,
   after: groups.map(({ cycles }) => ({ share: 0, met: cycles.map(() => 1) })),

@@ -1,15 +1,15 @@
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
 import { domainUnavailability } from './domains.js'
-import { type Failover, TRUST } from './failover.js'
+import { type FailoverDowntime, TRUST } from './failover.js'
 import { earlyFactors } from './first-years.js'
-import { componentWorths } from './importance.js'
+import { componentImportances } from './importance.js'
 import { isLeftOut, leftOutOf, omissionsOf } from './left-out.js'
 import type { Model } from './model.js'
-import type { Question } from './question.js'
+import type { CompiledTopEvent } from './question.js'
 
 /** The estimate of a metric, with bounds for its true value; null for no bound. */
-export interface Known {
+export interface BoundedEstimate {
   readonly observed: number
   readonly low: number
   readonly high: number | null
@@ -17,33 +17,33 @@ export interface Known {
   readonly because: string
 }
 
-export const exactly = (value: number): Known => ({ observed: value, low: value, high: value, because: '' })
+export const exactly = (value: number): BoundedEstimate => ({ observed: value, low: value, high: value, because: '' })
 
 /** One source of uncertainty, with the shares of time by which the truth may be lower and higher. */
 type Margin = readonly [because: string, less: number, more: number]
 
 /** The unavailability of a service. Its bounds hold for the long run, and the upper one also for the horizon. */
-export function serviceBounds(model: Model, s: number): Known {
-  const question = model.ask(model.structure.serviceDown(s))
+export function serviceBounds(model: Model, s: number): BoundedEstimate {
+  const topEvent = model.ask(model.structure.serviceDown(s))
   const failovers = model.needed(s).flatMap(n => {
     const found = model.failover(n)
     return found !== null && 'estimate' in found ? [found.estimate] : []
   })
   const usual = sumOf(failovers.map(({ unavailability }) => unavailability))
   // What is left out may change who leads, and periodic faults may share their failovers.
-  const periodic = question.components.filter(c => model.periodic.has(model.components[c].id))
+  const periodic = topEvent.components.filter(c => model.periodic.has(model.components[c].id))
   const sure =
-    periodic.length > 1 || leftOutOf(model, s, question).length > 0
+    periodic.length > 1 || leftOutOf(model, s, topEvent).length > 0
       ? 0
       : sumOf(failovers.map(({ least }) => least)) / TRUST
-  const { estimate, most } = model.unreplaced(s) ?? { estimate: 0, most: 0 }
-  const recoveries = failovers.length === 0 ? 0 : recoveriesOf(model, question, failovers, periodic)
+  const { estimate, most } = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
+  const recoveries = failovers.length === 0 ? 0 : recoveriesOf(model, topEvent, failovers, periodic)
   const boots = bootError(model, s)
-  const total = model.total(s, question)
+  const total = model.total(s, topEvent)
   return widened(total, [
     ['failovers', usual - sure + estimate, (TRUST - 1) * usual + most - estimate + recoveries],
     ['omitted events', 0, sumOf(omissionsOf(model, s).map(omission => omission.most))],
-    ...ofComponents(model, question, TRUST * usual),
+    ...ofComponents(model, topEvent, TRUST * usual),
     ...(boots > TOLERANCE * total ? [['boots', boots, boots] as const] : []),
   ])
 }
@@ -54,25 +54,25 @@ export function serviceBounds(model: Model, s: number): Known {
  */
 function recoveriesOf(
   { components, probabilities }: Model,
-  question: Question,
-  failovers: readonly Failover[],
+  topEvent: CompiledTopEvent,
+  failovers: readonly FailoverDowntime[],
   periodic: readonly number[],
 ): number {
-  const byChance = sumOf(componentWorths(question, components, probabilities).map(({ rate }) => rate))
+  const byChance = sumOf(componentImportances(topEvent, components, probabilities).map(({ rate }) => rate))
   const inStep = periodic.length > 1 ? sumOf(periodic.map(c => components[c].rate)) : 0
   const longest = Math.max(...failovers.map(({ terms }) => sumOf(terms.map(term => term.mean))))
   return TRUST * longest * (inStep + Math.max(0, byChance - sumOf(failovers.map(({ rate }) => rate))))
 }
 
 /** The unavailability of a node or a domain. */
-export function partBounds(model: Model, id: string): Known {
+export function partBounds(model: Model, id: string): BoundedEstimate {
   const { nodes, domains } = model.scenario
   const n = nodes.findIndex(node => node.id === id)
   const d = domains.findIndex(domain => domain.id === id)
   if (n >= 0) {
     const omitted: Margin = ['omitted events', 0, isLeftOut(model, n) ? Infinity : 0]
-    const question = model.ask(model.structure.nodeDown(n))
-    return widened(model.structural(question).value, [omitted, ...ofComponents(model, question, 0)])
+    const topEvent = model.ask(model.structure.nodeDown(n))
+    return widened(model.structural(topEvent).value, [omitted, ...ofComponents(model, topEvent, 0)])
   }
   const { value, causes } = domainUnavailability(model, d)
   const early = Math.max(1, ...earlyFactors(model.scenario, causes))
@@ -96,27 +96,30 @@ function isScheduled({ scenario, layout }: Model, d: number): boolean {
 }
 
 /** @param failovers their share of time, which grows with the rates of the components */
-function ofComponents(model: Model, question: Question, failovers: number): Margin[] {
-  const { value, low, high } = model.structural(question)
-  const parts = question.components.map(c => model.components[c])
-  const usual = question.probability(model.probabilities)
+function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers: number): Margin[] {
+  const { value, low, high } = model.structural(topEvent)
+  const parts = topEvent.components.map(c => model.components[c])
+  const usual = topEvent.probability(model.probabilities)
   const changeBy = (factor: (part: Component, i: number) => number): number => {
     const trial = model.probabilities
-    for (const [i, c] of question.components.entries()) trial[c] = Math.min(1, trial[c] * factor(parts[i], i))
-    return Math.abs(question.probability(trial) - usual)
+    for (const [i, c] of topEvent.components.entries()) trial[c] = Math.min(1, trial[c] * factor(parts[i], i))
+    return Math.abs(topEvent.probability(trial) - usual)
   }
   const early = earlyFactors(model.scenario, parts)
   const fastest = early.reduce((most, factor) => Math.max(most, factor), 1)
-  const awake = ({ awake }: Component): number => (awake > 0 && awake < 1 - TOLERANCE ? awake : 1)
-  const isSuspended = parts.some(part => awake(part) < 1)
+  const ageingShare = ({ ageingShare }: Component): number =>
+    ageingShare > 0 && ageingShare < 1 - TOLERANCE ? ageingShare : 1
+  const isSuspended = parts.some(part => ageingShare(part) < 1)
   return [
     [PERIODIC, value - low, high - value],
     [FIRST_YEARS, 0, fastest === 1 ? 0 : changeBy((_, i) => early[i]) + (fastest - 1) * failovers],
-    ...(isSuspended ? [['parts that do not age', changeBy(awake), changeBy(part => 1 / awake(part))] as const] : []),
+    ...(isSuspended
+      ? [['parts that do not age', changeBy(ageingShare), changeBy(part => 1 / ageingShare(part))] as const]
+      : []),
   ]
 }
 
-function widened(observed: number, margins: readonly Margin[]): Known {
+function widened(observed: number, margins: readonly Margin[]): BoundedEstimate {
   const [less, more] = [sumOf(margins.map(margin => margin[1])), sumOf(margins.map(margin => margin[2]))]
   if (less === 0 && more === 0) return exactly(observed)
   const [because] = margins.reduce((widest, next) => (next[1] + next[2] > widest[1] + widest[2] ? next : widest))

@@ -1,4 +1,4 @@
-import type { Cycle } from './cycles.js'
+import type { ModeCycle } from './cycles.js'
 
 /**
  * A repairable part of a structure function: one failure mode of a node or domain, or a fault in the file. Times are in
@@ -11,12 +11,12 @@ export interface Component {
   readonly label: string
   /** The family of similar components: `zone: power`, `web: crash`. */
   readonly family: string
-  readonly part: Part
+  readonly part: FailingPart
   readonly effect: Effect
   readonly meanUp: number
   readonly meanDown: number
   /** The distributions of its lives and repairs; absent for a boot. */
-  readonly cycle?: Cycle
+  readonly cycle?: ModeCycle
   /** Share of time in which it is down, relative to the time in which nothing else stops its ageing. */
   readonly unavailability: number
   /** The part of that in repair. The rest is the boots that follow. */
@@ -28,7 +28,7 @@ export interface Component {
    */
   readonly again: number
   /** Share of all time in which nothing else stops its ageing. */
-  readonly awake: number
+  readonly ageingShare: number
   /**
    * Failure modes of a part that ages only while it is up exclude each other. They share a set. `probability` is that
    * of being down if no earlier mode of the set is. So independent draws give the right joint distribution.
@@ -37,7 +37,7 @@ export interface Component {
   readonly probability: number
 }
 
-export type Part =
+export type FailingPart =
   | { readonly kind: 'node'; readonly index: number }
   | { readonly kind: 'domain'; readonly index: number }
   | { readonly kind: 'fault'; readonly index: number }

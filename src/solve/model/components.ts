@@ -2,8 +2,8 @@ import { mean } from '../../base/laws/index.js'
 import { domainStruck, natureOf, type Scenario } from '../../scenario/index.js'
 import { type BootsAfter, bootsOf } from './boots.js'
 import type { Component, Tuning } from './component.js'
-import { chained, type Share, suspended } from './cycles.js'
-import { type Group, type Striker, strikerOf, undisturbed, withBoot } from './interruptions.js'
+import { chained, type ModeShare, suspended } from './cycles.js'
+import { type Interruption, interruptionOf, type ModeGroup, undisturbed, withBoot } from './interruptions.js'
 import type { Layout } from './layout.js'
 import { domainModes, faultModes, isStop, type Mode, nodeModes } from './modes.js'
 import { componentsOfGroup, type Loose } from './stages.js'
@@ -15,10 +15,10 @@ export function componentsOf(scenario: Scenario, layout: Layout, tuning: Tuning)
   const known: Known = { scenario, layout, tuning, domains, faults }
   for (const d of scenario.domains.keys()) domains.push(domainGroups(known, d))
   const nodes = nodesGroups(known)
-  const bootsAfter = (group: Group) => (n: number) => nodes[n].boots.get(group) as BootsAfter
+  const bootsAfter = (group: ModeGroup) => (n: number) => nodes[n].boots.get(group) as BootsAfter
   const sets = [
-    ...domains.flatMap(({ groups, awake }) =>
-      groups.map((group, g) => componentsOfGroup(scenario, group, awake[g], bootsAfter(group))),
+    ...domains.flatMap(({ groups, ageingShare }) =>
+      groups.map((group, g) => componentsOfGroup(scenario, group, ageingShare[g], bootsAfter(group))),
     ),
     ...nodes.flatMap(({ sets }, n) => (scenario.nodes[n].pod?.vacant ? [] : sets)),
     ...faults.flat().map(group => componentsOfGroup(scenario, group, 1, bootsAfter(group))),
@@ -30,7 +30,7 @@ export function componentsOf(scenario: Scenario, layout: Layout, tuning: Tuning)
 }
 
 /** A group with a single mode that only its own failures stop from ageing. */
-const alone = (mode: Mode): Group => ({ modes: [mode], shares: suspended([mode.cycle], cycle => cycle.meanRepair) })
+const alone = (mode: Mode): ModeGroup => ({ modes: [mode], shares: suspended([mode.cycle], cycle => cycle.meanRepair) })
 
 /** The data about the surroundings of a part. */
 interface Known {
@@ -39,43 +39,47 @@ interface Known {
   readonly tuning: Tuning
   /** The outer domains before the inner ones. */
   readonly domains: readonly DomainGroups[]
-  readonly faults: readonly (readonly Group[])[]
+  readonly faults: readonly (readonly ModeGroup[])[]
 }
 
 interface DomainGroups {
-  readonly groups: readonly Group[]
+  readonly groups: readonly ModeGroup[]
   /** For each, the share of time in which it may age. */
-  readonly awake: readonly number[]
+  readonly ageingShare: readonly number[]
 }
 
 /** A domain ages while it has no failure of any kind and all enclosing domains have power. */
 function domainGroups({ scenario, layout, tuning, domains, faults }: Known, d: number): DomainGroups {
-  const { still, always } = domainModes(scenario, layout, d, tuning)
+  const { agesWhileUp, always } = domainModes(scenario, layout, d, tuning)
   const free = always.map(alone)
-  if (still.length === 0) return { groups: free, awake: free.map(() => 1) }
+  if (agesWhileUp.length === 0) return { groups: free, ageingShare: free.map(() => 1) }
   const around = layout.domainsAround[d]
-  const strikers = [
-    ...free.map(group => strikerOf(group)),
-    ...around.flatMap(o => domains[o].groups.map(group => strikerOf(group, isStop))),
+  const interruptions = [
+    ...free.map(group => interruptionOf(group)),
+    ...around.flatMap(o => domains[o].groups.map(group => interruptionOf(group, isStop))),
     ...scenario.faults.flatMap(({ effect }, f) => {
       const struck = domainStruck(effect)
       const power = natureOf(effect.kind) === 'stop' && around.includes(struck)
-      return struck === d || power ? faults[f].map(group => strikerOf(group)) : []
+      return struck === d || power ? faults[f].map(group => interruptionOf(group)) : []
     }),
   ]
   const shares = suspended(
-    still.map(mode => mode.cycle),
-    cycle => undisturbed(cycle, strikers),
+    agesWhileUp.map(mode => mode.cycle),
+    cycle => undisturbed(cycle, interruptions),
   )
-  return { groups: [{ modes: still, shares }, ...free], awake: [allWell(strikers), ...free.map(() => 1)] }
+  return {
+    groups: [{ modes: agesWhileUp, shares }, ...free],
+    ageingShare: [allInactive(interruptions), ...free.map(() => 1)],
+  }
 }
 
-const allWell = (strikers: readonly Striker[]): number => strikers.reduce((product, { well }) => product * well, 1)
+const allInactive = (interruptions: readonly Interruption[]): number =>
+  interruptions.reduce((product, { inactiveShare }) => product * inactiveShare, 1)
 
 interface NodeGroups {
   readonly sets: readonly Loose[][]
   /** Its boots after each group that stops it. */
-  readonly boots: ReadonlyMap<Group, BootsAfter>
+  readonly boots: ReadonlyMap<ModeGroup, BootsAfter>
 }
 
 /** Nodes in the same place with the same failures are computed once. */
@@ -88,7 +92,7 @@ function nodesGroups(known: Known): NodeGroups[] {
     numbers.set(of, number)
     return number
   }
-  const struck: Group[][] = scenario.nodes.map(() => [])
+  const struck: ModeGroup[][] = scenario.nodes.map(() => [])
   for (const group of faults.flat()) {
     const [mode] = group.modes
     if (mode.effect.kind === 'stop' && mode.effect.pause !== true)
@@ -105,23 +109,28 @@ function nodesGroups(known: Known): NodeGroups[] {
   })
 }
 
-function groupsOfNode({ scenario, layout, tuning, domains }: Known, n: number, struck: readonly Group[]): NodeGroups {
+function groupsOfNode(
+  { scenario, layout, tuning, domains }: Known,
+  n: number,
+  struck: readonly ModeGroup[],
+): NodeGroups {
   const node = scenario.nodes[n]
   const { crashes, pauses } = nodeModes(scenario, n, tuning)
   const free = crashes.always.map(alone)
   const power = layout.domainsOfNode[n].flatMap(d => domains[d].groups.filter(({ modes }) => modes.some(isStop)))
-  const strikers = [...power, ...struck, ...free]
-  const found = sharesOf(node, strikers, crashes.still, pauses.still)
-  const boots = new Map(strikers.map((group, i) => [group, found.boots[i]]))
-  const plain = (group: Group, awake: number): Loose[] => componentsOfGroup(scenario, group, awake, null)
+  const interruptions = [...power, ...struck, ...free]
+  const found = sharesOf(node, interruptions, crashes.agesWhileUp, pauses.agesWhileUp)
+  const boots = new Map(interruptions.map((group, i) => [group, found.boots[i]]))
+  const plain = (group: ModeGroup, ageingShare: number): Loose[] =>
+    componentsOfGroup(scenario, group, ageingShare, null)
   return {
     boots,
     sets: [
-      ...(crashes.still.length === 0
+      ...(crashes.agesWhileUp.length === 0
         ? []
-        : [plain({ modes: crashes.still, shares: found.crashes, boot: mean(node.boot) }, found.unstruck)]),
+        : [plain({ modes: crashes.agesWhileUp, shares: found.crashes, boot: mean(node.boot) }, found.unstruck)]),
       ...free.map(group => componentsOfGroup(scenario, group, 1, () => boots.get(group) as BootsAfter)),
-      ...pauses.still.map((mode, i) => plain({ modes: [mode], shares: found.pauses[i] }, found.running)),
+      ...pauses.agesWhileUp.map((mode, i) => plain({ modes: [mode], shares: found.pauses[i] }, found.running)),
       ...pauses.always.map(mode => plain(alone(mode), 1)),
     ],
   }
@@ -146,8 +155,8 @@ function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, first: number
 interface NodeShares {
   /** Boots after each striker. */
   readonly boots: readonly BootsAfter[]
-  readonly crashes: readonly Share[]
-  readonly pauses: readonly (readonly Share[])[]
+  readonly crashes: readonly ModeShare[]
+  readonly pauses: readonly (readonly ModeShare[])[]
   /** Share of time in which no striker is active and no boot after one is under way. */
   readonly unstruck: number
   /** Share of the time in which the node runs. */
@@ -157,7 +166,7 @@ interface NodeShares {
 /** A node ages only while it runs, and not while it is down or boots. */
 function sharesOf(
   { boot }: Scenario['nodes'][number],
-  groups: readonly Group[],
+  groups: readonly ModeGroup[],
   crashes: readonly Mode[],
   pauses: readonly Mode[],
 ): NodeShares {
@@ -165,19 +174,19 @@ function sharesOf(
     boot,
     groups.map(({ modes }) => ({ cycles: modes.map(mode => mode.cycle), stops: modes.map(isStop) })),
   )
-  const strikers = groups.map(group => strikerOf(group, isStop))
+  const interruptions = groups.map(group => interruptionOf(group, isStop))
   const down = suspended(
     crashes.map(mode => mode.cycle),
-    cycle => booted * undisturbed(cycle, strikers) + own,
+    cycle => booted * undisturbed(cycle, interruptions) + own,
   )
   const length = mean(boot)
-  const struck = strikers.map((striker, i) => withBoot(striker, length, after[i].share))
-  const stops = [...struck, withBoot(strikerOf({ modes: crashes, shares: down }), length, 0)]
+  const struck = interruptions.map((interruption, i) => withBoot(interruption, length, after[i].share))
+  const stops = [...struck, withBoot(interruptionOf({ modes: crashes, shares: down }), length, 0)]
   return {
     boots: after,
     crashes: down,
     pauses: pauses.map(mode => suspended([mode.cycle], cycle => undisturbed(cycle, stops))),
-    unstruck: allWell(struck),
-    running: allWell(stops),
+    unstruck: allInactive(struck),
+    running: allInactive(stops),
   }
 }

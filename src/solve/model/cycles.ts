@@ -1,7 +1,7 @@
 import { equilibriumCdf, type Law, mean, survival, variance } from '../../base/laws/index.js'
 
 /** The lives and repairs of one failure mode. */
-export interface Cycle {
+export interface ModeCycle {
   /** The distributions in the file, without the factors of a change. */
   readonly laws: { readonly life: Law; readonly repair: readonly Law[] }
   readonly meanUp: number
@@ -22,7 +22,7 @@ export function cycleOf(
   lifetime: Law,
   steps: readonly Law[],
   { up, down }: { readonly up: number; readonly down: number },
-): Cycle {
+): ModeCycle {
   const meanUp = mean(lifetime) * up
   const means = steps.map(mean)
   const repair = means.reduce((sum, length) => sum + length, 0)
@@ -47,7 +47,7 @@ export function cycleOf(
 }
 
 /** The failure rate of a mode, and its share of downtime. */
-export interface Share {
+export interface ModeShare {
   readonly rate: number
   readonly down: number
 }
@@ -59,7 +59,7 @@ export interface Share {
  *
  * @param downOf mean down time of each mode, including boots if the part does not age during them
  */
-export function suspended(cycles: readonly Cycle[], downOf: (cycle: Cycle) => number): Share[] {
+export function suspended(cycles: readonly ModeCycle[], downOf: (cycle: ModeCycle) => number): ModeShare[] {
   const downs = cycles.map(downOf)
   const forever = cycles.findIndex(({ meanUp }, i) => meanUp === 0 || (downs[i] === Infinity && meanUp !== Infinity))
   if (forever >= 0) return cycles.map((_, i) => ({ rate: 0, down: i === forever ? 1 : 0 }))

@@ -9,7 +9,7 @@ import {
   worst,
 } from '../../results/index.js'
 import { type Expectation, metrics } from '../../scenario/index.js'
-import { exactly, type Known, partBounds, serviceBounds } from './bounds.js'
+import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import type { Model } from './model.js'
 
 /** Checks the promises of the file as far as formulas allow. */
@@ -43,7 +43,7 @@ export function overall(expectations: readonly SolvedExpectation[]): Verdict {
   return counted.length === 0 && expectations.length > 0 ? 'unknown' : worst(counted)
 }
 
-function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known | string {
+function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): BoundedEstimate | string {
   const { metric, subject } = expectation
   if (!solvable.has(metric)) return NO_FORMULA
   const s = services.findIndex(({ id }) => id === subject)
@@ -75,7 +75,7 @@ const isComplete = ({ leftOut, failover, total, unavailability }: SolvedService)
 
 const INCOMPLETE = 'failovers and other omitted events cause outages too; use `nines run`'
 
-function ofDegraded(model: Model, services: readonly SolvedService[], s: number): Known | string {
+function ofDegraded(model: Model, services: readonly SolvedService[], s: number): BoundedEstimate | string {
   const { degraded } = services[s]
   if (degraded === null) return 'it has no soft dependency'
   if (!services.every(isComplete)) return INCOMPLETE
@@ -88,12 +88,12 @@ function ofDegraded(model: Model, services: readonly SolvedService[], s: number)
 }
 
 /** The number and the length of outages are taken to be as uncertain as the unavailability `u`. */
-function ofOutages(service: SolvedService, metric: string, u: Known): Known | string {
+function ofOutages(service: SolvedService, metric: string, u: BoundedEstimate): BoundedEstimate | string {
   const { outages } = service
   if (!isComplete(service)) return INCOMPLETE
   if (outages === null) return metric === 'outages' ? exactly(0) : 'it never fails'
   const [less, more] = [u.low / u.observed, (u.high ?? 1) / u.observed]
-  const scaled = (observed: number, low: number, high: number): Known =>
+  const scaled = (observed: number, low: number, high: number): BoundedEstimate =>
     u.because === ''
       ? exactly(observed)
       : { ...u, observed, low: observed * low, high: high < Infinity ? observed * high : null }
@@ -105,7 +105,7 @@ function ofOutages(service: SolvedService, metric: string, u: Known): Known | st
 export const inNines = (u: number): number => Math.min(99, nines(u))
 
 function held(
-  { low, high, because }: Known,
+  { low, high, because }: BoundedEstimate,
   op: Expectation['op'],
   threshold: number,
   unit: Unit,

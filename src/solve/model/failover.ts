@@ -17,8 +17,8 @@ import type { Component, Tuning } from './component.js'
 import { protocolTerms } from './failover-terms.js'
 import { losesAll } from './fault-effect.js'
 import type { Layout } from './layout.js'
-import { downtimeOf, Leadership, type Losses } from './leadership.js'
-import { type Strike, strikesOn, strikesOnLeader } from './strikes.js'
+import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
+import { type LeaderFault, strikesOn, strikesOnLeader } from './strikes.js'
 import { type Succession, successionOf } from './succession.js'
 
 /**
@@ -26,7 +26,7 @@ import { type Succession, successionOf } from './succession.js'
  * member serves until the others have detected this and elected another. To first order its share of time is rate ×
  * mean length.
  */
-export interface Failover {
+export interface FailoverDowntime {
   /** Losses of the leader per microsecond. */
   readonly rate: number
   /** Mean time from the loss until a leader serves. It is below the sum of the terms if leaders return early. */
@@ -41,18 +41,18 @@ export interface Failover {
   readonly handBack: number
   /** The lower of `unavailability` and its mean within the horizon. */
   readonly least: number
-  readonly omissions: readonly Omission[]
+  readonly omissions: readonly OmittedCause[]
 }
 
 /** A cause of downtime that no figure contains. */
-export interface Omission {
+export interface OmittedCause {
   readonly reason: string
   /** The share of time that it may add at most; infinite if that is not known. */
   readonly most: number
 }
 
 /** The estimate, or the reason why there is none. */
-export type FailoverEstimate = { readonly estimate: Failover } | { readonly why: string }
+export type FailoverEstimate = { readonly estimate: FailoverDowntime } | { readonly why: string }
 
 /** The maximum factor by which a first-order failover is assumed to be wrong. */
 export const TRUST = 2
@@ -91,7 +91,7 @@ export function failoverOf(
   const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, strikes), scenario.horizon)
   const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
   const upset = TRUST * (whole + handBack)
-  const partial = strikes.flatMap(({ kind, label, share, rate }): Omission[] => {
+  const partial = strikes.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
     // The leader may change when the cut begins, and again when it ends.
     return kind === 'partial' ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * upset }] : []
   })
@@ -131,7 +131,7 @@ function faster(succession: Succession, factor: number): Succession {
 }
 
 /** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
-function unknownLeader({ next, rejoin, ranks }: Succession, strikes: readonly Strike[]): boolean {
+function unknownLeader({ next, rejoin, ranks }: Succession, strikes: readonly LeaderFault[]): boolean {
   if (next === 'unknown') return true
   if (ranks.length > 1 && new Set(ranks).size === ranks.length) return false
   return strikes.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
@@ -142,7 +142,7 @@ function weighed(
   leadership: Leadership,
   isUnknown: boolean,
   horizon: number,
-): { readonly usual: Losses; readonly least: number; readonly omissions: Omission[] } {
+): { readonly usual: LeaderLosses; readonly least: number; readonly omissions: OmittedCause[] } {
   const sorted = [...leadership.each].sort((a, b) => downtimeOf(a) - downtimeOf(b))
   const [usual, other] = isUnknown
     ? [sorted[0], sorted[sorted.length - 1]]
@@ -196,7 +196,7 @@ function falseSuspicions(scenario: Scenario, layout: Layout, { members }: Servic
   return Math.max(0, ...links.map(link => mistakeRate(silence, link))) + (watchers * late) / period
 }
 
-type Terms = Failover['terms']
+type Terms = FailoverDowntime['terms']
 
 /** The parts of a whole failover, with its detection first. */
 export function termsOf(scenario: Scenario, layout: Layout, service: Service): Terms | string {

@@ -3,11 +3,11 @@ import { failuresBy } from '../../base/laws/renewal/index.js'
 import type { Scenario } from '../../scenario/index.js'
 import { TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
-import type { Cycle } from './cycles.js'
+import type { ModeCycle } from './cycles.js'
 
 /** For each component, the factor by which it may be down more within the horizon; 1 if it is not. */
 export function earlyFactors({ start, horizon }: Scenario, components: readonly Component[]): number[] {
-  const known = new Map<Cycle | undefined, number>()
+  const known = new Map<ModeCycle | undefined, number>()
   const renewing = components.map(({ cycle }) => {
     if (start === 'steady' || cycle === undefined || cycle.lifeVariance === 0) return 1
     if (!known.has(cycle)) known.set(cycle, infantMortality(cycle, horizon))
@@ -24,7 +24,7 @@ export function earlyFactors({ start, horizon }: Scenario, components: readonly 
 }
 
 /** The failures within the horizon, divided by those of the long run. */
-function infantMortality({ laws, meanUp, meanRepair }: Cycle, horizon: number): number {
+function infantMortality({ laws, meanUp, meanRepair }: ModeCycle, horizon: number): number {
   const length = meanUp + meanRepair
   return laws.life.kind === 'exponential' || length === Infinity ? 1 : (failuresBy(laws, horizon) * length) / horizon
 }
@@ -34,7 +34,7 @@ function infantMortality({ laws, meanUp, meanRepair }: Cycle, horizon: number): 
  * often as by chance, if cycles are normal with the coefficient of variation v. This is the mean over the horizon.
  * Periodic parts, with a lower v, have bounds of their own.
  */
-function bunching({ meanUp, meanRepair, lifeVariance, repairVariance }: Cycle, horizon: number): number {
+function bunching({ meanUp, meanRepair, lifeVariance, repairVariance }: ModeCycle, horizon: number): number {
   const length = meanUp + meanRepair
   const variation = Math.sqrt(lifeVariance + repairVariance) / length
   const drift = variation * Math.sqrt(Math.max(1, horizon / length))

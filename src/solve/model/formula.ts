@@ -3,10 +3,10 @@ import { yearLength } from '../../base/units/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { bootError, leastAwake, TOLERANCE } from './assumptions.js'
+import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
 import { inNines, solvable } from './expectations.js'
-import { componentWorths } from './importance.js'
+import { componentImportances } from './importance.js'
 import { leftOutOf } from './left-out.js'
 import type { Model } from './model.js'
 import { outagePrices, runningCost } from './running-cost.js'
@@ -25,7 +25,10 @@ export function formulaFor(model: Model, measure: Measure): Formula | null {
   try {
     const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
     if (found === null || !Number.isFinite(found.value)) return null
-    return { value: found.value, exact: found.exact && startsSettled(model) && leastAwake(model) >= 1 - TOLERANCE }
+    return {
+      value: found.value,
+      exact: found.exact && startsSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
+    }
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
     throw error
@@ -57,8 +60,8 @@ function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
     return { value: top === null ? 0 : model.ask(top).probability(probabilities), exact: true }
   }
   if (!u.exact) return null
-  const worths = componentWorths(model.ask(structure.serviceDown(s)), components, probabilities)
-  const rate = worths.reduce((sum, worth) => sum + worth.rate, 0)
+  const importances = componentImportances(model.ask(structure.serviceDown(s)), components, probabilities)
+  const rate = importances.reduce((sum, importance) => sum + importance.rate, 0)
   if (metric === 'outages') return { ...u, value: rate * year }
   return { ...u, value: (metric === 'mean-up' ? 1 - u.value : u.value) / rate }
 }

@@ -1,12 +1,12 @@
 import type { Component } from './component.js'
 import { chained } from './cycles.js'
-import type { Question } from './question.js'
+import type { CompiledTopEvent } from './question.js'
 
 /**
  * The importance of a component, or of several together. U(0) is the service's unavailability if they are never down,
  * and U(1) if they are always down, with everything else unchanged.
  */
-export interface Worth {
+export interface JointImportance {
   /** U(1) - U(0). For one component, the modes that exclude it are up in both. */
   readonly birnbaum: number
   /** 1 - U(0) / U. */
@@ -17,7 +17,7 @@ export interface Worth {
   readonly rrw: number | null
 }
 
-export interface ComponentWorth extends Worth {
+export interface ModelImportance extends JointImportance {
   readonly component: number
   /** birnbaum x q / U. */
   readonly criticality: number
@@ -28,19 +28,19 @@ export interface ComponentWorth extends Worth {
 }
 
 /** The importance of every component that the question depends on, in their order. */
-export function componentWorths(
-  question: Question,
+export function componentImportances(
+  topEvent: CompiledTopEvent,
   components: readonly Component[],
   probabilities: Float64Array,
-): ComponentWorth[] {
-  const unavailability = question.probability(probabilities)
+): ModelImportance[] {
+  const unavailability = topEvent.probability(probabilities)
   const setOf = membersOfSets(components)
-  const each = question.eachDownAndUp(probabilities)
+  const each = topEvent.eachDownAndUp(probabilities)
   const within = (share: number): number => (unavailability === 0 ? 0 : Math.min(1, share / unavailability))
-  return question.components.map((c, i) => {
+  return topEvent.components.map((c, i) => {
     const { unavailability: q, rate, again, set } = components[c]
     const { down, up, never } =
-      setOf[set].length === 1 ? { ...each[i], never: each[i].up } : amongOthers(question, components, probabilities, c)
+      setOf[set].length === 1 ? { ...each[i], never: each[i].up } : amongOthers(topEvent, components, probabilities, c)
     const birnbaum = down - up
     return {
       component: c,
@@ -48,7 +48,7 @@ export function componentWorths(
       criticality: within(birnbaum * q),
       diagnostic: within(down * q),
       rate: (rate - again) * birnbaum,
-      ...worths(unavailability, never, down),
+      ...riskMeasures(unavailability, never, down),
     }
   })
 }
@@ -57,31 +57,36 @@ export function componentWorths(
  * For a component whose part has other failure modes: the results if it is down, if it is up while the others are up,
  * and if it never fails.
  */
-function amongOthers(question: Question, components: readonly Component[], probabilities: Float64Array, c: number) {
+function amongOthers(
+  topEvent: CompiledTopEvent,
+  components: readonly Component[],
+  probabilities: Float64Array,
+  c: number,
+) {
   const trial = probabilities.slice()
   for (const [i, { set }] of components.entries()) if (set === components[c].set) trial[i] = 0
-  const up = question.probability(trial)
+  const up = topEvent.probability(trial)
   trial[c] = 1
-  const down = question.probability(trial)
-  return { down, up, never: question.probability(withoutThose(components, probabilities, [c])) }
+  const down = topEvent.probability(trial)
+  return { down, up, never: topEvent.probability(withoutThose(components, probabilities, [c])) }
 }
 
 /** The importance of several components together. */
-export function groupWorth(
-  question: Question,
+export function groupImportance(
+  topEvent: CompiledTopEvent,
   components: readonly Component[],
   probabilities: Float64Array,
   group: readonly number[],
-): Worth {
-  const unavailability = question.probability(probabilities)
-  const never = question.probability(withoutThose(components, probabilities, group))
+): JointImportance {
+  const unavailability = topEvent.probability(probabilities)
+  const never = topEvent.probability(withoutThose(components, probabilities, group))
   const trial = probabilities.slice()
   for (const c of group) trial[c] = 1
-  const down = question.probability(trial)
-  return { birnbaum: down - never, ...worths(unavailability, never, down) }
+  const down = topEvent.probability(trial)
+  return { birnbaum: down - never, ...riskMeasures(unavailability, never, down) }
 }
 
-function worths(u: number, never: number, down: number): Omit<Worth, 'birnbaum'> {
+function riskMeasures(u: number, never: number, down: number): Omit<JointImportance, 'birnbaum'> {
   if (u === 0) return { fussellVesely: 0, raw: 1, rrw: 1 }
   return { fussellVesely: Math.max(0, (u - never) / u), raw: down / u, rrw: never === 0 ? null : u / never }
 }

@@ -3,11 +3,11 @@
  * It is of first order: one strike at a time.
  */
 import { stationaryDistribution } from '../../base/numerics/index.js'
-import type { Strike } from './strikes.js'
+import type { LeaderFault } from './strikes.js'
 import type { Succession } from './succession.js'
 
 /** Mean times of a failover, in microseconds. */
-export interface Timing {
+export interface FailoverTiming {
   /** From the last sign of life until a member acts. It varies by the `period` of heartbeats. */
   readonly notice: number
   readonly period: number
@@ -16,7 +16,7 @@ export interface Timing {
 }
 
 /** Rates per microsecond, and shares of time. */
-export interface Losses {
+export interface LeaderLosses {
   /** Losses of the leader, and the downtime that follows. */
   readonly rate: number
   readonly failovers: number
@@ -26,15 +26,15 @@ export interface Losses {
   readonly cutOff: number
 }
 
-export const downtimeOf = ({ failovers, returns, cutOff }: Losses): number => failovers + returns + cutOff
+export const downtimeOf = ({ failovers, returns, cutOff }: LeaderLosses): number => failovers + returns + cutOff
 
-type Sums = { -readonly [K in keyof Losses]: number }
+type Sums = { -readonly [K in keyof LeaderLosses]: number }
 
 export class Leadership {
   /** For each candidate, while it leads. */
-  readonly each: readonly Losses[]
+  readonly each: readonly LeaderLosses[]
   readonly #succession: Succession
-  readonly #timing: Timing
+  readonly #timing: FailoverTiming
   /** Rates from each leader to each other one. */
   readonly #moves: number[][]
   /** For each candidate, the share of time in which it cannot take over. */
@@ -42,7 +42,7 @@ export class Leadership {
   /** For each candidate, the share of time that it spends away after it has lost the lead. */
   readonly #away: number[]
 
-  constructor(succession: Succession, timing: Timing, strikes: readonly Strike[]) {
+  constructor(succession: Succession, timing: FailoverTiming, strikes: readonly LeaderFault[]) {
     const { candidates, catchUp } = succession
     this.#succession = succession
     this.#timing = timing
@@ -63,16 +63,16 @@ export class Leadership {
   }
 
   /** The mean over a time from the start. Earlier times weigh more: the chain begins again at the rate 1 / `time`. */
-  over(time: number): Losses {
+  over(time: number): LeaderLosses {
     const { length } = this.each
     const first = (j: number): number => (this.#succession.next === 'any' ? 1 / length : j === 0 ? 1 : 0)
     const again = 1 / Math.min(time, FOR_EVER)
     const shares = stationaryDistribution(this.#moves.map(row => row.map((rate, j) => rate + again * first(j))))
-    const mean = (of: keyof Losses): number => this.each.reduce((sum, own, i) => sum + shares[i] * own[of], 0)
+    const mean = (of: keyof LeaderLosses): number => this.each.reduce((sum, own, i) => sum + shares[i] * own[of], 0)
     return { rate: mean('rate'), failovers: mean('failovers'), returns: mean('returns'), cutOff: mean('cutOff') }
   }
 
-  #add(strike: Strike, i: number, sums: Sums): void {
+  #add(strike: LeaderFault, i: number, sums: Sums): void {
     const { kind, members, isFatal, share } = strike
     const isLeader = members?.has(this.#succession.candidates[i]) ?? true
     if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
@@ -83,7 +83,7 @@ export class Leadership {
   }
 
   /** The structure function counts the strike itself. A leader that it stops has no advantage in the next election. */
-  #addOutage({ kind, rate }: Strike, i: number, isLeader: boolean, sums: Sums): void {
+  #addOutage({ kind, rate }: LeaderFault, i: number, isLeader: boolean, sums: Sums): void {
     const { candidates, next, restart } = this.#succession
     sums.rate += rate
     sums.failovers += rate * (restart?.downtime ?? this.#timing.notice + this.#timing.rest)
@@ -93,7 +93,7 @@ export class Leadership {
     else if (restart === null) for (const j of candidates.keys()) this.#move(i, j, rate / candidates.length, 0)
   }
 
-  #addLoss(strike: Strike, i: number, sums: Sums): void {
+  #addLoss(strike: LeaderFault, i: number, sums: Sums): void {
     const { restart } = this.#succession
     const { notice, rest } = this.#timing
     const early = strike.kind === 'isolate' ? { downtime: 0, keepsLead: true } : restart
@@ -105,7 +105,7 @@ export class Leadership {
     for (const [j, chance] of this.#successors(strike, i).entries()) this.#move(i, j, rate * chance, strike.meanDown)
   }
 
-  #addRejoin(strike: Strike, i: number, sums: Sums): void {
+  #addRejoin(strike: LeaderFault, i: number, sums: Sums): void {
     const { candidates, rejoin } = this.#succession
     const { notice, period, rest } = this.#timing
     const j = candidates.findIndex(m => strike.members?.has(m))
@@ -125,7 +125,7 @@ export class Leadership {
   }
 
   /** The probability that a strike outlasts the time-out, at any phase of the heartbeats. */
-  #noticed({ within }: Strike): number {
+  #noticed({ within }: LeaderFault): number {
     const { notice, period } = this.#timing
     if (period === 0) return 1
     const from = Math.max(0, notice - period / 2)
@@ -133,7 +133,7 @@ export class Leadership {
   }
 
   /** The chance of each candidate to follow leader `i`. */
-  #successors({ members }: Strike, i: number): number[] {
+  #successors({ members }: LeaderFault, i: number): number[] {
     const { candidates, next, ranks } = this.#succession
     const order = candidates.map((_, k) => (next === 'following' ? (i + 1 + k) % candidates.length : k))
     // A preferred member that could lead would have taken the lead back.

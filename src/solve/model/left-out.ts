@@ -1,34 +1,34 @@
 import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
 import { hasLeader, type Service } from '../../scenario/index.js'
-import { type Omission, TRUST } from './failover.js'
+import { type OmittedCause, TRUST } from './failover.js'
 import type { Model } from './model.js'
 import { NEAR } from './periodic.js'
 import { omittedBySettings } from './protocol-keys.js'
-import type { Question } from './question.js'
+import type { CompiledTopEvent } from './question.js'
 
 /**
  * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are
  * any, the unavailability is a lower bound.
  */
-export function leftOutOf(model: Model, s: number, asked?: Question): string[] {
+export function leftOutOf(model: Model, s: number, asked?: CompiledTopEvent): string[] {
   const all = omissionsOf(model, s)
   if (model.periodic.size < 2 && all.every(({ most }) => most === Infinity)) return distinct(all)
-  const question = asked ?? model.ask(model.structure.serviceDown(s))
-  const { reason } = model.structural(question)
+  const topEvent = asked ?? model.ask(model.structure.serviceDown(s))
+  const { reason } = model.structural(topEvent)
   // Upper bounds of failovers are that much above their estimates.
-  const negligible = TRUST * NEAR * model.total(s, question)
+  const negligible = TRUST * NEAR * model.total(s, topEvent)
   const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
   const listed = all.filter(({ most }) => matters && most > negligible / all.length)
   return [...(reason === null ? [] : [reason]), ...distinct(listed)]
 }
 
-const distinct = (all: readonly Omission[]): string[] => [...new Set(all.map(({ reason }) => reason))]
+const distinct = (all: readonly OmittedCause[]): string[] => [...new Set(all.map(({ reason }) => reason))]
 
 /** Less than a microsecond in thirty years. */
 const NOTHING = 1e-15
 
 /** All that the figures of a service and its hard dependencies leave out, however small. */
-export function omissionsOf(model: Model, s: number): Omission[] {
+export function omissionsOf(model: Model, s: number): OmittedCause[] {
   const { services } = model.scenario
   const broken = unmodelled(model)
   const needed = model.needed(s)
@@ -53,7 +53,7 @@ const unmodelled = ({ scenario }: Model): Breach[] =>
 const concerns = (breach: Breach, service: Service): boolean =>
   touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service))
 
-function ofFailovers(model: Model, s: number): Omission[] {
+function ofFailovers(model: Model, s: number): OmittedCause[] {
   const failover = model.failover(s)
   if (failover === null) return []
   const found =

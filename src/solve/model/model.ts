@@ -4,10 +4,10 @@ import { componentsOf } from './components.js'
 import { type FailoverEstimate, failoverOf } from './failover.js'
 import { type Layout, layoutOf } from './layout.js'
 import { neededBy } from './needed.js'
-import { mergeSimultaneous, periodicCauses, type Range, withPeriodic } from './periodic.js'
-import { Question } from './question.js'
+import { type BoundedShare, mergeSimultaneous, periodicCauses, withPeriodic } from './periodic.js'
+import { CompiledTopEvent } from './question.js'
 import { Structure } from './structure.js'
-import { type Unreplaced, unreplacedOf } from './unelectable.js'
+import { type UnelectableTime, unelectableTimeOf } from './unelectable.js'
 
 /** A scenario as structure functions over its components. It is immutable. */
 export class Model {
@@ -20,7 +20,7 @@ export class Model {
   readonly periodic: ReadonlySet<string>
   readonly structure: Structure
   readonly tuning: Tuning
-  readonly #ranges = new WeakMap<Question, Range>()
+  readonly #ranges = new WeakMap<CompiledTopEvent, BoundedShare>()
   readonly #failovers: (FailoverEstimate | null)[] = []
 
   constructor(scenario: Scenario, tuning: Tuning = untouched) {
@@ -38,8 +38,8 @@ export class Model {
   }
 
   /** @throws {AnalysisLimitError} if its diagram grows too large */
-  ask(top: number): Question {
-    return new Question(this.structure, this.components, top)
+  ask(top: number): CompiledTopEvent {
+    return new CompiledTopEvent(this.structure, this.components, top)
   }
 
   failover(s: number): FailoverEstimate | null {
@@ -48,14 +48,14 @@ export class Model {
   }
 
   /** The probability of a question. It has a range if periodic components meet more or less often than by chance. */
-  structural(question: Question): Range {
-    if (!this.#ranges.has(question)) this.#ranges.set(question, withPeriodic(this, question))
-    return this.#ranges.get(question) as Range
+  structural(topEvent: CompiledTopEvent): BoundedShare {
+    if (!this.#ranges.has(topEvent)) this.#ranges.set(topEvent, withPeriodic(this, topEvent))
+    return this.#ranges.get(topEvent) as BoundedShare
   }
 
   /** Share of time in which a service is down, with the estimated failovers. */
-  total(s: number, question: Question = this.ask(this.structure.serviceDown(s))): number {
-    return Math.min(1, this.structural(question).value + this.failoverShare(s))
+  total(s: number, topEvent: CompiledTopEvent = this.ask(this.structure.serviceDown(s))): number {
+    return Math.min(1, this.structural(topEvent).value + this.failoverShare(s))
   }
 
   /**
@@ -66,14 +66,14 @@ export class Model {
     return this.needed(s).reduce((sum, n) => {
       const failover = this.failover(n)
       return failover !== null && 'estimate' in failover ? sum + failover.estimate.unavailability : sum
-    }, this.unreplaced(s)?.estimate ?? 0)
+    }, this.unelectableTime(s)?.estimate ?? 0)
   }
 
   /** Share of time without a leader that cannot be replaced, for a service and its hard dependencies. */
-  unreplaced(s: number): Unreplaced | null {
-    const all = this.needed(s).flatMap(n => unreplacedOf(this, n) ?? [])
+  unelectableTime(s: number): UnelectableTime | null {
+    const all = this.needed(s).flatMap(n => unelectableTimeOf(this, n) ?? [])
     if (all.length === 0) return null
-    const sum = (of: keyof Unreplaced): number => all.reduce((total, one) => total + one[of], 0)
+    const sum = (of: keyof UnelectableTime): number => all.reduce((total, one) => total + one[of], 0)
     return { estimate: sum('estimate'), most: sum('most') }
   }
 

@@ -1,7 +1,7 @@
 import type { Law } from '../../base/laws/index.js'
 import { type FailureMode, natureOf, type Scenario } from '../../scenario/index.js'
-import type { Effect, Part, Tuning } from './component.js'
-import { type Cycle, cycleOf } from './cycles.js'
+import type { Effect, FailingPart, Tuning } from './component.js'
+import { cycleOf, type ModeCycle } from './cycles.js'
 import { faultEffect, sparesMachine, stopOf } from './fault-effect.js'
 import type { Layout } from './layout.js'
 
@@ -10,8 +10,8 @@ export interface Mode {
   readonly id: string
   readonly label: string
   readonly family: string
-  readonly part: Part
-  readonly cycle: Cycle
+  readonly part: FailingPart
+  readonly cycle: ModeCycle
   readonly effect: Effect
 }
 
@@ -24,9 +24,9 @@ export function domainModes(
   { nodesOfDomain }: Layout,
   d: number,
   tuning: Tuning,
-): { readonly still: readonly Mode[]; readonly always: readonly Mode[] } {
+): { readonly agesWhileUp: readonly Mode[]; readonly always: readonly Mode[] } {
   const { id, kind, failures } = domains[d]
-  const part: Part = { kind: 'domain', index: d }
+  const part: FailingPart = { kind: 'domain', index: d }
   const inside = nodesOfDomain[d]
   const modesOf = (aging: FailureMode['aging']): Mode[] =>
     failures.flatMap(failure => {
@@ -35,8 +35,11 @@ export function domainModes(
       const effect: Effect = isCut ? cutAround(inside) : { kind: 'stop', nodes: inside }
       return [modeOf(failure, `${kind} ${id}`, kind, part, effect, tuning)]
     })
-  const still = modesOf('while-up')
-  return { still: [...still.filter(isStop), ...still.filter(mode => !isStop(mode))], always: modesOf('always') }
+  const agesWhileUp = modesOf('while-up')
+  return {
+    agesWhileUp: [...agesWhileUp.filter(isStop), ...agesWhileUp.filter(mode => !isStop(mode))],
+    always: modesOf('always'),
+  }
 }
 
 /** The modes of a node. Modes that only slow it down are left out. */
@@ -44,17 +47,17 @@ export function nodeModes(
   { nodes }: Scenario,
   n: number,
   tuning: Tuning,
-): Record<'crashes' | 'pauses', { readonly still: readonly Mode[]; readonly always: readonly Mode[] }> {
+): Record<'crashes' | 'pauses', { readonly agesWhileUp: readonly Mode[]; readonly always: readonly Mode[] }> {
   const { id, group, failures } = nodes[n]
-  const part: Part = { kind: 'node', index: n }
+  const part: FailingPart = { kind: 'node', index: n }
   const modesOf = (pause: boolean, aging: FailureMode['aging']): Mode[] =>
     failures.flatMap(failure => {
       if (failure.effect === 'slow' || sparesMachine(failure.effect) !== pause || failure.aging !== aging) return []
       return [modeOf(failure, id, group, part, stopOf(failure.effect, [n]), tuning)]
     })
   return {
-    crashes: { still: modesOf(false, 'while-up'), always: modesOf(false, 'always') },
-    pauses: { still: modesOf(true, 'while-up'), always: modesOf(true, 'always') },
+    crashes: { agesWhileUp: modesOf(false, 'while-up'), always: modesOf(false, 'always') },
+    pauses: { agesWhileUp: modesOf(true, 'while-up'), always: modesOf(true, 'always') },
   }
 }
 
@@ -71,7 +74,7 @@ function modeOf(
   { name, lifetime, repair }: FailureMode,
   owner: string,
   kind: string,
-  part: Part,
+  part: FailingPart,
   effect: Effect,
   tuning: Tuning,
 ): Mode {

@@ -2,10 +2,10 @@
 import { breaches } from '../../scenario/assumptions/index.js'
 import type { Scenario } from '../../scenario/index.js'
 import type { Component } from './component.js'
-import type { Question } from './question.js'
+import type { CompiledTopEvent } from './question.js'
 
 /** A share of time, with bounds. */
-export interface Range {
+export interface BoundedShare {
   readonly value: number
   readonly low: number
   readonly high: number
@@ -23,8 +23,8 @@ export const periodicCauses = (scenario: Scenario): ReadonlySet<string> =>
     ),
   )
 
-const isConstant = ({ cycle, awake }: Component): boolean =>
-  cycle?.lifeVariance === 0 && cycle.repairVariance === 0 && awake === 1
+const isConstant = ({ cycle, ageingShare }: Component): boolean =>
+  cycle?.lifeVariance === 0 && cycle.repairVariance === 0 && ageingShare === 1
 
 /** Components that stop nodes at exactly the same times are one common cause. */
 export function mergeSimultaneous(all: readonly Component[], periodic: ReadonlySet<string>): readonly Component[] {
@@ -59,16 +59,19 @@ interface Known {
 }
 
 /** The probability of a question, with bounds for the ways in which its periodic components can meet. */
-export function withPeriodic({ scenario, components, periodic, probabilities }: Known, question: Question): Range {
-  const value = question.probability(probabilities)
-  const own = question.components.filter(c => periodic.has(components[c].id) && components[c].rate > 0)
+export function withPeriodic(
+  { scenario, components, periodic, probabilities }: Known,
+  topEvent: CompiledTopEvent,
+): BoundedShare {
+  const value = topEvent.probability(probabilities)
+  const own = topEvent.components.filter(c => periodic.has(components[c].id) && components[c].rate > 0)
   if (own.length < 2) return { value, low: value, high: value, reason: null }
   const parts = own.map(c => components[c])
   const given: Given = active => {
     const trial = probabilities.slice()
     for (const c of own) trial[c] = 0
     for (const i of active) trial[own[i]] = 1
-    return question.probability(trial)
+    return topEvent.probability(trial)
   }
   const ends = (parts.every(isConstant) ? bySchedule(parts, given, scenario.horizon) : null) ?? anyOverlap(parts, given)
   const [low, high] = [Math.min(value, ends.low), Math.min(1, Math.max(value, ends.high))]
@@ -79,7 +82,7 @@ export function withPeriodic({ scenario, components, periodic, probabilities }: 
 
 /** The probability while exactly these of the periodic components are down. */
 type Given = (active: readonly number[]) => number
-type Ends = Pick<Range, 'low' | 'high'>
+type Ends = Pick<BoundedShare, 'low' | 'high'>
 
 /** Any single component gives a lower bound, so only a few are tried. */
 const MOST_ALONE = 10

@@ -6,10 +6,10 @@
 
 import type { BuiltInConfig, BuiltInKind } from '../../algorithms/protocols/index.js'
 import { mean } from '../../base/laws/index.js'
-import type { Omission } from './failover.js'
+import type { OmittedCause } from './failover.js'
 import type { Model } from './model.js'
 
-type Rule<Config> = (config: Config, model: Model, s: number) => Omission | null
+type Rule<Config> = (config: Config, model: Model, s: number) => OmittedCause | null
 type Rules<Config> = { readonly [Key in keyof Config]-?: Rule<Config> | null }
 
 const ofLog = { members: null, heartbeat: null, voters: null, batch: null, window: null, backlog: null } as const
@@ -66,7 +66,7 @@ const rules: { readonly [K in BuiltInKind]: Rules<BuiltInConfig<K>> | null } = {
 }
 
 /** What the settings of a service's protocol add to its estimated failovers. */
-export function omittedBySettings(model: Model, s: number): Omission[] {
+export function omittedBySettings(model: Model, s: number): OmittedCause[] {
   const { redundancy } = model.scenario.services[s]
   if (redundancy.kind === 'k-of-n' || redundancy.kind === 'own') return []
   const own = rules[redundancy.kind] as Record<string, Rule<unknown> | null> | null
@@ -78,21 +78,21 @@ export function omittedBySettings(model: Model, s: number): Omission[] {
  * With `stale: refuse`, the members wait for each other once none has an up-to-date copy. They wait only while a
  * component is down, and only if all others were down or copying at some time of its repair.
  */
-function waitsForAll({ stale, resync }: BuiltInConfig<'standby'>, model: Model, s: number): Omission | null {
+function waitsForAll({ stale, resync }: BuiltInConfig<'standby'>, model: Model, s: number): OmittedCause | null {
   if (stale !== 'refuse') return null
   const { components, probabilities, structure } = model
-  const question = model.ask(structure.ownDown(s))
+  const topEvent = model.ask(structure.ownDown(s))
   // A random moment falls into a repair whose mean length is E[R²] / E[R].
-  const lengths = question.components.map(c => {
+  const lengths = topEvent.components.map(c => {
     const { meanDown, cycle } = components[c]
     return meanDown + (meanDown > 0 ? (cycle?.repairVariance ?? 0) / meanDown : 0)
   })
-  let most = -question.probability(probabilities)
+  let most = -topEvent.probability(probabilities)
   for (const length of new Set(lengths)) {
     const window = mean(resync) + length
     const unready = components.map(({ probability, rate }) => Math.min(1, probability + (rate && rate * window)))
-    for (const [i, { down }] of question.eachDownAndUp(unready).entries())
-      if (lengths[i] === length) most += components[question.components[i]].unavailability * down
+    for (const [i, { down }] of topEvent.eachDownAndUp(unready).entries())
+      if (lengths[i] === length) most += components[topEvent.components[i]].unavailability * down
   }
   const copying = mean(resync) > 0 ? ' or in its `resync`' : ''
   return { reason: `with \`stale: refuse\`, no member takes over that was down${copying}`, most: Math.max(0, most) }

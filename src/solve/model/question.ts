@@ -11,7 +11,7 @@ import type { Component } from './component.js'
 import type { Structure } from './structure.js'
 
 /** A compiled formula of a structure. It can be evaluated for different probabilities. */
-export class Question {
+export class CompiledTopEvent {
   readonly #diagram: Diagram
   readonly #place: Int32Array
   /** The components that it depends on, ascending. */

@@ -8,7 +8,7 @@ import { strikesOnLeaders } from './outage-kinds/leaders.js'
 export function runningCost({ scenario, components }: Model): RunningCost | null {
   if (scenario.costs === undefined) return null
   const { currency, nodes, transfers, other, perIncident } = scenario.costs
-  const failures = [...components, ...strikesOnLeaders(scenario)].reduce((sum, c) => sum + c.rate * c.awake, 0)
+  const failures = [...components, ...strikesOnLeaders(scenario)].reduce((sum, c) => sum + c.rate * c.ageingShare, 0)
   const incidents = perIncident * failures * monthLength(scenario.calendar)
   return { currency, nodes, transfers, incidents, other, running: nodes + transfers + incidents + other }
 }

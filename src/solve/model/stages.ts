@@ -2,7 +2,7 @@ import { mean } from '../../base/laws/index.js'
 import type { Scenario } from '../../scenario/index.js'
 import type { BootsAfter } from './boots.js'
 import type { Component } from './component.js'
-import type { Group } from './interruptions.js'
+import type { ModeGroup } from './interruptions.js'
 import { isStop } from './modes.js'
 
 /** A component before it is assigned to a set. */
@@ -25,11 +25,11 @@ interface Stage {
  */
 export function componentsOfGroup(
   scenario: Scenario,
-  { modes, shares, boot = 0 }: Group,
-  awake: number,
+  { modes, shares, boot = 0 }: ModeGroup,
+  ageingShare: number,
   bootsOf: ((n: number) => BootsAfter) | null,
 ): Loose[] {
-  const well = 1 - shares.reduce((sum, { down }) => sum + down, 0)
+  const upShare = 1 - shares.reduce((sum, { down }) => sum + down, 0)
   const stops = modes.find(isStop)
   const stages =
     bootsOf === null || stops?.effect.kind !== 'stop' ? [] : stagesOf(scenario, stops.effect.nodes, bootsOf)
@@ -38,7 +38,7 @@ export function componentsOfGroup(
   const parts = modes.map((mode, i): Loose[] => {
     const { id, label, family, part, effect, cycle } = mode
     const { rate, down } = shares[i]
-    const known = { family, part, meanUp: cycle.meanUp, awake }
+    const known = { family, part, meanUp: cycle.meanUp, ageingShare }
     const main = {
       ...known,
       id,
@@ -52,7 +52,7 @@ export function componentsOfGroup(
     }
     if (!isStop(mode)) return [{ ...main, again: stages.length === 0 ? 0 : rate * (1 - stages[0].after.met[i]) }]
     if (stages.length === 0) return [{ ...main, again: 0 }]
-    const own = often === 0 ? 0 : (well * rate) / often
+    const own = often === 0 ? 0 : (upShare * rate) / often
     return stages.map(({ nodes, length, after }, s): Loose => {
       const before = s === 0 ? { length: 0, after: { share: 0, met: modes.map(() => 1) } } : stages[s - 1]
       const booting = own * (after.share - before.after.share)

@@ -2,10 +2,10 @@ import { isQuorum } from '../../algorithms/quorum/index.js'
 import { mean } from '../../base/laws/index.js'
 import { firstQuorums, leaderStruck, natureOf, type Scenario, type Service } from '../../scenario/index.js'
 import type { Component, Effect } from './component.js'
-import { type Cycle, cycleOf } from './cycles.js'
+import { cycleOf, type ModeCycle } from './cycles.js'
 
 /** What one component does to a service with a leader. */
-export interface Strike {
+export interface LeaderFault {
   readonly label: string
   /**
    * `stop`: members stop. `isolate`: they lose the clients and all other members. `clients`: they lose only the clients,
@@ -26,9 +26,9 @@ export interface Strike {
 }
 
 /** The components that stop members of a service or cut their links. Pauses are left out. */
-export function strikesOn(service: Service, candidates: readonly number[], all: readonly Component[]): Strike[] {
+export function strikesOn(service: Service, candidates: readonly number[], all: readonly Component[]): LeaderFault[] {
   const quorums = firstQuorums(service)
-  return all.flatMap(({ label, effect, rate, unavailability: share, meanDown, cycle }): Strike[] => {
+  return all.flatMap(({ label, effect, rate, unavailability: share, meanDown, cycle }): LeaderFault[] => {
     const found = rate === 0 ? null : reachOf(service.members, effect)
     if (found === null) return []
     const isSpared = (m: number): boolean => !found.members.has(m)
@@ -39,8 +39,8 @@ export function strikesOn(service: Service, candidates: readonly number[], all: 
 }
 
 /** The faults in the file that stop the current leader of service `s`. */
-export function strikesOnLeader({ faults }: Scenario, s: number): Strike[] {
-  return faults.flatMap(({ id: label, when, effect, duration }): Strike[] => {
+export function strikesOnLeader({ faults }: Scenario, s: number): LeaderFault[] {
+  return faults.flatMap(({ id: label, when, effect, duration }): LeaderFault[] => {
     if (when.kind !== 'law' || natureOf(effect.kind) !== 'stop' || leaderStruck(effect) !== s) return []
     const [rate, meanDown] = [1 / (mean(when.law) + mean(duration)), mean(duration)]
     const within = cycleOf(when.law, [duration], { up: 1, down: 1 }).repairWithin
@@ -48,13 +48,13 @@ export function strikesOnLeader({ faults }: Scenario, s: number): Strike[] {
   })
 }
 
-function withBoot(cycle: Cycle | undefined, meanDown: number): Strike['within'] {
+function withBoot(cycle: ModeCycle | undefined, meanDown: number): LeaderFault['within'] {
   if (cycle === undefined || meanDown === Infinity) return t => Math.min(t, meanDown)
   const boot = meanDown - cycle.meanRepair
   return t => Math.min(t, boot) + cycle.repairWithin(Math.max(0, t - boot))
 }
 
-function reachOf(nodes: readonly number[], effect: Effect): { kind: Strike['kind']; members: Set<number> } | null {
+function reachOf(nodes: readonly number[], effect: Effect): { kind: LeaderFault['kind']; members: Set<number> } | null {
   const places = nodes.map((_, m) => m)
   if (effect.kind === 'stop') {
     const stopped = places.filter(m => effect.nodes.includes(nodes[m]))

@@ -2,11 +2,11 @@ import { protocolFor } from '../../algorithms/protocols/index.js'
 import { moreThanHalf, type Quorum } from '../../algorithms/quorum/index.js'
 import { firstQuorums, presetOf, type Scenario, type Service } from '../../scenario/index.js'
 import { leadingNodes } from './failover.js'
-import type { Question } from './question.js'
+import type { CompiledTopEvent } from './question.js'
 import type { Structure } from './structure.js'
 
 /** Shares of time without a leader, while enough members are up to commit and too few to elect one. */
-export interface Unreplaced {
+export interface UnelectableTime {
   readonly estimate: number
   readonly most: number
 }
@@ -15,7 +15,7 @@ interface Solvable {
   readonly scenario: Scenario
   readonly structure: Structure
   readonly probabilities: Float64Array
-  ask(top: number): Question
+  ask(top: number): CompiledTopEvent
 }
 
 /**
@@ -24,7 +24,7 @@ interface Solvable {
  * at most the time in which no leader can be elected. Its real length depends on whether the leader was lost. Null if
  * both need the same quorum.
  */
-export function unreplacedOf(model: Solvable, s: number): Unreplaced | null {
+export function unelectableTimeOf(model: Solvable, s: number): UnelectableTime | null {
   const { structure, probabilities, scenario } = model
   const unelectable = structure.unelectable(s)
   if (unelectable === null) return null

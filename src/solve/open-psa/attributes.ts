@@ -1,5 +1,5 @@
 import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
-import type { Findings, Place } from './findings.js'
+import type { Findings, XmlPlace } from './findings.js'
 import type { XmlAttribute, XmlElement } from './xml.js'
 
 /** Reports attributes that the element does not have. */
@@ -33,7 +33,7 @@ export function needed(element: XmlElement, name: string, findings: Findings): X
 }
 
 /** The place with the quotes, so that an empty value can be marked. */
-function around({ source, start, end }: Place): Place {
+function around({ source, start, end }: XmlPlace): XmlPlace {
   return { source, start: start - 1, end: end + 1 }
 }
 

@@ -1,6 +1,13 @@
 import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
 import { checkAttributes, choice, needed } from './attributes.js'
-import { type Definition, type EventKind, Names, pathOf, type Role, type Scope } from './definitions.js'
+import {
+  type Definition,
+  type DefinitionScope,
+  type EventKind,
+  ModelNames,
+  pathOf,
+  type Visibility,
+} from './definitions.js'
 import type { Findings } from './findings.js'
 import type { XmlElement } from './xml.js'
 
@@ -14,14 +21,14 @@ export interface Defined extends Definition {
 /** A common-cause group whose content has not been read yet. */
 export interface GroupElement {
   readonly name: string
-  readonly scope: Scope
+  readonly scope: DefinitionScope
   readonly element: XmlElement
 }
 
 /** All definitions of a model, in the order of its files. */
 export interface Collected {
-  readonly events: Names<Defined>
-  readonly parameters: Names<Defined>
+  readonly events: ModelNames<Defined>
+  readonly parameters: ModelNames<Defined>
   readonly gates: Defined[]
   readonly basicEvents: Defined[]
   readonly houseEvents: Defined[]
@@ -72,7 +79,7 @@ export function collect(root: XmlElement, into: Collected, findings: Findings): 
     return
   }
   checkAttributes(root, ['name'], findings)
-  const scope: Scope = { path: '', role: 'public' }
+  const scope: DefinitionScope = { path: '', role: 'public' }
   for (const child of root.children) {
     if (child.name === 'define-fault-tree') faultTree(child, scope, into, findings)
     else if (child.name === 'define-CCF-group') group(child, scope, into, findings)
@@ -81,7 +88,7 @@ export function collect(root: XmlElement, into: Collected, findings: Findings): 
   }
 }
 
-function faultTree(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function faultTree(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   checkAttributes(element, ['name'], findings)
   const name = needed(element, 'name', findings)
   if (name === null) return
@@ -91,14 +98,14 @@ function faultTree(element: XmlElement, scope: Scope, into: Collected, findings:
   contents(element, { path: pathOf(scope, name.value), role: 'public' }, into, findings)
 }
 
-function component(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function component(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   checkAttributes(element, ['name', 'role'], findings)
   const name = needed(element, 'name', findings)
   if (name !== null)
     contents(element, { path: pathOf(scope, name.value), role: roleOf(element, scope, findings) }, into, findings)
 }
 
-function contents(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function contents(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   for (const child of element.children) {
     if (child.name === 'define-component') component(child, scope, into, findings)
     else if (child.name === 'define-CCF-group') group(child, scope, into, findings)
@@ -107,14 +114,14 @@ function contents(element: XmlElement, scope: Scope, into: Collected, findings: 
   }
 }
 
-function modelData(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function modelData(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   for (const child of element.children) {
     if (DATA.includes(child.name)) define(child, scope, into, findings)
     else other(child, DATA, element, findings)
   }
 }
 
-function group(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function group(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   const name = needed(element, 'name', findings)
   if (name === null) return
   if (into.groups.some(other => other.name === name.value && other.scope.path === scope.path)) {
@@ -122,7 +129,7 @@ function group(element: XmlElement, scope: Scope, into: Collected, findings: Fin
   } else into.groups.push({ name: name.value, scope, element })
 }
 
-function define(element: XmlElement, scope: Scope, into: Collected, findings: Findings): void {
+function define(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   const kind = element.name.slice('define-'.length) as Definition['kind']
   checkAttributes(element, kind === 'parameter' ? ['name', 'role', 'unit'] : ['name', 'role'], findings)
   const name = needed(element, 'name', findings)
@@ -149,7 +156,7 @@ export function listOf(into: Collected, kind: EventKind): Defined[] {
   return kind === 'gate' ? into.gates : kind === 'basic-event' ? into.basicEvents : into.houseEvents
 }
 
-function roleOf(element: XmlElement, scope: Scope, findings: Findings): Role {
+function roleOf(element: XmlElement, scope: DefinitionScope, findings: Findings): Visibility {
   if (!element.attributes.some(a => a.name === 'role')) return scope.role
   return choice(element, 'role', ['private', 'public'], findings) ?? scope.role
 }
@@ -209,8 +216,8 @@ export function unknownElement(
 
 export function nothingCollected(): Collected {
   return {
-    events: new Names(),
-    parameters: new Names(),
+    events: new ModelNames(),
+    parameters: new ModelNames(),
     gates: [],
     basicEvents: [],
     houseEvents: [],

@@ -3,7 +3,7 @@ import { checkAttributes, choice, needed, wholeNumber } from './attributes.js'
 import { type Collected, checkEmpty, type Defined, type GroupElement, partsOf, unknownElement } from './collect.js'
 import { pathOf } from './definitions.js'
 import type { Expressions } from './expressions.js'
-import type { Findings, Place } from './findings.js'
+import type { Findings, XmlPlace } from './findings.js'
 import type { ExpressionReader } from './read-expression.js'
 import type { XmlElement } from './xml.js'
 
@@ -20,7 +20,7 @@ export interface Combination {
   readonly expression: number
 }
 
-export interface Group {
+export interface CommonCauseGroup {
   readonly members: readonly Defined[]
   /** Total failure probability of each member. */
   readonly distribution: number
@@ -31,7 +31,7 @@ export interface Group {
 export interface Factor {
   readonly level: number
   readonly expression: number
-  readonly place: Place
+  readonly place: XmlPlace
 }
 
 /** Declares the members of a group as basic events. Their probability comes from the group. */
@@ -100,7 +100,7 @@ export class GroupReader {
     this.findings = findings
   }
 
-  read(group: GroupElement, members: readonly Defined[]): Group | null {
+  read(group: GroupElement, members: readonly Defined[]): CommonCauseGroup | null {
     const { element } = group
     checkAttributes(element, ['name', 'model'], this.findings)
     const model = choice(element, 'model', MODELS, this.findings)

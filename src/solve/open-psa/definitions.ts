@@ -1,33 +1,33 @@
 import { say, suggest, words } from '../../base/diagnostics/index.js'
-import type { Findings, Place } from './findings.js'
+import type { Findings, XmlPlace } from './findings.js'
 
 export type EventKind = 'gate' | 'basic-event' | 'house-event'
-export type Role = 'public' | 'private'
+export type Visibility = 'public' | 'private'
 
 /** A container of definitions: the model, a fault tree or a component in it. */
-export interface Scope {
+export interface DefinitionScope {
   /** Names of the containers from the outside in, joined by dots; empty for the model. */
   readonly path: string
-  readonly role: Role
+  readonly role: Visibility
 }
 
 /** The definition of a name, with its place. */
 export interface Definition {
   readonly kind: EventKind | 'parameter'
   readonly name: string
-  readonly role: Role
-  readonly scope: Scope
+  readonly role: Visibility
+  readonly scope: DefinitionScope
   /** The name alone if it is public, the whole path if it is private. */
   readonly id: string
   readonly label: string
-  readonly place: Place
+  readonly place: XmlPlace
 }
 
 /**
  * The names of a model. Events of all kinds share one namespace, and parameters have another. A public name is visible
  * everywhere, a private one in its container and those inside it. A path (`Tree.Component.name`) refers to either.
  */
-export class Names<D extends Definition> {
+export class ModelNames<D extends Definition> {
   private readonly byPath = new Map<string, D>()
   private readonly byName = new Map<string, D>()
 
@@ -52,7 +52,7 @@ export class Names<D extends Definition> {
   }
 
   /** Finds the definition of a reference: in the innermost container that has the name, then among the public names. */
-  find(reference: string, scope: Scope): D | undefined {
+  find(reference: string, scope: DefinitionScope): D | undefined {
     for (let path = scope.path; path !== ''; path = path.slice(0, Math.max(0, path.lastIndexOf('.')))) {
       const found = this.byPath.get(`${path}.${reference}`)
       if (found !== undefined) return found
@@ -66,7 +66,7 @@ export class Names<D extends Definition> {
   }
 }
 
-export function pathOf(scope: Scope, name: string): string {
+export function pathOf(scope: DefinitionScope, name: string): string {
   return scope.path === '' ? name : `${scope.path}.${name}`
 }
 

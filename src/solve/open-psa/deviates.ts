@@ -1,7 +1,7 @@
 import type { Law } from '../../base/laws/index.js'
 import { exp, log, normalQuantile } from '../../base/numerics/index.js'
 import { type Stream, sample } from '../../base/random/index.js'
-import type { Operation } from './operation.js'
+import type { NumericOperation } from './operation.js'
 
 const gammaLaw = (shape: number, scale: number): Law => ({ kind: 'gamma', shape, scale })
 
@@ -49,7 +49,7 @@ function histogramDraw(args: readonly number[], stream: Stream): number {
 const lowerBound = (args: readonly number[], bin: number): number => (bin === 1 ? args[0] : args[bin - 2])
 
 /** Uncertain values: the mean is used where a single value is needed, and a draw in Monte Carlo trials. */
-export const DEVIATES: Readonly<Record<string, Operation>> = {
+export const DEVIATES: Readonly<Record<string, NumericOperation>> = {
   'uniform-deviate': {
     least: 2,
     most: 2,

@@ -1,6 +1,6 @@
 import type { Stream } from '../../base/random/index.js'
-import type { Place } from './findings.js'
-import type { Operation } from './operation.js'
+import type { XmlPlace } from './findings.js'
+import type { NumericOperation } from './operation.js'
 import { OPERATIONS } from './operations.js'
 
 /** The end of an expression: a constant, or the value of a parameter. */
@@ -8,11 +8,11 @@ type Leaf = 'constant' | 'parameter'
 
 interface Node {
   /** Null for leaves, and for broken elements, which were already reported. */
-  readonly operation: Operation | null
+  readonly operation: NumericOperation | null
   readonly leaf: Leaf | null
   readonly value: number
   readonly args: readonly number[]
-  readonly place: Place | null
+  readonly place: XmlPlace | null
   /** The definition that contains the expression, for messages and for the names of streams. */
   readonly owner: string
   readonly element: string
@@ -33,12 +33,12 @@ export class Expressions {
   /** For parameter references, the expression of the parameter once it is known. */
   private readonly targets: number[] = []
 
-  constant(value: number, place: Place | null = null): number {
+  constant(value: number, place: XmlPlace | null = null): number {
     return this.add({ operation: null, leaf: 'constant', value, args: [], place, owner: '', element: 'constant' })
   }
 
   /** Adds a parameter whose expression is set later. */
-  parameter(name: string, place: Place): number {
+  parameter(name: string, place: XmlPlace): number {
     return this.add({
       operation: null,
       leaf: 'parameter',
@@ -50,7 +50,7 @@ export class Expressions {
     })
   }
 
-  operation(element: string, args: readonly number[], place: Place | null, owner: string): number {
+  operation(element: string, args: readonly number[], place: XmlPlace | null, owner: string): number {
     return this.add({ operation: OPERATIONS[element], leaf: null, value: 0, args, place, owner, element })
   }
 
@@ -58,7 +58,7 @@ export class Expressions {
     this.targets[reference] = expression
   }
 
-  placeOf(node: number): Place | null {
+  placeOf(node: number): XmlPlace | null {
     return this.nodes[node].place
   }
 

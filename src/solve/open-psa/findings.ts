@@ -2,15 +2,15 @@ import {
   type Phrase,
   type Problem,
   problem,
-  type Source,
+  type SourceText,
   type Span,
   spanIn,
   words,
 } from '../../base/diagnostics/index.js'
 
 /** A range of a file by its offsets. Line and column are computed only if a message needs them. */
-export interface Place {
-  readonly source: Source
+export interface XmlPlace {
+  readonly source: SourceText
   readonly start: number
   readonly end: number
 }
@@ -18,7 +18,7 @@ export interface Place {
 export interface FindingDetails {
   readonly label?: Phrase
   readonly help?: readonly Phrase[]
-  readonly also?: readonly { readonly place: Place; readonly text: string }[]
+  readonly also?: readonly { readonly place: XmlPlace; readonly text: string }[]
 }
 
 /** Maximum number of problems. More are unreadable, and a hostile file could fill the memory. */
@@ -28,11 +28,11 @@ const MOST = 1000
 export class Findings {
   readonly problems: Problem[] = []
 
-  error(code: string, place: Place | null, message: Phrase, details: FindingDetails = {}): void {
+  error(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
     this.add('error', code, place, message, details)
   }
 
-  warning(code: string, place: Place | null, message: Phrase, details: FindingDetails = {}): void {
+  warning(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
     this.add('warning', code, place, message, details)
   }
 
@@ -40,7 +40,13 @@ export class Findings {
     this.problems.push(...problems)
   }
 
-  private add(severity: 'error' | 'warning', code: string, place: Place | null, message: Phrase, more: FindingDetails) {
+  private add(
+    severity: 'error' | 'warning',
+    code: string,
+    place: XmlPlace | null,
+    message: Phrase,
+    more: FindingDetails,
+  ) {
     if (this.problems.length >= MOST) return
     this.problems.push(
       problem(code, severity, message, {
@@ -53,6 +59,6 @@ export class Findings {
   }
 }
 
-export function spanOf({ source, start, end }: Place): Span {
+export function spanOf({ source, start, end }: XmlPlace): Span {
   return spanIn(source, start, end)
 }

@@ -1,7 +1,7 @@
 import type { Stream } from '../../base/random/index.js'
 
 /** The operation of an element on its arguments. All arguments are numbers, with 1 and 0 for Booleans. */
-export interface Operation {
+export interface NumericOperation {
   /** Number of arguments. */
   readonly least: number
   readonly most: number

@@ -1,21 +1,21 @@
 import { exp, expm1, log, log10, pow, sum } from '../../base/numerics/index.js'
 import { DEVIATES } from './deviates.js'
-import type { Operation } from './operation.js'
+import type { NumericOperation } from './operation.js'
 import { fullyTested, testedAndMended, testedAndRepaired, within } from './periodic-test.js'
 import { arcCosine, arcSine, arcTangent, cosine, sine, tangent } from './trigonometry.js'
 
 const MANY = Number.POSITIVE_INFINITY
 const PI = Math.PI
 
-function one(compute: (x: number) => number, fault?: (x: number) => string | null): Operation {
+function one(compute: (x: number) => number, fault?: (x: number) => string | null): NumericOperation {
   return { least: 1, most: 1, compute: ([x]) => compute(x), fault: fault && (([x]) => fault(x)) }
 }
 
-function two(compute: (x: number, y: number) => number, fault?: Operation['fault']): Operation {
+function two(compute: (x: number, y: number) => number, fault?: NumericOperation['fault']): NumericOperation {
   return { least: 2, most: 2, compute: ([x, y]) => compute(x, y), fault }
 }
 
-function many(compute: (args: readonly number[]) => number, fault?: Operation['fault']): Operation {
+function many(compute: (args: readonly number[]) => number, fault?: NumericOperation['fault']): NumericOperation {
   return { least: 1, most: MANY, compute, fault }
 }
 
@@ -23,7 +23,7 @@ const truth = (is: boolean) => (is ? 1 : 0)
 const aboveZero = (x: number) => (x > 0 ? null : 'its argument must be above 0')
 const fromMinusToOne = (x: number) => (x >= -1 && x <= 1 ? null : 'its argument must be between -1 and 1')
 
-const ARITHMETIC: Readonly<Record<string, Operation>> = {
+const ARITHMETIC: Readonly<Record<string, NumericOperation>> = {
   pi: { least: 0, most: 0, compute: () => PI },
   neg: one(x => -x),
   add: many(args => sum(args)),
@@ -64,7 +64,7 @@ const ARITHMETIC: Readonly<Record<string, Operation>> = {
   tanh: one(x => (x > 20 ? 1 : x < -20 ? -1 : expm1(2 * x) / (expm1(2 * x) + 2))),
 }
 
-const LOGIC: Readonly<Record<string, Operation>> = {
+const LOGIC: Readonly<Record<string, NumericOperation>> = {
   not: one(x => truth(x === 0)),
   and: many(args => truth(args.every(x => x !== 0))),
   or: many(args => truth(args.some(x => x !== 0))),
@@ -121,7 +121,7 @@ function periodicTest(args: readonly number[]): number {
 
 const negative = (args: readonly number[]) => (args.some(x => !(x >= 0)) ? 'an argument is negative' : null)
 
-const BUILT_IN: Readonly<Record<string, Operation>> = {
+const BUILT_IN: Readonly<Record<string, NumericOperation>> = {
   exponential: two(within, negative),
   /** Probability of failure on demand, failure rate, repair rate, time. */
   GLM: {
@@ -147,4 +147,9 @@ const BUILT_IN: Readonly<Record<string, Operation>> = {
 }
 
 /** Operations by the name of their element. */
-export const OPERATIONS: Readonly<Record<string, Operation>> = { ...ARITHMETIC, ...LOGIC, ...BUILT_IN, ...DEVIATES }
+export const OPERATIONS: Readonly<Record<string, NumericOperation>> = {
+  ...ARITHMETIC,
+  ...LOGIC,
+  ...BUILT_IN,
+  ...DEVIATES,
+}

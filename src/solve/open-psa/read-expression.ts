@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { checkAttributes, needed, truth } from './attributes.js'
 import { type Collected, checkEmpty, unitOf, unknownElement } from './collect.js'
-import type { Scope } from './definitions.js'
+import type { DefinitionScope } from './definitions.js'
 import type { Expressions } from './expressions.js'
 import type { Findings } from './findings.js'
 import { OPERATIONS } from './operations.js'
@@ -30,7 +30,7 @@ export class ExpressionReader {
   }
 
   /** @param owner the definition that contains the expression, which names its streams */
-  read(element: XmlElement, scope: Scope, owner: string, parent: XmlElement): number {
+  read(element: XmlElement, scope: DefinitionScope, owner: string, parent: XmlElement): number {
     const { name } = element
     if (LEAVES.includes(name)) return this.leaf(element, scope)
     if (!Object.hasOwn(OPERATIONS, name)) return this.unknown(element, parent)
@@ -72,7 +72,7 @@ export class ExpressionReader {
     return [child, child]
   }
 
-  private leaf(element: XmlElement, scope: Scope): number {
+  private leaf(element: XmlElement, scope: DefinitionScope): number {
     const { findings, expressions } = this
     checkEmpty(element, findings)
     if (element.name === 'system-mission-time') {
@@ -104,7 +104,7 @@ export class ExpressionReader {
     return this.broken()
   }
 
-  private reference(element: XmlElement, scope: Scope): number {
+  private reference(element: XmlElement, scope: DefinitionScope): number {
     checkAttributes(element, ['name', 'unit'], this.findings)
     const attribute = needed(element, 'name', this.findings)
     if (attribute === null) return this.broken()
@@ -130,7 +130,7 @@ export class ExpressionReader {
   }
 
   /** Rates and times of built-in operations are in hours. */
-  private checkHours(element: XmlElement, scope: Scope): void {
+  private checkHours(element: XmlElement, scope: DefinitionScope): void {
     for (const child of element.children) {
       const name = child.name === 'parameter' ? child.attributes.find(a => a.name === 'name')?.value : undefined
       if (name === undefined) continue

@@ -1,10 +1,10 @@
-import { listing, type Problem, type Source, say, sortProblems, words } from '../../base/diagnostics/index.js'
+import { listing, type Problem, type SourceText, say, sortProblems, words } from '../../base/diagnostics/index.js'
 import type { BasicEvent, Gate } from '../fault-tree/index.js'
 import { truth } from './attributes.js'
 import { type Collected, collect, type Defined, nothingCollected, partsOf } from './collect.js'
-import { declareMembers, type Factor, type Group, GroupReader } from './common-cause.js'
+import { type CommonCauseGroup, declareMembers, type Factor, GroupReader } from './common-cause.js'
 import { Expressions } from './expressions.js'
-import { Findings, type Place } from './findings.js'
+import { Findings, type XmlPlace } from './findings.js'
 import { firstCircle } from './gate-circle.js'
 import type { OpenPsaModel } from './model.js'
 import { ExpressionReader } from './read-expression.js'
@@ -28,7 +28,10 @@ export interface OpenPsaReading {
  * Reads a model in the Open-PSA Model Exchange Format (version 2.0d, its fault-tree, stochastic and common-cause
  * layers). It may consist of several files, whose problems are reported together. No other files are read.
  */
-export async function readOpenPsa(sources: readonly Source[], options: OpenPsaOptions = {}): Promise<OpenPsaReading> {
+export async function readOpenPsa(
+  sources: readonly SourceText[],
+  options: OpenPsaOptions = {},
+): Promise<OpenPsaReading> {
   const findings = new Findings()
   const collected = nothingCollected()
   for (const source of sources) {
@@ -50,7 +53,7 @@ class ModelReader {
   private readonly expressions = new Expressions()
   private readonly expressionReader: ExpressionReader
   private readonly commonCause: boolean
-  private readonly events: { id: string; label: string; expression: number; place: Place }[] = []
+  private readonly events: { id: string; label: string; expression: number; place: XmlPlace }[] = []
   /** Gates that represent members of groups, with the ids of the members. */
   private readonly memberGates: Gate[] = []
 
@@ -79,7 +82,7 @@ class ModelReader {
   }
 
   /** Numbers events and gates, and assigns a literal to every defined event. */
-  private number(groups: readonly (Group | null)[], inGroup: ReadonlySet<Defined>): Map<Defined, number> {
+  private number(groups: readonly (CommonCauseGroup | null)[], inGroup: ReadonlySet<Defined>): Map<Defined, number> {
     const { collected } = this
     const literalOf = new Map<Defined, number>()
     for (const event of collected.basicEvents) {
@@ -99,7 +102,7 @@ class ModelReader {
   }
 
   /** The events of a group: its members, or the combinations of members that fail together. */
-  private expand(group: Group, literalOf: Map<Defined, number>) {
+  private expand(group: CommonCauseGroup, literalOf: Map<Defined, number>) {
     if (!this.commonCause) {
       for (const member of group.members) {
         literalOf.set(member, this.addEvent(member.id, member.label, group.distribution, member.place))
@@ -115,7 +118,7 @@ class ModelReader {
     return gates
   }
 
-  private addEvent(id: string, label: string, expression: number, place: Place): number {
+  private addEvent(id: string, label: string, expression: number, place: XmlPlace): number {
     return this.events.push({ id, label: label === '' ? id : label, expression, place })
   }
 

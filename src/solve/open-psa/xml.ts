@@ -1,6 +1,6 @@
 import type { SaxesParser } from 'saxes'
-import { type Problem, type Source, words } from '../../base/diagnostics/index.js'
-import { Findings, type Place } from './findings.js'
+import { type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
+import { Findings, type XmlPlace } from './findings.js'
 
 /** An element with the places of its parts. Text is kept only if it is directly in the element. */
 export interface XmlElement {
@@ -9,14 +9,14 @@ export interface XmlElement {
   readonly children: readonly XmlElement[]
   readonly text: string
   /** The opening tag. */
-  readonly place: Place
+  readonly place: XmlPlace
 }
 
 export interface XmlAttribute {
   readonly name: string
   readonly value: string
   /** The value, without its quotes. */
-  readonly place: Place
+  readonly place: XmlPlace
 }
 
 /** Maximum depth. Formulas written by hand are less deep, and generators can name their gates. */
@@ -27,7 +27,7 @@ interface OpenElement {
   attributes: XmlAttribute[]
   children: XmlElement[]
   text: string
-  place: Place
+  place: XmlPlace
 }
 
 /**
@@ -38,7 +38,7 @@ interface OpenElement {
  *
  * @returns the root, or null if there are problems
  */
-export async function parseXml(source: Source, findings: Findings): Promise<XmlElement | null> {
+export async function parseXml(source: SourceText, findings: Findings): Promise<XmlElement | null> {
   // Most uses of the package read no XML.
   const saxes = await import('saxes')
   const own = new Findings()
@@ -49,7 +49,7 @@ export async function parseXml(source: Source, findings: Findings): Promise<XmlE
 
 class Reader {
   private root: XmlElement | null = null
-  private readonly source: Source
+  private readonly source: SourceText
   private readonly findings: Findings
   private readonly parser: SaxesParser
   private readonly open: OpenElement[] = []
@@ -59,7 +59,7 @@ class Reader {
   /** Number of open elements from the one that is too deep on. */
   private ignored = 0
 
-  constructor(source: Source, findings: Findings, parser: SaxesParser) {
+  constructor(source: SourceText, findings: Findings, parser: SaxesParser) {
     this.source = source
     this.findings = findings
     this.parser = parser

@@ -13,20 +13,20 @@ import { improvements } from '../advice/index.js'
 import {
   assumptionsOf,
   byText,
-  type ComponentWorth,
+  type CompiledTopEvent,
   type CutSetsAsked,
-  componentWorths,
-  groupWorth,
+  componentImportances,
+  groupImportance,
   judged,
   leftOutOf,
   Model,
+  type ModelImportance,
   nearly,
   outlastingService,
   overall,
-  type Question,
 } from '../model/index.js'
 
-export interface SolveOptions {
+export interface SolveScenarioOptions {
   /** The file as given on the command line. */
   readonly file: string
   /** The scenario's file. Without it, additional nodes and domains are not considered. */
@@ -49,7 +49,7 @@ class NoFormulaError extends Error {
  */
 export function solveScenario(
   scenario: Scenario,
-  { file, draft = null, cutSets, reproduce }: SolveOptions,
+  { file, draft = null, cutSets, reproduce }: SolveScenarioOptions,
 ): SolveResult {
   const refusal = (why: string): Error => new NoFormulaError(`${file} has no formula, because ${why}`)
   const [breach] = breaches(scenario, 'fault-tree')
@@ -75,32 +75,32 @@ export function solveScenario(
 function solvedService(model: Model, s: number, cutSets: CutSetsAsked | null, draft: Draft | null): SolvedService {
   const { scenario, components, probabilities, structure } = model
   const year = yearLength(scenario.calendar)
-  const question = model.ask(structure.serviceDown(s))
-  const { value: unavailability, reason } = model.structural(question)
-  const total = model.total(s, question)
-  const unreplaced = model.unreplaced(s)
-  const worths = componentWorths(question, components, probabilities)
-  const rate = worths.reduce((sum, worth) => sum + worth.rate, 0)
+  const topEvent = model.ask(structure.serviceDown(s))
+  const { value: unavailability, reason } = model.structural(topEvent)
+  const total = model.total(s, topEvent)
+  const unelectable = model.unelectableTime(s)
+  const importances = componentImportances(topEvent, components, probabilities)
+  const rate = importances.reduce((sum, importance) => sum + importance.rate, 0)
   const degraded = structure.serviceDegraded(s)
   return {
     id: scenario.services[s].id,
     kind: kindOf(scenario.services[s]),
     unavailability,
     total,
-    leftOut: leftOutOf(model, s, question),
+    leftOut: leftOutOf(model, s, topEvent),
     failover: failoverOf(model, s, year),
-    ...(unreplaced !== null && { unreplaced: { unavailability: unreplaced.estimate, most: unreplaced.most } }),
+    ...(unelectable !== null && { unreplaced: { unavailability: unelectable.estimate, most: unelectable.most } }),
     degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),
     outages:
       rate === 0 || reason !== null
         ? null
         : { perYear: rate * year, meanUp: (1 - unavailability) / rate, meanOutage: unavailability / rate },
-    components: worths.map(worth => componentOf(model, worth, year)).sort(byCriticality),
-    families: groups(model, question, worths, year, familiesOf(model, question)),
-    domains: groups(model, question, worths, year, domainsOf(model, question)),
-    cutSets: cutSets === null ? null : question.cutSets(components, cutSets),
+    components: importances.map(importance => componentOf(model, importance, year)).sort(byCriticality),
+    families: groups(model, topEvent, importances, year, familiesOf(model, topEvent)),
+    domains: groups(model, topEvent, importances, year, domainsOf(model, topEvent)),
+    cutSets: cutSets === null ? null : topEvent.cutSets(components, cutSets),
     ...improvements({ scenario, draft, tuning: model.tuning }, model, s),
-    diagramNodes: question.size,
+    diagramNodes: topEvent.size,
   }
 }
 
@@ -111,15 +111,15 @@ function failoverOf(model: Model, s: number, year: number): SolvedFailover | nul
   return { perYear: rate * year, length, unavailability, terms }
 }
 
-function componentOf({ components }: Model, worth: ComponentWorth, year: number): ComponentImportance {
-  const { id, label, unavailability, rate, awake } = components[worth.component]
-  const { birnbaum, criticality, fussellVesely, raw, rrw, diagnostic } = worth
+function componentOf({ components }: Model, importance: ModelImportance, year: number): ComponentImportance {
+  const { id, label, unavailability, rate, ageingShare } = components[importance.component]
+  const { birnbaum, criticality, fussellVesely, raw, rrw, diagnostic } = importance
   return {
     id,
     label,
     unavailability,
-    failuresPerYear: rate * awake * year,
-    outagesPerYear: Math.max(0, worth.rate * year),
+    failuresPerYear: rate * ageingShare * year,
+    outagesPerYear: Math.max(0, importance.rate * year),
     criticality,
     diagnostic,
     birnbaum,
@@ -136,30 +136,30 @@ type Groups = ReadonlyMap<string, readonly number[]>
 
 function groups(
   model: Model,
-  question: Question,
-  worths: readonly ComponentWorth[],
+  topEvent: CompiledTopEvent,
+  importances: readonly ModelImportance[],
   year: number,
   members: Groups,
 ): GroupImportance[] {
   return [...members]
     .map(([id, components]): GroupImportance => {
       const inside = new Set(components)
-      const own = worths.filter(worth => inside.has(worth.component))
-      const outagesPerYear = own.reduce((sum, worth) => sum + worth.rate * year, 0)
-      const failing = own.filter(worth => model.components[worth.component].rate > 0).length
+      const own = importances.filter(importance => inside.has(importance.component))
+      const outagesPerYear = own.reduce((sum, importance) => sum + importance.rate * year, 0)
+      const failing = own.filter(importance => model.components[importance.component].rate > 0).length
       return {
         id,
         components: Math.max(1, failing),
         outagesPerYear,
-        ...groupWorth(question, model.components, model.probabilities, components),
+        ...groupImportance(topEvent, model.components, model.probabilities, components),
       }
     })
     .sort((a, b) => nearly(b.fussellVesely) - nearly(a.fussellVesely) || byText(a.id, b.id))
 }
 
-function familiesOf({ components }: Model, question: Question): Groups {
+function familiesOf({ components }: Model, topEvent: CompiledTopEvent): Groups {
   const found = new Map<string, number[]>()
-  for (const c of question.components) {
+  for (const c of topEvent.components) {
     const { family } = components[c]
     const known = found.get(family)
     if (known === undefined) found.set(family, [c])
@@ -169,10 +169,10 @@ function familiesOf({ components }: Model, question: Question): Groups {
 }
 
 /** Domains with components in the question: their own failures and those of everything inside. */
-function domainsOf({ components, layout, scenario }: Model, question: Question): Groups {
+function domainsOf({ components, layout, scenario }: Model, topEvent: CompiledTopEvent): Groups {
   const found = new Map<string, number[]>()
   for (const [d, { kind, id }] of scenario.domains.entries()) {
-    const inside = question.components.filter(c => {
+    const inside = topEvent.components.filter(c => {
       const { part } = components[c]
       if (part.kind === 'fault') return false
       if (part.kind === 'node') return layout.domainsOfNode[part.index].includes(d)

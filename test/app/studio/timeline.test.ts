@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
-import { Player } from '../../../src/app/studio/viewer/player.js'
+import { ViewerState } from '../../../src/app/studio/viewer/player.js'
 import { replay } from '../../../src/app/studio/worker/replay.js'
 import { DAY, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import {
@@ -142,7 +142,7 @@ describe('explanations', () => {
         .map(({ title }) => title)
         .join(),
     ).toMatch(/not available,No winner in terms 2 to \d+,loss is over/)
-    expect(explain(course, new Player(course).event)).toMatch(
+    expect(explain(course, new ViewerState(course).event)).toMatch(
       /reaches [12] of 5 members, itself included. That is not a majority/,
     )
   })
@@ -207,7 +207,7 @@ describe('the split vote of raft-three-or-five', () => {
   })
 
   it('can be zoomed from a month to microseconds, and every event can be clicked', () => {
-    const player = new Player(course)
+    const player = new ViewerState(course)
     player.look(player.axis.whole)
     expect(player.span).toBeGreaterThan(30 * DAY)
     for (let i = 0; i < 40; i++) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
+  type CellFormat,
   cellsOf,
-  type Format,
   findColumn,
   readDurations,
   readMoments,
@@ -12,7 +12,7 @@ import { plain } from '../../../src/base/diagnostics/index.js'
 import { MILLISECOND, MINUTE, SECOND } from '../../../src/base/units/index.js'
 
 /** The values of a column, or why they cannot be read. */
-function column(text: string, name: string | null, format: Format | null = null, read = durations) {
+function column(text: string, name: string | null, format: CellFormat | null = null, read = durations) {
   const table = readTable(text, 'f.csv', name === null ? [] : [name])
   if ('refused' in table) return plain(table.refused)
   const at = findColumn(table, name)
@@ -27,7 +27,7 @@ function column(text: string, name: string | null, format: Format | null = null,
 const durations = (
   table: Parameters<typeof readDurations>[0],
   cells: ReturnType<typeof cellsOf>,
-  format: Format | null,
+  format: CellFormat | null,
 ) => readDurations(table, cells, 1, format)
 
 describe('a table', () => {
@@ -139,7 +139,7 @@ describe('a column', () => {
 
   it('settles the order of day and month', () => {
     const at = (text: string) => Date.parse(text) * MILLISECOND
-    const dates = (text: string, format: Format | null = null) => column(text, null, format, readMoments)
+    const dates = (text: string, format: CellFormat | null = null) => column(text, null, format, readMoments)
     expect(dates('a\n03/04/2025\n25/04/2025\n')).toEqual([at('2025-04-03'), at('2025-04-25')])
     expect(dates('a\n3/4/25 1:00 PM\n4/25/25 0:30\n')).toEqual([at('2025-03-04T13:00Z'), at('2025-04-25T00:30Z')])
     expect(dates('a\n03/04/2025\n')).toBe('`03/04/2025` in row `2` of `f.csv` has `2` possible meanings')

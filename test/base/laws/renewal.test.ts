@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { constant, exponential, lognormal, uniform, weibull } from '../../../src/base/laws/index.js'
-import { type Cycle, downtimeBy, failuresBy } from '../../../src/base/laws/renewal/index.js'
+import { downtimeBy, failuresBy, type RenewalCycle } from '../../../src/base/laws/renewal/index.js'
 import { SeedTree, sample } from '../../../src/base/random/index.js'
 
 const HOUR = 3_600_000_000
@@ -33,7 +33,7 @@ describe('a part that starts new', () => {
     expect(failuresBy(pump, 50 * HOUR)).toBeCloseTo(1 - Math.exp(-0.25), 9)
   })
 
-  it.each<[string, Cycle, number]>([
+  it.each<[string, RenewalCycle, number]>([
     ['wear', { life: weibull({ shape: 3, scale: 100 * DAY }), repair: [exponential(DAY)] }, 200 * DAY],
     [
       'early failures',

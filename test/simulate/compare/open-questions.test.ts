@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { compare, designOf, Inquiry, whatMatters } from '../../../src/simulate/compare/index.js'
+import { ComparisonInput, compare, designOf, whatMatters } from '../../../src/simulate/compare/index.js'
 import { folder, server } from '../../support/comparing.js'
 
-const inquiry = (text: string, request = {}) =>
-  new Inquiry([{ file: 'a.yaml', ...loadScenario(text, 'a.yaml') }], request)
-const compared = (text: string, request: object) => compare(designOf(inquiry(text, request)), { workers: 1 })
+const inputOf = (text: string, request = {}) =>
+  new ComparisonInput([{ file: 'a.yaml', ...loadScenario(text, 'a.yaml') }], request)
+const compared = (text: string, request: object) => compare(designOf(inputOf(text, request)), { workers: 1 })
 const trialsOf = ({ variants }) => variants.map(({ trials }) => trials)
 
 describe('variants that cannot win get further trials', () => {
@@ -71,31 +71,31 @@ it.each([
     'mtbf: 50y, mttr: 24h }, edge: {',
   )
   const design = designOf(
-    inquiry(text.replace('on: web }', 'on: web }, front: { on: edge, depends-on: { shop: soft } }'), {
+    inputOf(text.replace('on: web }', 'on: web }, front: { on: edge, depends-on: { shop: soft } }'), {
       by,
       vary: ['mtbf=50y,1y'],
       trials: 2,
     }),
   )
   await compare(design, { workers: 1 })
-  expect(design.contenders[0].evidence(design.by).kinds[0].effect / effect).toBeCloseTo(1, 2)
+  expect(design.runs[0].evidence(design.by).kinds[0].effect / effect).toBeCloseTo(1, 2)
 })
 
 const users = 'workload: { users: { to: shop, arrivals: { poisson: 5/s } } }'
 
 it('requests are simulated for availability only where they load a log', () => {
   const text = server(`${users}\nvariants: { log: { services.shop.protocol: raft } }`, 'count: 3')
-  expect(designOf(inquiry(text)).contenders.map(({ simulated }) => simulated.workloads.length)).toEqual([0, 1])
+  expect(designOf(inputOf(text)).runs.map(({ simulated }) => simulated.workloads.length)).toEqual([0, 1])
 })
 
 it('a difference of sampled traffic allows for the intervals of both samples', async () => {
   const text = server(
     `${users}\ntraffic: { sampled: { floor: 1% } }\nexpect: ["request-availability(users) >= 9% at 97.5%"]`,
   )
-  const design = designOf(inquiry(text, { vary: ['mttr=1h,9h'], trials: 5 }))
+  const design = designOf(inputOf(text, { vary: ['mttr=1h,9h'], trials: 5 }))
   const { low, high } = (await compare(design, { workers: 1 })).variants[1].difference.estimate
   const [{ observed }] = (await folder({ a: text }).json('run a --trials 5')).expectations
-  expect(design.contenders[0].evidence(design.by).error).toBeCloseTo(observed.high - observed.value, 9)
+  expect(design.runs[0].evidence(design.by).error).toBeCloseTo(observed.high - observed.value, 9)
   expect([low < 9 / 729 - 1 / 721, high > 9 / 729 - 1 / 721]).toEqual([true, true])
 })
 
@@ -113,7 +113,7 @@ it('a baseline has metrics that were not asked for', async () => {
 })
 
 it('a range that contains invalid values is refused with their place', async () => {
-  const asked = inquiry(server('', 'mtbf: 30d, mttr: { lognormal: { median: { uncertain: 1m..70m }, p99: 1h } }'))
+  const asked = inputOf(server('', 'mtbf: 30d, mttr: { lognormal: { median: { uncertain: 1m..70m }, p99: 1h } }'))
   await expect(whatMatters(asked, undefined, { workers: 1 })).rejects.toThrow('contain a scenario with errors')
   expect(asked.problems.map(({ code }) => code)).toEqual(['S118'])
 })

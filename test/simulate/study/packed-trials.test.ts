@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { PackedTrials } from '../../../src/simulate/study/run/packed-trials.js'
-import { Packer, type Plain } from '../../../src/simulate/study/run/packing.js'
+import { type JsonData, Packer } from '../../../src/simulate/study/run/packing.js'
 import { FULL_SIZE } from '../../support/effort.js'
 import { loadShipped } from '../../support/shipped.js'
 import { trialsOf } from '../../support/trials.js'
@@ -19,7 +19,7 @@ it('plain data comes back as it was packed', () => {
     ),
   }))
   fc.assert(
-    fc.property(fc.array(any as fc.Arbitrary<Plain>), values => {
+    fc.property(fc.array(any as fc.Arbitrary<JsonData>), values => {
       packer.clear()
       packer.write(values)
       const bytes = packer.written.slice()
@@ -46,7 +46,7 @@ it.each(['web-shop', 'lock-service', 'balancers'])('trials of %s say the same wh
   )
   // The last three come from another thread.
   const worker = new PackedTrials()
-  const parcels = [summaries.slice(1, 3), summaries.slice(3)].map(range => structuredClone(worker.parcel(range)))
+  const parcels = [summaries.slice(1, 3), summaries.slice(3)].map(range => structuredClone(worker.packBatch(range)))
   const trials = [summaries[0], ...parcels.flatMap(parcel => packed.receive(parcel))].map(one => packed.add(one))
   expect(trials.map(({ trial }) => trial)).toEqual([1, 2, 3, 4])
   for (const [t, { services, trial: _, ...rest }] of summaries.entries()) {

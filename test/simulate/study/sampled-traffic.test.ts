@@ -4,13 +4,13 @@ import type { RunResult } from '../../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
-import { Load } from '../../../src/simulate/study/sampled/bands.js'
+import { LoadProfile } from '../../../src/simulate/study/sampled/bands.js'
 import {
   type Done,
   perform,
+  type RunTasks,
   type SampledTask,
   sampleTraffic,
-  type Work,
 } from '../../../src/simulate/study/sampled/index.js'
 import { walk } from '../../../src/simulate/study/sampled/paths.js'
 import { staged } from '../../../src/simulate/study/sampled/staged.js'
@@ -61,7 +61,7 @@ function asked(scenario: Scenario, count: number) {
   const ground = { scenario, plan }
   const trials = Array.from({ length: count }, (_, i) => runTrial(plan, 'seed', i + 1))
   const work =
-    (results: Map<string, string>, order: <T>(tasks: readonly T[]) => T[] | readonly T[]): Work =>
+    (results: Map<string, string>, order: <T>(tasks: readonly T[]) => T[] | readonly T[]): RunTasks =>
     async <T extends SampledTask>(tasks: readonly T[]) => {
       const found = new Map<T, Done<T>>()
       for (const task of order(tasks)) {
@@ -181,7 +181,7 @@ describe('a staged scenario', () => {
 })
 
 describe('the cutting of a trial', () => {
-  const load = new Load(full(scenarioOf(plainText)), 0)
+  const load = new LoadProfile(full(scenarioOf(plainText)), 0)
   const ways = { load, horizon: 1000, quiet: 100, settles: () => true, alwaysSettles: () => true }
   const exposure = (times: number[], places: number[]) => ({
     service: 0,

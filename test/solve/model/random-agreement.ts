@@ -3,7 +3,7 @@ import type { Note } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { assumptionsOf } from '../../../src/solve/model/assumptions.js'
-import { componentWorths } from '../../../src/solve/model/importance.js'
+import { componentImportances } from '../../../src/solve/model/importance.js'
 import { Model } from '../../../src/solve/model/index.js'
 import { meanOver } from '../../support/trials.js'
 
@@ -40,7 +40,7 @@ export function solved(design: Scenario) {
     return {
       unavailability: question.probability(probabilities),
       degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),
-      rate: componentWorths(question, components, probabilities).reduce((sum, worth) => sum + worth.rate, 0),
+      rate: componentImportances(question, components, probabilities).reduce((sum, worth) => sum + worth.rate, 0),
     }
   })
   return { services, notes: assumptionsOf(model) }

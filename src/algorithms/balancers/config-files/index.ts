@@ -1,5 +1,5 @@
 /** The syntax of the configuration files of HAProxy and nginx, for importers. The package does not export it. */
-export { inherited, type Section, sectionsOf } from '../haproxy/config-sections.js'
+export { type HaproxySection, inherited, sectionsOf } from '../haproxy/config-sections.js'
 export { alone as serverFlags, microseconds } from '../haproxy/config-servers.js'
 export { balanceOf, hashTypeOf, retriesOf } from '../haproxy/config-text.js'
 export { type Line, linesOf } from '../haproxy/config-words.js'

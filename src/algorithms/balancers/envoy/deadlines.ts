@@ -1,5 +1,5 @@
 /** An earliest-deadline-first schedule (edf_scheduler.h). Each entry is due 1/weight after it was added. */
-export interface Schedule {
+export interface EdfSchedule {
   time: number
   order: number
   readonly entries: Entry[]
@@ -18,8 +18,8 @@ const epsilon = 1e-13
  * A schedule as it is after some picks (`EdfScheduler::createWithPicks`). Each entry gets its share of the picks,
  * rounded down, and the remaining picks are made one by one.
  */
-export function newSchedule(hosts: readonly number[], weightOf: (host: number) => number, picks: number): Schedule {
-  const schedule: Schedule = { time: 0, order: hosts.length, entries: [] }
+export function newSchedule(hosts: readonly number[], weightOf: (host: number) => number, picks: number): EdfSchedule {
+  const schedule: EdfSchedule = { time: 0, order: hosts.length, entries: [] }
   if (hosts.length === 0) return schedule
   const count = picks % 429_496_729
   const total = hosts.reduce((sum, host) => sum + (weightOf(host) + epsilon), 0)
@@ -40,7 +40,7 @@ export function newSchedule(hosts: readonly number[], weightOf: (host: number) =
  * Takes the host that is due first; of equal ones, the one that was added first. The host is added again with its
  * present weight.
  */
-export function nextDue(schedule: Schedule, weightOf: (host: number) => number): number {
+export function nextDue(schedule: EdfSchedule, weightOf: (host: number) => number): number {
   const due = schedule.entries.reduce((best, entry) =>
     entry.deadline < best.deadline || (entry.deadline === best.deadline && entry.order < best.order) ? entry : best,
   )

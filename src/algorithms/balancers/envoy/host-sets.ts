@@ -13,7 +13,7 @@ export interface HostSet {
 }
 
 /** The hosts of one priority level: all in the set, and by health. */
-export interface Members {
+export interface HostsByHealth {
   readonly all: readonly number[]
   readonly healthy: readonly number[]
   readonly degraded: readonly number[]
@@ -22,29 +22,29 @@ export interface Members {
 }
 
 /** These sets depend only on the states of hosts. They are cached outside of the state until a host changes. */
-interface Standing {
+interface HostHealth {
   readonly changes: number
-  readonly members: Members[]
+  readonly members: HostsByHealth[]
   loads: PriorityLoads | null
 }
 
-const standings = new WeakMap<EnvoyState, Standing>()
+const hostHealths = new WeakMap<EnvoyState, HostHealth>()
 
-function standingOf(state: EnvoyState): Standing {
+function hostHealthOf(state: EnvoyState): HostHealth {
   const { changes } = state.roster
-  const known = standings.get(state)
+  const known = hostHealths.get(state)
   if (known?.changes === changes) return known
-  const standing = { changes, members: [], loads: null }
-  standings.set(state, standing)
-  return standing
+  const hostHealth = { changes, members: [], loads: null }
+  hostHealths.set(state, hostHealth)
+  return hostHealth
 }
 
-export function membersOf(config: EnvoyConfig, state: EnvoyState, level: number): Members {
-  const { members } = standingOf(state)
+export function membersOf(config: EnvoyConfig, state: EnvoyState, level: number): HostsByHealth {
+  const { members } = hostHealthOf(state)
   return (members[level] ??= membersNow(config, state, level))
 }
 
-function membersNow(config: EnvoyConfig, { roster, outliers }: EnvoyState, level: number): Members {
+function membersNow(config: EnvoyConfig, { roster, outliers }: EnvoyState, level: number): HostsByHealth {
   const all: number[] = []
   for (const i of selected(config)) {
     if ((config.servers[i].priority ?? 0) === level && !roster.away[i] && roster.weight[i] > 0) all.push(i)
@@ -83,8 +83,8 @@ function fallback(
 
 /** The present loads of all priority levels. */
 export function loadsOf(config: EnvoyConfig, state: EnvoyState): PriorityLoads {
-  const standing = standingOf(state)
-  return (standing.loads ??= loadsNow(config, state))
+  const hostHealth = hostHealthOf(state)
+  return (hostHealth.loads ??= loadsNow(config, state))
 }
 
 function loadsNow(config: EnvoyConfig, state: EnvoyState): PriorityLoads {

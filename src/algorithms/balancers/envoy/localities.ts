@@ -1,6 +1,6 @@
 import type { EnvoyConfig } from './config.js'
 import { newSchedule, nextDue } from './deadlines.js'
-import type { Members } from './host-sets.js'
+import type { HostsByHealth } from './host-sets.js'
 import type { EnvoyState } from './state.js'
 
 /**
@@ -13,7 +13,7 @@ export function weightedLocality(
   config: EnvoyConfig,
   state: EnvoyState,
   name: string,
-  { all }: Members,
+  { all }: HostsByHealth,
   eligible: readonly number[],
 ): string | null {
   const { servers, localityWeights = {}, overprovisioning = 140, seed = 0 } = config

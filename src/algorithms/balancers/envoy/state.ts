@@ -1,6 +1,6 @@
 import type { Roster } from '../generic/roster.js'
 import type { Pools } from './breakers.js'
-import type { Schedule } from './deadlines.js'
+import type { EdfSchedule } from './deadlines.js'
 import type { OutlierState } from './outliers.js'
 
 export interface EnvoyState {
@@ -14,5 +14,5 @@ export interface EnvoyState {
   /** The position of plain round robin, for each set of hosts (level, health, zone). */
   readonly turns: Record<string, number>
   /** For each set of hosts: its schedule, null if it needs none, and the change of membership for which it was made. */
-  readonly schedules: Record<string, { readonly changes: number; readonly schedule: Schedule | null }>
+  readonly schedules: Record<string, { readonly changes: number; readonly schedule: EdfSchedule | null }>
 }

@@ -85,7 +85,7 @@ export function newAperture(config: ApertureConfig | undefined): Aperture {
 }
 
 /** The state of a server: open, busy or closed. The greater value is the better state (`Status.best`). */
-export type Status = 0 | 1 | 2
+export type ServerStatus = 0 | 1 | 2
 
 /**
  * `BaseDist.rebuild`, `RandomAperture.statusOrder`: open servers come first, then busy ones, and the aperture starts
@@ -95,7 +95,7 @@ export function rebuild(
   { least = 1 }: Random,
   aperture: Aperture,
   listed: readonly number[],
-  statusOf: (server: number) => Status,
+  statusOf: (server: number) => ServerStatus,
   stream: Stream,
 ): void {
   const { tokens } = aperture

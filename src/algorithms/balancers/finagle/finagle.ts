@@ -2,14 +2,23 @@ import type { Stream } from '../../../base/random/index.js'
 import { type Choice, type Happening, noReleases, type Policy, type Request, refused } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
 import { newRoster, note, type Roster } from '../generic/roster.js'
-import { type Costs, newCosts, observe } from '../peak-costs.js'
+import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
 import { type Accrual, beginProbe, hearEnding, newAccrual, wake } from './accrual.js'
-import { type Aperture, adjustLoad, newAperture, rebuild, type Status, sliceOf, twoOf, weightIn } from './aperture.js'
+import {
+  type Aperture,
+  adjustLoad,
+  newAperture,
+  rebuild,
+  type ServerStatus,
+  sliceOf,
+  twoOf,
+  weightIn,
+} from './aperture.js'
 import type { FinagleConfig } from './config.js'
 
 export interface FinagleState {
   readonly roster: Roster
-  readonly costs: Costs
+  readonly costs: PeakCosts
   readonly accruals: Accrual[]
   /** Random numbers for the jitter of failure accrual, drawn when a server is chosen. */
   readonly luck: number[]
@@ -89,7 +98,7 @@ function arrange({ aperture }: FinagleConfig, state: FinagleState, listed: reado
   if (aperture?.by === 'random') rebuild(aperture, state.aperture, listed, i => statusOf(state, i), stream)
 }
 
-function statusOf({ roster, accruals }: FinagleState, i: number): Status {
+function statusOf({ roster, accruals }: FinagleState, i: number): ServerStatus {
   if (!roster.up[i]) return 0
   const { state } = accruals[i]
   return state === 'alive' || state === 'probe-open' ? 2 : 1

@@ -21,16 +21,16 @@ export interface GenericState<X> {
 }
 
 /** A rule of choice: the part in which textbook policies differ. */
-export interface Rule<C, X> {
+export interface PickRule<C, X> {
   readonly name: string
   start(config: C): X
   /** Returns one of the candidates. There is at least one. */
-  choose(question: Question<C, X>): number
+  choose(context: PickContext<C, X>): number
   /** Receives every event, after the roster was updated. */
   hear?(config: C, own: X, happening: Happening, roster: Roster): void
 }
 
-export interface Question<C, X> {
+export interface PickContext<C, X> {
   readonly config: C
   readonly own: X
   readonly roster: Roster
@@ -44,7 +44,7 @@ export interface Question<C, X> {
 }
 
 /** Makes a policy of a rule. Requests never wait: without a usable server a request is refused. */
-export function genericPolicy<C extends GenericConfig, X>(rule: Rule<C, X>): Policy<C, GenericState<X>> {
+export function genericPolicy<C extends GenericConfig, X>(rule: PickRule<C, X>): Policy<C, GenericState<X>> {
   return {
     name: rule.name,
     init: config => ({ roster: newRoster(config.servers), own: rule.start(config) }),

@@ -1,7 +1,7 @@
 import { time } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { drawTwo } from './draws.js'
-import { type GenericConfig, genericPolicy, type Question } from './generic-policy.js'
+import { type GenericConfig, genericPolicy, type PickContext } from './generic-policy.js'
 import { type Averages, moveAverage, newAverages } from './latency-average.js'
 
 export interface LatencyConfig extends GenericConfig {
@@ -24,9 +24,9 @@ function latencyPolicy(name: string, peak: boolean) {
   return genericPolicy<LatencyConfig, Averages>({
     name,
     start: ({ servers }) => newAverages(servers),
-    choose(question) {
-      const [a, b] = drawTwo(question.candidates, question.stream)
-      return cost(question, b) < cost(question, a) ? b : a
+    choose(context) {
+      const [a, b] = drawTwo(context.candidates, context.stream)
+      return cost(context, b) < cost(context, a) ? b : a
     },
     hear({ decay = defaultDecay }, own, happening) {
       if (happening.kind !== 'ended') return
@@ -35,7 +35,7 @@ function latencyPolicy(name: string, peak: boolean) {
   })
 }
 
-function cost({ own, roster }: Question<LatencyConfig, Averages>, i: number): number {
+function cost({ own, roster }: PickContext<LatencyConfig, Averages>, i: number): number {
   return (own.mean[i] * (roster.inFlight[i] + 1)) / roster.weight[i]
 }
 

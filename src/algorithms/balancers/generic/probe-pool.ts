@@ -4,7 +4,7 @@ import type { LoadReport } from '../contract.js'
 /** The pool of answers to probes (Wydrowski et al., NSDI 2024, section 4). Plain data. */
 export interface ProbePool {
   /** Oldest first, at most one for each server. */
-  probes: Probe[]
+  probes: PrequalProbe[]
   /** Requests in flight in the latest answers: in order of arrival, and in ascending order. */
   readonly recent: number[]
   readonly sorted: number[]
@@ -12,7 +12,7 @@ export interface ProbePool {
   worstNext: boolean
 }
 
-export interface Probe {
+export interface PrequalProbe {
   readonly server: number
   /** As the server reported, plus one for each request that was sent by this result since. */
   inFlight: number
@@ -92,12 +92,12 @@ export function hotAbove({ sorted }: ProbePool, quantile: number): number {
  * The hot-cold lexicographic rule: the lowest latency among cold servers; if all are hot, the fewest requests in
  * flight.
  */
-export function bestOf(probes: readonly Probe[], limit: number): Probe {
+export function bestOf(probes: readonly PrequalProbe[], limit: number): PrequalProbe {
   return probes.reduce((best, probe) => (rank(probe, best, limit) < 0 ? probe : best))
 }
 
 /** Below 0 if `a` is the better result. */
-function rank(a: Probe, b: Probe, limit: number): number {
+function rank(a: PrequalProbe, b: PrequalProbe, limit: number): number {
   const hot = a.inFlight > limit
   const heat = Number(hot) - Number(b.inFlight > limit)
   if (heat !== 0) return heat
@@ -109,7 +109,7 @@ function rank(a: Probe, b: Probe, limit: number): number {
  * use less. A fraction of a use counts as one use with that probability, which keeps the mean (section 4: randomly
  * rounded).
  */
-export function use(pool: ProbePool, probe: Probe, stream: Stream): void {
+export function use(pool: ProbePool, probe: PrequalProbe, stream: Stream): void {
   probe.inFlight++
   if (probe.left === null) return
   probe.left--
@@ -123,11 +123,11 @@ export function use(pool: ProbePool, probe: Probe, stream: Stream): void {
  */
 export function removeOne(pool: ProbePool, limit: number): void {
   if (pool.probes.length === 0) return
-  const worst = (a: Probe, b: Probe) => (rank(b, a, limit) > 0 ? b : a)
+  const worst = (a: PrequalProbe, b: PrequalProbe) => (rank(b, a, limit) > 0 ? b : a)
   drop(pool, pool.worstNext ? pool.probes.reduce(worst) : pool.probes[0])
   pool.worstNext = !pool.worstNext
 }
 
-function drop(pool: ProbePool, gone: Probe): void {
+function drop(pool: ProbePool, gone: PrequalProbe): void {
   pool.probes = pool.probes.filter(probe => probe !== gone)
 }

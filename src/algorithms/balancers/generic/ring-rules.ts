@@ -2,7 +2,7 @@ import { real, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmur3 } from '../hashes/murmur3.js'
-import { genericPolicy, type Question, totalWeight } from './generic-policy.js'
+import { genericPolicy, type PickContext, totalWeight } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 import { isUsable, type Roster } from './roster.js'
 
@@ -22,7 +22,7 @@ type None = Record<string, never>
 export const ringHash = genericPolicy<RingConfig, None>({
   name: 'ring',
   start: () => ({}),
-  choose: question => along(question, i => question.candidates.includes(i)),
+  choose: context => along(context, i => context.candidates.includes(i)),
 })
 
 /**
@@ -33,12 +33,12 @@ export const ringHash = genericPolicy<RingConfig, None>({
 export const boundedLoads = genericPolicy<BoundedConfig, None>({
   name: 'bounded-loads',
   start: () => ({}),
-  choose(question) {
-    const { config, roster, candidates } = question
+  choose(context) {
+    const { config, roster, candidates } = context
     const total = totalWeight(roster, candidates)
     const requests = candidates.reduce((sum, i) => sum + roster.inFlight[i], 1)
     const bound = (i: number) => Math.ceil(((config.bound ?? 1.25) * requests * roster.weight[i]) / total)
-    return along(question, i => candidates.includes(i) && roster.inFlight[i] < bound(i))
+    return along(context, i => candidates.includes(i) && roster.inFlight[i] < bound(i))
   },
 })
 
@@ -52,7 +52,7 @@ const rings = new WeakMap<Roster, Ring>()
 
 /** The first server along the ring from the hash for which `will` holds. */
 function along(
-  { config, roster, candidates, request }: Question<RingConfig, None>,
+  { config, roster, candidates, request }: PickContext<RingConfig, None>,
   will: (i: number) => boolean,
 ): number {
   const { points, owners } = ringOf(config, roster)

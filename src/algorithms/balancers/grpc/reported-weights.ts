@@ -44,11 +44,11 @@ function weightOf(
 export function report(
   { policy }: GrpcConfig,
   state: GrpcState,
-  { server, report: said, now }: Extract<Happening, { kind: 'load' }>,
+  { server, report: reported, now }: Extract<Happening, { kind: 'load' }>,
 ): void {
-  if (policy.by !== 'weighted_round_robin' || said.utilization <= 0 || said.rate <= 0) return
-  const penalty = said.errors > 0 ? (said.errors / said.rate) * (policy.errorPenalty ?? 1) : 0
-  state.worth[server] = said.rate / (said.utilization + penalty)
+  if (policy.by !== 'weighted_round_robin' || reported.utilization <= 0 || reported.rate <= 0) return
+  const penalty = reported.errors > 0 ? (reported.errors / reported.rate) * (policy.errorPenalty ?? 1) : 0
+  state.worth[server] = reported.rate / (reported.utilization + penalty)
   state.reportedAt[server] = now
   if (state.reportingSince[server] < 0) state.reportingSince[server] = now
 }

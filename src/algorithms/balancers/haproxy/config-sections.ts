@@ -1,6 +1,6 @@
 import type { Line } from './config-words.js'
 
-export interface Section {
+export interface HaproxySection {
   readonly kind: string
   readonly name: string
   /** The name of its `defaults` section. */
@@ -16,8 +16,8 @@ const kinds = new Set([
   ...['log-profile', 'crt-store', 'traces', 'acme'],
 ])
 
-export function sectionsOf(lines: readonly Line[]): Section[] {
-  const sections: Section[] = []
+export function sectionsOf(lines: readonly Line[]): HaproxySection[] {
+  const sections: HaproxySection[] = []
   for (const line of lines) {
     const { words, number } = line
     if (['.if', '.elif', '.else', '.endif'].includes(words[0])) {
@@ -43,7 +43,7 @@ export function sectionsOf(lines: readonly Line[]): Section[] {
  * it names another one. A `defaults` section inherits only if it names another one (`cfg_parse_listen`,
  * cfgparse-listen.c).
  */
-export function inherited(sections: readonly Section[], section: Section): readonly Line[] {
+export function inherited(sections: readonly HaproxySection[], section: HaproxySection): readonly Line[] {
   const { kind, from, number, lines } = section
   const defaults = sections.slice(0, sections.indexOf(section)).filter(one => one.kind === 'defaults')
   if (from === undefined) {

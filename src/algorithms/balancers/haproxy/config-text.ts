@@ -1,6 +1,6 @@
 import { atLine } from '../at-line.js'
 import { type HaproxyBalance, type HaproxyConfig, type HaproxyHashing, type HaproxyRetryOn, hashes } from './config.js'
-import { inherited, type Section, sectionsOf } from './config-sections.js'
+import { type HaproxySection, inherited, sectionsOf } from './config-sections.js'
 import { microseconds, numberOf, type ServerOptions, serverOptions } from './config-servers.js'
 import { type Environment, known, linesOf } from './config-words.js'
 
@@ -33,7 +33,7 @@ export function haproxyConfig(text: string, backend?: string, environment?: Envi
   return { ...draft.config, servers: draft.servers, balance: finished(draft) }
 }
 
-function sectionNamed(sections: readonly Section[], backend: string | undefined): Section {
+function sectionNamed(sections: readonly HaproxySection[], backend: string | undefined): HaproxySection {
   const proxies = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
   const found =
     backend === undefined

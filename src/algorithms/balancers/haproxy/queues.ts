@@ -2,7 +2,7 @@ import type { Release } from '../contract.js'
 import type { Algorithm } from './algorithm.js'
 import type { HaproxyConfig } from './config.js'
 import { limitNow, mostAtOnce } from './limits.js'
-import { type HaproxyState, isUsable, type Open, type Waiting } from './state.js'
+import { type HaproxyState, isUsable, type Open, type QueuedRequest } from './state.js'
 
 /** Adds a request to a server. */
 export function takeSlot(
@@ -65,7 +65,7 @@ export function fillSlots(
   return released
 }
 
-function takeOldest(own: Waiting[], common: Waiting[]): Waiting | undefined {
+function takeOldest(own: QueuedRequest[], common: QueuedRequest[]): QueuedRequest | undefined {
   const ownFirst = own.length > 0 && (common.length === 0 || own[0].since <= common[0].since)
   return ownFirst ? own.shift() : common.shift()
 }
@@ -93,7 +93,7 @@ export function grabCommon(
   const limit = limitNow(config, state, i, now)
   const released: Release[] = []
   while (state.queue.length > 0 && !(maxconn > 0 && state.servers[i].served + released.length >= limit)) {
-    const next = state.queue.shift() as Waiting
+    const next = state.queue.shift() as QueuedRequest
     released.push(assign(state, next.id, i, false))
   }
   if (released.length > 0) algorithm.reposition?.(config, state, i)
@@ -114,7 +114,7 @@ export function redistribute(config: HaproxyConfig, state: HaproxyState, i: numb
 
 /** Removes a request from its queue. */
 export function leaveQueues(state: HaproxyState, id: number): void {
-  const others = (waiting: Waiting) => waiting.id !== id
+  const others = (waiting: QueuedRequest) => waiting.id !== id
   state.queue = state.queue.filter(others)
   for (const server of state.servers) {
     if (server.queue.length > 0) server.queue = server.queue.filter(others)

@@ -1,7 +1,7 @@
 import { type Algorithm, inUse } from './algorithm.js'
 import { type HaproxyConfig, heaviest, weightScale } from './config.js'
 import { hasRoom } from './limits.js'
-import { type Group, type HaproxyState, isUsable, type Tree } from './state.js'
+import { type HaproxyState, isUsable, type TreeName, type WeightWindow } from './state.js'
 import { enqueue, first } from './tree.js'
 
 /**
@@ -109,7 +109,7 @@ export function nextInTurn(config: HaproxyConfig, state: HaproxyState, avoid: nu
  * `fwrr_get_server_from_group`: the server that is due in the current tree, or else the heaviest one that was not
  * served in this window.
  */
-function fromGroup(config: HaproxyConfig, state: HaproxyState, group: Group, backups: boolean): number {
+function fromGroup(config: HaproxyConfig, state: HaproxyState, group: WeightWindow, backups: boolean): number {
   const due = first(config, state, backups, 'curr')
   if (due !== -1) {
     const { now, place } = state.servers[due]
@@ -122,7 +122,7 @@ function fromGroup(config: HaproxyConfig, state: HaproxyState, group: Group, bac
 }
 
 /** `fwrr_update_position`. */
-function advance(group: Group, state: HaproxyState, i: number): void {
+function advance(group: WeightWindow, state: HaproxyState, i: number): void {
   const { now, place } = state.servers[i]
   if (now.weight === 0) return
   if (place.npos === 0) place.npos = group.position
@@ -136,7 +136,7 @@ function advance(group: Group, state: HaproxyState, i: number): void {
 }
 
 /** `fwrr_queue_srv`. */
-function queue(group: Group, state: HaproxyState, i: number): void {
+function queue(group: WeightWindow, state: HaproxyState, i: number): void {
   const { next, place } = state.servers[i]
   if (!isUsable(next)) {
     place.tree = 'none'
@@ -151,12 +151,12 @@ function queue(group: Group, state: HaproxyState, i: number): void {
   enqueue(state, i, 'curr', (256 * place.npos + fraction) % 4294967296)
 }
 
-function queueByWeight(state: HaproxyState, i: number, tree: Tree): void {
+function queueByWeight(state: HaproxyState, i: number, tree: TreeName): void {
   enqueue(state, i, tree, heaviest - state.servers[i].next.weight)
 }
 
 /** `fwrr_get_srv`: updates a position for the tree from which the server is taken. */
-function takeOut(group: Group, state: HaproxyState, i: number): void {
+function takeOut(group: WeightWindow, state: HaproxyState, i: number): void {
   const { place } = state.servers[i]
   if (place.tree === group.init) resetPosition(state, i)
   else if (place.tree === other(group.init)) place.npos = (place.npos + group.weight) >>> 0
@@ -169,7 +169,7 @@ function resetPosition(state: HaproxyState, i: number): void {
   place.rest = 0
 }
 
-function placeAhead(group: Group, state: HaproxyState, i: number): void {
+function placeAhead(group: WeightWindow, state: HaproxyState, i: number): void {
   const { next, place } = state.servers[i]
   const ahead = (group.nextWeight + group.weight - group.position) >>> 0
   place.npos = (group.position + Math.floor(ahead / next.weight)) >>> 0
@@ -179,6 +179,6 @@ function other(tree: 't0' | 't1'): 't0' | 't1' {
   return tree === 't0' ? 't1' : 't0'
 }
 
-function groupOf(config: HaproxyConfig, state: HaproxyState, i: number): Group {
+function groupOf(config: HaproxyConfig, state: HaproxyState, i: number): WeightWindow {
   return config.servers[i].backup ? state.groups.backup : state.groups.active
 }

@@ -4,9 +4,9 @@ export interface HaproxyServer {
   readonly initialWeight: number
   weight: number
   /** The values that the balancing algorithm uses: those committed last. */
-  now: Standing
+  now: ServerMode
   /** The next values, which the algorithm compares with the present ones and commits. */
-  next: Standing
+  next: ServerMode
   /** Second of the last change of state. */
   changed: number
   /** When slow start continues, in µs; -1 without slow start. */
@@ -16,9 +16,9 @@ export interface HaproxyServer {
   /** Requests in flight at this server, with or without a slot. */
   sessions: number
   /** Ids of the requests that wait for this server only, in order of arrival. */
-  queue: Waiting[]
+  queue: QueuedRequest[]
   /** Place in the trees of `roundrobin`, `leastconn`, `first`. */
-  place: Place
+  place: TreePosition
   /** The present number of points on the ring, and the maximum so far. */
   points: number
   mostPoints: number
@@ -26,7 +26,7 @@ export interface HaproxyServer {
   cumulative: number
 }
 
-export interface Standing {
+export interface ServerMode {
   up: 'stopped' | 'starting' | 'running'
   drain: boolean
   maintenance: boolean
@@ -35,10 +35,10 @@ export interface Standing {
 }
 
 /** The tree that contains a server: none, one of the two that are swapped, or the current one. */
-export type Tree = 'none' | 't0' | 't1' | 'curr'
+export type TreeName = 'none' | 't0' | 't1' | 'curr'
 
-export interface Place {
-  tree: Tree
+export interface TreePosition {
+  tree: TreeName
   /** Whether the server is in its tree. It is taken out for a moment while it moves. */
   queued: boolean
   key: number
@@ -50,14 +50,14 @@ export interface Place {
 }
 
 /** The window of weighted round robin, for the active servers or for the backups. */
-export interface Group {
+export interface WeightWindow {
   init: 't0' | 't1'
   position: number
   weight: number
   nextWeight: number
 }
 
-export interface Waiting {
+export interface QueuedRequest {
   readonly id: number
   /** Millisecond at which the wait began. */
   readonly since: number
@@ -76,7 +76,7 @@ export interface Open {
 
 export interface HaproxyState {
   readonly servers: HaproxyServer[]
-  readonly groups: { readonly active: Group; readonly backup: Group }
+  readonly groups: { readonly active: WeightWindow; readonly backup: WeightWindow }
   /** Usable servers, and the backup that replaces all of them; -1 for none. */
   active: number
   backups: number
@@ -87,7 +87,7 @@ export interface HaproxyState {
   usedWeight: number
   used: number
   served: number
-  queue: Waiting[]
+  queue: QueuedRequest[]
   /** Requests by id. */
   readonly open: Record<string, Open>
   opened: number
@@ -102,7 +102,7 @@ export interface HaproxyState {
   ring: number
 }
 
-export function isUsable(standing: Standing): boolean {
+export function isUsable(standing: ServerMode): boolean {
   return standing.weight > 0 && !standing.maintenance && !standing.drain && standing.up !== 'stopped'
 }
 

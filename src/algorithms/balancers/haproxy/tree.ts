@@ -1,8 +1,8 @@
 import type { HaproxyConfig } from './config.js'
-import type { HaproxyState, Tree } from './state.js'
+import type { HaproxyState, TreeName } from './state.js'
 
 /** Adds a server to its tree. Servers with equal keys stay in the order of insertion (duplicates in ebtree). */
-export function enqueue(state: HaproxyState, i: number, tree: Tree, key: number): void {
+export function enqueue(state: HaproxyState, i: number, tree: TreeName, key: number): void {
   const { place } = state.servers[i]
   place.tree = tree
   place.key = key
@@ -11,14 +11,14 @@ export function enqueue(state: HaproxyState, i: number, tree: Tree, key: number)
 }
 
 /** The servers of a tree, in order. */
-export function inOrder(config: HaproxyConfig, state: HaproxyState, backups: boolean, tree: Tree): number[] {
+export function inOrder(config: HaproxyConfig, state: HaproxyState, backups: boolean, tree: TreeName): number[] {
   const found: number[] = []
   for (let i = 0; i < state.servers.length; i++) if (isIn(config, state, i, backups, tree)) found.push(i)
   return found.sort((a, b) => compare(state, a, b))
 }
 
 /** The first server of a tree, or -1. */
-export function first(config: HaproxyConfig, state: HaproxyState, backups: boolean, tree: Tree): number {
+export function first(config: HaproxyConfig, state: HaproxyState, backups: boolean, tree: TreeName): number {
   let best = -1
   for (let i = 0; i < state.servers.length; i++) {
     if (isIn(config, state, i, backups, tree) && (best === -1 || compare(state, i, best) < 0)) best = i
@@ -26,7 +26,7 @@ export function first(config: HaproxyConfig, state: HaproxyState, backups: boole
   return best
 }
 
-function isIn(config: HaproxyConfig, state: HaproxyState, i: number, backups: boolean, tree: Tree): boolean {
+function isIn(config: HaproxyConfig, state: HaproxyState, i: number, backups: boolean, tree: TreeName): boolean {
   const { place } = state.servers[i]
   return place.queued && place.tree === tree && (config.servers[i].backup ?? false) === backups
 }

@@ -11,7 +11,7 @@ export interface LinkerdBreakerConfig {
   readonly jitter?: number
 }
 
-export interface Gate {
+export interface BreakerGate {
   state: 'open' | 'shut' | 'limited' | 'probed'
   failures: number
   /** The last time for which the gate was shut, without jitter. */
@@ -19,18 +19,18 @@ export interface Gate {
   until: number
 }
 
-export const openGate = (): Gate => ({ state: 'open', failures: 0, backoff: 0, until: 0 })
+export const openGate = (): BreakerGate => ({ state: 'open', failures: 0, backoff: 0, until: 0 })
 
 /** After its time, a shut gate lets one request through. */
-export function wake(gate: Gate, now: number): void {
+export function wake(gate: BreakerGate, now: number): void {
   if (gate.state === 'shut' && gate.until <= now) gate.state = 'limited'
 }
 
-export function isReady({ state }: Gate): boolean {
+export function isReady({ state }: BreakerGate): boolean {
   return state === 'open' || state === 'limited'
 }
 
-export function letThrough(gate: Gate): void {
+export function letThrough(gate: BreakerGate): void {
   if (gate.state === 'limited') gate.state = 'probed'
 }
 
@@ -41,7 +41,7 @@ export function letThrough(gate: Gate): void {
  */
 export function hearResponse(
   config: LinkerdBreakerConfig,
-  gate: Gate,
+  gate: BreakerGate,
   { outcome, status }: Ending,
   now: number,
   luck: number,
@@ -58,7 +58,7 @@ export function hearResponse(
   else shut(config, gate, Math.min(most, gate.backoff * 2), now, luck)
 }
 
-function shut(config: LinkerdBreakerConfig, gate: Gate, backoff: number, now: number, luck: number): void {
+function shut(config: LinkerdBreakerConfig, gate: BreakerGate, backoff: number, now: number, luck: number): void {
   const { most = 60e6, jitter = 0.5 } = config
   gate.state = 'shut'
   gate.backoff = backoff

@@ -3,8 +3,16 @@ import { type Choice, noReleases, type Policy, refused } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
 import type { GenericConfig } from '../generic/generic-policy.js'
 import { newRoster, note, type Roster, usable } from '../generic/roster.js'
-import { type Costs, newCosts, observe } from '../peak-costs.js'
-import { type Gate, hearResponse, isReady, type LinkerdBreakerConfig, letThrough, openGate, wake } from './breaker.js'
+import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
+import {
+  type BreakerGate,
+  hearResponse,
+  isReady,
+  type LinkerdBreakerConfig,
+  letThrough,
+  openGate,
+  wake,
+} from './breaker.js'
 
 export interface LinkerdConfig extends GenericConfig {
   /** µs; 10 s by default. */
@@ -16,8 +24,8 @@ export interface LinkerdConfig extends GenericConfig {
 
 export interface LinkerdState {
   readonly roster: Roster
-  readonly own: Costs
-  readonly gates: Gate[]
+  readonly own: PeakCosts
+  readonly gates: BreakerGate[]
   /** Random numbers for the jitter of a gate, drawn when a server is chosen. */
   readonly luck: number[]
 }

@@ -16,7 +16,7 @@ import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { showProblems } from '../input.js'
 import { CliExit, type CliIo, EXIT } from '../io.js'
-import { readOr, readShare, refuse, type Written } from './reading.js'
+import { type CalcArgument, readOr, readShare, refuse } from './reading.js'
 
 export interface DetectorOptions {
   readonly latency: string
@@ -31,7 +31,7 @@ export interface DetectorOptions {
 /** The formulas sum over runs of lost heartbeats, which grow without limit towards 100 %. */
 const MOST_LOSS = 0.9
 
-const option = (name: string, text: string): Written => ({ before: ` detector --${name}`, text })
+const option = (name: string, text: string): CalcArgument => ({ before: ` detector --${name}`, text })
 
 /** `nines calc detector --latency 1ms..5ms --loss 1% --within 2s --mistakes 1/month` */
 export function calcDetector(options: DetectorOptions, color: ColorChoice, environment: Environment): Answer {
@@ -70,13 +70,13 @@ function factsOf(link: LossyLink, options: DetectorOptions, io: CliIo): Detector
   return { ...facts(null), curve: timeoutCurve(link, heartbeat) }
 }
 
-function readTime(written: Written, io: CliIo): number {
+function readTime(written: CalcArgument, io: CliIo): number {
   const time = readOr(parseDuration, written, io)
   return time > 0 && time <= DAY ? time : refuse('this must be above zero and at most 1d', written, io)
 }
 
 /** The mean time between mistakes for `1/month`, `2/y` or `1/90d`. Other rates have no months. */
-function readBetween(written: Written, io: CliIo): number {
+function readBetween(written: CalcArgument, io: CliIo): number {
   const [, count, per = ''] = /^(\d{1,9}(?:\.\d{1,9})?)\s*(?:\/|per |an? )\s*(.+)$/.exec(written.text.trim()) ?? []
   const window = per === 'month' || per === 'quarter' ? `${windowLength('plain', per) / SECOND}s` : per
   const length = parseMeanDuration(/^\d/.test(window) ? window : `1${window}`)

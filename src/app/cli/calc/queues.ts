@@ -15,7 +15,7 @@ import {
 } from '../../../solve/calculator/queueing/index.js'
 import { usageError } from '../failure.js'
 import type { CliIo } from '../io.js'
-import { readCount, readDuration, readNumber, readRate, readShare, refuse, type Written } from './reading.js'
+import { type CalcArgument, readCount, readDuration, readNumber, readRate, readShare, refuse } from './reading.js'
 
 /** The recursion takes one step for each server. */
 const MOST_SERVERS = 10_000_000
@@ -55,7 +55,7 @@ export function calcErlang(
   })
 }
 
-function readTarget(written: Written, io: CliIo): number {
+function readTarget(written: CalcArgument, io: CliIo): number {
   const share = readShare(written, io)
   return share > 0 ? share : refuse('the share must be above zero: no number of servers reaches zero', written, io)
 }

@@ -20,25 +20,25 @@ import { usageError } from '../failure.js'
 import type { CliIo } from '../io.js'
 
 /** An argument of `nines calc`, and the command line before it, which errors show. */
-export interface Written {
+export interface CalcArgument {
   readonly before: string
   readonly text: string
 }
 
-export function readOr<T>(parse: (text: string) => Parsed<T>, written: Written, io: CliIo): T {
+export function readOr<T>(parse: (text: string) => Parsed<T>, written: CalcArgument, io: CliIo): T {
   const parsed = parse(written.text)
   if (parsed.ok) return parsed.value
   throw refuseArgument(io, { before: `nines calc${written.before}`, text: written.text }, parsed)
 }
 
 /** Ends the command for an argument that can be parsed but is not allowed. */
-export function refuse(reason: string, { before, text }: Written, io: CliIo): never {
+export function refuse(reason: string, { before, text }: CalcArgument, io: CliIo): never {
   const refusal = { ok: false, reason, at: 0, length: Math.max(1, text.length) } as const
   throw refuseArgument(io, { before: `nines calc${before}`, text }, refusal)
 }
 
 /** The unavailability of `99.95%`, `0.9995`, `4 nines` or `4.38h/y`. */
-export function readPromise(written: Written, io: CliIo, calendar: Calendar = 'plain', start?: CivilDate): number {
+export function readPromise(written: CalcArgument, io: CliIo, calendar: Calendar = 'plain', start?: CivilDate): number {
   const { text } = written
   if (isNines(text)) return readOr(parseNines, written, io).complement
   if (!isAllowance(text)) return readOr(parseShare, written, io).complement
@@ -78,12 +78,12 @@ export function readStart({ start, calendar }: CalendarOptions, io: CliIo): Civi
 }
 
 /** A promise below 100%, which has a budget. */
-export function readBudget(written: Written, io: CliIo): number {
+export function readBudget(written: CalcArgument, io: CliIo): number {
   const allowed = readPromise(written, io)
   return allowed > 0 ? allowed : refuse('a promise of 100% leaves no budget', written, io)
 }
 
-export function readShare(written: Written, io: CliIo): number {
+export function readShare(written: CalcArgument, io: CliIo): number {
   return readOr(parseRatio, written, io).value
 }
 
@@ -97,16 +97,16 @@ function aboveZero(parse: (text: string) => Parsed<number>, reason: string): (te
 }
 
 /** A duration above zero, in microseconds. */
-export function readDuration(written: Written, io: CliIo): number {
+export function readDuration(written: CalcArgument, io: CliIo): number {
   return readOr(aboveZero(parseMeanDuration, 'this must be a duration above zero'), written, io)
 }
 
 /** A rate above zero, per second. */
-export function readRate(written: Written, io: CliIo): number {
+export function readRate(written: CalcArgument, io: CliIo): number {
   return readOr(aboveZero(parseRate, 'this must be a rate above zero'), written, io)
 }
 
-export function readNumber(written: Written, io: CliIo, least = 0): number {
+export function readNumber(written: CalcArgument, io: CliIo, least = 0): number {
   const { text } = written
   const value = Number(text)
   if (!/^\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text) || !Number.isFinite(value))
@@ -114,7 +114,7 @@ export function readNumber(written: Written, io: CliIo, least = 0): number {
   return value >= least ? value : refuse(`this must be at least ${least}`, written, io)
 }
 
-export function readCount(written: Written, io: CliIo, least: number, most: number): number {
+export function readCount(written: CalcArgument, io: CliIo, least: number, most: number): number {
   const value = Number(written.text)
   if (!/^\d+$/.test(written.text)) return refuse('this must be a whole number', written, io)
   return value >= least && value <= most ? value : refuse(`this must be from ${least} to ${most}`, written, io)

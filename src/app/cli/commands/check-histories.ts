@@ -5,7 +5,7 @@ import {
   messageOf,
   type Problem,
   problem,
-  type Source,
+  type SourceText,
   say,
   words,
 } from '../../../base/diagnostics/index.js'
@@ -32,7 +32,7 @@ import { counted } from '../../../results/report/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type Input, nameOf, showProblems } from '../input.js'
+import { type InputFile, nameOf, showProblems } from '../input.js'
 import { EXIT } from '../io.js'
 import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import { progressOn } from '../progress.js'
@@ -61,7 +61,7 @@ export interface HistoryOptions {
 }
 
 /** Whether a file is meant as a history and not as a scenario. */
-export function looksLikeHistory({ file, bytes }: Input): boolean {
+export function looksLikeHistory({ file, bytes }: InputFile): boolean {
   if (/\.(edn|log|jsonl|ndjson)(\.gz)?$/i.test(file)) return true
   if (/\.ya?ml$/i.test(file)) return false
   // The signs of a history are ASCII. This filter finds them in any encoding, even if a character is cut.
@@ -71,7 +71,7 @@ export function looksLikeHistory({ file, bytes }: Input): boolean {
 
 /** Judges each file, prints the verdicts and returns the exit code. */
 export async function checkHistories(
-  inputs: readonly Input[],
+  inputs: readonly InputFile[],
   options: HistoryOptions,
   environment: Environment,
 ): Promise<number> {
@@ -122,13 +122,13 @@ function statedIn({ model, initial }: HistoryOptions, environment: Environment):
 
 /** Prints the problem of a broken file. */
 function historyOf(
-  input: Input,
+  input: InputFile,
   stated: Stated,
   color: ColorChoice,
   environment: Environment,
 ): History | BrokenHistory {
   const file = nameOf(input.file)
-  const broken = (found: Problem, source?: Source): BrokenHistory => {
+  const broken = (found: Problem, source?: SourceText): BrokenHistory => {
     showProblems(environment, { problems: [found], sources: () => source }, color)
     const { code, span } = found
     const error = { code, message: messageOf(found), line: span?.line ?? null, column: span?.column ?? null }

@@ -3,7 +3,7 @@ import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 
-export interface Options extends Omit<CheckOptions, 'file'> {
+export interface CheckCommandOptions extends Omit<CheckOptions, 'file'> {
   readonly service?: string
   /** Microseconds. */
   readonly time?: number
@@ -40,7 +40,7 @@ const unused = {
 } as const
 
 /** Ends the command for an option that would be ignored. */
-export function refuseUnused(environment: Environment, options: Options, use: keyof typeof unused): void {
+export function refuseUnused(environment: Environment, options: CheckCommandOptions, use: keyof typeof unused): void {
   const given = unused[use].find(name => options[name] !== undefined)
   if (given !== undefined)
     throw usageError(

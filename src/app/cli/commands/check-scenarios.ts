@@ -21,11 +21,11 @@ import { type Checked, renderChecks } from '../../../results/report/check/index.
 import type { Environment } from '../environment.js'
 import { executing } from '../executing.js'
 import { usageError } from '../failure.js'
-import { type Input, showProblems } from '../input.js'
+import { type InputFile, showProblems } from '../input.js'
 import { EXIT } from '../io.js'
-import { type Loaded, type Refused, scenarioFrom, shown, withoutRefused } from '../load.js'
+import { type Loaded, scenarioFrom, shown, type UnusableFile, withoutRefused } from '../load.js'
 import { checkOutput, emit, lookFor, renderPage } from '../output.js'
-import { type Options, refuseUnused } from './check-options.js'
+import { type CheckCommandOptions, refuseUnused } from './check-options.js'
 import { refitted, saveStory } from './check-stories.js'
 
 /** The number of runs when only the time ends a search. */
@@ -35,8 +35,8 @@ const COST_LIMIT = 60_000
 
 /** Searches or replays scenarios. A file or service that cannot be checked does not stop the others. */
 export async function checkScenarios(
-  inputs: readonly Input[],
-  given: Options,
+  inputs: readonly InputFile[],
+  given: CheckCommandOptions,
   environment: Environment,
 ): Promise<number> {
   const { output = null, format, color, time, quiet = false } = given
@@ -62,7 +62,7 @@ export async function checkScenarios(
 
   const options = { ...given, runs: given.runs ?? (time === undefined ? DEFAULT_RUNS : UNLIMITED) }
   const results: Checked[] = []
-  const refused: Refused[] = [...files.refused]
+  const refused: UnusableFile[] = [...files.refused]
   const errors: (() => void)[] = []
   const interrupted = await executing(environment, options, async execution => {
     const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
@@ -98,7 +98,7 @@ export async function checkScenarios(
 interface Session {
   readonly environment: Environment
   readonly pool: SearchPool
-  readonly options: Options & { readonly runs: number }
+  readonly options: CheckCommandOptions & { readonly runs: number }
   readonly results: Checked[]
   readonly stop: { readonly requested: boolean }
   refuse(error: unknown): void
@@ -180,7 +180,10 @@ async function costOf({ scenario, service, mutant }: Case): Promise<CheckResult[
   return within(COST_LIMIT, () => bugCost(scenario, service, sides), 'while the cost of the bug is simulated')?.value
 }
 
-function casesOf({ file, scenario, original }: Loaded, { service: id, faults, properties, mutant }: Options): Case[] {
+function casesOf(
+  { file, scenario, original }: Loaded,
+  { service: id, faults, properties, mutant }: CheckCommandOptions,
+): Case[] {
   const { services, schedule } = scenario
   const caseOf = (service: number): Case => ({ scenario, original, service, faults, properties, mutant })
   if (schedule !== undefined) return [caseOf(schedule.service)]
@@ -208,7 +211,7 @@ function showError(
   environment: Environment,
   { sources }: Loaded,
   { message, help, span }: CheckError,
-  { color }: Options,
+  { color }: CheckCommandOptions,
 ): void {
   if (span === undefined) usageError(environment, message, help)
   else

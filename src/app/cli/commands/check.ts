@@ -1,17 +1,17 @@
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type Input, readInput } from '../input.js'
+import { type InputFile, readInput } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { checkHistories, looksLikeHistory, MOST_HISTORY_BYTES } from './check-histories.js'
-import { type Options, refuseUnused } from './check-options.js'
+import { type CheckCommandOptions, refuseUnused } from './check-options.js'
 
 /** Checks scenarios or histories, which it tells apart by their content. */
 export async function checkFiles(
   files: readonly string[],
-  options: Options,
+  options: CheckCommandOptions,
   environment: Environment,
 ): Promise<number> {
-  const inputs: Input[] = []
+  const inputs: InputFile[] = []
   for (const file of files) {
     try {
       inputs.push(await readInput(environment, file, MOST_HISTORY_BYTES + 1))
@@ -25,7 +25,11 @@ export async function checkFiles(
   return inputs.length < files.length && code !== EXIT.interrupted ? EXIT.usage : code
 }
 
-async function checkInputs(inputs: readonly Input[], options: Options, environment: Environment): Promise<number> {
+async function checkInputs(
+  inputs: readonly InputFile[],
+  options: CheckCommandOptions,
+  environment: Environment,
+): Promise<number> {
   const history = inputs.find(looksLikeHistory)
   if (history === undefined && options.model === undefined) {
     const { checkScenarios } = await import('./check-scenarios.js')

@@ -2,7 +2,7 @@ import { FIRST_LOOK } from '../../../base/statistics/decisions/index.js'
 import { formatDuration, SECOND } from '../../../base/units/index.js'
 import { counted } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { affordableTrials, type Design, unsolved } from '../../../simulate/compare/index.js'
+import { affordableTrials, type ComparisonDesign, unsolved } from '../../../simulate/compare/index.js'
 import type { Environment } from '../environment.js'
 import { secondsFor } from '../probe.js'
 
@@ -22,14 +22,14 @@ export async function paceOf(
 }
 
 /** The text of `--dry-run`. The first simulated variant stands for all. */
-export async function forecastOf(design: Design, workers: number, environment: Environment): Promise<string> {
-  const { contenders, trials, inquiry } = design
+export async function forecastOf(design: ComparisonDesign, workers: number, environment: Environment): Promise<string> {
+  const { runs, trials, input } = design
   const open = unsolved(design)
-  const head = `${counted(contenders.length, 'variant')}: ${contenders.length - open.length} by formula, ${open.length} to simulate\n`
+  const head = `${counted(runs.length, 'variant')}: ${runs.length - open.length} by formula, ${open.length} to simulate\n`
   if (open.length === 0) return head
-  const { events, timeOf } = await paceOf(contenders[open[0]].simulated, workers, environment)
+  const { events, timeOf } = await paceOf(runs[open[0]].simulated, workers, environment)
   const line = (each: number): string => `${counted(each, 'trial')} each, ${timeOf(each * open.length)}\n`
   if (trials !== null) return head + line(trials)
-  const most = inquiry.request.maxTrials ?? affordableTrials(design, events)
+  const most = input.request.maxTrials ?? affordableTrials(design, events)
   return `${head}if they differ clearly: ${line(Math.min(most, FIRST_LOOK))}if all stay close: ${line(most)}`
 }

@@ -13,10 +13,10 @@ import {
 import {
   baselineOf,
   CannotCompare,
+  type ComparisonDesign,
+  ComparisonInput,
   compare,
-  type Design,
   designOf,
-  Inquiry,
   whatMatters,
 } from '../../../simulate/compare/index.js'
 import { type TrialStore, VersionCount } from '../../../simulate/study/index.js'
@@ -50,18 +50,18 @@ export async function compareLoaded(
   environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
-  const inquiry = new Inquiry(files, options)
-  let shown = inquiry.problems.length
+  const input = new ComparisonInput(files, options)
+  let shown = input.problems.length
   const show = (): void => {
-    showProblems(environment, { problems: inquiry.problems.slice(shown), sources: inquiry.sources }, options.color)
-    shown = inquiry.problems.length
+    showProblems(environment, { problems: input.problems.slice(shown), sources: input.sources }, options.color)
+    shown = input.problems.length
   }
   try {
-    if (options.whatMatters) return await influence(inquiry, options, environment)
+    if (options.whatMatters) return await influence(input, options, environment)
     const file = options.baseline
     const against =
       file === undefined ? undefined : { file, baseline: await readStored(environment, file, 'nines.baseline/1') }
-    const design = designOf(inquiry, { against, save: options.saveBaseline, rows: options.format === 'csv' })
+    const design = designOf(input, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
     return await carryOut(design, files, options, environment, parts)
   } catch (error) {
@@ -81,7 +81,7 @@ export async function compareLoaded(
 
 /** Opens the file of `--resume`, and checks that the outputs can be written. */
 async function openFiles(
-  { files }: Inquiry,
+  { files }: ComparisonInput,
   seed: string | undefined,
   options: CompareOptions,
   environment: Environment,
@@ -94,22 +94,22 @@ async function openFiles(
 const asJson = (result: object): string => `${JSON.stringify(result, null, 2)}\n`
 
 async function carryOut(
-  design: Design,
+  design: ComparisonDesign,
   files: readonly Loaded[],
   options: CompareOptions,
   environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
-  const { contenders, seed } = design
+  const { runs, seed } = design
   const { format, quiet, shard, time, output = null } = options
   if (options.dryRun) {
     await emit(environment, await forecastOf(design, workersOf(environment, options.workers), environment), output)
     return EXIT.ok
   }
-  const store = (await openFiles(design.inquiry, seed, options, environment)) ?? parts
+  const store = (await openFiles(design.input, seed, options, environment)) ?? parts
   if (shard !== undefined) {
     const { writePart } = await import('../shard.js')
-    const scenarios = contenders.map(({ simulated }) => simulated)
+    const scenarios = runs.map(({ simulated }) => simulated)
     return writePart(
       { command: 'compare', shard, files, scenarios, seed, store },
       { ...options, trials: design.trials! },
@@ -117,7 +117,7 @@ async function carryOut(
     )
   }
   const isCurve = design.question === 'curve'
-  const rows = new Map(contenders.map(({ name }): [string, TrialRow[]] => [name, []]))
+  const rows = new Map(runs.map(({ name }): [string, TrialRow[]] => [name, []]))
   const keep = (found: readonly TrialRow[]): void => {
     for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
   }
@@ -155,26 +155,26 @@ async function carryOut(
     if (isWhole && options.saveBaseline !== undefined) {
       // A later comparison needs to know whose random draws these are.
       const { version } = result.simulatedBy?.[0] ?? result
-      await emit(environment, sealed({ ...baselineOf(contenders, seed), version }), options.saveBaseline)
+      await emit(environment, sealed({ ...baselineOf(runs, seed), version }), options.saveBaseline)
       if (!quiet) environment.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
     }
   }
   return isWhole ? exitCode(result.verdict) : EXIT.interrupted
 }
 
-async function influence(inquiry: Inquiry, options: CompareOptions, environment: Environment): Promise<number> {
-  const { quiet, output = null, seed = inquiry.files[0].scenario.seed } = options
-  const store = await openFiles(inquiry, seed, options, environment)
+async function influence(input: ComparisonInput, options: CompareOptions, environment: Environment): Promise<number> {
+  const { quiet, output = null, seed = input.files[0].scenario.seed } = options
+  const store = await openFiles(input, seed, options, environment)
   const versions = new VersionCount()
   const found = await executing(environment, options, execution =>
-    whatMatters(inquiry, options.factor, { ...execution, store, versions }),
+    whatMatters(input, options.factor, { ...execution, store, versions }),
   )
   if (found === null) return EXIT.interrupted
   const result = versions.stated(found)
   const renderers = {
     text: () => renderInfluenceText(result, { ...lookFor(environment, options.color, output), quiet }),
     json: () => asJson(result),
-    html: () => renderPage(environment, [result], { files: inquiry.files, light: options.light }),
+    html: () => renderPage(environment, [result], { files: input.files, light: options.light }),
     markdown: () => renderInfluenceMarkdown(result, quiet),
     csv: () => renderInfluenceCsv(result),
   }

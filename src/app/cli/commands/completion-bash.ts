@@ -1,5 +1,5 @@
 import { commandPattern, type Dialect, offers, quoted } from './completion-posix.js'
-import type { Place } from './completion-tree.js'
+import type { CompletionNode } from './completion-tree.js'
 
 const DIALECT: Dialect = {
   offer({ words, files }) {
@@ -13,7 +13,7 @@ const DIALECT: Dialect = {
 }
 
 /** Works with bash 3.2, which macOS has, and without the package bash-completion. */
-export function bashScript(places: readonly Place[]): string {
+export function bashScript(places: readonly CompletionNode[]): string {
   return `# Completion of nines for bash. In ~/.bashrc: eval "$(nines completion bash)"
 _nines() {
   local cur=\${COMP_WORDS[COMP_CWORD]} prev=\${COMP_WORDS[COMP_CWORD - 1]} at=nines choices='' files='' word i

@@ -1,9 +1,9 @@
-import type { Choice, Place, Value } from './completion-tree.js'
+import type { CompletionNode, CompletionValue, CompletionWord } from './completion-tree.js'
 
 /** In fish a backslash is an escape even within single quotes. */
 const quoted = (text: string): string => `'${text.replace(/[\\']/g, '\\$&')}'`
 
-export function fishScript(places: readonly Place[]): string {
+export function fishScript(places: readonly CompletionNode[]): string {
   /** For each line of the script, the places where it applies. */
   const lines = new Map<string, string[]>()
   for (const place of places) {
@@ -25,7 +25,7 @@ ${[...lines].map(([line, paths]) => `complete -c nines -n '__nines_at ${paths.jo
 `
 }
 
-function linesOf({ flags, next }: Place): string[] {
+function linesOf({ flags, next }: CompletionNode): string[] {
   return [
     ...next.words.map(offered),
     ...(next.files ? ['-F'] : []),
@@ -36,9 +36,9 @@ function linesOf({ flags, next }: Place): string[] {
   ]
 }
 
-const offered = ({ word, about }: Choice): string => `-a ${word}${about === '' ? '' : ` -d ${quoted(about)}`}`
+const offered = ({ word, about }: CompletionWord): string => `-a ${word}${about === '' ? '' : ` -d ${quoted(about)}`}`
 
-function taken({ words, files }: Value): string {
+function taken({ words, files }: CompletionValue): string {
   const list = words.length === 0 ? '' : ` -a ${quoted(words.map(({ word }) => word).join(' '))}`
   return `${files ? '-r -F' : '-x'}${list}`
 }

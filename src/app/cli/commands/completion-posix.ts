@@ -1,8 +1,8 @@
-import type { Flag, Place, Value } from './completion-tree.js'
+import type { CompletionNode, CompletionValue, Flag } from './completion-tree.js'
 
 /** How a shell of the Bourne family offers completions. */
 export interface Dialect {
-  readonly offer: (value: Value) => string
+  readonly offer: (value: CompletionValue) => string
   readonly offerFlags: (flags: readonly Flag[]) => string
 }
 
@@ -10,14 +10,14 @@ export interface Dialect {
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 
 /** A pattern of `case` that matches every command after the words before it. */
-export const commandPattern = (places: readonly Place[]): string =>
+export const commandPattern = (places: readonly CompletionNode[]): string =>
   places
     .slice(1)
     .map(({ path }) => path)
     .join('|')
 
 /** Sets the completions, given the commands so far in `$at` and the previous word in `$prev`. */
-export function offers(places: readonly Place[], { offer, offerFlags }: Dialect): string {
+export function offers(places: readonly CompletionNode[], { offer, offerFlags }: Dialect): string {
   const values = places.flatMap(({ path, flags }) =>
     flags.flatMap(({ names, value }) =>
       value === null ? [] : names.map((name): Arm => [`${path}/${name}`, offer(value)]),

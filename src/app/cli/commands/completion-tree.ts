@@ -1,14 +1,14 @@
 import type { Argument, Command, Option } from 'commander'
 
 /** A word to choose, and its description. */
-export interface Choice {
+export interface CompletionWord {
   readonly word: string
   readonly about: string
 }
 
 /** What may stand at a place of a command line. Free text has neither words nor files. */
-export interface Value {
-  readonly words: readonly Choice[]
+export interface CompletionValue {
+  readonly words: readonly CompletionWord[]
   readonly files: boolean
 }
 
@@ -17,36 +17,36 @@ export interface Flag {
   readonly names: readonly string[]
   readonly about: string
   /** Null for a flag without a value. */
-  readonly value: Value | null
+  readonly value: CompletionValue | null
 }
 
-export interface Place {
+export interface CompletionNode {
   /** The program and its commands so far: `nines/calc/budget`. */
   readonly path: string
   readonly flags: readonly Flag[]
   /** Commands and arguments that may follow. */
-  readonly next: Value
+  readonly next: CompletionValue
 }
 
 /** Words that the command line accepts, though commander does not know them. */
-export interface Known {
+export interface ExtraWords {
   /** Shipped scenarios that run without further files. */
-  readonly scenarios: readonly Choice[]
+  readonly scenarios: readonly CompletionWord[]
   /** Shipped scenarios that can be copied. */
-  readonly copies: readonly Choice[]
-  readonly codes: readonly Choice[]
+  readonly copies: readonly CompletionWord[]
+  readonly codes: readonly CompletionWord[]
 }
 
 /** Every command with all that may follow it, from the tree that also parses command lines. */
-export function placesOf(program: Command, known: Known): Place[] {
+export function placesOf(program: Command, known: ExtraWords): CompletionNode[] {
   const global = program.options.filter(option => option.long !== '--version')
-  const visit = (command: Command, path: string): Place[] => {
+  const visit = (command: Command, path: string): CompletionNode[] => {
     const help = command.createHelp()
     const commands = help.visibleCommands(command)
     const own = help.visibleOptions(command)
     const flags = [...own, ...global.filter(option => !own.includes(option))]
     const argued = command.registeredArguments.map(argument => takenBy(argument, known))
-    const place: Place = {
+    const place: CompletionNode = {
       path,
       flags: flags.map(option => flagOf(option, known)),
       next: {
@@ -62,7 +62,7 @@ export function placesOf(program: Command, known: Known): Place[] {
   return visit(program, program.name())
 }
 
-function flagOf(option: Option, { copies }: Known): Flag {
+function flagOf(option: Option, { copies }: ExtraWords): Flag {
   const names = [option.long, option.short].filter(name => name !== undefined)
   const [, takes] = /[<[]([^>\]]+)/.exec(option.flags) ?? []
   const words = option.long === '--from' && takes === 'name' ? copies : fixed(option.argChoices)
@@ -70,11 +70,11 @@ function flagOf(option: Option, { copies }: Known): Flag {
 }
 
 /** The name of an argument tells what it takes. A scenario is recognised by its description. */
-function takenBy(argument: Argument, { scenarios, codes }: Known): Value {
+function takenBy(argument: Argument, { scenarios, codes }: ExtraWords): CompletionValue {
   const name = argument.name()
   if (name === 'code') return { words: codes, files: false }
   const words = name === 'file' && argument.description.startsWith('scenario file') ? scenarios : []
   return { words: [...words, ...fixed(argument.argChoices)], files: name === 'file' }
 }
 
-const fixed = (choices: readonly string[] = []): Choice[] => choices.map(word => ({ word, about: '' }))
+const fixed = (choices: readonly string[] = []): CompletionWord[] => choices.map(word => ({ word, about: '' }))

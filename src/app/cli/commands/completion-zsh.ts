@@ -1,11 +1,11 @@
 import { commandPattern, type Dialect, offers, quoted } from './completion-posix.js'
-import type { Choice, Place } from './completion-tree.js'
+import type { CompletionNode, CompletionWord } from './completion-tree.js'
 
 /** `word:about`, as \`_describe\` reads it. */
-const described = ({ word, about }: Choice): string =>
+const described = ({ word, about }: CompletionWord): string =>
   quoted(word.replaceAll(':', '\\:') + (about === '' ? '' : `:${about}`))
 
-const listed = (choices: readonly Choice[]): string => `choices=(${choices.map(described).join(' ')})`
+const listed = (choices: readonly CompletionWord[]): string => `choices=(${choices.map(described).join(' ')})`
 
 const DIALECT: Dialect = {
   offer({ words, files }) {
@@ -15,7 +15,7 @@ const DIALECT: Dialect = {
   offerFlags: flags => listed(flags.map(({ names: [word], about }) => ({ word, about }))),
 }
 
-export function zshScript(places: readonly Place[]): string {
+export function zshScript(places: readonly CompletionNode[]): string {
   return `#compdef nines
 # Completion of nines for zsh. In ~/.zshrc: eval "$(nines completion zsh)"
 _nines() {

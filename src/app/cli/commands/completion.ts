@@ -4,12 +4,12 @@ import type { Environment } from '../environment.js'
 import { EXIT } from '../io.js'
 import { bashScript } from './completion-bash.js'
 import { fishScript } from './completion-fish.js'
-import { type Place, placesOf } from './completion-tree.js'
+import { type CompletionNode, placesOf } from './completion-tree.js'
 import { zshScript } from './completion-zsh.js'
-import { type Question, questionsOfShipped } from './init-shipped.js'
+import { questionsOfShipped, type ShippedQuestion } from './init-shipped.js'
 
 const SCRIPTS = { bash: bashScript, zsh: zshScript, fish: fishScript } satisfies {
-  [shell: string]: (places: readonly Place[]) => string
+  [shell: string]: (places: readonly CompletionNode[]) => string
 }
 
 export type Shell = keyof typeof SCRIPTS
@@ -17,7 +17,7 @@ export type Shell = keyof typeof SCRIPTS
 /** Prints the completion script of a shell. */
 export async function completion(shell: Shell, program: Command, environment: Environment): Promise<number> {
   const shipped = await questionsOfShipped(environment)
-  const chosen = (all: readonly Question[]) => all.map(({ name, question }) => ({ word: name, about: question }))
+  const chosen = (all: readonly ShippedQuestion[]) => all.map(({ name, question }) => ({ word: name, about: question }))
   const places = placesOf(program, {
     scenarios: chosen(shipped.filter(({ ownProtocol }) => !ownProtocol)),
     copies: chosen(shipped),

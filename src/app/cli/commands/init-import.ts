@@ -1,5 +1,5 @@
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path'
-import { decodeText, makeSource, reasonOf, type Source, wrap } from '../../../base/diagnostics/index.js'
+import { decodeText, makeSource, reasonOf, type SourceText, wrap } from '../../../base/diagnostics/index.js'
 import { counted } from '../../../results/report/index.js'
 import { type FindFiles, importFiles } from '../../../scenario/import/index.js'
 import type { ColorChoice } from '../appearance.js'
@@ -20,7 +20,7 @@ export async function imported(
   path: string,
   color: ColorChoice,
 ): Promise<CopiedScenario> {
-  const sources: Source[] = []
+  const sources: SourceText[] = []
   for (const file of new Set(files)) {
     const bytes = await environment.files.read(file, MOST_BYTES + 1).catch((error: NodeJS.ErrnoException) => {
       throw fileError(
@@ -55,7 +55,7 @@ const shortened = (items: readonly string[], where: string): readonly string[] =
     ? items
     : [...items.slice(0, MOST_LISTED), `and ${items.length - MOST_LISTED} more${where}`]
 
-function sourceOf(environment: Environment, file: string, bytes: Uint8Array): Source {
+function sourceOf(environment: Environment, file: string, bytes: Uint8Array): SourceText {
   if (bytes.length > MOST_BYTES) {
     throw usageError(
       environment,

@@ -9,7 +9,7 @@ import { type Shipped, shippedScenarios } from '../shipped.js'
 export const MOST_SHIPPED = 64 * 1024 * 1024
 const COLUMNS = 80
 
-export interface Question {
+export interface ShippedQuestion {
   readonly name: string
   readonly question: string
   /** Whether the scenario needs a protocol module. */
@@ -17,7 +17,7 @@ export interface Question {
 }
 
 /** The question that each shipped scenario answers. */
-export async function questionsOfShipped(environment: Environment): Promise<Question[]> {
+export async function questionsOfShipped(environment: Environment): Promise<ShippedQuestion[]> {
   return (await shippedScenarios(environment)).map(({ name, path, ownProtocol }) => {
     const [, question = ''] = /^# Question: (.*)$/m.exec(textOf(environment, path)) ?? []
     return { name, question, ownProtocol }
@@ -35,7 +35,7 @@ export async function listOfShipped(environment: Environment): Promise<string> {
 }
 
 /** A file to be written. */
-export interface Copy {
+export interface FileToWrite {
   readonly path: string
   readonly text: string
 }
@@ -43,9 +43,9 @@ export interface Copy {
 export interface CopiedScenario {
   /** Printed on standard error once the scenario is written. */
   readonly summary?: string
-  readonly scenario: Copy
+  readonly scenario: FileToWrite
   /** The files that the scenario refers to: CSV files, scenarios that it extends, protocol modules. */
-  readonly beside: readonly Copy[]
+  readonly beside: readonly FileToWrite[]
   /** The paths of those files that must be named by `--protocol`. */
   readonly modules: readonly string[]
 }

@@ -5,7 +5,7 @@ import { fileError, usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { emit } from '../output.js'
 import { schemaFor } from './init-schema.js'
-import { type CopiedScenario, type Copy, copyOfShipped, listOfShipped, MOST_SHIPPED } from './init-shipped.js'
+import { type CopiedScenario, copyOfShipped, type FileToWrite, listOfShipped, MOST_SHIPPED } from './init-shipped.js'
 
 /** A scenario to start from. It runs in a second, and its comments say what to change. */
 export const TEMPLATE = `# Run it:             nines run FILE
@@ -101,7 +101,11 @@ const template = (path: string): CopiedScenario => {
 }
 
 /** The files that must be written. The command ends if one would replace another file. */
-async function unlessThere(environment: Environment, scenario: Copy, beside: readonly Copy[]): Promise<Copy[]> {
+async function unlessThere(
+  environment: Environment,
+  scenario: FileToWrite,
+  beside: readonly FileToWrite[],
+): Promise<FileToWrite[]> {
   const files = [scenario]
   for (const copy of beside) if (!(await isSame(environment, copy))) files.push(copy)
   for (const { path } of files) {
@@ -112,7 +116,7 @@ async function unlessThere(environment: Environment, scenario: Copy, beside: rea
 }
 
 /** Whether a schema exists already. It is kept, with a note if it belongs to another version. */
-async function isKept(environment: Environment, schema: Copy): Promise<boolean> {
+async function isKept(environment: Environment, schema: FileToWrite): Promise<boolean> {
   if (!(await environment.files.exists(schema.path))) return false
   if (!(await isSame(environment, schema))) {
     environment.stderr.write(
@@ -122,7 +126,7 @@ async function isKept(environment: Environment, schema: Copy): Promise<boolean> 
   return true
 }
 
-async function isSame(environment: Environment, { path, text }: Copy): Promise<boolean> {
+async function isSame(environment: Environment, { path, text }: FileToWrite): Promise<boolean> {
   if (!(await environment.files.exists(path))) return false
   try {
     return new TextDecoder().decode(environment.files.readNow(path, MOST_SHIPPED)) === text
@@ -131,7 +135,7 @@ async function isSame(environment: Environment, { path, text }: Copy): Promise<b
   }
 }
 
-async function write(environment: Environment, { path, text }: Copy): Promise<void> {
+async function write(environment: Environment, { path, text }: FileToWrite): Promise<void> {
   try {
     await environment.files.write(path, text)
   } catch (error) {

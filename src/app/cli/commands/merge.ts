@@ -5,7 +5,7 @@ import type { TrialStore } from '../../../simulate/study/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import type { Format } from '../formats.js'
+import type { OutputFormat } from '../formats.js'
 import { CliExit, EXIT } from '../io.js'
 import { KnownTrials } from '../known-trials.js'
 import { type Loaded, shown } from '../load.js'
@@ -16,7 +16,7 @@ import { runLoaded } from './run.js'
 
 export interface MergeOptions {
   readonly color: ColorChoice
-  readonly format: Format
+  readonly format: OutputFormat
   readonly light?: boolean
   readonly output?: string
   readonly workers?: number

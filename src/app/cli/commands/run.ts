@@ -8,7 +8,7 @@ import type { Environment } from '../environment.js'
 import { workersOf } from '../executing.js'
 import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
 import { fileError, limitReached, usageError } from '../failure.js'
-import type { Format } from '../formats.js'
+import type { OutputFormat } from '../formats.js'
 import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
 import { type Loaded, type LoadedFiles, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
@@ -16,7 +16,7 @@ import { memoryGuard } from '../memory-guard.js'
 import { checkOutput, emit, lookFor, renderResults } from '../output.js'
 import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
-import type { Share } from '../shard.js'
+import type { ShardOfStudy } from '../shard.js'
 
 export interface RunOptions {
   readonly color: ColorChoice
@@ -30,7 +30,7 @@ export interface RunOptions {
   readonly shard?: Part['shard']
   readonly resume?: string
   readonly service?: string
-  readonly format: Format
+  readonly format: OutputFormat
   readonly light?: boolean
   readonly output?: string
   readonly trace?: string
@@ -127,7 +127,7 @@ async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: Run
 
 async function runShard(
   loaded: Loaded,
-  share: Pick<Share, 'shard' | 'store'>,
+  share: Pick<ShardOfStudy, 'shard' | 'store'>,
   options: RunOptions,
   environment: Environment,
 ): Promise<number> {

@@ -3,14 +3,14 @@ import { renderSolutions } from '../../../results/report/index.js'
 import { solveScenario } from '../../../solve/result/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import type { Input } from '../input.js'
+import type { InputFile } from '../input.js'
 import { EXIT } from '../io.js'
 import { type LoadedFiles, scenarioFrom, shown, withoutRefused } from '../load.js'
 import { emit, lookFor, renderPage } from '../output.js'
 import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-options.js'
 
 export async function solveScenarios(
-  inputs: readonly Input[],
+  inputs: readonly InputFile[],
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<number> {

@@ -1,11 +1,11 @@
-import { decodeText, hasErrors, makeSource, type Source, suggest } from '../../../base/diagnostics/index.js'
+import { decodeText, hasErrors, makeSource, type SourceText, suggest } from '../../../base/diagnostics/index.js'
 import type { FaultTreeResult } from '../../../results/index.js'
 import { renderFaultTreeMarkdown, renderFaultTreeText, renderFaultTreeVerdict } from '../../../results/report/index.js'
 import { type OpenPsaModel, readOpenPsa } from '../../../solve/open-psa/index.js'
 import { solveFaultTrees } from '../../../solve/result/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type Input, nameOf, readInput, showProblems } from '../input.js'
+import { type InputFile, nameOf, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-options.js'
@@ -19,7 +19,7 @@ export async function solve(
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<number> {
-  const inputs: Input[] = []
+  const inputs: InputFile[] = []
   for (const file of files) inputs.push(await readInput(environment, file, MOST_READ + 1))
   const trees = inputs.filter(isXml)
   if (trees.length > 0 && trees.length < inputs.length) {
@@ -39,12 +39,12 @@ export async function solve(
 const BEFORE_TEXT = new Set([0xef, 0xbb, 0xbf, 0xfe, 0xff, 0x00, 0x20, 0x09, 0x0a, 0x0d])
 
 /** XML is recognised by its first character. */
-function isXml({ bytes }: Input): boolean {
+function isXml({ bytes }: InputFile): boolean {
   return bytes.find(byte => !BEFORE_TEXT.has(byte)) === 0x3c
 }
 
 async function solveTrees(
-  inputs: readonly Input[],
+  inputs: readonly InputFile[],
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<number> {
@@ -85,7 +85,7 @@ async function renderTrees(
 }
 
 async function loadModel(
-  inputs: readonly Input[],
+  inputs: readonly InputFile[],
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<OpenPsaModel> {
@@ -101,7 +101,7 @@ async function loadModel(
 /** An XML declaration that names the code page of western Europe. */
 const LATIN = /^<\?xml[^>]*encoding=["'](iso-8859-1|windows-1252)["']/i
 
-function sourceOf({ file, bytes }: Input, environment: Environment): Source {
+function sourceOf({ file, bytes }: InputFile, environment: Environment): SourceText {
   if (bytes.length > MOST_READ) throw usageError(environment, `\`${file}\` is larger than ${MOST_READ} bytes`)
   const decoded = decodeText(bytes)
   if (!decoded.ok) throw usageError(environment, `\`${file}\` ${decoded.why}`, decoded.help)

@@ -6,7 +6,7 @@ import { readBeside } from '../../library/files/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type Input, nameOf, readBytes, readInput, showProblems } from '../input.js'
+import { type InputFile, nameOf, readBytes, readInput, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { servePage } from '../page-server.js'
 import { assetsOf } from '../pages.js'
@@ -60,7 +60,7 @@ export async function studio(file: string, options: StudioOptions, environment: 
 }
 
 /** A scenario as it is written, also with errors, and the files that it names. */
-function carry({ file, at, bytes }: Input, { color }: StudioOptions, environment: Environment): Carried {
+function carry({ file, at, bytes }: InputFile, { color }: StudioOptions, environment: Environment): Carried {
   const decoded = decodeScenario(bytes, nameOf(at))
   if (!decoded.ok) {
     showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)

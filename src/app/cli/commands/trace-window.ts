@@ -26,13 +26,17 @@ export interface TraceCommandOptions {
 }
 
 /** The interval of a trial to trace. */
-export interface Stretch {
+export interface TracedInterval {
   readonly from: number
   readonly to: number
 }
 
 /** The interval asked for. An interval outside the trial ends the command. */
-export function stretchOf({ from, to }: TraceCommandOptions, scenario: Scenario, environment: Environment): Stretch {
+export function stretchOf(
+  { from, to }: TraceCommandOptions,
+  scenario: Scenario,
+  environment: Environment,
+): TracedInterval {
   if (from === undefined || to === undefined) {
     const [given, other] = from === undefined ? ['--to', '--from'] : ['--from', '--to']
     throw usageError(environment, `${given} needs ${other}`)

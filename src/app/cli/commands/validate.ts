@@ -6,7 +6,7 @@ import type { Environment } from '../environment.js'
 import type { ProblemFormat } from '../formats.js'
 import { showProblems, tally } from '../input.js'
 import { EXIT } from '../io.js'
-import { type Read, readScenario } from '../load.js'
+import { readScenario, type ScenarioFile } from '../load.js'
 
 export interface ValidateOptions {
   readonly color: ColorChoice
@@ -19,7 +19,7 @@ export async function validate(
   options: ValidateOptions,
   environment: Environment,
 ): Promise<number> {
-  const reads: Read[] = []
+  const reads: ScenarioFile[] = []
   for (const file of files) reads.push(withVariants(await readScenario(environment, file)))
   const problems = sortProblems(
     reads.flatMap(read => read.problems),
@@ -42,7 +42,7 @@ export async function validate(
 }
 
 /** Adds the problems of the file's variants. */
-function withVariants(read: Read): Read {
+function withVariants(read: ScenarioFile): ScenarioFile {
   const { original } = read
   if (original === undefined) return read
   const problems = [...read.problems]
@@ -50,7 +50,7 @@ function withVariants(read: Read): Read {
   return { ...read, problems }
 }
 
-function showRead(environment: Environment, read: Read, color: ColorChoice): void {
+function showRead(environment: Environment, read: ScenarioFile, color: ColorChoice): void {
   showProblems(environment, read, color)
   if (hasErrors(read.problems) || read.scenario === null) return
   const { nodes, services, expectations, faults } = read.scenario

@@ -1,2 +1,2 @@
 /** Checks of options that programs pass. This part is apart, so that `nines/testing` loads no simulator. */
-export { checkOptions, flag, oneOf, type Rule, text, wholeFrom } from '../check-options.js'
+export { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from '../check-options.js'

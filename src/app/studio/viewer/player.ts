@@ -5,7 +5,7 @@ import { Axis, type Chapter, type Course } from '../../../results/report/timelin
 const CROSSING = 12_000
 
 /** The state of a viewer: the view, the cursor and the selected event. It knows no browser. */
-export class Player {
+export class ViewerState {
   axis: Axis
   view: Stretch
   cursor = 0

@@ -19,14 +19,14 @@ import { button, element, fill, part } from '../elements.js'
 import { onGestures } from './dragging.js'
 import { EventList } from './event-list.js'
 import { HINT, LAYOUT, membersPanel, whyPanel } from './panels.js'
-import { Player } from './player.js'
+import { ViewerState } from './player.js'
 
 /** A timeline that a reader can scrub. Input changes the player, and the next frame draws what has changed. */
 export class Viewer {
   readonly host: HTMLElement
   readonly original: Timeline
   readonly #root = element(LAYOUT)
-  #player!: Player
+  #player!: ViewerState
   #list!: EventList
   #width = 0
   #frame: Frame | null = null
@@ -69,7 +69,7 @@ export class Viewer {
 
   #load(timeline: Timeline): void {
     const course = new Course(timeline)
-    this.#player = new Player(course)
+    this.#player = new ViewerState(course)
     this.#list = new EventList(this.#root, course, event => this.#act(player => player.select(event)))
     const chapters = chaptersOf(course).map(chapter => {
       const chip = button(chapter.title, () => {
@@ -92,7 +92,7 @@ export class Viewer {
   }
 
   #listenToControls(): void {
-    const controls: Record<string, [keys: string[], act: (player: Player) => void]> = {
+    const controls: Record<string, [keys: string[], act: (player: ViewerState) => void]> = {
       back: [['ArrowLeft'], player => player.step(-1)],
       next: [['ArrowRight'], player => player.step(1)],
       play: [[' '], player => player.toggle()],
@@ -169,7 +169,7 @@ export class Viewer {
     return new Frame(axis, name === 'far' ? whole : near, this.#width)
   }
 
-  #act(act: (player: Player) => void): void {
+  #act(act: (player: ViewerState) => void): void {
     if (!this.#player.playing) this.#lastTime = performance.now()
     act(this.#player)
     this.#request()

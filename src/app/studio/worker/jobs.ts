@@ -2,8 +2,8 @@ import { hasErrors, operand, renderText, shellCommand } from '../../../base/diag
 import { type RunResult, runResultSchema, solveResultSchema } from '../../../results/index.js'
 import { articleOf, type Carried, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
-import { type Setting, settingsOf } from '../../../scenario/variants/index.js'
-import { type CompareRequest, compare, designOf, Inquiry } from '../../../simulate/compare/index.js'
+import { type PathSetting, settingsOf } from '../../../scenario/variants/index.js'
+import { type CompareRequest, ComparisonInput, compare, designOf } from '../../../simulate/compare/index.js'
 import { runStudy, variationIn, worstTimelines } from '../../../simulate/study/index.js'
 import { solveScenario } from '../../../solve/result/index.js'
 import { lint, read } from './reading.js'
@@ -37,7 +37,7 @@ export const jobs = {
   help: helpAt,
   record,
   replay,
-  settings(carried: Carried): Setting[] {
+  settings(carried: Carried): PathSetting[] {
     const { original, tree } = read(carried)
     return settingsOf(original, tree!)
   },
@@ -61,25 +61,24 @@ export const jobs = {
     { carried, ...request }: CompareRequest & { readonly carried: Carried },
     onProgress: Progress,
   ): Promise<string> {
-    const inquiry = new Inquiry([read(carried)], request)
+    const input = new ComparisonInput([read(carried)], request)
     try {
-      return articleOf({ result: await compare(designOf(inquiry), { workers: 1, timelines: true, onProgress }) }, 0)
-        .text
+      return articleOf({ result: await compare(designOf(input), { workers: 1, timelines: true, onProgress }) }, 0).text
     } catch (error) {
-      throw hasErrors(inquiry.problems) ? new Error(renderText(inquiry.problems, inquiry)) : error
+      throw hasErrors(input.problems) ? new Error(renderText(input.problems, input)) : error
     }
   },
 }
 
 export type Jobs = typeof jobs
 
-export interface Question {
+export interface JobRequest {
   readonly id: number
   readonly job: keyof Jobs
   readonly input: unknown
 }
 
-export type Answer = { readonly id: number } & (
+export type JobReply = { readonly id: number } & (
   | { readonly progress: string }
   | { readonly output: unknown }
   | { readonly error: string }

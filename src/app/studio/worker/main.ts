@@ -1,8 +1,8 @@
 /** The entry of the simulator in a web worker. */
 import './jitless.js'
-import { type Answer, jobs, type Question } from './jobs.js'
+import { type JobReply, type JobRequest, jobs } from './jobs.js'
 
-const send = (answer: Answer): void => postMessage(answer)
+const send = (answer: JobReply): void => postMessage(answer)
 
 // In Node the simulator pauses for interrupts. A page ends its worker instead.
 Object.assign(globalThis, { setImmediate: (next: () => void) => next() })
@@ -10,7 +10,7 @@ Object.assign(globalThis, { setImmediate: (next: () => void) => next() })
 /** Milliseconds between two reports of progress. */
 const PAUSE = 200
 
-addEventListener('message', async ({ data: { id, job, input } }: MessageEvent<Question>) => {
+addEventListener('message', async ({ data: { id, job, input } }: MessageEvent<JobRequest>) => {
   let next = performance.now() + PAUSE
   const progress = (describe: () => string): void => {
     const now = performance.now()

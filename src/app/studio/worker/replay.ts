@@ -4,7 +4,7 @@ import { type Carried, html, timelineFigure } from '../../../results/report/html
 import { counted } from '../../../results/report/index.js'
 import { duration, type Markup } from '../../../results/report/timeline/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { readAxis, readVariant, type Setting, VARY } from '../../../scenario/variants/index.js'
+import { type PathSetting, readAxis, readVariant, VARY } from '../../../scenario/variants/index.js'
 import {
   outagesOfTrial,
   recordTimeline,
@@ -17,7 +17,7 @@ import { read } from './reading.js'
 /** A trial of a page's scenario. */
 export interface Trial extends Pick<Timeline, 'service' | 'trial'> {
   readonly carried: Carried
-  readonly change?: Setting
+  readonly change?: PathSetting
 }
 
 function optionsOf({ carried: { file, study }, service, trial }: Trial): Omit<TimelineOptions, 'from' | 'to'> {

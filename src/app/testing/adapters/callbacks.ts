@@ -12,7 +12,7 @@ import {
   type Running,
   requireFunctions,
 } from './binding.js'
-import { EventLoop, type Owner } from './event-loop.js'
+import { EventLoop, type LoopOwner } from './event-loop.js'
 import { type Evaluated, Modules } from './modules.js'
 import { type TimerFacts, Timers } from './timers.js'
 
@@ -85,7 +85,7 @@ function refuseWhileLoading(): never {
   throw new Error('a module uses a timer or a random number while it loads; remove `shareModules`')
 }
 
-const LOADING: Owner = {
+const LOADING: LoopOwner = {
   timers: new Timers(refuseWhileLoading, refuseWhileLoading),
   now: () => 0,
   random: refuseWhileLoading,
@@ -96,7 +96,7 @@ const LOADING: Owner = {
 
 const SEEDS = 1_000_000
 
-class CallbackProcess<C, M> implements Running<M>, Owner {
+class CallbackProcess<C, M> implements Running<M>, LoopOwner {
   readonly timers: Timers
   readonly #program: Program<C, M>
   readonly #place: Place<C>

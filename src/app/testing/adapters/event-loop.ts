@@ -5,7 +5,7 @@ import { PromiseWatch } from './promise-watch.js'
 import type { Timers } from './timers.js'
 
 /** The process on whose behalf the loop turns. */
-export interface Owner extends Pick<Ambient, 'now' | 'random'> {
+export interface LoopOwner extends Pick<Ambient, 'now' | 'random'> {
   readonly timers: Timers
   /** A promise was rejected and has no handler at the end of the turn. */
   rejected(reason: unknown): void
@@ -26,7 +26,7 @@ export class EventLoop {
   readonly #immediates = new Map<unknown, () => void>()
   readonly #promises = new PromiseWatch()
   readonly #rejected: { readonly promise: object; readonly reason: unknown }[] = []
-  #owner: Owner | null = null
+  #owner: LoopOwner | null = null
   #callbacks = 0
 
   constructor() {
@@ -55,7 +55,7 @@ export class EventLoop {
   }
 
   /** Runs `act`, then ticks, promise jobs and immediates in Node's order, until none is left. `observe` runs last. */
-  turn(owner: Owner, act: () => void, observe?: () => void): void {
+  turn(owner: LoopOwner, act: () => void, observe?: () => void): void {
     // A time limit ends a turn without running its `finally`.
     if (this.#owner !== null) this.#abandon()
     this.#owner = owner
@@ -136,7 +136,7 @@ export class EventLoop {
     this.#owner = null
   }
 
-  #current(): Owner {
+  #current(): LoopOwner {
     if (this.#owner === null) throw new Error('timers, clocks and random numbers are available only during a step')
     return this.#owner
   }

@@ -4,16 +4,16 @@ import { equilibriumCdf, equilibriumQuantile } from '../equilibrium.js'
 import type { Law } from '../law.js'
 
 /** Lives and repairs that follow each other, beginning with a life: an alternating renewal process. */
-export interface Cycle {
+export interface RenewalCycle {
   readonly life: Law
   /** The successive steps of a repair. */
   readonly repair: readonly Law[]
 }
 
-export const meanRepair = ({ repair }: Cycle): number => repair.reduce((total, step) => total + mean(step), 0)
+export const meanRepair = ({ repair }: RenewalCycle): number => repair.reduce((total, step) => total + mean(step), 0)
 
 /** A length that about one repair in twenty exceeds. */
-export const longRepair = ({ repair }: Cycle): number => sum(repair.map(step => quantile(step, 0.95)))
+export const longRepair = ({ repair }: RenewalCycle): number => sum(repair.map(step => quantile(step, 0.95)))
 
 /** After this many cycles the start changes their number by a thousandth or less. */
 const MANY = 1000
@@ -25,7 +25,7 @@ const NEGLIGIBLE = 1e-9
  * Expected number of failures before `t`. The first has the law of the life. The time of each later one is taken to
  * have the gamma law of its mean and variance, which is exact for constant cycles and for exponential lives alone.
  */
-export function failuresBy(cycle: Cycle, t: number): number {
+export function failuresBy(cycle: RenewalCycle, t: number): number {
   if (t <= 0) return 0
   const [up, down] = [mean(cycle.life), meanRepair(cycle)]
   const length = up + down
@@ -63,7 +63,7 @@ const POINTS = 32
  * Expected time in repair before `t`: the integral over u of P(repair > u) times the failures before t − u. Only the
  * longest step of a repair varies here; the others take their mean time.
  */
-export function downtimeBy(cycle: Cycle, t: number): number {
+export function downtimeBy(cycle: RenewalCycle, t: number): number {
   const down = meanRepair(cycle)
   if (t <= 0 || down === 0) return 0
   if ([cycle.life, ...cycle.repair].every(({ kind }) => kind === 'constant')) {

@@ -1,5 +1,5 @@
 /** Statistics for choosing among variants: paired estimates, rules of selection, and Sobol indices. */
 export { halfWidth } from '../ratio.js'
-export { type Linearised, type Observation, pooledQuantile, pooledRatio } from './linearised.js'
+export { type Linearised, pooledQuantile, pooledRatio, type TrialObservation } from './linearised.js'
 export { FIRST_LOOK, kimNelsonMargin, nextLook, shareOfError, zoneFreeMargin } from './selection.js'
 export { sobolIndices } from './sobol.js'

@@ -2,7 +2,7 @@ import { sum } from '../../numerics/index.js'
 import { spreadOf } from '../ratio.js'
 
 /** What one trial says about a metric. The estimator defines the meaning of the numbers. */
-export type Observation = readonly number[]
+export type TrialObservation = readonly number[]
 
 /** An estimate whose error is nearly a sum over trials. Two of them can be subtracted trial by trial. */
 export interface Linearised {
@@ -19,7 +19,7 @@ export interface Linearised {
  * The ratio of two sums; null if the second is zero. An observation is `[numerator, denominator, events]`, without
  * `events` if the numerator counts them.
  */
-export function pooledRatio(trials: readonly Observation[]): Linearised | null {
+export function pooledRatio(trials: readonly TrialObservation[]): Linearised | null {
   const total = (i: number): number => sum(trials.map(trial => trial[i]))
   const denominator = total(1)
   if (!(denominator > 0)) return null
@@ -38,7 +38,7 @@ const REACH = 3
  * …]`. The influence of a trial is its surplus of values above the quantile, times the slope of the quantile function.
  * The steeper side counts, because latencies have gaps between their modes.
  */
-export function pooledQuantile(trials: readonly Observation[], p: number): Linearised | null {
+export function pooledQuantile(trials: readonly TrialObservation[], p: number): Linearised | null {
   const counts = new Map<number, number>()
   for (const trial of trials)
     for (let i = 0; i < trial.length; i += 2) counts.set(trial[i], (counts.get(trial[i]) ?? 0) + trial[i + 1])
@@ -61,7 +61,7 @@ export function pooledQuantile(trials: readonly Observation[], p: number): Linea
 }
 
 /** The number of values above a limit, where equal ones count half, and the number of all. */
-function countAbove(trial: Observation, limit: number): Observation {
+function countAbove(trial: TrialObservation, limit: number): TrialObservation {
   let [above, all] = [0, 0]
   for (let i = 0; i < trial.length; i += 2) {
     above += (trial[i + 1] * (1 + Math.sign(trial[i] - limit))) / 2

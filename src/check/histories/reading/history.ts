@@ -1,4 +1,4 @@
-import { type Problem, type Source, say } from '../../../base/diagnostics/index.js'
+import { type Problem, type SourceText, say } from '../../../base/diagnostics/index.js'
 import type { HistoryModel } from '../../../results/index.js'
 import { HistoryError } from '../history-error.js'
 import { keysOf, type Operation } from '../operation.js'
@@ -10,7 +10,7 @@ import { requestsOf } from './requests.js'
 
 /** A history that can be judged. */
 export interface History {
-  readonly source: Source
+  readonly source: SourceText
   readonly model: HistoryModel
   readonly inferred: boolean
   /** Whether `append` joins strings. */
@@ -28,7 +28,7 @@ export interface Stated {
 }
 
 /** Reads a history, or finds its first problem. */
-export function readHistory(source: Source, stated: Stated): History | Problem {
+export function readHistory(source: SourceText, stated: Stated): History | Problem {
   try {
     return historyIn(source, stated)
   } catch (error) {
@@ -37,7 +37,7 @@ export function readHistory(source: Source, stated: Stated): History | Problem {
   }
 }
 
-function historyIn(source: Source, stated: Stated): History {
+function historyIn(source: SourceText, stated: Stated): History {
   const { exchanges, faults, notes: ofEvents } = pair(eventsIn(source.text))
   const { requests, notes: ofValues } = requestsOf(exchanges, stated.model)
   const model = modelFor(requests, stated.model)

@@ -1,23 +1,27 @@
-import { type Source, say } from '../../../base/diagnostics/index.js'
+import { type SourceText, say } from '../../../base/diagnostics/index.js'
 import { Rejection } from '../place.js'
 import { isFirstFormat } from '../recognise.js'
 import { type FindFiles, type System, vocabulary } from '../system.js'
-import { at, documentsOf, type Field, itemsAt, merged, skipOthers, textAt } from '../yaml-fields.js'
+import { at, documentsOf, itemsAt, merged, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 
 const known = vocabulary('', 'version name volumes networks secrets configs models x-*')
 
 /** The services of the files, after variables, `include`, `extends` and overrides by later files. */
-export async function servicesOf(system: System, sources: readonly Source[], find: FindFiles): Promise<Field[]> {
+export async function servicesOf(
+  system: System,
+  sources: readonly SourceText[],
+  find: FindFiles,
+): Promise<YamlField[]> {
   if (sources.length === 0) return []
   const variables = variablesIn((await find('.env', sources[0].file))[0]?.text ?? '')
-  const documents = (source: Source): Field[] =>
+  const documents = (source: SourceText): YamlField[] =>
     documentsOf(source, text => interpolated(text, variables)).filter(({ kind }) => kind === 'map')
-  const services = new Map<string, Field>()
+  const services = new Map<string, YamlField>()
   const seen = new Set<string>()
   for (const source of sources) await add(source)
   return [...services.values()].filter(({ kind }) => kind !== 'null').map(one => passedThrough(one, variables))
 
-  async function add(source: Source): Promise<void> {
+  async function add(source: SourceText): Promise<void> {
     if (seen.has(source.file)) return
     seen.add(source.file)
     for (const document of documents(source)) {
@@ -29,13 +33,17 @@ export async function servicesOf(system: System, sources: readonly Source[], fin
     }
   }
 
-  async function named({ text, place }: Field): Promise<readonly Source[]> {
+  async function named({ text, place }: YamlField): Promise<readonly SourceText[]> {
     const found = await find(text, place.source.file)
     if (found.length === 0) system.omit(place, 'the file that this line names was not found')
     return found
   }
 
-  async function extended(service: Field, siblings: readonly Field[], chain: readonly string[]): Promise<Field> {
+  async function extended(
+    service: YamlField,
+    siblings: readonly YamlField[],
+    chain: readonly string[],
+  ): Promise<YamlField> {
     const link = at(service, 'extends')
     if (link === undefined) return service
     const id = `${service.place.source.file}\n${service.key}`
@@ -57,8 +65,8 @@ export async function servicesOf(system: System, sources: readonly Source[], fin
 }
 
 /** A variable of a container that has no value takes that of the project's variable with its name. */
-function passedThrough(service: Field, variables: ReadonlyMap<string, string>): Field {
-  const filled = (one: Field): Field =>
+function passedThrough(service: YamlField, variables: ReadonlyMap<string, string>): YamlField {
+  const filled = (one: YamlField): YamlField =>
     one.kind === 'null' && variables.has(one.key) ? { ...one, kind: 'text', text: variables.get(one.key)! } : one
   const inner = service.inner.map(field =>
     field.key === 'environment' ? { ...field, inner: field.inner.map(filled) } : field,
@@ -66,13 +74,13 @@ function passedThrough(service: Field, variables: ReadonlyMap<string, string>): 
   return { ...service, inner }
 }
 
-function declared(document: Field): Field[] {
+function declared(document: YamlField): YamlField[] {
   const services = at(document, 'services')?.inner ?? (isFirstFormat(document) ? document.inner : [])
   return services.map(service => ({ ...service, inner: service.inner.map(asMap) }))
 }
 
 /** These keys may be lists or maps. Overrides merge them by name in both forms. */
-function asMap(field: Field): Field {
+function asMap(field: YamlField): YamlField {
   if (!/^(environment|depends_on)$/.test(field.key)) return field
   if (field.kind === 'map') return field
   const inner = itemsAt(field).map(item => {

@@ -1,7 +1,7 @@
 import { HOUR, MILLISECOND, MINUTE, SECOND } from '../../../base/units/index.js'
-import { type Entry, entry, guess } from '../entry.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
 import { count, isVariable, oneOf, printTime, read, time } from '../values.js'
-import { at, type Field, itemsAt, textAt } from '../yaml-fields.js'
+import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 
 const lengths: Readonly<Record<string, number>> = { ns: 1e-3, us: 1, ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR }
 
@@ -16,7 +16,7 @@ export const duration = time(text => {
  * How a container fails and returns. The restart policy ends an exit. The health check detects a hang, but only Swarm
  * replaces an unhealthy container.
  */
-export function recoveryOf(service: Field, isSwarm: boolean): Entry[] {
+export function recoveryOf(service: YamlField, isSwarm: boolean): OutputEntry[] {
   const restart = restartOf(service, isSwarm)
   const detect = detectionOf(at(service, 'healthcheck'))
   const period = at(service, 'healthcheck', 'start_period')
@@ -39,7 +39,7 @@ export function recoveryOf(service: Field, isSwarm: boolean): Entry[] {
   ]
 }
 
-function restartOf(service: Field, isSwarm: boolean): Entry {
+function restartOf(service: YamlField, isSwarm: boolean): OutputEntry {
   const policy = at(service, 'deploy', 'restart_policy')
   const after = (delay: number): string => `{ constant: ${printTime(Math.max(delay, MILLISECOND))} }`
   if (policy !== undefined || isSwarm) {
@@ -60,11 +60,11 @@ function restartOf(service: Field, isSwarm: boolean): Entry {
   return entry('mttr', after(100 * MILLISECOND), restart?.place, `restart: ${condition}`)
 }
 
-const hasVariable = (field: Field | undefined): boolean =>
+const hasVariable = (field: YamlField | undefined): boolean =>
   itemsAt(field).some(({ key, text }) => key !== 'test' && isVariable(text))
 
 /** Docker starts an interval when a check has ended, and each check of a hung container runs into its time-out. */
-function detectionOf(check: Field | undefined): Entry | null {
+function detectionOf(check: YamlField | undefined): OutputEntry | null {
   if (
     check === undefined ||
     /^(true|yes|on)$/.test(textAt(check, 'disable')) ||

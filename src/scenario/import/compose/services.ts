@@ -1,9 +1,9 @@
-import type { Source } from '../../../base/diagnostics/index.js'
+import type { SourceText } from '../../../base/diagnostics/index.js'
 import { callsIn, callsInCommand, unreadCalls } from '../addresses.js'
-import { type Entry, entry, guess } from '../entry.js'
-import { type Call, type FindFiles, type System, vocabulary } from '../system.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
+import { type FindFiles, type ImportedCall, type System, vocabulary } from '../system.js'
 import { count, oneOf, read, taken, takenIfSet } from '../values.js'
-import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import { servicesOf } from './project.js'
 import { duration, recoveryOf } from './recovery.js'
 
@@ -18,7 +18,7 @@ const known = vocabulary(
 )
 
 /** Adds a unit for each service that keeps running. */
-export async function readCompose(system: System, sources: readonly Source[], find: FindFiles): Promise<void> {
+export async function readCompose(system: System, sources: readonly SourceText[], find: FindFiles): Promise<void> {
   const services = await servicesOf(system, sources, find)
   const isSwarm = services.some(
     one =>
@@ -28,7 +28,7 @@ export async function readCompose(system: System, sources: readonly Source[], fi
   )
   const awaited = services.flatMap(one => itemsAt(one, 'depends_on'))
   const jobs = awaited.filter(one => textAt(one, 'condition') === 'service_completed_successfully').map(one => one.key)
-  const hasProfile = (service: Field): boolean => itemsAt(service, 'profiles').length > 0
+  const hasProfile = (service: YamlField): boolean => itemsAt(service, 'profiles').length > 0
   const running = services.filter(service => {
     const leave = (why: string): false => {
       system.omit(service.place, `service \`${service.key}\` ${why}`)
@@ -70,13 +70,13 @@ export async function readCompose(system: System, sources: readonly Source[], fi
   }
 }
 
-function replicasOf(service: Field): Entry {
+function replicasOf(service: YamlField): OutputEntry {
   const mode = at(service, 'deploy', 'mode')
   if (mode?.text === 'global') return guess('count', SWARM_MACHINES, 'one on each host', mode.place)
   return taken('count', at(service, 'deploy', 'replicas') ?? at(service, 'scale'), count, 1)
 }
 
-function skipUnused(system: System, service: Field): void {
+function skipUnused(system: System, service: YamlField): void {
   const own = `image build command entrypoint environment hostname container_name networks network_mode links depends_on
     extends profiles restart scale deploy healthcheck`
   skipOthers(system, service, own, known)
@@ -88,8 +88,8 @@ function skipUnused(system: System, service: Field): void {
   if (restart?.text.startsWith('on-failure:')) system.omit(restart.place, 'the limit on restarts is not modelled')
 }
 
-function callsOf(service: Field): Call[] {
-  const declared = (name: string, field: Field): Call => ({
+function callsOf(service: YamlField): ImportedCall[] {
+  const declared = (name: string, field: YamlField): ImportedCall => ({
     host: name.toLowerCase(),
     place: field.place,
     declared: true,
@@ -109,7 +109,7 @@ function callsOf(service: Field): Call[] {
   ]
 }
 
-function updateOf(system: System, config: Field | undefined, replicas: number): Entry[] | undefined {
+function updateOf(system: System, config: YamlField | undefined, replicas: number): OutputEntry[] | undefined {
   if (config === undefined) return undefined
   if (read(at(config, 'order'), oneOf('stop-first', 'start-first'), '') === 'start-first') {
     system.omit(config.place, 'an update with `order: start-first` is assumed to cause no downtime')

@@ -1,11 +1,11 @@
 import { balanceOf, hashTypeOf, retriesOf } from '../../../algorithms/balancers/config-files/index.js'
-import type { Source } from '../../../base/diagnostics/index.js'
+import type { SourceText } from '../../../base/diagnostics/index.js'
 import { SECOND } from '../../../base/units/index.js'
-import { atMost, type Entry, entry, guess, quoted } from '../entry.js'
+import { atMost, entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { type System, vocabulary } from '../system.js'
-import { attempt, count, type Form, taken, takenIfSet } from '../values.js'
+import { attempt, count, taken, takenIfSet, type ValueForm } from '../values.js'
 import { checkOf } from './checks.js'
-import { isBackend, last, type Part, partsOf } from './sections.js'
+import { type ImportedSection, isBackend, last, partsOf } from './sections.js'
 import { duration, inService, serversOf } from './servers.js'
 
 const MOST_RETRIES = 100
@@ -22,10 +22,10 @@ const known = vocabulary(
   hard-stop-after default-path zero-warning`,
 )
 
-const signed: Form<number> = { ...count, parse: text => (/^(-?\d+)?$/.test(text) ? Number(text || -1) : null) }
+const signed: ValueForm<number> = { ...count, parse: text => (/^(-?\d+)?$/.test(text) ? Number(text || -1) : null) }
 
 /** Adds a pool for each `backend` and `listen` section with servers. */
-export function readHaproxy(system: System, sources: readonly Source[]): void {
+export function readHaproxy(system: System, sources: readonly SourceText[]): void {
   const parts = partsOf(system, sources)
   for (const part of parts) {
     if (!/^(global|defaults|frontend|backend|listen)$/.test(part.kind)) system.ignored.add(part.kind)
@@ -34,7 +34,7 @@ export function readHaproxy(system: System, sources: readonly Source[]): void {
   }
 }
 
-function readBackend(system: System, parts: readonly Part[], backend: Part): void {
+function readBackend(system: System, parts: readonly ImportedSection[], backend: ImportedSection): void {
   const { kind, name, place, statements } = backend
   if (statements.findLast(({ key }) => key === 'disabled' || key === 'enabled')?.key === 'disabled') {
     return system.omit(place, `${kind} \`${name}\` is disabled`)
@@ -42,7 +42,7 @@ function readBackend(system: System, parts: readonly Part[], backend: Part): voi
   const servers = inService(system, serversOf(system, backend))
   if (servers.length === 0) return system.omit(place, `${kind} \`${name}\` has no servers`)
   // A time-out of 0 means none.
-  const limit = (key: string, keyword: string): Entry[] =>
+  const limit = (key: string, keyword: string): OutputEntry[] =>
     takenIfSet(key, last(backend, keyword), duration, 5 * SECOND).filter(({ value }) => value !== '0s')
   const connect = limit('connect-timeout', 'timeout connect')
   const allBackups = last(backend, 'option allbackups')
@@ -60,7 +60,7 @@ function readBackend(system: System, parts: readonly Part[], backend: Part): voi
   system.pools.push({ product: 'haproxy', name, place, servers, policy, balancer, timeout, standby: checked?.standby })
 }
 
-function retrying(system: System, backend: Part): Entry[] {
+function retrying(system: System, backend: ImportedSection): OutputEntry[] {
   const retries = atMost(MOST_RETRIES, taken('retries', last(backend, 'retries'), count, 3))
   const line = last(backend, 'retry-on')
   if (line === undefined) return [retries]
@@ -71,7 +71,7 @@ function retrying(system: System, backend: Part): Entry[] {
   return [retries, entry('retry-on', `[${[...modelled].join(', ')}]`, line.place)]
 }
 
-function algorithmOf(system: System, backend: Part): Entry {
+function algorithmOf(system: System, backend: ImportedSection): OutputEntry {
   const line = last(backend, 'balance')
   if (line === undefined) return entry('balance', 'roundrobin', undefined, 'default')
   if (line.rest.includes('check_post')) system.omit(line.place, '`check_post` is not modelled')
@@ -90,13 +90,13 @@ function algorithmOf(system: System, backend: Part): Entry {
     else options.push(...entriesOf(hashing).map(one => ({ ...one, place: type.place })))
   }
   if (hashes || by === 'random') {
-    const percent: Form<number> = { ...count, print: value => `${value}%` }
+    const percent: ValueForm<number> = { ...count, print: value => `${value}%` }
     options.push(...takenIfSet('balance-factor', last(backend, 'hash-balance-factor'), percent, 0))
   }
   return entry('balance', options.length === 0 ? by : [entry(by, options)], line.place)
 }
 
-const entriesOf = (config: object): Entry[] =>
+const entriesOf = (config: object): OutputEntry[] =>
   Object.entries(config).map(([key, value]) =>
     entry(key.replace(/[A-Z]/g, '-$&').toLowerCase(), typeof value === 'string' ? quoted(value) : value),
   )

@@ -1,14 +1,14 @@
 import { SECOND } from '../../../base/units/index.js'
-import { type Entry, entry, guess } from '../entry.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
 import type { System } from '../system.js'
 import { count, printTime, read, taken, takenIfSet } from '../values.js'
-import { last, type Part } from './sections.js'
-import { duration, type HaproxyServer, type Options, serversOf } from './servers.js'
+import { type ImportedSection, last } from './sections.js'
+import { duration, type ImportedHaproxyServer, type ImportedServerOptions, serversOf } from './servers.js'
 
 /** A server's options, and the backend that checks it. */
 interface Checked {
-  readonly options: Options
-  readonly backend: Part
+  readonly options: ImportedServerOptions
+  readonly backend: ImportedSection
 }
 
 const INTER = 2 * SECOND
@@ -16,10 +16,10 @@ const INTER = 2 * SECOND
 /** The check of a backend. A scenario has one for all servers, so that of the first checked server is used. */
 export function checkOf(
   system: System,
-  parts: readonly Part[],
-  backend: Part,
-  servers: readonly HaproxyServer[],
-): { readonly check: Entry; readonly standby?: Entry } | null {
+  parts: readonly ImportedSection[],
+  backend: ImportedSection,
+  servers: readonly ImportedHaproxyServer[],
+): { readonly check: OutputEntry; readonly standby?: OutputEntry } | null {
   const all = servers.map(({ options }) => tracked(system, parts, { options, backend }))
   const first = all.findIndex(({ options }) => options.has('check'))
   if (first === -1) return null
@@ -46,14 +46,14 @@ export function checkOf(
   }
 }
 
-const timingsOf = ({ options }: Checked): Entry[] => [
+const timingsOf = ({ options }: Checked): OutputEntry[] => [
   taken('inter', options.get('inter'), duration, INTER),
   ...['fastinter', 'downinter'].flatMap(key => takenIfSet(key, options.get(key), duration, INTER)),
   taken('fall', options.get('fall'), count, 3),
   taken('rise', options.get('rise'), count, 2),
 ]
 
-function tracked(system: System, parts: readonly Part[], own: Checked): Checked {
+function tracked(system: System, parts: readonly ImportedSection[], own: Checked): Checked {
   const track = own.options.get('track')
   if (track === undefined) return own
   const [name, section = own.backend.name] = track.text.split('/').reverse()
@@ -66,7 +66,7 @@ function tracked(system: System, parts: readonly Part[], own: Checked): Checked 
 }
 
 /** Recognises checks that only a primary passes: those of Patroni, whose port is 8008, and of Redis. */
-function standbyOf({ options, backend }: Checked): Entry | undefined {
+function standbyOf({ options, backend }: Checked): OutputEntry | undefined {
   const checks = backend.statements.filter(({ key }) => /^(option httpchk|http-check|tcp-check)$/.test(key))
   const asks = (pattern: RegExp) => checks.find(({ rest }) => rest.some(word => pattern.test(word)))
   const isPatroni = options.get('port')?.text === '8008' && asks(/\/[a-z]/) === undefined

@@ -1,26 +1,26 @@
 import {
+  type HaproxySection,
   inherited,
   type Line,
   linesOf,
-  type Section,
   sectionsOf,
 } from '../../../algorithms/balancers/config-files/index.js'
-import type { Source } from '../../../base/diagnostics/index.js'
-import { type Place, placeOfLine, Rejection, rejectTemplate, syntaxErrorIn } from '../place.js'
+import type { SourceText } from '../../../base/diagnostics/index.js'
+import { type ImportPlace, placeOfLine, Rejection, rejectTemplate, syntaxErrorIn } from '../place.js'
 import type { System } from '../system.js'
-import type { Written } from '../values.js'
+import type { WrittenSetting } from '../values.js'
 
 /** A line. Its key has two words for options and time-outs, and its text is the first argument. */
-export interface Statement extends Written {
+export interface HaproxyStatement extends WrittenSetting {
   readonly rest: readonly string[]
   /** Whether `no` or `default` withdraws it. */
   readonly negated: boolean
 }
 
-export interface Part extends Pick<Section, 'kind' | 'name'> {
-  readonly place: Place
+export interface ImportedSection extends Pick<HaproxySection, 'kind' | 'name'> {
+  readonly place: ImportPlace
   /** For a backend, those of its `defaults` come first. */
-  readonly statements: readonly Statement[]
+  readonly statements: readonly HaproxyStatement[]
 }
 
 /** Keywords of early versions. */
@@ -34,7 +34,7 @@ const renamed = new Map([
 export const isBackend = (kind: string): boolean => kind === 'backend' || kind === 'listen'
 
 /** The sections of several files, which form one configuration as with `haproxy -f a -f b`. */
-export function partsOf(system: System, sources: readonly Source[]): Part[] {
+export function partsOf(system: System, sources: readonly SourceText[]): ImportedSection[] {
   for (const source of sources)
     rejectTemplate(source, /^\s*(\{\{|\{%|<[%#]|%\{)|^\s*(server|backend|listen|timeout)\s.*(\{\{|<%)/)
   const places = sources.flatMap(source => source.lineStarts.map((_, i) => placeOfLine(source, i + 1)))
@@ -59,7 +59,7 @@ const withVariables = ({ number, words }: Line): Line => ({
 })
 
 /** Conditions depend on the build and its environment, so each counts as true unless it is the constant 0. */
-function firstBranches(system: System, lines: readonly Line[], places: readonly Place[]): Line[] {
+function firstBranches(system: System, lines: readonly Line[], places: readonly ImportPlace[]): Line[] {
   const open: ('waiting' | 'taken' | 'done')[] = []
   return lines.filter(({ words: [word, condition], number }) => {
     if (word === '.if') open.push('waiting')
@@ -73,7 +73,7 @@ function firstBranches(system: System, lines: readonly Line[], places: readonly 
   })
 }
 
-function statementOf(words: readonly string[], place: Place): Statement {
+function statementOf(words: readonly string[], place: ImportPlace): HaproxyStatement {
   const negated = words[0] === 'no' || words[0] === 'default'
   const rest = words.slice(negated ? 1 : 0)
   const key = rest.splice(0, rest[0] === 'option' || rest[0] === 'timeout' ? 2 : 1).join(' ')
@@ -81,7 +81,7 @@ function statementOf(words: readonly string[], place: Place): Statement {
 }
 
 /** The statement that applies: the last one with this key, unless it withdraws the setting. */
-export function last({ statements }: Part, key: string): Statement | undefined {
+export function last({ statements }: ImportedSection, key: string): HaproxyStatement | undefined {
   const found = statements.findLast(one => one.key === key)
   return found?.negated ? undefined : found
 }

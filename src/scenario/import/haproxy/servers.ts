@@ -3,14 +3,14 @@ import { say } from '../../../base/diagnostics/index.js'
 import { hostAndPort } from '../addresses.js'
 import { entry } from '../entry.js'
 import { Rejection } from '../place.js'
-import { type Server, type System, vocabulary } from '../system.js'
-import { count, type Form, isVariable, read, taken, takenIfSet, time, type Written } from '../values.js'
-import type { Part, Statement } from './sections.js'
+import { type ImportedServer, type System, vocabulary } from '../system.js'
+import { count, isVariable, read, taken, takenIfSet, time, type ValueForm, type WrittenSetting } from '../values.js'
+import type { HaproxyStatement, ImportedSection } from './sections.js'
 
-export type Options = ReadonlyMap<string, Written>
+export type ImportedServerOptions = ReadonlyMap<string, WrittenSetting>
 
-export interface HaproxyServer extends Server {
-  readonly options: Options
+export interface ImportedHaproxyServer extends ImportedServer {
+  readonly options: ImportedServerOptions
 }
 
 export const duration = time(microseconds)
@@ -22,7 +22,7 @@ const known = vocabulary(
   resolve* init-addr source usesrc pool-* max-reuse tfo tls* allow-0rtt stick non-stick socks4 ws guid tcp-ut`,
 )
 
-const range: Form<number> = {
+const range: ValueForm<number> = {
   ...count,
   expected: 'followed by a prefix and a number or range',
   example: 'web 1-3',
@@ -33,8 +33,8 @@ const range: Form<number> = {
 }
 
 /** The servers of a backend. A `default-server` line applies to the servers after it. */
-export function serversOf(system: System, { statements }: Part): HaproxyServer[] {
-  let usual: Options = new Map()
+export function serversOf(system: System, { statements }: ImportedSection): ImportedHaproxyServer[] {
+  let usual: ImportedServerOptions = new Map()
   return statements.flatMap(statement => {
     const { key, rest, place } = statement
     if (key === 'default-server') usual = optionsOf(system, statement, 0, usual)
@@ -56,7 +56,12 @@ export function serversOf(system: System, { statements }: Part): HaproxyServer[]
   })
 }
 
-function optionsOf(system: System, { rest, place }: Statement, from: number, usual: Options): Options {
+function optionsOf(
+  system: System,
+  { rest, place }: HaproxyStatement,
+  from: number,
+  usual: ImportedServerOptions,
+): ImportedServerOptions {
   const options = new Map(usual)
   for (let i = from; i < rest.length; i++) {
     const key = rest[i]
@@ -75,7 +80,7 @@ function optionsOf(system: System, { rest, place }: Statement, from: number, usu
 }
 
 /** Availability in time counts every member, so servers that get no requests are left out. */
-export function inService(system: System, servers: readonly HaproxyServer[]): readonly HaproxyServer[] {
+export function inService(system: System, servers: readonly ImportedHaproxyServer[]): readonly ImportedHaproxyServer[] {
   const weighted = servers.filter(({ options }) => read(options.get('weight'), count, 1) > 0)
   const enabled = weighted.filter(({ options }) => !options.has('disabled'))
   const kept = enabled.length > 0 ? enabled : weighted

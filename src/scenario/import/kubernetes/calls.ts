@@ -1,18 +1,18 @@
 import { callsIn, callsInCommand, mentionsIn, unreadCalls } from '../addresses.js'
-import type { Call } from '../system.js'
-import type { Written } from '../values.js'
-import { at, type Field, itemsAt, textAt } from '../yaml-fields.js'
+import type { ImportedCall } from '../system.js'
+import type { WrittenSetting } from '../values.js'
+import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
 import { containersOf } from './pods.js'
 
 /** The ConfigMap that a reference names; undefined if it is not in the files. */
-type Find = (reference: Field | undefined) => Field | undefined
+type Find = (reference: YamlField | undefined) => YamlField | undefined
 
 const ABSENT = 'a ConfigMap that is not in the files'
 const SECRET = 'a Secret'
 
 /** Hosts in arguments, variables and ConfigMaps. Secrets are not read. */
-export function callsOf(pod: Field, configMaps: readonly KubeObject[]): Call[] {
+export function callsOf(pod: YamlField, configMaps: readonly KubeObject[]): ImportedCall[] {
   const find: Find = reference => configMaps.find(({ name }) => name === textAt(reference, 'name'))?.body
   const mounted = itemsAt(pod, 'volumes')
     .flatMap(volume => [volume, ...itemsAt(volume, 'projected', 'sources')])
@@ -20,11 +20,11 @@ export function callsOf(pod: Field, configMaps: readonly KubeObject[]): Call[] {
   return [...containersOf(pod).flatMap(container => ofContainer(container, find)), ...mounted.flatMap(mentionsIn)]
 }
 
-function ofContainer(container: Field, find: Find): Call[] {
-  const variables = new Map<string, Written>()
-  const unread: Call[] = []
+function ofContainer(container: YamlField, find: Find): ImportedCall[] {
+  const variables = new Map<string, WrittenSetting>()
+  const unread: ImportedCall[] = []
   /** `$(NAME)` stands for an earlier variable. */
-  const expanded = (written: Written): Written => ({
+  const expanded = (written: WrittenSetting): WrittenSetting => ({
     ...written,
     text: written.text.replace(/\$\((\w+)\)/g, (whole, name) => variables.get(name)?.text.slice(0, 4096) ?? whole),
   })
@@ -50,7 +50,7 @@ function ofContainer(container: Field, find: Find): Call[] {
 }
 
 /** Where a value comes from that cannot be read; null if it describes the pod itself. */
-function sourceOf(from: Field | undefined): string | null {
+function sourceOf(from: YamlField | undefined): string | null {
   if (at(from, 'secretKeyRef') !== undefined) return SECRET
   if (at(from, 'configMapKeyRef') !== undefined) return ABSENT
   return /hostIP|nodeName/.test(textAt(from, 'fieldRef', 'fieldPath')) ? 'its node' : null

@@ -1,12 +1,12 @@
-import { atMost, type Entry, entry, guess } from '../entry.js'
+import { atMost, entry, guess, type OutputEntry } from '../entry.js'
 import { type System, vocabulary } from '../system.js'
-import { count, type Form, oneOf, read, taken, takenIfSet } from '../values.js'
-import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { count, oneOf, read, taken, takenIfSet, type ValueForm } from '../values.js'
+import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
 
 export const MOST_REPLICAS = 500
 
-const amount: Form<string> = {
+const amount: ValueForm<string> = {
   expected: 'a whole number or a percentage',
   example: '25%',
   parse: text => (/^\d{1,9}%?$/.test(text) ? text : null),
@@ -19,7 +19,7 @@ const known = vocabulary(
 )
 
 /** The keys for the update strategy of a workload; null if its controller replaces no pods after a change. */
-export function strategyOf(system: System, { kind, spec }: KubeObject): Entry[] | null {
+export function strategyOf(system: System, { kind, spec }: KubeObject): OutputEntry[] | null {
   if (/^(Pod|Replica.*)$/.test(kind)) return null
   const strategy = at(spec, kind.endsWith('Set') ? 'updateStrategy' : 'strategy')
   skipOthers(system, strategy, 'type rollingUpdate rollingParams', known)
@@ -45,7 +45,7 @@ export function strategyOf(system: System, { kind, spec }: KubeObject): Entry[] 
   ]
 }
 
-export function budgetOf(system: System, { spec, body }: KubeObject): Entry[] {
+export function budgetOf(system: System, { spec, body }: KubeObject): OutputEntry[] {
   skipOthers(system, spec, 'selector minAvailable maxUnavailable', known)
   const limits = [
     ...takenIfSet('min-available', at(spec, 'minAvailable'), amount, '1'),
@@ -55,7 +55,7 @@ export function budgetOf(system: System, { spec, body }: KubeObject): Entry[] {
 }
 
 /** The number of replicas at the start, which an autoscaler keeps within its limits. */
-export function replicasOf(spec: Field | undefined, scaler: KubeObject | undefined): Entry {
+export function replicasOf(spec: YamlField | undefined, scaler: KubeObject | undefined): OutputEntry {
   const own = taken('replicas', at(spec, 'replicas'), count, 1)
   // An autoscaler does not start a workload that is scaled to 0.
   if (scaler === undefined || own.value === '0') return own
@@ -65,7 +65,7 @@ export function replicasOf(spec: Field | undefined, scaler: KubeObject | undefin
   return Number(own.value) > Number(most.value) ? { ...most, note: 'maxReplicas' } : own
 }
 
-export function autoscalerOf(system: System, { spec, body }: KubeObject, replicas: number): Entry {
+export function autoscalerOf(system: System, { spec, body }: KubeObject, replicas: number): OutputEntry {
   skipOthers(system, spec, 'scaleTargetRef minReplicas maxReplicas metrics targetCPUUtilizationPercentage', known)
   let target = at(spec, 'targetCPUUtilizationPercentage')
   const metrics = itemsAt(spec, 'metrics')

@@ -1,20 +1,20 @@
 import { say } from '../../../base/diagnostics/index.js'
 import { Rejection, rejectTemplate } from '../place.js'
-import { at, type Field, itemsAt, merged, textAt } from '../yaml-fields.js'
+import { at, itemsAt, merged, textAt, type YamlField } from '../yaml-fields.js'
 
 export interface KubeObject {
   readonly kind: string
   readonly name: string
   /** Empty if the file leaves it to the command line. */
   readonly namespace: string
-  readonly body: Field
-  readonly spec: Field | undefined
+  readonly body: YamlField
+  readonly spec: YamlField | undefined
 }
 
 /** The objects of documents and of their Lists. A later object of the same name is a patch of the earlier one. */
-export function objectsOf(documents: readonly Field[]): KubeObject[] {
-  const objects = new Map<string | Field, KubeObject>()
-  const add = (document: Field, usualKind: string): void => {
+export function objectsOf(documents: readonly YamlField[]): KubeObject[] {
+  const objects = new Map<string | YamlField, KubeObject>()
+  const add = (document: YamlField, usualKind: string): void => {
     if (document.kind === 'null' || (document.kind === 'map' && document.inner.length === 0)) return
     const kind = textAt(document, 'kind') || usualKind
     if (kind === '') {
@@ -41,11 +41,11 @@ export function objectsOf(documents: readonly Field[]): KubeObject[] {
 export const beside = (objects: readonly KubeObject[], { namespace }: KubeObject, kind: string): KubeObject[] =>
   objects.filter(one => one.kind === kind && (one.namespace === namespace || one.namespace === '' || namespace === ''))
 
-export const hasLabels = (wanted: readonly Field[], labels: Field | undefined): boolean =>
+export const hasLabels = (wanted: readonly YamlField[], labels: YamlField | undefined): boolean =>
   wanted.every(({ key, text }) => at(labels, key)?.text === text)
 
 /** Whether a label selector matches. An empty one matches all pods, and an absent one none. */
-export function selects(selector: Field | undefined, labels: Field | undefined): boolean {
+export function selects(selector: YamlField | undefined, labels: YamlField | undefined): boolean {
   if (selector === undefined || !hasLabels(itemsAt(selector, 'matchLabels'), labels)) return false
   return itemsAt(selector, 'matchExpressions').every(expression => {
     const label = at(labels, textAt(expression, 'key'))

@@ -1,13 +1,13 @@
 import { SECOND } from '../../../base/units/index.js'
-import { atMost, type Entry, entry, guess } from '../entry.js'
+import { atMost, entry, guess, type OutputEntry } from '../entry.js'
 import { type System, vocabulary } from '../system.js'
-import { count, type Form, printTime, read, taken, takenIfSet } from '../values.js'
-import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { count, printTime, read, taken, takenIfSet, type ValueForm } from '../values.js'
+import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import { selects } from './objects.js'
 
 const GREATEST_THRESHOLD = 1000
 
-export const seconds: Form<number> = {
+export const seconds: ValueForm<number> = {
   ...count,
   expected: 'a whole number of seconds',
   print: value => printTime(value * SECOND),
@@ -31,11 +31,11 @@ const probeFields = [
 ] as const
 
 /** The API server replaces 0 by the default. */
-const probeField = (probe: Field, name: string): Field | undefined =>
+const probeField = (probe: YamlField, name: string): YamlField | undefined =>
   textAt(probe, name) === '0' ? undefined : at(probe, name)
 
 /** In seconds: from the first failed probe to the verdict, and from the start of a container to the earliest verdict. */
-function patienceOf(probe: Field): { readonly running: number; readonly starting: number } {
+function patienceOf(probe: YamlField): { readonly running: number; readonly starting: number } {
   const [delay, period, , failures] = probeFields.map(([, name, form, usual]) =>
     read(probeField(probe, name), form, usual),
   )
@@ -43,13 +43,13 @@ function patienceOf(probe: Field): { readonly running: number; readonly starting
 }
 
 /** Init containers that restart are sidecars, and run as long as the pod. */
-export const containersOf = (pod: Field): Field[] => [
+export const containersOf = (pod: YamlField): YamlField[] => [
   ...itemsAt(pod, 'containers'),
   ...itemsAt(pod, 'initContainers').filter(one => textAt(one, 'restartPolicy') === 'Always'),
 ]
 
 /** The settings of a workload that come from the specification of its pods. */
-export function podSettings(system: System, pod: Field): Entry[] {
+export function podSettings(system: System, pod: YamlField): OutputEntry[] {
   const containers = containersOf(pod)
   skipOthers(system, pod, 'containers affinity tolerations terminationGracePeriodSeconds', known)
   for (const container of containers) {
@@ -83,13 +83,13 @@ export function podSettings(system: System, pod: Field): Entry[] {
   ]
 }
 
-const probeOf = (probe: Field): Entry[] =>
+const probeOf = (probe: YamlField): OutputEntry[] =>
   probeFields.map(([key, name, form, usual]) =>
     atMost(GREATEST_THRESHOLD, taken(key, probeField(probe, name), form, usual)),
   )
 
 /** A pod of a scenario has one container. It gets the probe that fails first. */
-function strictest(system: System, containers: readonly Field[], key: string): Field | undefined {
+function strictest(system: System, containers: readonly YamlField[], key: string): YamlField | undefined {
   const probes = containers.flatMap(container => at(container, key) ?? [])
   for (const probe of probes) skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
   const [first, ...others] = probes.sort((a, b) => patienceOf(a).running - patienceOf(b).running)
@@ -98,7 +98,7 @@ function strictest(system: System, containers: readonly Field[], key: string): F
 }
 
 /** The hooks of all containers run at the same time, so the longest counts. */
-function preStopOf(containers: readonly Field[]): Entry[] {
+function preStopOf(containers: readonly YamlField[]): OutputEntry[] {
   const hooks = containers
     .flatMap(container => at(container, 'lifecycle', 'preStop') ?? [])
     .map(hook => {
@@ -126,7 +126,7 @@ function preStopOf(containers: readonly Field[]): Entry[] {
     .map(hook => hook.entry)
 }
 
-function tolerationOf(pod: Field): Entry[] {
+function tolerationOf(pod: YamlField): OutputEntry[] {
   const toleration = itemsAt(pod, 'tolerations').find(one => {
     const key = textAt(one, 'key')
     const matches = key === 'node.kubernetes.io/unreachable' || (key === '' && textAt(one, 'operator') === 'Exists')
@@ -138,7 +138,7 @@ function tolerationOf(pod: Field): Entry[] {
 }
 
 /** The rule that keeps the pods of a workload on different nodes. */
-export function antiAffinityOf(system: System, pod: Field, labels: Field | undefined): Field | undefined {
+export function antiAffinityOf(system: System, pod: YamlField, labels: YamlField | undefined): YamlField | undefined {
   const required = 'requiredDuringSchedulingIgnoredDuringExecution'
   skipOthers(system, at(pod, 'affinity'), 'podAntiAffinity', known)
   const rules = at(pod, 'affinity', 'podAntiAffinity')

@@ -1,9 +1,9 @@
 import { say, words } from '../../../base/diagnostics/index.js'
-import { atMost, type Entry, entry, guess } from '../entry.js'
+import { atMost, entry, guess, type OutputEntry } from '../entry.js'
 import { Rejection } from '../place.js'
-import { type System, type Unit, vocabulary } from '../system.js'
-import { type Form, oneOf, takenIfSet } from '../values.js'
-import { at, type Field, itemsAt, skipOthers, textAt } from '../yaml-fields.js'
+import { type ImportedUnit, type System, vocabulary } from '../system.js'
+import { oneOf, takenIfSet, type ValueForm } from '../values.js'
+import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import { callsOf } from './calls.js'
 import { autoscalerOf, budgetOf, MOST_REPLICAS, replicasOf, strategyOf } from './controllers.js'
 import { beside, hasLabels, type KubeObject, objectsOf, selects } from './objects.js'
@@ -11,7 +11,7 @@ import { antiAffinityOf, podSettings, seconds } from './pods.js'
 
 const USUAL_NODES = 3
 
-const sections = new Map<string, Unit['section']>([
+const sections = new Map<string, ImportedUnit['section']>([
   ['Deployment', 'deployments'],
   ['DeploymentConfig', 'deployments'],
   ['Rollout', 'deployments'],
@@ -29,13 +29,13 @@ const known = vocabulary(
 const harmlessKinds =
   /^(Namespace|ServiceAccount|(Cluster)?Role(Binding)?|ConfigMap|Secret|\w+Class|CustomResourceDefinition|\w+Monitor)$/
 
-const management: Form<string> = {
+const management: ValueForm<string> = {
   ...oneOf('OrderedReady', 'Parallel'),
   print: policy => (policy === 'Parallel' ? 'parallel' : 'ordered-ready'),
 }
 
 /** Adds a unit for each workload that keeps running, with its Services, disruption budget and autoscaler. */
-export function readKubernetes(system: System, documents: readonly Field[]): void {
+export function readKubernetes(system: System, documents: readonly YamlField[]): void {
   const objects = objectsOf(documents)
   const present = new Set(objects.map(({ kind, name }) => `${kind}/${name}`))
   const used = new Set<KubeObject>()
@@ -70,7 +70,7 @@ function readWorkload(
   system: System,
   objects: readonly KubeObject[],
   workload: KubeObject,
-  section: Unit['section'],
+  section: ImportedUnit['section'],
 ): KubeObject[] {
   const { kind, name, namespace, body, spec } = workload
   const { place } = body
@@ -106,7 +106,7 @@ function readWorkload(
   const scalers = scaler === undefined || section === 'stateful-sets' ? [] : [scaler]
   const apart = antiAffinityOf(system, pod, labels)
   const strategy = strategyOf(system, workload)
-  const settings: Entry[] = [
+  const settings: OutputEntry[] = [
     replicas,
     ...(apart !== undefined || kind === 'DaemonSet' ? [entry('anti-affinity', true, apart?.place ?? place)] : []),
     ...(strategy ?? []),
@@ -134,7 +134,7 @@ function readWorkload(
 }
 
 /** The Services that select pods with these labels. */
-function servicesOf(system: System, all: readonly KubeObject[], labels: Field | undefined): KubeObject[] {
+function servicesOf(system: System, all: readonly KubeObject[], labels: YamlField | undefined): KubeObject[] {
   const services = all.filter(
     ({ spec }) => itemsAt(spec, 'selector').length > 0 && hasLabels(itemsAt(spec, 'selector'), labels),
   )

@@ -1,8 +1,8 @@
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
-import { type Entry, entry } from '../entry.js'
+import { entry, type OutputEntry } from '../entry.js'
 import { count, taken, takenIfSet, time } from '../values.js'
 import { duration, rulesAt } from './passes.js'
-import { parametersOf, type Statement } from './statements.js'
+import { type NginxStatement, parametersOf } from './statements.js'
 
 const plainMilliseconds = time(text => Number(text) * MILLISECOND)
 
@@ -10,8 +10,12 @@ const plainMilliseconds = time(text => Number(text) * MILLISECOND)
  * The active check of an upstream: `check` of Tengine, or `health_check` of NGINX Plus. Both count consecutive results
  * as Envoy does, whose model stands in for them.
  */
-export function checkOf(upstream: Statement, passes: readonly Statement[], http: readonly Statement[]): Entry[] {
-  const check = (line: Statement, settings: Entry[]): Entry[] => [
+export function checkOf(
+  upstream: NginxStatement,
+  passes: readonly NginxStatement[],
+  http: readonly NginxStatement[],
+): OutputEntry[] {
+  const check = (line: NginxStatement, settings: OutputEntry[]): OutputEntry[] => [
     entry('health-check', [entry('envoy', settings, undefined, 'the nearest model')], line.place),
   ]
   const own = upstream.inner.find(({ key }) => key === 'check')

@@ -1,9 +1,9 @@
 import { milliseconds } from '../../../algorithms/balancers/config-files/index.js'
 import { MINUTE } from '../../../base/units/index.js'
-import { type Entry, entry } from '../entry.js'
-import type { Pool } from '../system.js'
+import { entry, type OutputEntry } from '../entry.js'
+import type { ImportedPool } from '../system.js'
 import { count, taken, takenIfSet, time } from '../values.js'
-import { around, inStream, type Statement } from './statements.js'
+import { around, inStream, type NginxStatement } from './statements.js'
 
 export const duration = time(text => milliseconds(text) * 1000)
 
@@ -13,7 +13,7 @@ const MOST_ADDRESSES = 100
 const DEEPEST_VARIABLE = 6
 
 /** The addresses that a `proxy_pass` may stand for, with the values that `set` and `map` give its variables. */
-export function addressesOf(pass: Statement, tables: readonly Statement[]): string[] {
+export function addressesOf(pass: NginxStatement, tables: readonly NginxStatement[]): string[] {
   const valuesOf = (name: string): string[] => {
     for (const { inner } of around(pass)) {
       const sets = inner
@@ -39,15 +39,15 @@ export function addressesOf(pass: Statement, tables: readonly Statement[]): stri
 
 /** Retries and time-outs that apply at a directive. A file without an `http` block inherits from `http`. */
 export function rulesAt(
-  statement: Statement,
-  http: readonly Statement[],
-): Pick<Pool, 'policy' | 'balancer' | 'timeout'> {
+  statement: NginxStatement,
+  http: readonly NginxStatement[],
+): Pick<ImportedPool, 'policy' | 'balancer' | 'timeout'> {
   const protocol = isPass(statement.key) ? statement.key.replace('_pass', '') : 'proxy'
   const blocks = around(statement)
   const isStream = inStream(statement)
   if (!isStream && !blocks.some(({ key }) => key === 'http')) blocks.push(...http)
   const visible = blocks.flatMap(({ inner }) => inner)
-  const setting = (name: string): Statement | undefined => visible.find(({ key }) => key === `${protocol}_${name}`)
+  const setting = (name: string): NginxStatement | undefined => visible.find(({ key }) => key === `${protocol}_${name}`)
   return {
     policy: [
       ...retriesOf(setting('next_upstream'), setting('next_upstream_tries')),
@@ -61,7 +61,7 @@ export function rulesAt(
   }
 }
 
-function retriesOf(next: Statement | undefined, tries: Statement | undefined): Entry[] {
+function retriesOf(next: NginxStatement | undefined, tries: NginxStatement | undefined): OutputEntry[] {
   const limit = takenIfSet('next-tries', tries, count, 0)
   if (next === undefined || next.text === 'on') return limit
   const reasons = new Set(next.rest.flatMap(word => /^(?:http_)?(error|timeout|\d{3})$/.exec(word)?.[1] ?? []))

@@ -1,14 +1,14 @@
 import { type Directive, directivesOf } from '../../../algorithms/balancers/config-files/index.js'
-import { type Source, words } from '../../../base/diagnostics/index.js'
+import { type SourceText, words } from '../../../base/diagnostics/index.js'
 import { placeOfLine, Rejection, rejectTemplate, syntaxErrorIn } from '../place.js'
 import type { FindFiles, System } from '../system.js'
-import type { Written } from '../values.js'
+import type { WrittenSetting } from '../values.js'
 
 /** A directive. Its text is the first argument. */
-export interface Statement extends Written {
+export interface NginxStatement extends WrittenSetting {
   readonly rest: readonly string[]
-  readonly parent: Statement | undefined
-  readonly inner: Statement[]
+  readonly parent: NginxStatement | undefined
+  readonly inner: NginxStatement[]
 }
 
 /** Blocks that contain data instead of directives. */
@@ -18,12 +18,16 @@ const standard = /(mime\.types|_params|fastcgi(-php)?\.conf|options-ssl-nginx\.c
 const MOST_STATEMENTS = 200_000
 
 /** All directives of the files and of those that they include, in their order. */
-export async function statementsOf(system: System, sources: readonly Source[], find: FindFiles): Promise<Statement[]> {
+export async function statementsOf(
+  system: System,
+  sources: readonly SourceText[],
+  find: FindFiles,
+): Promise<NginxStatement[]> {
   const included = new Set<string>()
-  const byFile = new Map<string, Statement[]>()
+  const byFile = new Map<string, NginxStatement[]>()
   for (const source of sources) {
     const place = { source, offset: 0 }
-    const all: Statement[] = []
+    const all: NginxStatement[] = []
     await add(parsed(source), [source], { key: '', text: '', rest: [], place, parent: undefined, inner: [] }, all)
     byFile.set(source.file, all)
   }
@@ -32,9 +36,9 @@ export async function statementsOf(system: System, sources: readonly Source[], f
   /** `chain` has the file of the directives first, and the main file last. */
   async function add(
     directives: readonly Directive[],
-    chain: readonly Source[],
-    parent: Statement,
-    all: Statement[],
+    chain: readonly SourceText[],
+    parent: NginxStatement,
+    all: NginxStatement[],
   ): Promise<void> {
     for (const {
       words: [key, ...rest],
@@ -42,7 +46,7 @@ export async function statementsOf(system: System, sources: readonly Source[], f
       block,
     } of directives) {
       const place = placeOfLine(chain[0], line)
-      const statement: Statement = { key, text: rest[0] ?? '', rest, place, parent, inner: [] }
+      const statement: NginxStatement = { key, text: rest[0] ?? '', rest, place, parent, inner: [] }
       parent.inner.push(statement)
       if (tables.test(parent.key)) continue
       if (all.push(statement) > MOST_STATEMENTS) {
@@ -58,7 +62,10 @@ export async function statementsOf(system: System, sources: readonly Source[], f
   }
 
   /** An absolute path is that of another machine, so its ends are tried below the folder of the main file. */
-  async function filesOf({ text, place }: Statement, chain: readonly Source[]): Promise<readonly Source[]> {
+  async function filesOf(
+    { text, place }: NginxStatement,
+    chain: readonly SourceText[],
+  ): Promise<readonly SourceText[]> {
     const parts = text.split('/')
     const ends = parts.map((_, i) => parts.slice(i).join('/')).filter(end => /^[^/*]/.test(end))
     for (const path of text.startsWith('/') ? ends : [text]) {
@@ -72,7 +79,7 @@ export async function statementsOf(system: System, sources: readonly Source[], f
   }
 }
 
-function parsed(source: Source): readonly Directive[] {
+function parsed(source: SourceText): readonly Directive[] {
   try {
     return directivesOf(source.text)
   } catch (error) {
@@ -83,12 +90,13 @@ function parsed(source: Source): readonly Directive[] {
 }
 
 /** The blocks around a directive, the innermost first. */
-export const around = ({ parent }: Statement): Statement[] => (parent === undefined ? [] : [parent, ...around(parent)])
+export const around = ({ parent }: NginxStatement): NginxStatement[] =>
+  parent === undefined ? [] : [parent, ...around(parent)]
 
-export const inStream = (statement: Statement): boolean => around(statement).some(({ key }) => key === 'stream')
+export const inStream = (statement: NginxStatement): boolean => around(statement).some(({ key }) => key === 'stream')
 
 /** The arguments from an index on, which have the form `name=value` or `name`. */
-export function parametersOf({ rest, place }: Statement, from: number): Map<string, Written> {
+export function parametersOf({ rest, place }: NginxStatement, from: number): Map<string, WrittenSetting> {
   return new Map(
     rest.slice(from).map(word => {
       const [key, text = ''] = word.split('=')

@@ -1,14 +1,14 @@
 import { methodOf } from '../../../algorithms/balancers/config-files/index.js'
-import { type Source, words } from '../../../base/diagnostics/index.js'
+import { type SourceText, words } from '../../../base/diagnostics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { hostAndPort, isLocal } from '../addresses.js'
-import { type Entry, entry, guess, quoted } from '../entry.js'
+import { entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { Rejection } from '../place.js'
-import { type FindFiles, type Server, type System, vocabulary } from '../system.js'
+import { type FindFiles, type ImportedServer, type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet } from '../values.js'
 import { checkOf } from './checks.js'
 import { addressesOf, duration, isPass, rulesAt } from './passes.js'
-import { inStream, parametersOf, type Statement, statementsOf } from './statements.js'
+import { inStream, type NginxStatement, parametersOf, statementsOf } from './statements.js'
 
 const isMethod = (key: string): boolean => /^(ip_hash|least_conn|least_time|random|hash|fair)$/.test(key)
 const used =
@@ -25,7 +25,7 @@ const known = vocabulary(
 )
 
 /** Adds a pool for each `upstream`, and for each other address that requests are passed to. */
-export async function readNginx(system: System, sources: readonly Source[], find: FindFiles): Promise<void> {
+export async function readNginx(system: System, sources: readonly SourceText[], find: FindFiles): Promise<void> {
   const all = await statementsOf(system, sources, find)
   for (const { key, place } of all)
     if (!used.test(key) && !isPass(key) && !isMethod(key)) system.skip(place, key, known)
@@ -40,7 +40,7 @@ export async function readNginx(system: System, sources: readonly Source[], find
       continue
     }
     const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
-    const signature = (pass: Statement): string =>
+    const signature = (pass: NginxStatement): string =>
       Object.values(rulesAt(pass, http))
         .flat()
         .map(({ key, value }) => `${key} ${value}`)
@@ -55,11 +55,11 @@ export async function readNginx(system: System, sources: readonly Source[], find
 }
 
 /** Each upstream with the directives that pass to it. A plain address counts as an upstream with one server. */
-function upstreamsOf(system: System, all: readonly Statement[]): Map<Statement, Statement[]> {
+function upstreamsOf(system: System, all: readonly NginxStatement[]): Map<NginxStatement, NginxStatement[]> {
   const declared = all.filter(({ key }) => key === 'upstream')
   const tables = all.filter(({ key }) => /^(map|geo|split_clients)$/.test(key))
-  const passes = new Map<Statement, Statement[]>(declared.map(upstream => [upstream, []]))
-  const plain = new Map<string, Statement>()
+  const passes = new Map<NginxStatement, NginxStatement[]>(declared.map(upstream => [upstream, []]))
+  const plain = new Map<string, NginxStatement>()
   for (const pass of all.filter(({ key }) => isPass(key))) {
     for (const address of addressesOf(pass, tables)) {
       const { host, port } = hostAndPort(address)
@@ -69,7 +69,7 @@ function upstreamsOf(system: System, all: readonly Statement[]): Map<Statement, 
         continue
       }
       const named = declared.filter(({ text }) => text.toLowerCase() === host)
-      let upstream: Statement | undefined =
+      let upstream: NginxStatement | undefined =
         named.find(one => inStream(one) === inStream(pass)) ?? named.at(0) ?? plain.get(`${host}:${port}`)
       if (upstream === undefined) {
         const server = { ...pass, key: 'server', text: address, rest: [address] }
@@ -83,14 +83,14 @@ function upstreamsOf(system: System, all: readonly Statement[]): Map<Statement, 
 }
 
 /** A missing `;` makes the next server an argument, and that server would be lost. */
-function rejectUnended({ inner }: Statement): void {
+function rejectUnended({ inner }: NginxStatement): void {
   for (const { key, rest, place } of inner) {
     if (!rest.slice(key === 'server' || key === 'zone' ? 1 : 0).includes('server')) continue
     throw new Rejection('S271', place, words('this directive does not end'), 'add `;` before the next `server`')
   }
 }
 
-function methodIn(system: System, { inner }: Statement): Entry {
+function methodIn(system: System, { inner }: NginxStatement): OutputEntry {
   const line = inner.findLast(({ key }) => isMethod(key))
   if (line === undefined) return entry('method', 'round-robin', undefined, 'default')
   const method = attempt(() => methodOf([line.key, ...line.rest]))
@@ -99,7 +99,7 @@ function methodIn(system: System, { inner }: Statement): Entry {
   return guess('method', line.key === 'random' ? 'random-two' : 'least-conn', 'a substitute', line.place)
 }
 
-function serverOf(system: System, line: Statement, method: Entry): Server[] {
+function serverOf(system: System, line: NginxStatement, method: OutputEntry): ImportedServer[] {
   const { text: address, place } = line
   if (address === '') throw new Rejection('S271', place, words('`server` needs an address'), 'write `server web1:80;`')
   const { host, port } = hostAndPort(address)

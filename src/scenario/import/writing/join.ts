@@ -1,36 +1,36 @@
-import { type Entry, entry, guess } from '../entry.js'
-import type { Place } from '../place.js'
-import type { Call, Pool, System, Unit } from '../system.js'
-import { largestWorkload, type Member, Members } from './members.js'
-import { Names } from './names.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
+import type { ImportPlace } from '../place.js'
+import type { ImportedCall, ImportedPool, ImportedUnit, System } from '../system.js'
+import { type ImportedMember, largestWorkload, MemberLookup } from './members.js'
+import { NameAllocator } from './names.js'
 
-export interface Service {
+export interface JoinedService {
   readonly name: string
-  readonly place: Place
-  readonly members: readonly Member[]
-  readonly pool?: Pool
+  readonly place: ImportPlace
+  readonly members: readonly ImportedMember[]
+  readonly pool?: ImportedPool
   /** The settings of the pool's servers, by member. */
-  readonly servers: readonly Entry[]
-  readonly dependencies: Map<Service, Entry>
+  readonly servers: readonly OutputEntry[]
+  readonly dependencies: Map<JoinedService, OutputEntry>
 }
 
-export interface Joined {
-  readonly members: Members
-  readonly services: readonly Service[]
+export interface JoinedSystem {
+  readonly members: MemberLookup
+  readonly services: readonly JoinedService[]
 }
 
-export const unitsOf = ({ members }: Pick<Service, 'members'>): Unit[] => [
+export const unitsOf = ({ members }: Pick<JoinedService, 'members'>): ImportedUnit[] => [
   ...new Set(members.flatMap(({ unit }) => unit ?? [])),
 ]
 
-export const sizeOf = ({ members }: Pick<Service, 'members'>): number =>
+export const sizeOf = ({ members }: Pick<JoinedService, 'members'>): number =>
   members.reduce((sum, { size }) => sum + size, 0)
 
 /** The services of the scenario: one for each pool, and one for each set of replicas that no pool stands for. */
-export function join(system: System): Joined {
-  const members = new Members(system)
-  const names = new Names()
-  const pooled = system.pools.map((pool): Service => {
+export function join(system: System): JoinedSystem {
+  const members = new MemberLookup(system)
+  const names = new NameAllocator()
+  const pooled = system.pools.map((pool): JoinedService => {
     const found = members.of(pool)
     const servers = found.map(({ member, server }) => {
       const settings = server.settings.filter(({ key }) => member.size === 1 || !/^(id|address)$/.test(key))
@@ -39,10 +39,10 @@ export function join(system: System): Joined {
     const own = found.map(({ member }) => member)
     return { name: names.take(pool.name), place: pool.place, members: own, pool, servers, dependencies: new Map() }
   })
-  const homes = new Map<Unit, Service>()
+  const homes = new Map<ImportedUnit, JoinedService>()
   for (const { name, units } of replicaSets(system.units)) {
     const own = units.flatMap(unit => members.groups.get(unit) ?? [])
-    const isSame = (one: Service): boolean =>
+    const isSame = (one: JoinedService): boolean =>
       sizeOf(one) === sizeOf({ members: own }) &&
       one.members.every(({ unit }) => unit !== undefined && units.includes(unit))
     const home = pooled.find(isSame) ?? {
@@ -63,11 +63,12 @@ export function join(system: System): Joined {
 /** The surest calls come first, so that a circle is cut at the least sure one. */
 const PASSES = ['declared', 'address', 'if-known', 'mention'] as const
 
-const passOf = ({ declared, strength = 'address' }: Call): (typeof PASSES)[number] => (declared ? 'declared' : strength)
+const passOf = ({ declared, strength = 'address' }: ImportedCall): (typeof PASSES)[number] =>
+  declared ? 'declared' : strength
 
 /** Units that replace each other: containers of one image whose names differ in a number. */
-function replicaSets(units: readonly Unit[]): { readonly name: string; readonly units: Unit[] }[] {
-  const sets = new Map<string | Unit, { name: string; units: Unit[] }>()
+function replicaSets(units: readonly ImportedUnit[]): { readonly name: string; readonly units: ImportedUnit[] }[] {
+  const sets = new Map<string | ImportedUnit, { name: string; units: ImportedUnit[] }>()
   for (const unit of units) {
     const name = unit.name.replace(/[-_.]?\d+$/, '')
     const id = unit.section === 'nodes' && unit.image !== '' ? `${name} ${unit.image}` : unit
@@ -77,7 +78,7 @@ function replicaSets(units: readonly Unit[]): { readonly name: string; readonly 
 }
 
 /** Makes the container that runs a proxy depend on a pool of that proxy. */
-function linkProxy(system: System, service: Service, homes: ReadonlyMap<Unit, Service>): void {
+function linkProxy(system: System, service: JoinedService, homes: ReadonlyMap<ImportedUnit, JoinedService>): void {
   const product = service.pool?.product ?? ''
   const behind = new Set([...homes.values(), service].filter(one => one.pool?.product === product).flatMap(unitsOf))
   const candidates = system.units.filter(
@@ -90,9 +91,9 @@ function linkProxy(system: System, service: Service, homes: ReadonlyMap<Unit, Se
 
 function linkCalls(
   system: System,
-  service: Service,
-  members: Members,
-  homes: ReadonlyMap<Unit, Service>,
+  service: JoinedService,
+  members: MemberLookup,
+  homes: ReadonlyMap<ImportedUnit, JoinedService>,
   pass: (typeof PASSES)[number],
 ): void {
   // A proxy needs its pools, not each of their servers.
@@ -119,7 +120,12 @@ function linkCalls(
 }
 
 /** A Service may select several workloads, such as a canary and its stable version. A caller does not need all. */
-function targetsOf(system: System, members: Members, caller: Unit, { host, place }: Call): Unit[] {
+function targetsOf(
+  system: System,
+  members: MemberLookup,
+  caller: ImportedUnit,
+  { host, place }: ImportedCall,
+): ImportedUnit[] {
   const all = unitsOf({ members: members.at(host, caller.namespace) })
   const largest = largestWorkload(all)
   if (largest === undefined || all.length === 1) return all
@@ -127,7 +133,7 @@ function targetsOf(system: System, members: Members, caller: Unit, { host, place
   return [largest]
 }
 
-function depend(system: System, from: Service, to: Service, { place, declared, soft }: Call): void {
+function depend(system: System, from: JoinedService, to: JoinedService, { place, declared, soft }: ImportedCall): void {
   if (from.dependencies.has(to)) return
   const reached = new Set([to])
   for (const service of reached) for (const next of service.dependencies.keys()) reached.add(next)

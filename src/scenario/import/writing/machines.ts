@@ -1,16 +1,16 @@
-import { type Entry, entry, guess, listOf, quoted, unlessEmpty } from '../entry.js'
-import type { Members } from './members.js'
+import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
+import type { MemberLookup } from './members.js'
 
 /** Well below the limit of 110, so that the pods of a lost node find room. */
 const PODS_PER_NODE = 50
 
-const failures = (mtbf: string): Entry[] => [
+const failures = (mtbf: string): OutputEntry[] => [
   guess('mtbf', mtbf, 'mean time between failures'),
   guess('mttr', '30m', 'mean time to repair'),
 ]
 
 /** The keys `domains`, `nodes` and `kubernetes`. */
-export function machinesOf(members: Members): Entry[] {
+export function machinesOf(members: MemberLookup): OutputEntry[] {
   const parts = [containersOf(members), serversOf(members)]
   const { nodes, kubernetes } = clusterOf(members)
   return [
@@ -24,14 +24,14 @@ export function machinesOf(members: Members): Entry[] {
 }
 
 interface Hosted {
-  readonly hosts: readonly Entry[]
-  readonly nodes: readonly Entry[]
+  readonly hosts: readonly OutputEntry[]
+  readonly nodes: readonly OutputEntry[]
 }
 
-const host = (name: string, note: string): Entry =>
+const host = (name: string, note: string): OutputEntry =>
   entry(name, [entry('kind', 'host'), ...failures('180d')], undefined, note)
 
-function containersOf({ groups, names }: Members): Hosted {
+function containersOf({ groups, names }: MemberLookup): Hosted {
   const containers = [...groups].filter(([unit]) => unit.section === 'nodes')
   const length = containers[0]?.[0].machines ?? 0
   const hosts = Array.from({ length }, (_, i) => names.take(length === 1 ? 'host' : `host-${i + 1}`))
@@ -45,7 +45,7 @@ function containersOf({ groups, names }: Members): Hosted {
   return { hosts: hosts.map(name => host(name, note)), nodes }
 }
 
-function serversOf({ machines }: Members): Hosted {
+function serversOf({ machines }: MemberLookup): Hosted {
   const all = [...machines.values()]
   const nodes = all.map(({ name, domain, server: { slots, place } }) => {
     const settings = [
@@ -59,7 +59,10 @@ function serversOf({ machines }: Members): Hosted {
   return { hosts: hosts.map(name => host(name, 'servers with one address share a host')), nodes }
 }
 
-function clusterOf({ groups, names }: Members): { readonly nodes: Entry[]; readonly kubernetes: Entry[] } {
+function clusterOf({ groups, names }: MemberLookup): {
+  readonly nodes: OutputEntry[]
+  readonly kubernetes: OutputEntry[]
+} {
   const workloads = [...groups].filter(([unit]) => unit.section !== 'nodes')
   if (workloads.length === 0) return { nodes: [], kubernetes: [] }
   const pods = workloads.reduce((sum, [unit]) => sum + unit.replicas, 0)

@@ -1,25 +1,25 @@
 import { isLocal } from '../addresses.js'
-import type { Pool, Server, System, Unit } from '../system.js'
-import { Names } from './names.js'
+import type { ImportedPool, ImportedServer, ImportedUnit, System } from '../system.js'
+import { NameAllocator } from './names.js'
 
 /** A node or group of nodes of the scenario. */
-export interface Member {
+export interface ImportedMember {
   readonly name: string
   readonly size: number
-  readonly unit?: Unit
+  readonly unit?: ImportedUnit
 }
 
 /** A server that only a proxy's file describes. */
-interface Machine extends Member {
-  readonly server: Server
+interface Machine extends ImportedMember {
+  readonly server: ImportedServer
   /** The domain of servers that share a host. */
   readonly domain?: string
 }
 
 /** Finds the members that host names stand for. */
-export class Members {
-  readonly names = new Names()
-  readonly groups = new Map<Unit, Member>()
+export class MemberLookup {
+  readonly names = new NameAllocator()
+  readonly groups = new Map<ImportedUnit, ImportedMember>()
   readonly machines = new Map<string, Machine>()
   readonly #domains = new Map<string, string>()
   /** Hosts with several servers of one pool. */
@@ -40,10 +40,10 @@ export class Members {
   }
 
   /** The groups or replicas that a host name reaches from a namespace. */
-  at(host: string, from = ''): Member[] {
+  at(host: string, from = ''): ImportedMember[] {
     const plain = host.replace(/^(_[\w-]+\.)+/, '').replace(/\.svc(\..*)?$|\.$/, '')
-    const found: Member[] = []
-    const replicas: Member[] = []
+    const found: ImportedMember[] = []
+    const replicas: ImportedMember[] = []
     for (const [unit, group] of this.groups) {
       if (answersTo(unit, plain, from, /\.svc\b/.test(host))) found.push(group)
       const n = replicaNamed(unit, plain)
@@ -54,7 +54,7 @@ export class Members {
   }
 
   /** The members of a pool, each with its server. They are matched by host name, or else by the name of the pool. */
-  of(pool: Pool): { readonly member: Member; readonly server: Server }[] {
+  of(pool: ImportedPool): { readonly member: ImportedMember; readonly server: ImportedServer }[] {
     const byHost = pool.servers.map(({ host }) => this.at(host))
     const matched = byHost.some(some => some.length > 0) ? byHost : this.#byName(pool)
     const workload = largestWorkload(matched.flat().flatMap(({ unit }) => unit ?? []))
@@ -66,7 +66,7 @@ export class Members {
       }
       return [{ member, server: pool.servers[matched.findIndex(some => some.some(({ unit }) => unit === workload))] }]
     }
-    const members = new Map<string, { member: Member; server: Server }>()
+    const members = new Map<string, { member: ImportedMember; server: ImportedServer }>()
     for (const [i, server] of pool.servers.entries()) {
       for (const member of matched[i]?.length > 0 ? matched[i] : [this.#machine(server)]) {
         if (!members.has(member.name)) members.set(member.name, { member, server })
@@ -76,7 +76,7 @@ export class Members {
     return [...members.values()]
   }
 
-  #byName({ name, servers, place }: Pool): Member[][] {
+  #byName({ name, servers, place }: ImportedPool): ImportedMember[][] {
     const group = [...this.groups.values()].find(({ unit }) => unit?.name === name)
     if (group === undefined) return []
     if (servers.length === 1) return [[group]]
@@ -89,7 +89,7 @@ export class Members {
     return []
   }
 
-  #machine(server: Server): Machine {
+  #machine(server: ImportedServer): Machine {
     const { name, host, port, slots } = server
     const isShared = this.#shared.has(host) && slots === undefined
     const id = slots !== undefined ? `${name} ${slots} ${host}` : isShared ? `${host} ${port}` : host
@@ -111,10 +111,15 @@ export class Members {
 }
 
 /** The workload of Kubernetes with the most replicas. */
-export const largestWorkload = (units: readonly Unit[]): Unit | undefined =>
+export const largestWorkload = (units: readonly ImportedUnit[]): ImportedUnit | undefined =>
   units.filter(({ section }) => section !== 'nodes').sort((a, b) => b.replicas - a.replicas)[0]
 
-function answersTo({ section, hosts, namespace }: Unit, host: string, from: string, inCluster: boolean): boolean {
+function answersTo(
+  { section, hosts, namespace }: ImportedUnit,
+  host: string,
+  from: string,
+  inCluster: boolean,
+): boolean {
   if (section === 'nodes') return hosts.includes(host)
   const [service, space, ...rest] = host.split('.')
   if (rest.length > 0 || !hosts.includes(service)) return false
@@ -123,7 +128,7 @@ function answersTo({ section, hosts, namespace }: Unit, host: string, from: stri
 }
 
 /** The number of the replica in `db-0.db` of a StatefulSet, or in `project-web-1` of Compose; otherwise 0. */
-function replicaNamed({ section, name }: Unit, host: string): number {
+function replicaNamed({ section, name }: ImportedUnit, host: string): number {
   const [, stem = '', n, domain] = /^([^.]+)[-_](\d+)(\..*)?$/.exec(host) ?? []
   if (section === 'stateful-sets') return stem === name ? Number(n) + 1 : 0
   const fits = stem === name || stem.endsWith(`-${name}`) || stem.endsWith(`_${name}`)

@@ -1,5 +1,5 @@
 /** Gives out valid names of a scenario, each once. */
-export class Names {
+export class NameAllocator {
   readonly #taken = new Set<string>()
 
   /** A free name like `wish`. A group with a count also takes the names of its members. */

@@ -1,12 +1,12 @@
-import { escapeControls, lineAt, type Source, wrap } from '../../../base/diagnostics/index.js'
-import { type Entry, quoted } from '../entry.js'
-import type { Place } from '../place.js'
-import type { Omission, System } from '../system.js'
+import { escapeControls, lineAt, type SourceText, wrap } from '../../../base/diagnostics/index.js'
+import { type OutputEntry, quoted } from '../entry.js'
+import type { ImportPlace } from '../place.js'
+import type { ImportOmission, System } from '../system.js'
 
 export interface Printed {
   readonly text: string
   /** For each line, the place that it was taken from. */
-  readonly origins: readonly (Place | undefined)[]
+  readonly origins: readonly (ImportPlace | undefined)[]
   /** The number of values to fill in. */
   readonly guesses: number
   /** What the scenario lacks, each with its places. */
@@ -17,7 +17,7 @@ const WIDTH = 80
 const COMMENT_COLUMN = 34
 
 /** The scenario as YAML with comments. */
-export function print(entries: readonly Entry[], system: System, sources: readonly Source[]): Printed {
+export function print(entries: readonly OutputEntry[], system: System, sources: readonly SourceText[]): Printed {
   const page = new Page(sources)
   page.comment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
   page.comment(
@@ -40,10 +40,10 @@ export function print(entries: readonly Entry[], system: System, sources: readon
   return { text: `${page.lines.join('\n')}\n`, origins: page.origins, guesses: page.guesses, omissions }
 }
 
-const lineOf = ({ source, offset }: Place): number => lineAt(source, offset) + 1
+const lineOf = ({ source, offset }: ImportPlace): number => lineAt(source, offset) + 1
 
 /** One item for each text and file, in the order of lines. */
-function listed(omissions: readonly Omission[], page: Page): string[] {
+function listed(omissions: readonly ImportOmission[], page: Page): string[] {
   const files = [...new Set(omissions.map(({ place }) => page.nameOf(place.source)))]
   return files.flatMap(file => {
     const own = omissions.filter(({ place }) => page.nameOf(place.source) === file)
@@ -57,22 +57,22 @@ function listed(omissions: readonly Omission[], page: Page): string[] {
 
 class Page {
   readonly lines: string[] = []
-  readonly origins: (Place | undefined)[] = []
+  readonly origins: (ImportPlace | undefined)[] = []
   guesses = 0
   /** The folder that the paths of all given files begin with. */
   readonly #folder: string
 
-  constructor(sources: readonly Source[]) {
+  constructor(sources: readonly SourceText[]) {
     let folder = sources[0].file.replace(/[^/\\]*$/, '')
     while (!sources.every(({ file }) => file.startsWith(folder))) folder = folder.slice(0, -1).replace(/[^/\\]*$/, '')
     this.#folder = folder
   }
 
-  nameOf({ file }: Source): string {
+  nameOf({ file }: SourceText): string {
     return file.startsWith(this.#folder) ? file.slice(this.#folder.length) : file
   }
 
-  add(line: string, origin?: Place): void {
+  add(line: string, origin?: ImportPlace): void {
     this.lines.push(escapeControls(line))
     this.origins.push(origin)
   }
@@ -81,7 +81,7 @@ class Page {
     for (const line of wrap(text, WIDTH - indent.length - 2, hanging)) this.add(`${indent}# ${line}`)
   }
 
-  entry(entry: Entry, outer: string, inherited: Place | undefined): void {
+  entry(entry: OutputEntry, outer: string, inherited: ImportPlace | undefined): void {
     const { key, value, place = inherited } = entry
     const indent = entry.off && !outer.includes('#') ? `${outer}# ` : outer
     if (entry.guessed && !indent.includes('#')) this.guesses++
@@ -103,7 +103,7 @@ class Page {
     if (inline === null && typeof value !== 'string') for (const inner of value) this.entry(inner, `${indent}  `, place)
   }
 
-  #commentOf({ place, note, guessed }: Entry): string {
+  #commentOf({ place, note, guessed }: OutputEntry): string {
     const origin = place && `${this.nameOf(place.source)}:${lineOf(place)}`
     const text = origin && note ? `${note} (${origin})` : origin || note || ''
     return guessed ? `FILL IN${text && ': '}${text}` : text
@@ -111,8 +111,8 @@ class Page {
 }
 
 /** A map in one line; null if it is too long, or if its keys need comments of their own. */
-function flow(entries: readonly Entry[], place: Place | undefined, room: number): string | null {
-  const isPlain = (one: Entry): boolean =>
+function flow(entries: readonly OutputEntry[], place: ImportPlace | undefined, room: number): string | null {
+  const isPlain = (one: OutputEntry): boolean =>
     typeof one.value === 'string' &&
     one.key !== '-' &&
     !one.guessed &&

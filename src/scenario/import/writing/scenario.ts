@@ -1,6 +1,6 @@
-import { type Entry, entry, guess, listOf, quoted, unlessEmpty } from '../entry.js'
-import type { Pool, System } from '../system.js'
-import { type Joined, type Service, sizeOf, unitsOf } from './join.js'
+import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
+import type { ImportedPool, System } from '../system.js'
+import { type JoinedService, type JoinedSystem, sizeOf, unitsOf } from './join.js'
 import { machinesOf } from './machines.js'
 
 /** The time of a study grows with the number of servers that get requests. */
@@ -10,10 +10,10 @@ const LARGEST_STANDBY = 31
 
 const quorumImages = /(?:^|[/-])(etcd|zookeeper|consul|minio|cockroach)(?:[:@]|$)/
 
-const hasPods = (service: Service): boolean => unitsOf(service).some(({ section }) => section !== 'nodes')
+const hasPods = (service: JoinedService): boolean => unitsOf(service).some(({ section }) => section !== 'nodes')
 
 /** The keys of the scenario. */
-export function scenarioOf(joined: Joined, system: System): Entry[] {
+export function scenarioOf(joined: JoinedSystem, system: System): OutputEntry[] {
   const { members, services } = joined
   const needed = new Set(services.flatMap(({ dependencies }) => [...dependencies.keys()]))
   const outermost = services.filter(service => !needed.has(service))
@@ -49,7 +49,7 @@ function trialsFor({ units }: System): number {
   return units.reduce((sum, { replicas }) => sum + replicas, 0) > 30 ? 5 : 20
 }
 
-function serviceOf(system: System, service: Service): Entry {
+function serviceOf(system: System, service: JoinedService): OutputEntry {
   const { name, place, members, pool, dependencies } = service
   const settings = [
     entry('on', listOf(members.map(member => member.name))),
@@ -62,7 +62,7 @@ function serviceOf(system: System, service: Service): Entry {
   return entry(name, settings, place)
 }
 
-function needsOf(service: Service): Entry[] {
+function needsOf(service: JoinedService): OutputEntry[] {
   if (sizeOf(service) === 1) return []
   const standby = service.pool?.standby
   if (standby !== undefined) {
@@ -74,14 +74,18 @@ function needsOf(service: Service): Entry[] {
   return [guess('needs', 'any', `how many of ${sizeOf(service)} must be up`)]
 }
 
-function balancerOf(system: System, service: Service, { product, policy, balancer, place }: Pool): Entry {
+function balancerOf(
+  system: System,
+  service: JoinedService,
+  { product, policy, balancer, place }: ImportedPool,
+): OutputEntry {
   const kept = balancer.filter(({ key }) => key !== 'health-check' || !hasPods(service))
   if (kept.length < balancer.length) system.omit(place, 'checks of pods by a proxy are not modelled; readiness decides')
   return entry('balancer', [entry('policy', [entry(product, [...policy, entry('servers', service.servers)])]), ...kept])
 }
 
 /** One update of each unit, on different days. */
-function updatesOf({ members, services }: Joined): Entry[] {
+function updatesOf({ members, services }: JoinedSystem): OutputEntry[] {
   return [...members.groups].flatMap(([unit, { name }], i) => {
     if (unit.update === undefined) return []
     const when = entry('at', `[${1 + (i % 360)}d]`)
@@ -93,10 +97,10 @@ function updatesOf({ members, services }: Joined): Entry[] {
 }
 
 /** Requests for the pools, because a balancer has no effect without them. Those that would be slow are comments. */
-function trafficOf(services: readonly Service[], system: System): Entry[] {
+function trafficOf(services: readonly JoinedService[], system: System): OutputEntry[] {
   const canSample = system.units.every(({ section, update }) => section === 'nodes' && update === undefined)
   let room = canSample ? MOST_SERVERS_WITH_REQUESTS : 0
-  const workloads = services.flatMap((service): Entry[] => {
+  const workloads = services.flatMap((service): OutputEntry[] => {
     const { name, pool } = service
     if (pool === undefined) return []
     const off = sizeOf(service) > room

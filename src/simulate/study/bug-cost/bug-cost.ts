@@ -6,7 +6,7 @@ import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '.
 import { controllersOf, hasLeader, keepsLog, type Scenario } from '../../../scenario/index.js'
 import { causes, enoughOutages } from '../unseen/index.js'
 import type { CostTrial } from './cost-trials.js'
-import type { Hosted } from './observed.js'
+import type { ObservedProtocol } from './observed.js'
 import { pairedSample, type Sample } from './paired-sample.js'
 import { isolated, writeRateOf } from './setting.js'
 
@@ -43,7 +43,7 @@ export function bugCost(written: Scenario, service: number, options: BugCostOpti
     scenario.faults.some(({ when }) => when.kind === 'at') ||
     (scenario.operations?.length ?? 0) > 0 ||
     scenario.restarts !== undefined
-  const protocols = (reference === undefined ? [protocol] : [protocol, reference]) as Hosted[]
+  const protocols = (reference === undefined ? [protocol] : [protocol, reference]) as ObservedProtocol[]
   const load = writeRateOf(written, service)
   const rate = keepsLog(subject) ? load.rate : 0
   const sample = pairedSample({ scenario, service, protocols, rate, mayShorten: !scheduled }, effort * eventsPerEffort)

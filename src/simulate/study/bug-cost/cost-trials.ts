@@ -15,7 +15,7 @@ import {
   visit,
   type World,
 } from '../../cluster/index.js'
-import { type Hosted, observed } from './observed.js'
+import { type ObservedProtocol, observed } from './observed.js'
 import { WriteBook } from './write-book.js'
 import { writeTimes } from './write-times.js'
 
@@ -50,7 +50,7 @@ export class CostTrials {
   #limit = 0
 
   /** @param rate writes a second; 0 for none */
-  constructor(scenario: Scenario, s: number, protocol: Hosted, of: Stopped['of'], rate: number) {
+  constructor(scenario: Scenario, s: number, protocol: ObservedProtocol, of: Stopped['of'], rate: number) {
     const hosted: HostedService = { ...scenario.services[s], substitute: observed(protocol, () => this.#book) }
     this.#scenario = { ...scenario, services: scenario.services.with(s, hosted) }
     this.#s = s

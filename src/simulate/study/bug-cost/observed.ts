@@ -1,10 +1,10 @@
 import type { Effects, Plain, Protocol } from '../../../algorithms/protocols/index.js'
 import type { WriteBook } from './write-book.js'
 
-export type Hosted = Protocol<Plain, Plain, Plain>
+export type ObservedProtocol = Protocol<Plain, Plain, Plain>
 
 /** Wraps a protocol, so that its members use the state machines of the current book and report their replies to it. */
-export function observed(protocol: Hosted, book: () => WriteBook): Hosted {
+export function observed(protocol: ObservedProtocol, book: () => WriteBook): ObservedProtocol {
   const members = new WeakMap<object, number>()
   // Steps are never nested, so one object serves all of them. Its functions need no `this`, so a mutant can copy them.
   let host: Effects<Plain>
@@ -33,7 +33,7 @@ export function observed(protocol: Hosted, book: () => WriteBook): Hosted {
       host.reply(id, result)
     },
   }
-  const changed: Pick<Hosted, 'init' | 'step'> = {
+  const changed: Pick<ObservedProtocol, 'init' | 'step'> = {
     init(config, self, stored) {
       const state = protocol.init(config, self, stored)
       members.set(state as object, self)

@@ -2,13 +2,13 @@ import { mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { type CostTrial, CostTrials, type Stopped } from './cost-trials.js'
-import type { Hosted } from './observed.js'
+import type { ObservedProtocol } from './observed.js'
 
-export interface Design {
+export interface PairedDesign {
   readonly scenario: Scenario
   readonly service: number
   /** The faulty protocol, then the correct one if it is known. */
-  readonly protocols: readonly Hosted[]
+  readonly protocols: readonly ObservedProtocol[]
   /** Writes a second; 0 for none. */
   readonly rate: number
   readonly mayShorten: boolean
@@ -19,7 +19,7 @@ export interface Design {
 export interface Sample {
   readonly kind: 'sample'
   /** The design after its adjustments. */
-  readonly design: Design
+  readonly design: PairedDesign
   readonly runner: CostTrials
   /** For each protocol, the same trials. */
   readonly trials: readonly (readonly CostTrial[])[]
@@ -35,7 +35,7 @@ const overrun = 2
 const leastCycles = 30
 
 /** Runs the same trials with each protocol until `budget` events are spent. The first trial may adjust the design. */
-export function pairedSample(design: Design, budget: number, spentBefore = 0): Sample | Stopped {
+export function pairedSample(design: PairedDesign, budget: number, spentBefore = 0): Sample | Stopped {
   const { scenario, service, protocols, rate, mayShorten } = design
   const runners = protocols.map(
     (one, p) => new CostTrials(scenario, service, one, p === 0 ? 'protocol' : 'reference', rate),

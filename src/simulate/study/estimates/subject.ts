@@ -1,13 +1,13 @@
 import { type Measure, metrics, type Scenario, type SubjectKind } from '../../../scenario/index.js'
 
 /** The subject of an expectation: its kind, and its index among those of that kind. */
-export interface Subject {
+export interface MetricSubject {
   readonly kind: SubjectKind
   readonly place: number
 }
 
 /** Finds the subject of an expectation. A node, a service and a workload may have the same name; the metric decides. */
-export function subjectOf(scenario: Scenario, { metric, subject }: Measure): Subject {
+export function subjectOf(scenario: Scenario, { metric, subject }: Measure): MetricSubject {
   const { services, nodes, domains, workloads, detectors } = scenario
   const parts = { service: services, node: nodes, domain: domains, workload: workloads, detector: detectors }
   for (const kind of metrics.find(({ name }) => name === metric)!.subjects) {

@@ -4,9 +4,9 @@ import type { ComponentSummary, ServiceSummary } from '../../tallies/index.js'
 import { manyTrials } from './trials.js'
 
 /** The data for an unavailability. Records are used only with few trials. */
-export type Downtimes = Pick<ServiceSummary, 'measured' | 'downtime' | 'outages' | 'records'>
+export type DowntimeData = Pick<ServiceSummary, 'measured' | 'downtime' | 'outages' | 'records'>
 
-function downtimes(summaries: readonly (Downtimes | ComponentSummary)[]): TrialDowntime[] {
+function downtimes(summaries: readonly (DowntimeData | ComponentSummary)[]): TrialDowntime[] {
   return summaries.map(summary => ({
     downtime: summary.downtime,
     measured: summary.measured,
@@ -16,7 +16,7 @@ function downtimes(summaries: readonly (Downtimes | ComponentSummary)[]): TrialD
 
 /** Time unavailability of a service. `meanOutage` is assumed if no outage occurred. */
 export function serviceUnavailability(
-  summaries: readonly Downtimes[],
+  summaries: readonly DowntimeData[],
   meanOutage: number | undefined,
   level: number,
 ): Estimate {

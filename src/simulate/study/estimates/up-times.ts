@@ -16,23 +16,27 @@ import { manyTrials } from './trials.js'
  * same law (`renewal`). With several, outages reach the long-run rate only at `from`, in microseconds after measuring
  * begins (`settles`).
  */
-export type Youth = { readonly kind: 'renewal' } | { readonly kind: 'settles'; readonly from: number }
+export type InitialTransient = { readonly kind: 'renewal' } | { readonly kind: 'settles'; readonly from: number }
 
 /**
  * Up time divided by the number of outages that ended it. Up times cut off by the end of measuring are censored and
  * count.
  */
-export function meanUp(summaries: readonly ServiceSummary[], level: number, youth: Youth | null): Estimate | null {
-  return perOutage(summaries, level, youth, upTimes)
+export function meanUp(
+  summaries: readonly ServiceSummary[],
+  level: number,
+  transient: InitialTransient | null,
+): Estimate | null {
+  return perOutage(summaries, level, transient, upTimes)
 }
 
 /** Measured time divided by the number of outages that began in it. */
 export function meanBetweenStarts(
   summaries: readonly ServiceSummary[],
   level: number,
-  youth: Youth | null,
+  transient: InitialTransient | null,
 ): Estimate | null {
-  return perOutage(summaries, level, youth, wholeCycles)
+  return perOutage(summaries, level, transient, wholeCycles)
 }
 
 /** Which times are divided by outages, and which of them were complete. */
@@ -47,10 +51,10 @@ const wholeCycles: Times = { of: ({ up, down }) => up + down, ended: (_, last) =
 function perOutage(
   summaries: readonly ServiceSummary[],
   level: number,
-  youth: Youth | null,
+  transient: InitialTransient | null,
   times: Times,
 ): Estimate | null {
-  const from = youth?.kind === 'settles' ? youth.from : 0
+  const from = transient?.kind === 'settles' ? transient.from : 0
   const ofTrials: Share[] = []
   for (const { records, outages, measured } of summaries) {
     // Records are dropped only if there are many outages. The first lives hardly matter then.
@@ -61,7 +65,7 @@ function perOutage(
       )
     ofTrials.push(shareOf(cyclesFrom(records, measured, from), times))
   }
-  if (youth?.kind === 'renewal') {
+  if (transient?.kind === 'renewal') {
     const cycles = summaries.map(({ records, measured }) => cyclesOf(records, measured))
     return lengthMean(inGroups(cycles.map(all => lengthsUp(all, times))), level)
   }

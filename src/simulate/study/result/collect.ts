@@ -16,8 +16,8 @@ import { fingerprintOf } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { fidelityOf } from '../run/fidelity.js'
-import type { Study } from '../run/study-trials.js'
-import type { Varied } from '../run/variation.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import type { VariedScenario } from '../run/variation.js'
 import { sampledResult, type TrafficSample } from '../sampled/index.js'
 import { callResult, workloadResult } from '../verdicts/traffic-result.js'
 import { domainUnavailabilities, nodeUnavailabilities } from '../verdicts/unavailability.js'
@@ -27,7 +27,7 @@ import { summaryOf } from './scenario-summary.js'
 import { serviceResult } from './service-result.js'
 
 /** The options of a study, and how it ended. */
-export interface Circumstances extends Omit<Varied, 'scenario'> {
+export interface StudyContext extends Omit<VariedScenario, 'scenario'> {
   readonly seed: string
   readonly asked: number
   readonly stopped: RunResult['trials']['stopped']
@@ -42,17 +42,17 @@ const level = 0.95
 export function collect(
   plan: Plan,
   trials: readonly TrialSummary[],
-  how: Circumstances,
+  context: StudyContext,
   sampled?: { readonly scenario: Scenario; readonly sample: TrafficSample },
 ): RunResult {
-  const study: Study = { plan, trials, ...(sampled !== undefined && { sample: sampled.sample }) }
+  const study: StudyTrials = { plan, trials, ...(sampled !== undefined && { sample: sampled.sample }) }
   const { scenario } = plan
   const seen = trials.length > 0
   const judged = scenario.expectations.map(expectation => verdictOn(study, expectation))
   const expectations = judged.map(({ result }) => result)
   const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
-  const missed = how.stopped === 'precision' ? 0 : how.precision
+  const missed = context.stopped === 'precision' ? 0 : context.precision
   const ofNodes = seen ? nodeUnavailabilities(study, level) : []
   const ofDomains = seen ? domainUnavailabilities(study, level) : []
   const nodeFailures = failuresOf(trials, 'nodes')
@@ -68,14 +68,14 @@ export function collect(
   return {
     format: 'nines.run/1',
     version,
-    scenario: summaryOf(sampled?.scenario ?? scenario, how),
+    scenario: summaryOf(sampled?.scenario ?? scenario, context),
     trials: {
-      asked: how.asked,
+      asked: context.asked,
       done: trials.length,
-      incomplete: how.stopped === 'interrupted',
-      stopped: how.stopped,
+      incomplete: context.stopped === 'interrupted',
+      stopped: context.stopped,
     },
-    fidelity: fidelityOf(study, how.timeOnly),
+    fidelity: fidelityOf(study, context.timeOnly),
     verdict: verdictOf(expectations),
     expectations: expectations.map(withFailed),
     services: seen ? scenario.services.map((_, s) => serviceResult(study, s, level)) : [],
@@ -89,10 +89,10 @@ export function collect(
     workloads,
     ...(sampled !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
     ...(calls.length > 0 && { calls }),
-    notes: seen ? notesOf(study, level, { leftOut: how.leftOut, precision: missed, judged }) : [],
+    notes: seen ? notesOf(study, level, { leftOut: context.leftOut, precision: missed, judged }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),
-    reproduce: reproduce(how, trials.length),
+    reproduce: reproduce(context, trials.length),
   }
 }
 
@@ -114,7 +114,7 @@ function failuresOf(trials: readonly TrialSummary[], of: 'nodes' | 'domains'): n
   return sums
 }
 
-function detection({ plan, trials }: Study, d: number): DetectionResult {
+function detection({ plan, trials }: StudyTrials, d: number): DetectionResult {
   const summaries = trials.map(t => t.detectors[d])
   const total = (pick: (s: (typeof summaries)[number]) => number): number =>
     summaries.reduce((sum, s) => sum + pick(s), 0)
@@ -129,7 +129,7 @@ function detection({ plan, trials }: Study, d: number): DetectionResult {
 }
 
 /** The command that reproduces a study. For an interrupted study it asks for the number of completed trials. */
-function reproduce({ file, seed, asked, stopped, precision, options }: Circumstances, done: number): string {
+function reproduce({ file, seed, asked, stopped, precision, options }: StudyContext, done: number): string {
   const trials = stopped === 'interrupted' && done > 0 ? done : asked
   const words = ['nines', 'run', operand(file), '--seed', seed, '--trials', String(trials)]
   if (precision > 0 && stopped !== 'interrupted') words.push('--precision', `${percent(precision)}%`)

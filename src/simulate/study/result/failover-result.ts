@@ -4,7 +4,7 @@ import { ownersOf, presetOf } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { joined } from '../run/study-trials.js'
-import { halvingOf } from './timeout-sensitivity.js'
+import { timeoutSensitivityOf } from './timeout-sensitivity.js'
 
 type Fields = Pick<ServiceResult, 'preset' | 'failoverSteps' | 'failoverData'>
 
@@ -32,7 +32,7 @@ function stepsOf(plan: Plan, s: number, spent: readonly number[]): StepResult[] 
     const owner = owners[step]
     if (owner === undefined || owner.value === 0 || owner.value === Infinity) return [{ step, lengths, owner: null }]
     const { setting, value, isCount } = owner
-    const halving = halvingOf(plan, s, owner, times)
+    const halving = timeoutSensitivityOf(plan, s, owner, times)
     return [{ step, lengths, owner: { setting, value, unit: isCount ? 'count' : 'duration', halving } }]
   })
 }

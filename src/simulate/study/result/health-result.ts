@@ -3,10 +3,10 @@ import type { HealthResult } from '../../../results/index.js'
 import type { HealthTally } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 
 /** The reactions of the balancer's health checks to failures; undefined for a service without health checks. */
-export function healthOf({ plan, trials }: Study, s: number): HealthResult | undefined {
+export function healthOf({ plan, trials }: StudyTrials, s: number): HealthResult | undefined {
   const check = plan.scenario.services[s].balancer?.check
   if (check === undefined) return undefined
   const tallies = summariesOf(trials, s).flatMap(t => t.health ?? [])

@@ -5,26 +5,26 @@ import type { ServiceSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { fidelityNotes } from '../run/fidelity.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
-import type { Varied } from '../run/variation.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import type { VariedScenario } from '../run/variation.js'
 import { sampleNotes } from '../sampled/index.js'
 import { heavyTails } from '../verdicts/heavy-tails.js'
-import { youthOf } from '../verdicts/initial-transient.js'
+import { initialTransientOf } from '../verdicts/initial-transient.js'
 import { precisionNotes } from '../verdicts/precision.js'
-import type { Judged } from '../verdicts/verdicts.js'
+import type { JudgedExpectation } from '../verdicts/verdicts.js'
 import { unseenNotes } from './unseen-notes.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
 const fewOutages = 30
 
-export interface NotesContext extends Pick<Varied, 'leftOut'> {
+export interface NotesContext extends Pick<VariedScenario, 'leftOut'> {
   /** The requested precision if it was not reached, otherwise 0. */
   readonly precision: number
-  readonly judged: readonly Judged[]
+  readonly judged: readonly JudgedExpectation[]
 }
 
 /** Notes that concern the reliability of the figures, in the order of the services. */
-export function notesOf(study: Study, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
+export function notesOf(study: StudyTrials, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
   const { scenario } = study.plan
   return [
     ...heavyTails(study),
@@ -42,13 +42,13 @@ export function notesOf(study: Study, level: number, { leftOut, precision, judge
   ]
 }
 
-function roughBounds({ plan }: Study): Note[] {
+function roughBounds({ plan }: StudyTrials): Note[] {
   const [why] = controllersOf(plan.scenario)
   if (why === undefined || plan.sources.every(({ lifetime }) => lifetime === null)) return []
   return [note('R441', `bounds on outages too rare to be seen are rough, because ${why}`)]
 }
 
-function serviceNotes(study: Study, service: Service, s: number): Note[] {
+function serviceNotes(study: StudyTrials, service: Service, s: number): Note[] {
   const summaries = summariesOf(study.trials, s)
   const outages = summaries.reduce((sum, t) => sum + t.outages, 0)
   const dual = summaries.reduce((sum, t) => sum + t.dual, 0)
@@ -77,7 +77,7 @@ function isRepeatable(summaries: readonly ServiceSummary[]): boolean {
 }
 
 /** One note for all services whose unavailability has only a bound. */
-function withoutOutage({ plan, trials }: Study): Note[] {
+function withoutOutage({ plan, trials }: StudyTrials): Note[] {
   const quiet = plan.scenario.services.filter((_, s) => trials.every(t => t.services[s].outages === 0))
   if (quiet.length === 0) return []
   const names = quiet.map(service => service.id).join(', ')
@@ -86,14 +86,14 @@ function withoutOutage({ plan, trials }: Study): Note[] {
 }
 
 /** Ageing parts make the first years differ from the long run. */
-function freshStart({ plan, trials }: Study, level: number): Note[] {
+function freshStart({ plan, trials }: StudyTrials, level: number): Note[] {
   const { start, nodes, domains, services } = plan.scenario
   const aging = [...nodes, ...domains].some(part => part.failures.some(mode => mode.lifetime.kind !== 'exponential'))
   const untold = services.filter((_, s) => {
-    const youth = youthOf(plan, s)
-    if (youth === null) return false
+    const transient = initialTransientOf(plan, s)
+    if (transient === null) return false
     const summaries = summariesOf(trials, s)
-    return summaries.some(t => t.outages > 0) && estimates.meanUp(summaries, level, youth) === null
+    return summaries.some(t => t.outages > 0) && estimates.meanUp(summaries, level, transient) === null
   })
   if (start !== 'new' || (!aging && untold.length === 0)) return []
   const short = `; trials are too short for the mean up time of ${untold.map(({ id }) => id).join(', ')}`
@@ -116,7 +116,7 @@ function levelNote(scenario: Scenario, level: number): Note[] {
   ]
 }
 
-function leftOutNote({ workloads, checks }: Varied['leftOut']): Note[] {
+function leftOutNote({ workloads, checks }: VariedScenario['leftOut']): Note[] {
   const parts = [
     ...(workloads.length === 0 ? [] : [`requests of ${workloads.join(', ')}`]),
     ...(checks.length === 0 ? [] : [`health checks of ${checks.join(', ')}`]),

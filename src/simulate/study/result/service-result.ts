@@ -16,8 +16,8 @@ import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
 import { summariesOf } from '../run/packed-trials.js'
-import { joined, type Study } from '../run/study-trials.js'
-import { youthOf } from '../verdicts/initial-transient.js'
+import { joined, type StudyTrials } from '../run/study-trials.js'
+import { initialTransientOf } from '../verdicts/initial-transient.js'
 import { trafficOf } from '../verdicts/traffic-result.js'
 import { degradedShare, unavailability } from '../verdicts/unavailability.js'
 import { addWindows, byPeriod } from './by-period.js'
@@ -26,7 +26,7 @@ import { healthOf } from './health-result.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
 
 /** The figures of one service over all trials. */
-export function serviceResult(study: Study, s: number, level: number): ServiceResult {
+export function serviceResult(study: StudyTrials, s: number, level: number): ServiceResult {
   const { scenario } = study.plan
   const summaries = summariesOf(study.trials, s)
   const u = unavailability(study, s, level)
@@ -61,7 +61,7 @@ export function serviceResult(study: Study, s: number, level: number): ServiceRe
   }
 }
 
-function worstDualOf({ plan: { scenario }, trials }: Study, s: number): Pick<ServiceResult, 'worstDual'> {
+function worstDualOf({ plan: { scenario }, trials }: StudyTrials, s: number): Pick<ServiceResult, 'worstDual'> {
   const { id } = scenario.services[s]
   if (!scenario.expectations.some(({ metric, subject }) => metric === 'two-at-once' && subject === id)) return {}
   const { trial, services } = trials.reduce((worst, t) => (t.services[s].dual > worst.services[s].dual ? t : worst))
@@ -72,22 +72,22 @@ function worstDualOf({ plan: { scenario }, trials }: Study, s: number): Pick<Ser
 const total = (summaries: readonly ServiceSummary[], pick: (s: ServiceSummary) => number): number =>
   summaries.reduce((sum, s) => sum + pick(s), 0)
 
-function outagesOf(study: Study, s: number, summaries: readonly ServiceSummary[], level: number): OutageSummary {
-  const youth = youthOf(study.plan, s)
+function outagesOf(study: StudyTrials, s: number, summaries: readonly ServiceSummary[], level: number): OutageSummary {
+  const transient = initialTransientOf(study.plan, s)
   const { mean, table } = estimates.outageLengths(summaries, level)
   return {
     count: total(summaries, t => t.outages),
     censored: total(summaries, t => t.censored),
-    meanUp: estimates.meanUp(summaries, level, youth),
+    meanUp: estimates.meanUp(summaries, level, transient),
     meanOutage: mean,
-    meanBetweenStarts: estimates.meanBetweenStarts(summaries, level, youth),
+    meanBetweenStarts: estimates.meanBetweenStarts(summaries, level, transient),
     lengths: table,
     longest: longestOf(study, summaries),
     worst: worstOf(study, summaries),
   }
 }
 
-function longestOf({ trials }: Study, summaries: readonly ServiceSummary[]): OutageRef | null {
+function longestOf({ trials }: StudyTrials, summaries: readonly ServiceSummary[]): OutageRef | null {
   let longest: OutageRef | null = null
   for (let t = 0; t < trials.length; t++) {
     const found = summaries[t].longest
@@ -101,7 +101,7 @@ function longestOf({ trials }: Study, summaries: readonly ServiceSummary[]): Out
 const worstShown = 5
 
 /** The longest outages of all trials. Equally long ones are in order of time. */
-function worstOf({ plan, trials }: Study, summaries: readonly ServiceSummary[]): OutageDetail[] {
+function worstOf({ plan, trials }: StudyTrials, summaries: readonly ServiceSummary[]): OutageDetail[] {
   const worst: { readonly trial: number; readonly record: OutageRecord }[] = []
   const isShort = (length: number): boolean =>
     worst.length === worstShown && length <= worst[worstShown - 1].record.length
@@ -131,7 +131,7 @@ function phasesOf(summaries: readonly ServiceSummary[]): PhaseTimes {
   return times
 }
 
-function causesOf({ plan }: Study, summaries: readonly ServiceSummary[]): CauseShare[] {
+function causesOf({ plan }: StudyTrials, summaries: readonly ServiceSummary[]): CauseShare[] {
   const byCause = new Map<number, { downtime: number; outages: number }>()
   for (const { causes } of summaries) {
     for (const { cause, downtime, led } of causes) {
@@ -150,7 +150,7 @@ function budgetOf(objective: number, u: Estimate, month: number): BudgetUse {
 }
 
 function brokenOf(
-  { plan }: Study,
+  { plan }: StudyTrials,
   summaries: readonly ServiceSummary[],
   period: 'months' | 'years',
   objective: number,

@@ -15,7 +15,7 @@ const average = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length)
 
 /** Estimates by formula what half of a setting would change. `times` are the measured lengths of its step. */
-export function halvingOf(plan: Plan, s: number, owner: Owner, times: readonly number[]): Halving | null {
+export function timeoutSensitivityOf(plan: Plan, s: number, owner: Owner, times: readonly number[]): Halving | null {
   if (owner.silence === undefined) return owner.isCount ? null : { gain: Math.min(average(times), owner.value) / 2 }
   const [now, halved] = [owner.silence(1), owner.silence(0.5)]
   if (now === null || halved === null || quantile(halved.timeout, 0) <= halved.period) return null

@@ -2,13 +2,13 @@ import { DAY, formatDuration, HOUR, MINUTE, SECOND, YEAR } from '../../../base/u
 import type { Note } from '../../../results/index.js'
 import { controllersOf, type Scenario } from '../../../scenario/index.js'
 import { grouped } from '../run/event-limit.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, type Missed } from '../unseen/index.js'
 import { measured } from '../verdicts/metric-values.js'
-import { type Judged, largestOf } from '../verdicts/verdicts.js'
+import { type JudgedExpectation, largestOf } from '../verdicts/verdicts.js'
 
 /** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
-export function unseenNotes(study: Study, judged: readonly Judged[], level: number): Note[] {
+export function unseenNotes(study: StudyTrials, judged: readonly JudgedExpectation[], level: number): Note[] {
   const { scenario } = study.plan
   const ofVerdicts = judged.flatMap(({ result, open }): Note[] => {
     if (open === null) return []
@@ -24,7 +24,7 @@ export function unseenNotes(study: Study, judged: readonly Judged[], level: numb
 const worse = 1.1
 
 /** One line for each fault, with the services that it takes down. */
-function worseInLongRun(study: Study, level: number, named: ReadonlySet<string>): Note[] {
+function worseInLongRun(study: StudyTrials, level: number, named: ReadonlySet<string>): Note[] {
   const { scenario } = study.plan
   const found = new Map<string, { readonly cause: Missed; readonly services: string[] }>()
   for (const { id } of scenario.services) {
@@ -54,13 +54,13 @@ function cutOff(scenario: Scenario, { label, growth }: Missed): string {
 }
 
 /** `zone a: power (0.8 outages expected in these trials)`. */
-function expected({ trials }: Study, { label, perTrial, exact }: Missed): string {
+function expected({ trials }: StudyTrials, { label, perTrial, exact }: Missed): string {
   const count = perTrial * trials.length
   const many = count < 0.01 ? 'fewer than 0.01' : String(Number(count.toPrecision(2)))
   return `${label} (${many} ${exact ? 'outages ' : ''}expected in these trials)`
 }
 
-function moreOf({ plan, trials }: Study, more: number | null): string {
+function moreOf({ plan, trials }: StudyTrials, more: number | null): string {
   if (more === null) return 'no practical number of trials would decide it'
   const horizon = (plan.scenario.horizon * (trials.length + more)) / trials.length
   const longer = horizon < Number.MAX_SAFE_INTEGER ? `, or a horizon of ${roughDuration(horizon)}` : ''

@@ -3,11 +3,11 @@ import type { TrialSummary } from '../../tallies/index.js'
 import { beginStudy } from './pace.js'
 import { Plans } from './plans.js'
 import { secondPass } from './second-pass.js'
-import type { Study } from './study-trials.js'
+import type { StudyTrials } from './study-trials.js'
 import type { TrialStore } from './trial-store.js'
 import { localRunner, type TrialRange } from './trials.js'
 import type { VersionCount } from './version-count.js'
-import { eventsOfPiece, rangeSize, shortRanges, Team } from './worker-pool.js'
+import { eventsOfPiece, rangeSize, shortRanges, WorkerPool } from './worker-pool.js'
 
 export interface BatchOptions {
   readonly seed: string
@@ -25,10 +25,10 @@ type Range = Omit<TrialRange, 'seed'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
 /** Runs trials of several scenarios with one seed on one team of threads. */
-export class Batches {
+export class BatchRunner {
   readonly plans: Plans
   readonly #options: BatchOptions
-  readonly #team: Team
+  readonly #team: WorkerPool
   #events: number | null = null
   #announced = 0
 
@@ -36,7 +36,7 @@ export class Batches {
     this.plans = new Plans(scenarios)
     this.#options = options
     const here = localRunner({ plans: this.plans, stop: { requested: false }, onTurn: options.onTurn })
-    this.#team = new Team(here, scenarios, options.workers, options.store)
+    this.#team = new WorkerPool(here, scenarios, options.workers, options.store)
   }
 
   /**
@@ -99,8 +99,8 @@ export class Batches {
     variant: number,
     trials: readonly TrialSummary[],
     stop: { readonly requested: boolean },
-  ): Promise<Study | null> {
-    return secondPass({ team: this.#team, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
+  ): Promise<StudyTrials | null> {
+    return secondPass({ pool: this.#team, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
   }
 
   close(): Promise<void> {

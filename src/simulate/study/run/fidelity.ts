@@ -1,9 +1,9 @@
 import type { FidelityResult, Note } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { Study } from './study-trials.js'
+import type { StudyTrials } from './study-trials.js'
 
 /** The leapt share of the simulated time, and the treatment of each group that exchanges heartbeats. */
-export function fidelityOf({ plan, trials }: Study, timeOnly: boolean): FidelityResult {
+export function fidelityOf({ plan, trials }: StudyTrials, timeOnly: boolean): FidelityResult {
   const { fidelity: mode } = plan.scenario
   const simulated = trials.length * plan.to
   const groups = plan.groups.map(({ id, label, treatment, why, neglected }, g) => {

@@ -22,7 +22,7 @@ const largestWatch = ({ watches }: Plan): number =>
   watches.reduce((most, { members, observers }) => Math.max(most, members.length * observers.length), 0)
 
 /** The first trial of a study so far, and the number of events in a trial that it suggests. */
-export interface Begun {
+export interface FirstTrialProgress {
   /** Runs to the next pause, or to the end. */
   next(): IteratorResult<unknown, TrialSummary>
   readonly events: number
@@ -34,7 +34,7 @@ export interface Begun {
  *
  * @throws KernelLimitError (`max-events`)
  */
-export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): Begun {
+export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): FirstTrialProgress {
   refuseWatching(plan)
   const { eventsPerTrial: limit } = plan.scenario.limits
   const most = Math.min(limit, mayLeap(plan) ? Math.max(burstEvents, ROUNDS * largestWatch(plan)) : paceEvents)
@@ -62,6 +62,6 @@ export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): Begun
 }
 
 /** The steps of a trial. The first trial of every scenario checks the pace. */
-export function stepsOf(plan: Plan, seed: string, trial: number): Pick<Begun, 'next'> {
+export function stepsOf(plan: Plan, seed: string, trial: number): Pick<FirstTrialProgress, 'next'> {
   return trial === 1 ? beginStudy(plan, seed) : trialInSteps(plan, seed, trial, stride)
 }

@@ -1,5 +1,5 @@
 import type { ServiceSummary, TrialSummary } from '../../tallies/index.js'
-import { type Builder, Packer, type Plain } from './packing.js'
+import { type Builder, type JsonData, Packer } from './packing.js'
 
 /** Bytes are allocated in pages of this size. */
 const PAGE = 1 << 20
@@ -22,7 +22,7 @@ const builders: readonly Builder[] = [
 ]
 
 /** Consecutive trials in packed form. Threads copy bytes much faster than objects. */
-export interface Parcel {
+export interface PackedBatch {
   readonly bytes: Uint8Array
   /** The number of bytes of each trial. */
   readonly sizes: readonly number[]
@@ -67,7 +67,7 @@ export class PackedTrials {
   }
 
   /** Packs trials for another thread. */
-  parcel(trials: readonly TrialSummary[]): Parcel {
+  packBatch(trials: readonly TrialSummary[]): PackedBatch {
     const parts = trials.map(trial => pack(this.packer, trial).slice())
     const sizes = parts.map(part => part.length)
     const bytes = new Uint8Array(sizes.reduce((sum, size) => sum + size, 0))
@@ -77,7 +77,7 @@ export class PackedTrials {
   }
 
   /** Adds the trials of another thread and returns them. */
-  receive({ bytes, sizes, first, services, dictionary }: Parcel): TrialSummary[] {
+  receive({ bytes, sizes, first, services, dictionary }: PackedBatch): TrialSummary[] {
     const reader = this.readers.get(dictionary) ?? new Packer(builders, dictionary)
     this.readers.set(dictionary, reader)
     let at = 0
@@ -103,10 +103,10 @@ export const summariesOf = (trials: readonly TrialSummary[], s: number): Service
 function pack(packer: Packer, { services, trial: _, ...rest }: TrialSummary): Uint8Array {
   packer.clear()
   for (const _ of services) packer.reserve(PLACE)
-  packer.write(rest as unknown as Plain)
+  packer.write(rest as unknown as JsonData)
   for (const [s, service] of services.entries()) {
     packer.place(PLACE * s)
-    packer.write(service as unknown as Plain)
+    packer.write(service as unknown as JsonData)
   }
   return packer.written
 }

@@ -1,5 +1,11 @@
 /** Plain data that JSON can express. */
-export type Plain = null | boolean | number | string | readonly Plain[] | { readonly [key: string]: Plain | undefined }
+export type JsonData =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly JsonData[]
+  | { readonly [key: string]: JsonData | undefined }
 
 // A value begins with a byte, which is either a small whole number or the kind of what follows.
 const SMALL = 240
@@ -23,7 +29,7 @@ const SEARCHED = 16
 const LONG = 0xffff
 
 /** Builds an object from the values of its fields, which `next` returns in order. */
-export type Builder = (next: () => Plain) => { readonly [key: string]: Plain }
+export type Builder = (next: () => JsonData) => { readonly [key: string]: JsonData }
 
 /**
  * Converts plain data to bytes and back. A number takes one to eight bytes, where an object in memory takes dozens.
@@ -40,7 +46,7 @@ export class Packer {
   private at = 0
   private source: Uint8Array = this.bytes
   private readonly builders: readonly Builder[]
-  private readonly next = (): Plain => this.value(this.source)
+  private readonly next = (): JsonData => this.value(this.source)
 
   /**
    * @param builders for frequent objects, each with different keys. A literal is faster than adding key after key.
@@ -82,25 +88,25 @@ export class Packer {
     return this.bytes.subarray(0, this.end)
   }
 
-  write(value: Plain): void {
+  write(value: JsonData): void {
     this.room()
     if (typeof value === 'number') this.number(value)
     else if (value === null) this.bytes[this.end++] = NULL
     else if (typeof value === 'boolean') this.bytes[this.end++] = value ? TRUE : FALSE
     else if (typeof value === 'string') this.text(value)
     else if (Array.isArray(value)) this.array(value)
-    else this.object(value as { readonly [key: string]: Plain | undefined })
+    else this.object(value as { readonly [key: string]: JsonData | undefined })
   }
 
   /** Reads the value that begins at an offset. */
-  read(bytes: Uint8Array, at: number): Plain {
+  read(bytes: Uint8Array, at: number): JsonData {
     this.source = bytes
     this.at = at
     return this.value(bytes)
   }
 
   /** Reads one item of a list or one field of an object that begins at an offset; undefined if it does not exist. */
-  readPart(bytes: Uint8Array, at: number, part: number | string): Plain | undefined {
+  readPart(bytes: Uint8Array, at: number, part: number | string): JsonData | undefined {
     this.source = bytes
     this.at = at + 1
     const count = this.readWhole(bytes)
@@ -145,7 +151,7 @@ export class Packer {
     }
   }
 
-  private array(values: readonly Plain[]): void {
+  private array(values: readonly JsonData[]): void {
     this.bytes[this.end++] = ARRAY
     this.whole(values.length)
     if (values.length === 0) return
@@ -155,11 +161,11 @@ export class Packer {
     this.view.setUint16(start - 2, Math.min(LONG, this.end - start))
   }
 
-  private object(value: { readonly [key: string]: Plain | undefined }): void {
+  private object(value: { readonly [key: string]: JsonData | undefined }): void {
     const keys = Object.keys(value).filter(key => value[key] !== undefined)
     this.bytes[this.end++] = OBJECT
     this.whole(this.shapeWith(keys))
-    for (const key of keys) this.write(value[key] as Plain)
+    for (const key of keys) this.write(value[key] as JsonData)
   }
 
   private shapeWith(keys: readonly string[]): number {
@@ -191,7 +197,7 @@ export class Packer {
     this.view = new DataView(larger.buffer)
   }
 
-  private value(bytes: Uint8Array): Plain {
+  private value(bytes: Uint8Array): JsonData {
     const kind = bytes[this.at++]
     if (kind < SMALL) return kind
     switch (kind) {
@@ -215,14 +221,14 @@ export class Packer {
       case ARRAY: {
         const length = this.readWhole(bytes)
         if (length > 0) this.at += 2
-        const values = new Array<Plain>(length)
+        const values = new Array<JsonData>(length)
         for (let i = 0; i < length; i++) values[i] = this.value(bytes)
         return values
       }
       default: {
         const shape = this.readWhole(bytes)
         if (shape < this.builders.length) return this.builders[shape](this.next)
-        const found: { [key: string]: Plain } = {}
+        const found: { [key: string]: JsonData } = {}
         for (const key of this.shapes[shape]) found[key] = this.value(bytes)
         return found
       }

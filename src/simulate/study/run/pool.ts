@@ -5,10 +5,10 @@ import { KernelLimitError } from '../../kernel/index.js'
 import type { Done } from '../sampled/index.js'
 import { PackedTrials } from './packed-trials.js'
 import type { TrialRunner } from './trials.js'
-import type { Answer, WorkerData } from './worker.js'
+import type { StudyWorkerData, WorkerReply } from './worker.js'
 
 /** The modules that a worker must load before it can simulate a scenario with the user's own protocols. */
-function modulesOf(scenarios: readonly Scenario[]): WorkerData['modules'] {
+function modulesOf(scenarios: readonly Scenario[]): StudyWorkerData['modules'] {
   const services = scenarios.flatMap(scenario => scenario.services)
   const names = new Set(services.flatMap(({ redundancy }) => (redundancy.kind === 'own' ? [redundancy.name] : [])))
   return [...names].map(name => {
@@ -20,7 +20,7 @@ function modulesOf(scenarios: readonly Scenario[]): WorkerData['modules'] {
 }
 
 /** Worker threads, each of which runs one task at a time and can hold the next. */
-export interface Pool extends TrialRunner {
+export interface ThreadPool extends TrialRunner {
   readonly threads: number
   /** Resolves when the first worker has loaded the simulator. */
   readonly ready: Promise<void>
@@ -31,7 +31,7 @@ export interface Pool extends TrialRunner {
  * Starts worker threads. It does not matter which thread runs a trial, because a trial is a pure function of scenario,
  * seed and number.
  */
-export function startPool(scenarios: readonly Scenario[], workers: number): Pool {
+export function startPool(scenarios: readonly Scenario[], workers: number): ThreadPool {
   const started = start(scenarios, workers)
   const received = new PackedTrials()
   return {
@@ -40,7 +40,7 @@ export function startPool(scenarios: readonly Scenario[], workers: number): Pool
       await pool.run(null, { name: 'ready' })
     }),
     async run(range) {
-      const answer = (await (await started).run(range)) as Answer
+      const answer = (await (await started).run(range)) as WorkerReply
       if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
       return 'trials' in answer ? answer.trials : received.receive(answer)
     },
@@ -58,6 +58,6 @@ async function start(scenarios: readonly Scenario[], workers: number): Promise<T
     minThreads: workers,
     maxThreads: workers,
     concurrentTasksPerWorker: 2,
-    workerData: { scenarios, modules: modulesOf(scenarios) } satisfies WorkerData,
+    workerData: { scenarios, modules: modulesOf(scenarios) } satisfies StudyWorkerData,
   })
 }

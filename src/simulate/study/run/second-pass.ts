@@ -1,14 +1,14 @@
 import type { TrialSummary } from '../../tallies/index.js'
-import { type Done, sampleTraffic, type Work, weighTrials } from '../sampled/index.js'
+import { type Done, type RunTasks, sampleTraffic, weighTrials } from '../sampled/index.js'
 import type { Plans } from './plans.js'
-import type { Study } from './study-trials.js'
-import type { Team } from './worker-pool.js'
+import type { StudyTrials } from './study-trials.js'
+import type { WorkerPool } from './worker-pool.js'
 
 /** A task of sampled traffic takes about as long as this many events. */
 const eventsInTask = 100_000
 
 interface Pass {
-  readonly team: Team
+  readonly pool: WorkerPool
   readonly plans: Plans
   readonly variant: number
   readonly seed: string
@@ -21,7 +21,7 @@ class Stopped extends Error {}
 export async function secondPass(
   pass: Pass,
   trials: readonly TrialSummary[],
-): Promise<Required<Pick<Study, 'plan' | 'trials' | 'sample'>> | null> {
+): Promise<Required<Pick<StudyTrials, 'plan' | 'trials' | 'sample'>> | null> {
   const ground = pass.plans.of(pass.variant)
   try {
     const sample = await sampleTraffic(ground, pass.seed, trials, workOf(pass))
@@ -33,13 +33,13 @@ export async function secondPass(
 }
 
 /** Runs tasks on the threads of a team. The results keep the order of the tasks. */
-function workOf({ team, variant, seed, stop }: Pass): Work {
+function workOf({ pool, variant, seed, stop }: Pass): RunTasks {
   return async tasks => {
     const done: Done<(typeof tasks)[number]>[] = []
     let next = 0
-    team.expect(tasks.length, tasks.length * eventsInTask)
+    pool.expect(tasks.length, tasks.length * eventsInTask)
     const left = (): number => tasks.length - next
-    await team.share(async runner => {
+    await pool.share(async runner => {
       if (next >= tasks.length) return false
       if (stop.requested) throw new Stopped()
       const place = next++

@@ -3,7 +3,7 @@ import type { TrialSummary } from '../../tallies/index.js'
 import type { TrafficSample } from '../sampled/index.js'
 
 /** The trials of a study so far, in order, and their plan. */
-export interface Study {
+export interface StudyTrials {
   readonly plan: Plan
   readonly trials: readonly TrialSummary[]
   /** The measurements of requests, if not all requests were simulated. */

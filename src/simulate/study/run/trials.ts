@@ -1,6 +1,6 @@
 import type { TrialSummary } from '../../tallies/index.js'
 import { type Done, perform, type SampledTask } from '../sampled/index.js'
-import { type Begun, stepsOf } from './pace.js'
+import { type FirstTrialProgress, stepsOf } from './pace.js'
 import type { Plans } from './plans.js'
 
 /** A range of trials. Numbers count from 1. */
@@ -21,16 +21,16 @@ export interface TrialRunner {
   sample<T extends SampledTask>(variant: number, seed: string, task: T): Promise<Done<T>>
 }
 
-export interface Study {
+export interface RunningStudy {
   readonly plans: Plans
   readonly stop: { readonly requested: boolean }
   /** The first trial, if a study of one scenario has begun it. */
-  readonly begun?: Begun
+  readonly begun?: FirstTrialProgress
   readonly onTurn?: () => void
 }
 
 /** A runner on this thread. The event loop turns within and between trials, so that interrupts are handled. */
-export function localRunner({ plans, stop, begun, onTurn }: Study): TrialRunner {
+export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): TrialRunner {
   return {
     async run({ variant, seed, first, count }) {
       const { plan } = plans.of(variant)

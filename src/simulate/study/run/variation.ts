@@ -14,7 +14,7 @@ export interface Variation {
 
 export type TrafficMode = 'full' | 'sampled'
 
-export interface Varied {
+export interface VariedScenario {
   readonly scenario: Scenario
   /** The command-line options that make this variation of the file's scenario. */
   readonly options: readonly string[]
@@ -35,7 +35,7 @@ function modulesOf({ services }: Scenario): string[] {
  * @throws RangeError when traffic is to be left out of a scenario with expectations about requests, or cannot be
  * sampled
  */
-export function vary(scenario: Scenario, asked: Variation): Varied {
+export function vary(scenario: Scenario, asked: Variation): VariedScenario {
   const fidelity = asked.fidelity ?? scenario.fidelity
   const other = fidelity !== scenario.fidelity
   const { timeOnly: quiet = false } = asked

@@ -1,10 +1,10 @@
 import type { Scenario } from '../../../scenario/index.js'
-import { type Pool, startPool } from './pool.js'
+import { startPool, type ThreadPool } from './pool.js'
 import { storing, type TrialStore } from './trial-store.js'
 import type { TrialRunner } from './trials.js'
 
 /** Starting a thread and warming it up takes about as long as this many events. */
-const worthThreads = 1_000_000
+const eventsForThreads = 1_000_000
 /** Starting and ending a trial takes as long as this many events. */
 export const eventsOfPiece = 2_000
 /** Approximate number of events in a range of trials. It is small enough for interrupts and progress. */
@@ -25,12 +25,12 @@ export const shortRanges = (trials: number, eventsPerTrial: number): number =>
  * The threads of a study. The main thread works from the beginning. Others start once there is enough work to repay
  * their start. This decision is based on events and never on a clock, although no result depends on it.
  */
-export class Team {
+export class WorkerPool {
   readonly #here: TrialRunner
   readonly #scenarios: readonly Scenario[]
   readonly #storing: (runner: TrialRunner) => TrialRunner
   readonly #others: number
-  #pool: Pool | null = null
+  #pool: ThreadPool | null = null
   #failure: { readonly error: unknown } | null = null
   readonly #fail = (error: unknown): void => {
     this.#failure ??= { error }
@@ -47,7 +47,7 @@ export class Team {
   /** Announces further trials, or other tasks, with the total number of their events. */
   expect(pieces: number, events: number): void {
     const others = Math.min(this.#others, pieces - 1)
-    if (this.#pool !== null || others < 1 || pieces * eventsOfPiece + events < worthThreads) return
+    if (this.#pool !== null || others < 1 || pieces * eventsOfPiece + events < eventsForThreads) return
     this.#pool = startPool(this.#scenarios, others)
     this.#pool.ready.catch(this.#fail)
   }

@@ -5,17 +5,17 @@ import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { type Done, perform, type SampledTask } from '../sampled/index.js'
 import { stepsOf } from './pace.js'
-import { PackedTrials, type Parcel } from './packed-trials.js'
+import { type PackedBatch, PackedTrials } from './packed-trials.js'
 import { Plans } from './plans.js'
 import type { TrialRange } from './trials.js'
 
 /** The data that a worker thread starts with. */
-export interface WorkerData {
+export interface StudyWorkerData {
   readonly scenarios: readonly Scenario[]
   readonly modules: readonly { readonly url: string; readonly file: string; readonly digest: string }[]
 }
 
-const { scenarios, modules } = (workerData as [unknown, WorkerData])[1]
+const { scenarios, modules } = (workerData as [unknown, StudyWorkerData])[1]
 for (const source of modules) {
   const own = readOwnProtocol(await import(source.url), source)
   if (typeof own === 'string') throw new Error(`${source.file}: ${own}`)
@@ -26,13 +26,13 @@ const plans = new Plans(scenarios)
 const packing = new PackedTrials()
 
 /** The answer of a worker. An error would lose its class between threads, so its data is sent. */
-export type Answer =
+export type WorkerReply =
   | { readonly trials: TrialSummary[] }
-  | Parcel
+  | PackedBatch
   | { readonly limit: KernelLimit; readonly message: string; readonly fields: Record<string, number | string> }
 
 /** Runs a range of trials on a worker thread. The scenarios are part of the thread's data, after the pool's own. */
-export default function runRange({ variant, seed, first, count, packed }: TrialRange): Answer {
+export default function runRange({ variant, seed, first, count, packed }: TrialRange): WorkerReply {
   const run = (trial: number): TrialSummary => {
     const steps = stepsOf(plans.of(variant).plan, seed, trial)
     let step = steps.next()
@@ -41,7 +41,7 @@ export default function runRange({ variant, seed, first, count, packed }: TrialR
   }
   try {
     const trials = Array.from({ length: count }, (_, i) => run(first + i))
-    return packed === true ? packing.parcel(trials) : { trials }
+    return packed === true ? packing.packBatch(trials) : { trials }
   } catch (error) {
     if (!(error instanceof KernelLimitError)) throw error
     return { limit: error.limit, message: error.message, fields: { ...error.fields } }

@@ -89,7 +89,7 @@ export const pilots = ({ count }: TransientClass): number => (count >= 3 ? 3 : 2
 const mostOf = ({ count }: TransientClass): number => Math.min(512, 8 + 4 * count)
 
 /** The required precision of the sum over all classes: the variance of all failures together, by part. */
-export interface Target {
+export interface PrecisionTarget {
   readonly part: number
   readonly variance: number
 }
@@ -99,7 +99,7 @@ export interface Target {
  * σ / √cost (Neyman 1934; Cochran, Sampling Techniques, 1977, section 5.5). They at most double at a time, because a
  * few simulations say little about σ. Empty if the precision is reached.
  */
-export function allocate(classes: readonly Sampled[], targets: readonly Target[]): Map<Sampled, number> {
+export function allocate(classes: readonly Sampled[], targets: readonly PrecisionTarget[]): Map<Sampled, number> {
   const wanted = new Map<Sampled, number>()
   for (const { part, variance: target } of targets) {
     const spreads = classes.map(c => c.of.count * Math.sqrt(c.moments(part).variance))

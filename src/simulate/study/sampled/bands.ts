@@ -4,7 +4,7 @@ import type { Scenario, Workload } from '../../../scenario/index.js'
 export type Rates = readonly number[]
 
 /** An interval of time with a constant load. */
-export interface Band {
+export interface LoadBand {
   readonly rates: Rates
   /** End of the interval, from the start of measuring. */
   readonly until: number
@@ -25,7 +25,7 @@ interface Steps {
  * The load of a service by time. Constant rates stay as they are. Slopes are replaced by steps with the same mean, at
  * most 5 % apart.
  */
-export class Load {
+export class LoadProfile {
   readonly #steps: readonly Steps[]
   /** Indices of the workloads in the scenario. */
   readonly workloads: readonly number[]
@@ -36,7 +36,7 @@ export class Load {
   }
 
   /** The band at a time from the start of measuring. */
-  at(time: number): Band {
+  at(time: number): LoadBand {
     let until = Number.POSITIVE_INFINITY
     const rates = this.#steps.map(({ at, rates: all, period }) => {
       const turn = period > 0 ? Math.floor(time / period) * period : 0

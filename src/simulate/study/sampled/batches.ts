@@ -8,7 +8,7 @@ export const mostBatches = 64
  * Estimates a share from the batches of one run by the method of batch means (Law, Simulation Modeling and Analysis,
  * 2015, section 9.5.3). Batches grow until they are no longer correlated.
  */
-export class Batches {
+export class BatchMeans {
   failed: number[] = []
   total: number[] = []
   /** Mean number of requests under way in each batch. */

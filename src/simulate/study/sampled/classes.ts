@@ -1,6 +1,6 @@
 import { SeedTree, type Stream } from '../../../base/random/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { bandKey, type Load } from './bands.js'
+import { bandKey, type LoadProfile } from './bands.js'
 import type { Occurrence } from './paths.js'
 import { canonicalPath } from './symmetry.js'
 
@@ -34,7 +34,7 @@ export class Classes {
     this.#seeds = new SeedTree(seed)
   }
 
-  add(service: number, kinds: readonly number[], load: Load, occurrence: Occurrence): void {
+  add(service: number, kinds: readonly number[], load: LoadProfile, occurrence: Occurrence): void {
     const written = occurrence.configurations.join('>')
     let configurations = this.#known.get(`${service}:${written}`)
     if (configurations === undefined) {

@@ -1,7 +1,7 @@
 /** Simulates requests for a sample of the time, and weights them by the time in each configuration. */
 export { sampledLatency, sampledUnavailability } from './estimate.js'
 export { sampleNotes } from './sample-notes.js'
-export { sampleTraffic, type TrafficSample, type Work } from './sample-traffic.js'
+export { type RunTasks, sampleTraffic, type TrafficSample } from './sample-traffic.js'
 export { sampledResult } from './sampled-result.js'
 export { type Done, perform, type SampledTask } from './tasks.js'
 export { weighTrials } from './weigh.js'

@@ -1,16 +1,16 @@
 import type { Exposure, TrialSummary } from '../../tallies/index.js'
-import { bandKey, Load, type Rates } from './bands.js'
+import { bandKey, LoadProfile, type Rates } from './bands.js'
 import type { SettledMeasure, SettledTask } from './settled.js'
 import type { Ground } from './staged.js'
 import { canonicalPath, kindsOfMembers } from './symmetry.js'
-import { type Timing, timingOf } from './timing.js'
+import { type StateTiming, timingOf } from './timing.js'
 
 /** A called service and its measurements so far. */
 export class ServiceTraffic {
   readonly service: number
-  readonly load: Load
+  readonly load: LoadProfile
   readonly kinds: readonly number[]
-  readonly timing: Timing
+  readonly timing: StateTiming
   readonly measures = new Map<string, SettledMeasure>()
   /** All loads by key. */
   readonly bands = new Map<string, Rates>()
@@ -19,7 +19,7 @@ export class ServiceTraffic {
 
   constructor({ scenario }: Ground, service: number) {
     this.service = service
-    this.load = new Load(scenario, service)
+    this.load = new LoadProfile(scenario, service)
     this.kinds = kindsOfMembers(scenario, service)
     this.timing = timingOf(scenario, service)
     this.load.walk(0, scenario.horizon, rates => this.bands.set(bandKey(rates), rates))

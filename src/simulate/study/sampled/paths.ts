@@ -1,5 +1,5 @@
 import type { Exposure } from '../../tallies/index.js'
-import { bandKey, type Load } from './bands.js'
+import { bandKey, type LoadProfile } from './bands.js'
 
 /**
  * A time at which the conditions for requests change: another configuration, or a load under which the configuration
@@ -33,7 +33,7 @@ export interface Walked {
 }
 
 export interface Ways {
-  readonly load: Load
+  readonly load: LoadProfile
   readonly horizon: number
   readonly quiet: number
   /** Whether a configuration settles under a load. */

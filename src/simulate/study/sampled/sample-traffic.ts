@@ -1,6 +1,6 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { allocate, pilots, Sampled, type Target } from './allocation.js'
+import { allocate, type PrecisionTarget, pilots, Sampled } from './allocation.js'
 import { Classes } from './classes.js'
 import { ServiceTraffic } from './measures-of-traffic.js'
 import { walk } from './paths.js'
@@ -10,7 +10,7 @@ import type { Done, SampledTask } from './tasks.js'
 import type { TransientOutcome } from './transient.js'
 
 /** Runs tasks, several at a time, and returns their results in order. */
-export type Work = <T extends SampledTask>(tasks: readonly T[]) => Promise<Done<T>[]>
+export type RunTasks = <T extends SampledTask>(tasks: readonly T[]) => Promise<Done<T>[]>
 
 /** The measurements of requests, before they are weighted by the trials. */
 export interface TrafficSample {
@@ -37,7 +37,7 @@ export async function sampleTraffic(
   ground: Ground,
   seed: string,
   trials: readonly TrialSummary[],
-  work: Work,
+  work: RunTasks,
 ): Promise<TrafficSample> {
   const { scenario, plan } = ground
   const services = plan.exposed.map(s => new ServiceTraffic(ground, s))
@@ -117,7 +117,7 @@ function timesOf(
 /** Runs only tasks without a result, because tasks are pure functions. */
 async function extend(
   wanted: ReadonlyMap<Sampled, number>,
-  work: Work,
+  work: RunTasks,
   done: Map<string, TransientOutcome>,
 ): Promise<void> {
   const all = [...wanted].flatMap(([c, n]) => c.upTo(n).map(task => ({ c, task, key: JSON.stringify(task) })))
@@ -137,7 +137,7 @@ function targetsOf(
   classes: readonly Sampled[],
   settled: TrafficSample['settled'],
   place: number,
-): Target[] {
+): PrecisionTarget[] {
   const { precision, floor } = sampling(scenario)
   return service.load.workloads.map((_, part) => {
     let failed = 0

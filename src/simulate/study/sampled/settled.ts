@@ -3,8 +3,8 @@ import type { SampledTraffic, Scenario, Workload } from '../../../scenario/index
 import { compile, startWorld, type World } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { WorkloadSummary } from '../../tallies/index.js'
-import { Load, type Rates } from './bands.js'
-import { Batches, mostBatches } from './batches.js'
+import { LoadProfile, type Rates } from './bands.js'
+import { BatchMeans, mostBatches } from './batches.js'
 import { type Ground, staged } from './staged.js'
 import { Blend, takeTally } from './tallies.js'
 import { timingOf } from './timing.js'
@@ -69,7 +69,7 @@ export function measureSettled(ground: Ground, seed: string, task: SettledTask):
   const batch = Math.max(Math.ceil(timing.quiet / 16), some)
   const from = timing.detect + Math.max(timing.traffic, some)
   const horizon = from + batch * (mostBatches + Math.ceil((most * SECOND) / (all * batch)))
-  const workloads = new Load(scenario, s).workloads.map((w, i) =>
+  const workloads = new LoadProfile(scenario, s).workloads.map((w, i) =>
     stationary(scenario.workloads[w], rates[i], timing.detect),
   )
   const plan = compile(staged(ground, s, [{ at: 0, configuration }], { workloads, horizon }))
@@ -157,7 +157,7 @@ class Run {
 
 /** The counts of one workload. */
 class Counts {
-  readonly batches = new Batches()
+  readonly batches = new BatchMeans()
   readonly #blend = new Blend()
   readonly #sections = Array.from({ length: sections }, emptyHistogram)
   #requests = 0

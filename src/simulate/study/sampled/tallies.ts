@@ -27,8 +27,8 @@ export function joined(parts: readonly WorkloadSummary[]): WorkloadSummary {
 export class Blend {
   failed = 0
   readonly #errors = new Map<string, number>()
-  readonly #latency = new Weighted()
-  readonly #classes: { answered: number; failed: number; readonly latency: Weighted }[] = []
+  readonly #latency = new WeightedHistogram()
+  readonly #classes: { answered: number; failed: number; readonly latency: WeightedHistogram }[] = []
 
   add({ failed, errors, latency, classes = [] }: WorkloadSummary, weight: number): void {
     if (weight === 0) return
@@ -36,7 +36,7 @@ export class Blend {
     for (const { kind, count } of errors) this.#errors.set(kind, (this.#errors.get(kind) ?? 0) + weight * count)
     this.#latency.add(latency, weight)
     for (const [c, tally] of classes.entries()) {
-      const own = (this.#classes[c] ??= { answered: 0, failed: 0, latency: new Weighted() })
+      const own = (this.#classes[c] ??= { answered: 0, failed: 0, latency: new WeightedHistogram() })
       own.answered += weight * tally.answered
       own.failed += weight * tally.failed
       own.latency.add(tally.latency, weight)
@@ -69,7 +69,7 @@ export class Blend {
 const PART = 134217728
 
 /** A histogram with fractional counts. */
-export class Weighted {
+export class WeightedHistogram {
   #first = 0
   #counts: number[] = []
   #sum = 0

@@ -10,7 +10,7 @@ import {
 } from '../../../scenario/index.js'
 
 /** How long the state of a service and of its callers lasts, in microseconds. */
-export interface Timing {
+export interface StateTiming {
   /** Time until a balancer has detected the state of its members. */
   readonly detect: number
   /** Time until earlier requests have ended, and the balancer has forgotten their outcomes. */
@@ -26,7 +26,7 @@ const slack = 100_000
  * The sum of these times, though they overlap: two detections, because a member may return at the worst moment; all
  * attempts of a client; a full queue; the memory of the balancer; the warm-up of a member.
  */
-export function timingOf(scenario: Scenario, s: number): Timing {
+export function timingOf(scenario: Scenario, s: number): StateTiming {
   const service = scenario.services[s]
   const { balancer, warmUp } = service
   const callers = scenario.workloads.filter(workload => workload.service === s)

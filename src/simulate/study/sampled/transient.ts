@@ -2,7 +2,7 @@ import type { Workload } from '../../../scenario/index.js'
 import { compile, startWorld, type World } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { WorkloadSummary } from '../../tallies/index.js'
-import { type Band, bandKey, Load } from './bands.js'
+import { bandKey, type LoadBand, LoadProfile } from './bands.js'
 import { sampling, stationary } from './settled.js'
 import { type Ground, staged } from './staged.js'
 import { Blend, joined, noRequests, takeTally } from './tallies.js'
@@ -64,7 +64,7 @@ export interface TransientOutcome {
 export function simulateTransient(ground: Ground, seed: string, task: TransientTask): TransientOutcome {
   const { service: s, start, owned, length } = task
   const { scenario } = ground
-  const load = new Load(scenario, s)
+  const load = new LoadProfile(scenario, s)
   const timing = timingOf(scenario, s)
   const before = timing.detect + timing.traffic
   const horizon = before + owned
@@ -116,11 +116,11 @@ class Watching {
   simulated = 0
   readonly #world: World
   readonly #task: TransientTask
-  readonly #load: Load
+  readonly #load: LoadProfile
   readonly #stretches: { readonly from: number; readonly to: number; readonly parts: WorkloadSummary[] }[] = []
   #at = 0
 
-  constructor(world: World, task: TransientTask, load: Load) {
+  constructor(world: World, task: TransientTask, load: LoadProfile) {
     this.#world = world
     this.#task = task
     this.#load = load
@@ -202,8 +202,8 @@ interface Passing {
 const mostSteps = 10_000
 
 /** The load from the change on. Before the change it has the value at that time. */
-function passing(workload: Workload, load: Load, i: number, { from, before, start, owned }: Passing): Workload {
-  const first: Band = load.at(start)
+function passing(workload: Workload, load: LoadProfile, i: number, { from, before, start, owned }: Passing): Workload {
+  const first: LoadBand = load.at(start)
   const steady = stationary(workload, first.rates[i], from)
   if (workload.arrivals?.kind !== 'profile' || first.until >= start + owned) return steady
   const arrivals = steady.arrivals

@@ -5,7 +5,7 @@ import type { Sampled } from './allocation.js'
 import type { TrafficSample } from './sample-traffic.js'
 import { type SettledMeasure, sections } from './settled.js'
 import type { Ground } from './staged.js'
-import { Blend, Weighted } from './tallies.js'
+import { Blend, WeightedHistogram } from './tallies.js'
 
 const SECOND = 1e6
 
@@ -114,7 +114,7 @@ export function latencySections(sample: TrafficSample, place: number, part: numb
   const left = settledTimes(sample, place)
   const own = sample.classes.filter(c => c.traffic === sample.services[place])
   return Array.from({ length: sections }, (_, s) => {
-    const weighted = new Weighted()
+    const weighted = new WeightedHistogram()
     for (const [measure, time] of left)
       weighted.add(measure.parts[part].sections[s], weightOf(measure, part, time) * sections)
     for (const { of, outcomes } of own) {

@@ -1,24 +1,24 @@
 import { coefficientOfVariation } from '../../../base/laws/index.js'
-import { type Cycle, failuresBy, longRepair, meanRepair } from '../../../base/laws/renewal/index.js'
+import { failuresBy, longRepair, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import {
   askedBy,
   atLeast,
-  type Chance,
   chanceOf,
   lateLife,
   neededBy,
   type OutageKind,
   type OutageKinds,
+  type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { Harm, Strike } from './harm.js'
+import type { FaultImpact, Harm } from './harm.js'
 import { type Harms, harms } from './harms.js'
 import {
-  type Cause,
   enoughOutages,
   longRunKindsOf,
   type Missed,
   missedOf,
+  type OutageCause,
   outageKindsOf,
   remembered,
 } from './missed.js'
@@ -27,14 +27,14 @@ import { peaksOn } from './peaks.js'
 
 type Source = Plan['sources'][number]
 
-const never: Chance = { rate: 0, share: 0 }
+const never: ShareAndRate = { rate: 0, share: 0 }
 
 /** A source of faults with a rate, or with times that trials do not reach. */
 interface Timed {
   readonly source: Source
-  readonly cycle: Cycle
-  readonly trials: Chance
-  readonly longRun: Chance
+  readonly cycle: RenewalCycle
+  readonly trials: ShareAndRate
+  readonly longRun: ShareAndRate
   /** Occurrences that end in a trial. */
   readonly ended: number
   /** Equal for sources of one kind, such as the crashes of equal nodes. */
@@ -85,7 +85,7 @@ function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageK
   const long = differs ? choose(longRunKindsOf(plan)) : short
   // A failover without a formula is assumed to last as long as a protocol may take to settle.
   const settle = plan.settle.reduce((a, b) => Math.max(a, b), 0)
-  const chance = (kind: OutageKind | undefined): Chance =>
+  const chance = (kind: OutageKind | undefined): ShareAndRate =>
     kind === undefined
       ? never
       : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * settle : 0) }
@@ -109,15 +109,20 @@ function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageK
 const REGULAR = 0.3
 
 /** The faults that can do one kind of harm to any of these services or groups of detectors. Equal ones are joined. */
-function harming(plan: Plan, harm: keyof Harms, places: readonly number[], skip?: (strike: Strike) => boolean): Pool[] {
+function harming(
+  plan: Plan,
+  harm: keyof Harms,
+  places: readonly number[],
+  skip?: (impact: FaultImpact) => boolean,
+): Pool[] {
   const pools = new Map<string, Pool>()
   const poolOf = (timed: Timed): Pool | null => {
     const { source, cycle } = timed
     const rule = harms[source.effect.kind][harm]
     if (rule === null) return null
-    const strikes = places.map(place => ({ plan, effect: source.effect, source, length: meanRepair(cycle), place }))
-    if (skip !== undefined && strikes.some(skip)) return null
-    const found = strikes.map(rule)
+    const impacts = places.map(place => ({ plan, effect: source.effect, source, length: meanRepair(cycle), place }))
+    if (skip !== undefined && impacts.some(skip)) return null
+    const found = impacts.map(rule)
     const done = found.reduce(together, null)
     if (done === null) return null
     const key = `${timed.kind} ${JSON.stringify(found)}`
@@ -150,9 +155,9 @@ function together(a: Harm | null, b: Harm | null): Harm | null {
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
-function causeOf({ scenario }: Plan, { timed, harm, sources }: Pool): Cause {
+function causeOf({ scenario }: Plan, { timed, harm, sources }: Pool): OutageCause {
   const count = harm.ofLeader === true ? 1 : sources.length
-  const harmful = ({ rate, share }: Chance): Chance => ({
+  const harmful = ({ rate, share }: ShareAndRate): ShareAndRate => ({
     rate: count * rate * harm.chance,
     share: rate === 0 ? 0 : Math.min(1, count * (share * harm.part + rate * harm.after)),
   })
@@ -218,7 +223,7 @@ export const causes = {
   /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
   requests: listed('requests', (plan, s) => {
     const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]
-    const pools = harming(plan, 'requests', called, strike => asked.includes(strike.place) && takesDown(strike))
+    const pools = harming(plan, 'requests', called, impact => asked.includes(impact.place) && takesDown(impact))
     const uncalled = asked.filter(other => !called.includes(other))
     return [
       ...ofFormulas(plan, kinds => kinds.ofRequests(s)),

@@ -3,25 +3,25 @@ import { monthLength, yearLength } from '../../../base/units/index.js'
 import type { Measure, MetricName, Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
-import { type Subject, subjectOf } from '../estimates/subject.js'
+import { type MetricSubject, subjectOf } from '../estimates/subject.js'
 import { causes } from './causes.js'
 import type { Missed } from './missed.js'
 import { TIMEOUTS } from './of-requests.js'
 
 /** A metric with its subject. */
-export interface Target extends Subject {
+export interface TargetMetric extends MetricSubject {
   readonly scenario: Scenario
 }
 
 /** How a cause that trials lack would change a metric. */
-export type Form = Sum | Mean | Values
+export type ChangeForm = Sum | Mean | Values
 
 /** It adds an amount, which may be negative. */
 export interface Sum {
   readonly kind: 'sum'
-  adds(cause: Missed, target: Target): number
+  adds(cause: Missed, target: TargetMetric): number
   /** The value of the metric without any fault; 0 by default. */
-  ideal?(target: Target): number
+  ideal?(target: TargetMetric): number
   /** True if it may also take as much away. */
   readonly eitherWay?: true
   /** What the interval of a study counts. Such an interval allows for single events that it has not seen. */
@@ -37,14 +37,14 @@ export interface Mean {
 /** It adds values to those of a quantile. A metric without a quantile is their maximum. */
 export interface Values {
   readonly kind: 'values'
-  largest(cause: Missed, target: Target): number
+  largest(cause: Missed, target: TargetMetric): number
   /** Their share of all values. If absent, there is one value for each event. */
-  share?(cause: Missed, target: Target): number
+  share?(cause: Missed, target: TargetMetric): number
 }
 
 interface Change {
-  causes(plan: Plan, subject: Subject): readonly Missed[]
-  readonly form: Form
+  causes(plan: Plan, subject: MetricSubject): readonly Missed[]
+  readonly form: ChangeForm
 }
 
 const of =
@@ -57,17 +57,17 @@ const ofAny: Change['causes'] = (plan, subject) =>
 
 const ofWorkload: Change['causes'] = (plan, { place }) => causes.requests(plan, plan.scenario.workloads[place].service)
 
-const share: Form = { kind: 'sum', adds: cause => cause.share }
-const perYear: Form = {
+const share: ChangeForm = { kind: 'sum', adds: cause => cause.share }
+const perYear: ChangeForm = {
   kind: 'sum',
   counts: 'events',
   adds: ({ rate, events }, { scenario }) => rate * events * yearLength(scenario.calendar),
 }
 const lengths: Values = { kind: 'values', largest: ({ longest }) => longest }
-const lengthsByTime: Form = { ...lengths, share: cause => cause.share }
+const lengthsByTime: ChangeForm = { ...lengths, share: cause => cause.share }
 
 /** An outage breaks a period with a probability of at most its mean length divided by the allowance. */
-const broken = (lengthOf: typeof monthLength): Form => ({
+const broken = (lengthOf: typeof monthLength): ChangeForm => ({
   kind: 'sum',
   counts: 'periods',
   adds: ({ share: u, rate }, { scenario, place }) =>
@@ -75,19 +75,19 @@ const broken = (lengthOf: typeof monthLength): Form => ({
 })
 
 /** No answer takes longer than its client waits. */
-function longestWait(_: Missed, { scenario, place }: Target): number {
+function longestWait(_: Missed, { scenario, place }: TargetMetric): number {
   const { timeout, retries, deadline = Infinity, orders } = scenario.workloads[place]
   return Math.min(deadline, (retries + 1) * (timeout + (orders?.pause ?? 0)))
 }
 
 /** Requests in an outage fail, and have no latency. Only those around its end are answered late. */
-const answeredLate = (cause: Missed, target: Target): number =>
+const answeredLate = (cause: Missed, target: TargetMetric): number =>
   cause.exact ? Math.min(cause.share, cause.rate * TIMEOUTS * longestWait(cause, target)) : cause.share
 
-const offered = ({ scenario, place }: Target): number => scenario.workloads[place].rate
+const offered = ({ scenario, place }: TargetMetric): number => scenario.workloads[place].rate
 
 /** In the time of a fault a member may be busy throughout, or do the work of all. */
-function unbalancing(cause: Missed, { scenario, place }: Target): number {
+function unbalancing(cause: Missed, { scenario, place }: TargetMetric): number {
   const { members, concurrency } = scenario.services[place]
   const asked = scenario.workloads.filter(({ service }) => service === place)
   const busy = asked.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
@@ -126,15 +126,15 @@ const changes: { readonly [M in MetricName]: Change } = {
 }
 
 /** What trials may lack of a metric, whatever their number. */
-export interface Exposure {
+export interface MetricExposure {
   readonly missed: readonly Missed[]
-  readonly form: Form
-  readonly target: Target
+  readonly form: ChangeForm
+  readonly target: TargetMetric
   /** The quantile of a metric of values; 1 for the maximum. */
   readonly quantile: number
 }
 
-export function exposureOf(plan: Plan, measure: Measure): Exposure {
+export function exposureOf(plan: Plan, measure: Measure): MetricExposure {
   const subject = subjectOf(plan.scenario, measure)
   const { causes: behind, form } = changes[measure.metric as MetricName]
   return {

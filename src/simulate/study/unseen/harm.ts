@@ -2,7 +2,7 @@ import type { FaultEffect } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 
 /** A fault, and the service or group of detectors that it may harm. */
-export interface Strike {
+export interface FaultImpact {
   readonly plan: Plan
   readonly effect: FaultEffect
   /** The nodes that it affects, and the services that have a member there. */
@@ -30,6 +30,6 @@ export interface Harm {
 }
 
 /** Null if the fault cannot do this harm. */
-export type Rule = (strike: Strike) => Harm | null
+export type HarmRule = (impact: FaultImpact) => Harm | null
 
 export const throughout: Harm = { chance: 1, part: 1, after: 0, events: 1 }

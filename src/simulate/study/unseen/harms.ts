@@ -1,5 +1,5 @@
 import type { FaultEffect } from '../../../scenario/index.js'
-import { type Rule, type Strike, throughout } from './harm.js'
+import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
   badLinks,
@@ -19,26 +19,26 @@ import { requestsHit } from './of-requests.js'
 /** What a fault can do beyond the outages and failovers that formulas know. Null if it cannot. */
 export interface Harms {
   /** Keep a service down, or change its leader, while enough members are up. */
-  readonly downtime: Rule | null
+  readonly downtime: HarmRule | null
   /** Let two members serve at once. */
-  readonly twoLeaders: Rule | null
+  readonly twoLeaders: HarmRule | null
   /** Fail or delay requests while their service is up, and shift work between members. */
-  readonly requests: Rule | null
+  readonly requests: HarmRule | null
   /** Delay a decision. */
-  readonly decisions: Rule | null
+  readonly decisions: HarmRule | null
   /** Make a group of detectors suspect live nodes. */
-  readonly suspicions: Rule | null
+  readonly suspicions: HarmRule | null
   /** Change the time in which they detect a crash. */
-  readonly detection: Rule | null
+  readonly detection: HarmRule | null
 }
 
-const ifOnMembers: Rule = strike =>
-  onMembers(strike) ? { ...throughout, after: strike.plan.settle[strike.place] } : null
+const ifOnMembers: HarmRule = impact =>
+  onMembers(impact) ? { ...throughout, after: impact.plan.settle[impact.place] } : null
 
 const ifProtocol =
-  (rule: Rule): Rule =>
-  strike =>
-    strike.plan.scenario.services[strike.place].redundancy.kind === 'k-of-n' ? null : rule(strike)
+  (rule: HarmRule): HarmRule =>
+  impact =>
+    impact.plan.scenario.services[impact.place].redundancy.kind === 'k-of-n' ? null : rule(impact)
 
 const nothing: Harms = {
   downtime: null,
@@ -52,9 +52,9 @@ const nothing: Harms = {
 const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
 const stop: Harms = { ...onNodes, downtime: staleStandby, twoLeaders: preempting, suspicions: returningNodes }
 const pause: Harms = { ...stop, twoLeaders: ifUnfenced(heldUp) }
-const endOfProcess: Harms = { ...stop, downtime: strike => unwatchedProcess(strike) ?? staleStandby(strike) }
+const endOfProcess: Harms = { ...stop, downtime: impact => unwatchedProcess(impact) ?? staleStandby(impact) }
 
-const ofLinks = (downtime: Rule): Harms => ({
+const ofLinks = (downtime: HarmRule): Harms => ({
   downtime,
   twoLeaders: ifUnfenced(badLinks),
   requests: requestsHit,
@@ -95,8 +95,8 @@ export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
 }
 
 /** Formulas count a crash loop as one outage. Each start that serves for a while begins another. */
-function crashLoop(strike: Strike): ReturnType<Rule> {
-  const { effect, length } = strike
-  if (effect.kind !== 'crash-loop' || effect.after === 0 || !onMembers(strike)) return unwatchedProcess(strike)
-  return { ...(unwatchedProcess(strike) ?? { ...throughout, part: 0 }), events: 1 + length / effect.after }
+function crashLoop(impact: FaultImpact): ReturnType<HarmRule> {
+  const { effect, length } = impact
+  if (effect.kind !== 'crash-loop' || effect.after === 0 || !onMembers(impact)) return unwatchedProcess(impact)
+  return { ...(unwatchedProcess(impact) ?? { ...throughout, part: 0 }), events: 1 + length / effect.after }
 }

@@ -1,11 +1,11 @@
-import { type Chance, OutageKinds } from '../../../solve/model/outage-kinds/index.js'
+import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 
 /** A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. */
 export const enoughOutages = 10
 
 /** What trials may lack of one cause. Rates are per microsecond. */
-export interface Missed extends Chance {
+export interface Missed extends ShareAndRate {
   readonly label: string
   /**
    * False: all that trials have of the cause on average, which is missing while it is rare. True: what the long run has
@@ -37,9 +37,9 @@ export const isLacking = (cause: Missed, trials: number): boolean => cause.cutOf
 export const trialsToSee = ({ perTrial }: Missed): number => Math.ceil(enoughOutages / perTrial)
 
 /** A cause, as trials have it and as the long run has it. */
-export interface Cause extends Pick<Missed, 'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed'> {
-  readonly trials: Chance
-  readonly longRun: Chance
+export interface OutageCause extends Pick<Missed, 'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed'> {
+  readonly trials: ShareAndRate
+  readonly longRun: ShareAndRate
   /** Occurrences that begin in a trial, and those of them that also end in it. */
   readonly begun: number
   readonly ended: number
@@ -51,7 +51,7 @@ export const FOREVER = Number.MAX_SAFE_INTEGER
 /** Smaller differences between trials and the long run are errors of rounding and approximation. */
 const SAME = 1e-3
 
-export function missedOf({ trials, longRun, begun, ended, ...cause }: Cause): Missed[] {
+export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): Missed[] {
   const common = { ...cause, longest: Math.min(FOREVER, cause.longest), events: Math.min(FOREVER, cause.events) }
   const beyond = (long: number, short: number): number => (long - short > SAME * long ? long - short : 0)
   const rest = { rate: beyond(longRun.rate, trials.rate), share: beyond(longRun.share, trials.share) }

@@ -1,6 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import { leaderStruck, messagesHit, natureOf, type Scenario, type Service } from '../../../scenario/index.js'
-import { type Rule, type Strike, throughout } from './harm.js'
+import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onMembers } from './of-protocols.js'
 
 /** A service, and all that its requests call, also by optional calls. */
@@ -12,11 +12,11 @@ export function calledBy({ services, workloads }: Scenario, s: number): number[]
 }
 
 /** The members that a fault stops or slows, or whose messages it affects. */
-function membersHit(strike: Strike): number {
-  const { plan, effect, source, place } = strike
+function membersHit(impact: FaultImpact): number {
+  const { plan, effect, source, place } = impact
   const { services, workloads } = plan.scenario
   const { members, redundancy, pods } = services[place]
-  if (!onMembers(strike)) return 0
+  if (!onMembers(impact)) return 0
   if (pods !== undefined) return members.length
   const hits = messagesHit(effect, plan.nodesOfDomain)
   const struck = new Set(source.nodes)
@@ -29,9 +29,9 @@ function membersHit(strike: Strike): number {
 }
 
 /** Requests that a fault fails or delays: at most all of them while it lasts, and until their queues have emptied. */
-export const requestsHit: Rule = strike => {
-  const { plan, effect, place } = strike
-  const hit = membersHit(strike)
+export const requestsHit: HarmRule = impact => {
+  const { plan, effect, place } = impact
+  const hit = membersHit(impact)
   if (hit === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
   const service = plan.scenario.services[place]
   const asked = plan.scenario.workloads.filter(w => w.service === place)
@@ -45,13 +45,13 @@ export const requestsHit: Rule = strike => {
     service.redundancy.kind === 'k-of-n' &&
     asked.every(w => w.caller === undefined && w.retries === 0)
   const part = isPlain
-    ? shareOfMembers(strike, hit / members.length) * (effect.kind === 'loss' ? 2 * effect.loss : 1)
+    ? shareOfMembers(impact, hit / members.length) * (effect.kind === 'loss' ? 2 * effect.loss : 1)
     : 1
-  return { ...throughout, part: Math.min(1, part), after: Math.min(1, part) * aftermath(strike, service) }
+  return { ...throughout, part: Math.min(1, part), after: Math.min(1, part) * aftermath(impact, service) }
 }
 
 /** Only these balancers give each member its share whatever it does. */
-function shareOfMembers({ plan, place }: Strike, share: number): number {
+function shareOfMembers({ plan, place }: FaultImpact, share: number): number {
   const { services, operations = [] } = plan.scenario
   const { config } = services[place].balancer!
   const isBlind =
@@ -62,7 +62,7 @@ function shareOfMembers({ plan, place }: Strike, share: number): number {
 /** Failed requests are charged to a fault for as many timeouts after its end. */
 export const TIMEOUTS = 10
 
-function aftermath({ plan, place, effect }: Strike, { members, concurrency, queue, warmUp }: Service): number {
+function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency, queue, warmUp }: Service): number {
   const { nodes, workloads } = plan.scenario
   const most = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
   const asked = workloads.filter(w => w.service === place)
@@ -77,7 +77,7 @@ function aftermath({ plan, place, effect }: Strike, { members, concurrency, queu
 }
 
 /** Whether the fault alone is an outage of the service, which the formulas count. */
-export function takesDown({ plan, effect, source, place }: Strike): boolean {
+export function takesDown({ plan, effect, source, place }: FaultImpact): boolean {
   const { members, redundancy, pods } = plan.scenario.services[place]
   if (pods !== undefined || leaderStruck(effect) >= 0) return false
   const nature = natureOf(effect.kind)

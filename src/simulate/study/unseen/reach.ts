@@ -1,15 +1,15 @@
 import { sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
-import type { Exposure, Mean, Sum, Values } from './changes.js'
+import type { Mean, MetricExposure, Sum, Values } from './changes.js'
 import { isRare, type Missed } from './missed.js'
 
-export interface Range {
+export interface MetricRange {
   readonly low: number
   readonly high: number
 }
 
 /** What trials showed of a metric. */
-export interface Seen extends Range {
+export interface SeenMetric extends MetricRange {
   readonly value: number
   readonly trials: number
   /** Whether the range is an interval that allows for single events which did not occur, as a binomial one does. */
@@ -17,7 +17,7 @@ export interface Seen extends Range {
   /** Mean number of outages or failovers in a trial. */
   events(): number
   /** The same for another quantile; null if too little was seen. */
-  at(quantile: number): Range | null
+  at(quantile: number): MetricRange | null
 }
 
 /**
@@ -26,7 +26,7 @@ export interface Seen extends Range {
  * A cause that the horizon cuts off in part has a second bound if trials show the rest of it often enough. At worst it
  * is behind everything that they measured, and that grows as the cause does. The tighter bound counts.
  */
-export function reachOf(exposure: Exposure, missed: readonly Missed[], seen: Seen): Range {
+export function reachOf(exposure: MetricExposure, missed: readonly Missed[], seen: SeenMetric): MetricRange {
   const known = missed.filter(cause => cause.cutOff && !isRare(cause, seen.trials))
   const byRates = reach(exposure, missed, 0, seen)
   if (known.length === 0) return byRates
@@ -36,7 +36,7 @@ export function reachOf(exposure: Exposure, missed: readonly Missed[], seen: See
   return { low: Math.max(byRates.low, byGrowth.low), high: Math.min(byRates.high, byGrowth.high) }
 }
 
-function reach(exposure: Exposure, missed: readonly Missed[], growth: number, seen: Seen): Range {
+function reach(exposure: MetricExposure, missed: readonly Missed[], growth: number, seen: SeenMetric): MetricRange {
   const { form } = exposure
   const { low, high } =
     form.kind === 'sum'
@@ -48,9 +48,15 @@ function reach(exposure: Exposure, missed: readonly Missed[], growth: number, se
 }
 
 /** Outages by formula come one at a time, so an interval on their number allows for those that did not occur. */
-const isSingle = (cause: Missed, { counted }: Seen): boolean => counted && cause.exact && !cause.cutOff
+const isSingle = (cause: Missed, { counted }: SeenMetric): boolean => counted && cause.exact && !cause.cutOff
 
-function ofSum({ target }: Exposure, form: Sum, missed: readonly Missed[], growth: number, seen: Seen): Range {
+function ofSum(
+  { target }: MetricExposure,
+  form: Sum,
+  missed: readonly Missed[],
+  growth: number,
+  seen: SeenMetric,
+): MetricRange {
   const ideal = form.ideal?.(target) ?? 0
   let low = seen.low - growth * Math.max(0, ideal - seen.low)
   let high = seen.high + growth * Math.max(0, seen.high - ideal)
@@ -66,7 +72,13 @@ function ofSum({ target }: Exposure, form: Sum, missed: readonly Missed[], growt
   return { low, high: high + Math.max(0, seen.value + single - seen.high) }
 }
 
-function ofMean({ target }: Exposure, { of }: Mean, missed: readonly Missed[], growth: number, seen: Seen): Range {
+function ofMean(
+  { target }: MetricExposure,
+  { of }: Mean,
+  missed: readonly Missed[],
+  growth: number,
+  seen: SeenMetric,
+): MetricRange {
   const total = (causes: readonly Missed[], pick: (cause: Missed) => number): number => sum(causes.map(pick))
   const events = (cause: Missed): number => cause.rate * cause.events
   if (of === 'up') {
@@ -88,7 +100,7 @@ function ofMean({ target }: Exposure, { of }: Mean, missed: readonly Missed[], g
 /** Any outage occurs at some time. One that is rarer than this does not count for a maximum. */
 const NEVER = 1 / (10_000 * YEAR)
 
-const longestOf = ({ target }: Exposure, form: Values, cause: Missed): number =>
+const longestOf = ({ target }: MetricExposure, form: Values, cause: Missed): number =>
   Math.max(cause.rate, cause.share / cause.longest) >= NEVER ? form.largest(cause, target) : 0
 
 /** The number of values that a cause adds in a microsecond. One that is cut short adds the values that it completes. */
@@ -96,7 +108,13 @@ const valuesOf = ({ rate, share, longest, events, cutOff }: Missed): number =>
   events * (cutOff && longest > 0 ? Math.max(rate, share / longest) : rate)
 
 /** If a share w of all values may be anywhere, the p-quantile lies between those at (p − w) / (1 − w) and p / (1 − w). */
-function ofValues(exposure: Exposure, form: Values, missed: readonly Missed[], growth: number, seen: Seen): Range {
+function ofValues(
+  exposure: MetricExposure,
+  form: Values,
+  missed: readonly Missed[],
+  growth: number,
+  seen: SeenMetric,
+): MetricRange {
   const { target, quantile: p } = exposure
   const most = (pick: (cause: Missed) => number): number => missed.reduce((a, b) => Math.max(a, pick(b)), 0)
   if (p === 1) return { low: seen.low, high: most(cause => longestOf(exposure, form, cause)) }
@@ -122,7 +140,7 @@ function ofValues(exposure: Exposure, form: Values, missed: readonly Missed[], g
 }
 
 /** The size of a cause's effect on a metric, for comparison with other causes. */
-export function weightOf(exposure: Exposure, cause: Missed): number {
+export function weightOf(exposure: MetricExposure, cause: Missed): number {
   const { form, target, quantile } = exposure
   if (form.kind === 'sum') return Math.abs(form.adds(cause, target))
   if (form.kind === 'mean') return form.of === 'up' ? cause.rate * cause.events : cause.share

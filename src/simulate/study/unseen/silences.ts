@@ -3,22 +3,22 @@ import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { mean, survival } from '../../../base/laws/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import type { Monitor, Service } from '../../../scenario/index.js'
-import type { Strike } from './harm.js'
+import type { FaultImpact } from './harm.js'
 
 /** Heartbeats, and the shortest silence after which their receiver acts. */
-export interface Patience {
+export interface SilenceLimit {
   readonly period: number
   readonly least: number
 }
 
-export function patienceOf({ heartbeat, detector }: Monitor): Patience {
+export function patienceOf({ heartbeat, detector }: Monitor): SilenceLimit {
   const { memory, silence } = detectorFor(detector)
   // The tolerance of an accrual detector depends on earlier heartbeats. It may act on the first one that is late.
   return { period: heartbeat, least: memory(detector) > 0 ? heartbeat : silence(detector, heartbeat) }
 }
 
 /** Null if the protocol does not declare its timers. */
-export function patienceOfMembers({ redundancy }: Service): Patience | null {
+export function patienceOfMembers({ redundancy }: Service): SilenceLimit | null {
   if (redundancy.kind === 'k-of-n') return null
   if ('monitor' in redundancy) return patienceOf(redundancy.monitor)
   const listening = protocolFor(redundancy)?.listening?.(redundancy.config)
@@ -26,10 +26,10 @@ export function patienceOfMembers({ redundancy }: Service): Patience | null {
 }
 
 /** The last heartbeat may have arrived a whole period before the fault. */
-export const slackOf = ({ least, period }: Patience): number => Math.max(0, least - period)
+export const slackOf = ({ least, period }: SilenceLimit): number => Math.max(0, least - period)
 
 /** An upper bound for the probability that a fault lasts longer than this. */
-export function outlasts({ source }: Strike, time: number): number {
+export function outlasts({ source }: FaultImpact, time: number): number {
   const steps = source.repair.filter(({ law }) => mean(law) > 0)
   if (time < 0) return 1
   // One of the steps must take its share of the time.
@@ -44,8 +44,8 @@ export function outlasts({ source }: Strike, time: number): number {
  *
  * @param ways 2 if a heartbeat needs its answer
  */
-export function silencesOf(strike: Strike, patience: Patience, ways: 1 | 2): number {
-  const { effect, length } = strike
+export function silencesOf(impact: FaultImpact, patience: SilenceLimit, ways: 1 | 2): number {
+  const { effect, length } = impact
   const slack = slackOf(patience)
   const beats = length / patience.period
   if (effect.kind === 'delay') {
@@ -53,7 +53,7 @@ export function silencesOf(strike: Strike, patience: Patience, ways: 1 | 2): num
     const late = Math.min(1, ways * survival(effect.by, slack / ways))
     return effect.by.kind === 'constant' ? late : late * (1 + beats)
   }
-  const lasting = outlasts(strike, slack)
+  const lasting = outlasts(impact, slack)
   if (effect.kind !== 'loss' || effect.loss === 1) return lasting
   // A run of lost heartbeats begins with the fault, or after one that arrived.
   const lost = 1 - pow(1 - effect.loss, ways)

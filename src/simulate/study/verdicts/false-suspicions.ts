@@ -2,11 +2,11 @@ import { sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
 import * as estimates from '../estimates/index.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { causes } from '../unseen/index.js'
 
 /** False suspicions per year. A partition, or lost or late messages, cause many at once. */
-export function falseSuspicions({ trials, plan, seenOnly }: Study, d: number, level: number): Estimate {
+export function falseSuspicions({ trials, plan, seenOnly }: StudyTrials, d: number, level: number): Estimate {
   const { horizon, calendar } = plan.scenario
   const bursts = seenOnly === true ? [] : causes.suspicions(plan, d).filter(({ cutOff }) => !cutOff)
   const together = {

@@ -5,7 +5,7 @@ import type { Note } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { summariesOf } from '../run/packed-trials.js'
-import { joined, type Study } from '../run/study-trials.js'
+import { joined, type StudyTrials } from '../run/study-trials.js'
 
 /** Squared coefficient of variation above which intervals covered less than their level in measurements. */
 const heavySpread = 3
@@ -16,7 +16,7 @@ const material = 0.02
  * One warning for each cause of outages whose lengths have a heavy tail, with the services that it takes down. Repairs
  * are judged by their laws: a sample may miss a tail, and short and long exponential repairs together look like one.
  */
-export function heavyTails(study: Study): Note[] {
+export function heavyTails(study: StudyTrials): Note[] {
   const { plan, trials } = study
   const found = new Map<string, string[]>()
   for (const [s, { id }] of plan.scenario.services.entries()) {

@@ -1,10 +1,10 @@
 import { coefficientOfVariation, mean } from '../../../base/laws/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { Youth } from '../estimates/index.js'
+import type { InitialTransient } from '../estimates/index.js'
 
 /** How the up times of a service with new, ageing parts differ from the long run; null if they do not. */
-export function youthOf(plan: Plan, s: number): Youth | null {
+export function initialTransientOf(plan: Plan, s: number): InitialTransient | null {
   if (plan.scenario.start === 'steady') return null
   const needed = neededBy(plan.scenario, s)
   const sources = plan.sources.filter(({ services }) => services.some(service => needed.includes(service)))

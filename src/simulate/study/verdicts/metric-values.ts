@@ -5,16 +5,16 @@ import * as estimates from '../estimates/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
 import { subjectOf } from '../estimates/subject.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isLacking, reachOf } from '../unseen/index.js'
 import { falseSuspicions } from './false-suspicions.js'
-import { youthOf } from './initial-transient.js'
+import { initialTransientOf } from './initial-transient.js'
 import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic-result.js'
 import { degradedShare, domainUnavailability, nodeUnavailability, unavailability } from './unavailability.js'
 
 type Asked = Measure & { readonly level: number }
 
-type Evaluate = (study: Study, expectation: Asked, at: number) => Estimate | null
+type Evaluate = (study: StudyTrials, expectation: Asked, at: number) => Estimate | null
 
 /** One estimate for each metric. A metric without an entry does not compile. */
 const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
@@ -33,7 +33,7 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
     return estimates.exactly(longest, level, `longest of ${lengths.length} trials`)
   },
   'mean-outage': (study, { level }, s) => estimates.meanOutage(service(study, s), level),
-  'mean-up': (study, { level }, s) => estimates.meanUp(service(study, s), level, youthOf(study.plan, s)),
+  'mean-up': (study, { level }, s) => estimates.meanUp(service(study, s), level, initialTransientOf(study.plan, s)),
   'outage-length': (study, e, s) => estimates.outageLength(service(study, s), e.quantile, e.level),
   failover: (study, e, s) =>
     estimates.quantileOf(
@@ -80,7 +80,7 @@ const knowsRare: ReadonlySet<string> = new Set<MetricName>([
  * The estimate for the metric of an expectation; null if there is too little data. Its interval allows for the faults
  * that the trials cannot have seen often enough.
  */
-export function measured(study: Study, expectation: Asked): Estimate | null {
+export function measured(study: StudyTrials, expectation: Asked): Estimate | null {
   const { plan, trials } = study
   const metric = expectation.metric as MetricName
   if (metric === 'nines') return inNines(measured(study, { ...expectation, metric: 'availability' })!)
@@ -108,25 +108,25 @@ export function measured(study: Study, expectation: Asked): Estimate | null {
 }
 
 /** The number of lengths behind a mean or a quantile of a service. */
-function eventsOf(study: Study, metric: MetricName, s: number): number {
+function eventsOf(study: StudyTrials, metric: MetricName, s: number): number {
   return service(study, s).reduce((sum, t) => sum + (metric === 'failover' ? t.failovers.length : t.outages), 0)
 }
 
-function unavailabilityOfAny(study: Study, expectation: Asked): Estimate {
+function unavailabilityOfAny(study: StudyTrials, expectation: Asked): Estimate {
   const { level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service') return unavailability(study, place, level)
   return kind === 'node' ? nodeUnavailability(study, place, level) : domainUnavailability(study, place, level)
 }
 
-function shareBroken(study: Study, s: number, periods: readonly number[], level: number): Estimate | null {
+function shareBroken(study: StudyTrials, s: number, periods: readonly number[], level: number): Estimate | null {
   const objective = objectiveOf(study.plan.scenario, s)
   if (objective === null) return null
   return estimates.periodsBroken(service(study, s), study.plan.windows, periods, objective, level)?.share ?? null
 }
 
-const service = (study: Study, s: number) => summariesOf(study.trials, s)
-const year = (study: Study): number => yearLength(study.plan.scenario.calendar)
+const service = (study: StudyTrials, s: number) => summariesOf(study.trials, s)
+const year = (study: StudyTrials): number => yearLength(study.plan.scenario.calendar)
 
 function scaled({ value, low, high, level, method }: Estimate, by: number): Estimate {
   return { value: value * by, low: low * by, high: high * by, level, method }

@@ -3,7 +3,7 @@ import type { Note } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { watchedServices } from '../estimates/objectives.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, outageKindsOf } from '../unseen/index.js'
 import { unavailability } from './unavailability.js'
 import { verdictOn } from './verdicts.js'
@@ -15,10 +15,10 @@ const enoughOutages = 100
  * Whether every service in an expectation has the requested precision, and no verdict waits for a fault that the
  * allowed number of trials would show.
  */
-export const isPrecise = (study: Study, precision: number, maxTrials: number): boolean =>
+export const isPrecise = (study: StudyTrials, precision: number, maxTrials: number): boolean =>
   imprecise(study, precision).length === 0 && !awaitsFault(study, maxTrials)
 
-function awaitsFault(study: Study, maxTrials: number): boolean {
+function awaitsFault(study: StudyTrials, maxTrials: number): boolean {
   const { plan, trials } = study
   return plan.scenario.expectations.some(expectation => {
     const { missed, target } = exposureOf(plan, expectation)
@@ -31,7 +31,7 @@ function awaitsFault(study: Study, maxTrials: number): boolean {
 }
 
 /** The services without the requested precision, and their relative half-widths. */
-function imprecise(study: Study, precision: number): { readonly s: number; readonly width: number }[] {
+function imprecise(study: StudyTrials, precision: number): { readonly s: number; readonly width: number }[] {
   return watchedServices(study.plan.scenario).flatMap(s => {
     const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
     if (outages === 0 && neverFails(study.plan, s)) return []
@@ -45,7 +45,7 @@ export function neverFails(plan: Plan, s: number): boolean {
   return outageKindsOf(plan).of(s).length === 0 && !plan.sources.some(({ services }) => services.includes(s))
 }
 
-export function precisionNotes(study: Study, precision: number): Note[] {
+export function precisionNotes(study: StudyTrials, precision: number): Note[] {
   if (precision === 0) return []
   const missed = imprecise(study, precision).map(({ s, width }) => {
     const { id } = study.plan.scenario.services[s]

@@ -2,9 +2,9 @@ import { sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
-import { type Downtimes, manyTrials } from '../estimates/index.js'
+import { type DowntimeData, manyTrials } from '../estimates/index.js'
 import { summariesOf } from '../run/packed-trials.js'
-import { joined, type Study } from '../run/study-trials.js'
+import { joined, type StudyTrials } from '../run/study-trials.js'
 import { isRare, type Missed, outageKindsOf } from '../unseen/index.js'
 
 /** The causes of a share of time or of requests that are too rare for this number of trials. */
@@ -20,7 +20,7 @@ export interface Rare {
 type Parts = Pick<Missed, 'parts'>
 
 /** @param s the service whose simulated failovers stand for those without a formula, if there is one */
-export function rareAmong(study: Study, missed: readonly Missed[], s = -1): Rare {
+export function rareAmong(study: StudyTrials, missed: readonly Missed[], s = -1): Rare {
   if (study.seenOnly === true) return { kinds: [], unavailability: 0, common: [] }
   const all = missed.filter(({ cutOff }) => !cutOff)
   const trials = study.asIf ?? study.trials.length
@@ -42,7 +42,7 @@ export function rareAmong(study: Study, missed: readonly Missed[], s = -1): Rare
  * The trials without the downtime of rare kinds. An outage keeps the downtime that is charged to a common kind, if all
  * parts of that kind contributed to it. Outages without a record are short and many, and stay as they are.
  */
-export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { common }: Rare): Downtimes[] {
+export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { common }: Rare): DowntimeData[] {
   const lengthOf = commonLengths(plan, common)
   const few = summaries.length < manyTrials
   return summaries.map(summary => {

@@ -17,7 +17,7 @@ import { causeOfRequest } from '../../cluster/index.js'
 import type { BalancerTally, ClassTally, MemberTally, WorkloadSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { sampledLatency, sampledUnavailability } from '../sampled/index.js'
 import { causes } from '../unseen/index.js'
 import { rareAmong, withRare } from './rare.js'
@@ -32,7 +32,7 @@ function keysOf(members: readonly MemberTally[]): Pick<MemberResult, 'keys'> {
 }
 
 /** The figures of one workload over all trials. */
-export function workloadResult(study: Study, w: number, level: number): WorkloadResult {
+export function workloadResult(study: StudyTrials, w: number, level: number): WorkloadResult {
   const { scenario } = study.plan
   const { id, service, classes } = scenario.workloads[w]
   const summaries = study.trials.map(t => t.workloads[w])
@@ -55,7 +55,7 @@ export function workloadResult(study: Study, w: number, level: number): Workload
 }
 
 /** The same for requests from one service to another. */
-export function callResult(study: Study, w: number, level: number): CallResult {
+export function callResult(study: StudyTrials, w: number, level: number): CallResult {
   const { services, workloads } = study.plan.scenario
   const caller = services[workloads[w].caller ?? 0].id
   const cancelled = total(study.trials, ({ workloads: all }) => all[w].cancelled ?? 0)
@@ -63,7 +63,7 @@ export function callResult(study: Study, w: number, level: number): CallResult {
 }
 
 /** Share of requests of a workload that were not answered in time. */
-export function requestUnavailability(study: Study, w: number, level: number): Estimate | null {
+export function requestUnavailability(study: StudyTrials, w: number, level: number): Estimate | null {
   const { trials, sample, plan } = study
   const summaries = trials.map(t => t.workloads[w])
   const { service } = plan.scenario.workloads[w]
@@ -73,7 +73,7 @@ export function requestUnavailability(study: Study, w: number, level: number): E
 }
 
 function failedShare(
-  study: Study,
+  study: StudyTrials,
   s: number,
   counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
   level: number,
@@ -87,7 +87,7 @@ function failedShare(
  * Requests fail together, in outages. If none failed, a further outage might still fail some. The bound follows from
  * the number of outages without failures, and from faults that are too rare for the study.
  */
-function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
+function failedTogether(study: StudyTrials, s: number, seen: Estimate): Estimate {
   const { level } = seen
   const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
   const harmless = seen.value === 0 && outages > 0
@@ -100,7 +100,7 @@ function failedTogether(study: Study, s: number, seen: Estimate): Estimate {
 }
 
 /** A quantile of the time from request to answer. */
-export function latencyQuantile({ trials, sample }: Study, w: number, p: number, level: number): Estimate | null {
+export function latencyQuantile({ trials, sample }: StudyTrials, w: number, p: number, level: number): Estimate | null {
   const over = estimates.histogramEstimate(
     trials.map(t => t.workloads[w].latency),
     p,
@@ -110,7 +110,7 @@ export function latencyQuantile({ trials, sample }: Study, w: number, p: number,
 }
 
 /** Requests answered in time per second. Its interval includes the uncertainty of the failed share. */
-export function goodput(study: Study, w: number, level: number): Estimate {
+export function goodput(study: StudyTrials, w: number, level: number): Estimate {
   const { trials, plan } = study
   const answered = trials.map(({ workloads }) => whole(workloads[w].requests - workloads[w].failed))
   const seen = estimates.perYear(answered, plan.scenario.horizon, SECOND, level)
@@ -121,7 +121,7 @@ export function goodput(study: Study, w: number, level: number): Estimate {
   return { ...seen, low: Math.min(seen.low, low), high: Math.max(seen.high, high) }
 }
 
-function classResult(study: Study, w: number, c: number, level: number): ClassResult {
+function classResult(study: StudyTrials, w: number, c: number, level: number): ClassResult {
   const { service, classes = [] } = study.plan.scenario.workloads[w]
   const trials = study.trials.map(t => t.workloads[w])
   const tallies = trials.flatMap(({ classes }): ClassTally[] => (classes === undefined ? [] : [classes[c]]))
@@ -135,7 +135,10 @@ function classResult(study: Study, w: number, c: number, level: number): ClassRe
   }
 }
 
-function chargesOf({ plan }: Study, summaries: readonly WorkloadSummary[]): NonNullable<WorkloadResult['charges']> {
+function chargesOf(
+  { plan }: StudyTrials,
+  summaries: readonly WorkloadSummary[],
+): NonNullable<WorkloadResult['charges']> {
   const counts = new Map<number, number>()
   for (const { charges = [] } of summaries)
     for (const { cause, count } of charges) counts.set(cause, (counts.get(cause) ?? 0) + count)
@@ -145,7 +148,7 @@ function chargesOf({ plan }: Study, summaries: readonly WorkloadSummary[]): NonN
 }
 
 /** The figures of a service's balancer; undefined if they were not measured. */
-export function trafficOf({ plan, trials }: Study, s: number, level: number): TrafficResult | undefined {
+export function trafficOf({ plan, trials }: StudyTrials, s: number, level: number): TrafficResult | undefined {
   const tallies = talliesOf(trials, s)
   if (tallies.length === 0) return undefined
   const { horizon, nodes, services } = plan.scenario
@@ -179,7 +182,7 @@ export function trafficOf({ plan, trials }: Study, s: number, level: number): Tr
 }
 
 /** Work of the busiest member divided by the mean of all; null if it was not measured, or for fewer than two trials. */
-export function imbalance({ trials }: Study, s: number, level: number): Estimate | null {
+export function imbalance({ trials }: StudyTrials, s: number, level: number): Estimate | null {
   const tallies = talliesOf(trials, s)
   const idle = tallies.every(({ members }) => members.every(({ busy }) => busy === 0))
   if (tallies.length > 0 && idle) return estimates.exactly(1, level, 'no member did any work')
@@ -193,7 +196,7 @@ function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Esti
   )
 }
 
-function talliesOf(trials: Study['trials'], s: number): BalancerTally[] {
+function talliesOf(trials: StudyTrials['trials'], s: number): BalancerTally[] {
   return summariesOf(trials, s).flatMap(t => t.attempts ?? [])
 }
 

@@ -5,7 +5,7 @@ import type { Estimate } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { exactly } from '../estimates/index.js'
 import { subjectOf } from '../estimates/subject.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare } from '../unseen/index.js'
 import { measured } from './metric-values.js'
 import { type Rare, rareAmong } from './rare.js'
@@ -21,7 +21,7 @@ const mostTrials = 1e9
  * ones from the scenario. A kind stops being rare when ten of its outages are expected. Undefined if no rare outage
  * matters; null if the number would be too large.
  */
-export function trialsToSettle(study: Study, expectation: Expectation): number | null | undefined {
+export function trialsToSettle(study: StudyTrials, expectation: Expectation): number | null | undefined {
   const { metric, threshold } = expectation
   if (!Object.hasOwn(asShare, metric)) return undefined
   const { missed, target } = exposureOf(study.plan, expectation)
@@ -35,7 +35,7 @@ export function trialsToSettle(study: Study, expectation: Expectation): number |
 }
 
 /** The unavailability from common outages alone, as observed; null if outages are not recorded by cause. */
-function commonOf(study: Study, expectation: Expectation, rare: Rare): Estimate | null {
+function commonOf(study: StudyTrials, expectation: Expectation, rare: Rare): Estimate | null {
   const { metric, level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service' && metric !== 'degraded') return commonUnavailability(study, place, rare, level)
@@ -58,7 +58,7 @@ const asShare: { readonly [metric: string]: (threshold: number, year: number) =>
   downtime: (threshold, year) => threshold / year,
 }
 
-function furtherTrials({ trials }: Study, { seen, common, rare }: Known, allowed: number): number | null {
+function furtherTrials({ trials }: StudyTrials, { seen, common, rare }: Known, allowed: number): number | null {
   const done = trials.length
   const reach = normalQuantile((1 + common.level) / 2)
   const deviation = common.value > 0 ? (common.value * log(common.high / common.value)) / reach : 0

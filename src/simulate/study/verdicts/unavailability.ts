@@ -2,17 +2,17 @@ import type { Estimate } from '../../../results/index.js'
 import * as estimates from '../estimates/index.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { summariesOf } from '../run/packed-trials.js'
-import type { Study } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 import { causes } from '../unseen/index.js'
 import { kindsOfDomains, kindsOfNodes } from './equivalent-nodes.js'
 import { type Rare, rareAmong, withoutRare, withRare } from './rare.js'
 
-const rareOutages = (study: Study, s: number): Rare => rareAmong(study, causes.outages(study.plan, s), s)
-const rareOfNode = (study: Study, n: number): Rare => rareAmong(study, causes.node(study.plan, n))
-const rareOfDomain = (study: Study, d: number): Rare => rareAmong(study, causes.domain(study.plan, d))
+const rareOutages = (study: StudyTrials, s: number): Rare => rareAmong(study, causes.outages(study.plan, s), s)
+const rareOfNode = (study: StudyTrials, n: number): Rare => rareAmong(study, causes.node(study.plan, n))
+const rareOfDomain = (study: StudyTrials, d: number): Rare => rareAmong(study, causes.domain(study.plan, d))
 
 /** Time unavailability of a service, with the contribution of outages that are too rare for this number of trials. */
-export function unavailability(study: Study, s: number, level: number): Estimate {
+export function unavailability(study: StudyTrials, s: number, level: number): Estimate {
   const summaries = summariesOf(study.trials, s)
   const seen = estimates.serviceUnavailability(summaries, meanOutageOf(study.plan, s), level)
   const rare = rareOutages(study, s)
@@ -20,7 +20,7 @@ export function unavailability(study: Study, s: number, level: number): Estimate
 }
 
 /** The same without rare outages. */
-export function commonUnavailability(study: Study, s: number, rare: Rare, level: number): Estimate {
+export function commonUnavailability(study: StudyTrials, s: number, rare: Rare, level: number): Estimate {
   const summaries = withoutRare(study.plan, summariesOf(study.trials, s), rare)
   const longest = rare.common.reduce((most, kind) => Math.max(most, kind.share / kind.rate), 0)
   const never = longest === 0 && summaries.every(({ downtime }) => downtime === 0)
@@ -29,12 +29,12 @@ export function commonUnavailability(study: Study, s: number, rare: Rare, level:
     : estimates.serviceUnavailability(summaries, longest, level)
 }
 
-export function nodeUnavailability(study: Study, n: number, level: number): Estimate {
+export function nodeUnavailability(study: StudyTrials, n: number, level: number): Estimate {
   const summaries = study.trials.map(t => t.nodes[n])
   return ofPart(estimates.componentUnavailability(summaries, level), rareOfNode(study, n))
 }
 
-export function domainUnavailability(study: Study, d: number, level: number): Estimate {
+export function domainUnavailability(study: StudyTrials, d: number, level: number): Estimate {
   const summaries = study.trials.map(t => t.domains[d])
   const rare = rareOfDomain(study, d)
   return ofPart(estimates.componentUnavailability(summaries, level), rare)
@@ -44,20 +44,20 @@ export function domainUnavailability(study: Study, d: number, level: number): Es
  * Unavailabilities of all nodes, for comparison with each other. A node that an expectation names has an interval of
  * its own.
  */
-export function nodeUnavailabilities(study: Study, level: number): Estimate[] {
+export function nodeUnavailabilities(study: StudyTrials, level: number): Estimate[] {
   return estimates
     .unavailabilities(study.trials, t => t.nodes, kindsOfNodes(study.plan), level)
     .map((estimate, n) => ofPart(estimate, rareOfNode(study, n)))
 }
 
-export function domainUnavailabilities(study: Study, level: number): Estimate[] {
+export function domainUnavailabilities(study: StudyTrials, level: number): Estimate[] {
   return estimates
     .unavailabilities(study.trials, t => t.domains, kindsOfDomains(study.plan), level)
     .map((estimate, d) => ofPart(estimate, rareOfDomain(study, d)))
 }
 
 /** Share of time in which the service is up but lacks a soft dependency. */
-export function degradedShare(study: Study, s: number, level: number): Estimate {
+export function degradedShare(study: StudyTrials, s: number, level: number): Estimate {
   const summaries = summariesOf(study.trials, s)
   return ofPart(estimates.degradedShare(summaries, level), rareAmong(study, causes.degrading(study.plan, s)))
 }

@@ -1,13 +1,13 @@
 import { type Estimate, type ExpectationResult, judge } from '../../../results/index.js'
 import { type Expectation, metrics, missingPeriod } from '../../../scenario/index.js'
 import { subjectOf } from '../estimates/subject.js'
-import type { Study } from '../run/study-trials.js'
-import { type Exposure, exposureOf, isRare, type Missed, trialsToSee, weightOf } from '../unseen/index.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { exposureOf, isRare, type MetricExposure, type Missed, trialsToSee, weightOf } from '../unseen/index.js'
 import { measured } from './metric-values.js'
 import { trialsToSettle } from './trials-to-settle.js'
 import { unfinishedShare } from './unfinished.js'
 
-export interface Judged {
+export interface JudgedExpectation {
   readonly result: ExpectationResult
   /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
   readonly open: Missed | null
@@ -17,7 +17,7 @@ export interface Judged {
 const mostTrials = 1e9
 
 /** The verdict on an expectation. It is open unless it holds for the trials and for the long run. */
-export function verdictOn(study: Study, expectation: Expectation): Judged {
+export function verdictOn(study: StudyTrials, expectation: Expectation): JudgedExpectation {
   const judged = withUnseenFaults(study, expectation)
   if (judged.result.verdict !== 'pass' || study.sample !== undefined) return judged
   const { scenario } = study.plan
@@ -30,13 +30,13 @@ export function verdictOn(study: Study, expectation: Expectation): Judged {
   return { ...judged, result: { ...judged.result, verdict: 'unknown', why, moreTrials: null } }
 }
 
-function withUnseenFaults(study: Study, expectation: Expectation): Judged {
+function withUnseenFaults(study: StudyTrials, expectation: Expectation): JudgedExpectation {
   const { plan, trials } = study
   const { unit } = metrics.find(({ name }) => name === expectation.metric)!
   const period = missingPeriod(plan.scenario, expectation.metric)
   const tooLittle = period === null ? 'too little was seen to bound it' : `a trial has no whole ${period}`
   const context = { unit, trials: trials.length, why: trials.length > 0 ? tooLittle : 'no trial was finished' }
-  const by = (view: Partial<Study>): ExpectationResult =>
+  const by = (view: Partial<StudyTrials>): ExpectationResult =>
     judge(expectation, measured({ ...study, ...view }, expectation), context)
   const result = trials.length > 0 ? by({}) : judge(expectation, null, context)
   if (result.observed === null) return { result, open: null }
@@ -65,7 +65,7 @@ function staysOpen({ verdict, observed, threshold }: ExpectationResult, long: Es
   return value + long.low - low < threshold && threshold < value + long.high - high
 }
 
-export function largestOf(exposure: Exposure, causes: readonly Missed[]): Missed {
+export function largestOf(exposure: MetricExposure, causes: readonly Missed[]): Missed {
   return causes.reduce((most, cause) => (weightOf(exposure, cause) > weightOf(exposure, most) ? cause : most))
 }
 

@@ -1,15 +1,15 @@
 import { expm1 } from '../../../base/numerics/index.js'
 import { cycleUnavailability } from '../budgets/index.js'
-import { childrenOf, type Expression, type Failover, type Part } from './expression.js'
+import { childrenOf, type Expression, type FailoverExpression, type PartExpression } from './expression.js'
 import { choice, copies, parallel, type Reliability, series } from './redundancy.js'
 import { type Entangled, structureReliability } from './structure.js'
 
 /** A failover that takes time needs the failure rate of its primary, which the expression does not determine. */
 export class FrequencyUnknownError extends Error {
   override readonly name = 'FrequencyUnknownError'
-  readonly failover: Failover
+  readonly failover: FailoverExpression
 
-  constructor(failover: Failover) {
+  constructor(failover: FailoverExpression) {
     super('the failure rate of the primary is unknown')
     this.failover = failover
   }
@@ -71,7 +71,7 @@ class Evaluation implements Entangled {
     return found
   }
 
-  uncovered(node: Failover): number {
+  uncovered(node: FailoverExpression): number {
     const takes = this.takes(node)
     const primary = this.reliability(node.primary)
     if (takes === 0 || primary.unavailability === 0) return node.fails
@@ -106,7 +106,7 @@ class Evaluation implements Entangled {
    * primary takes no time. By renewal reward U = Up (c + (1 − c) Us), with c as in `uncovered`; coverage as in
    * Bouricius, Carter and Schneider 1969.
    */
-  private failover(node: Failover, primary: Reliability, standby: Reliability): Reliability {
+  private failover(node: FailoverExpression, primary: Reliability, standby: Reliability): Reliability {
     const c = this.uncovered(node)
     const unavailability = primary.unavailability * (c + (1 - c) * standby.unavailability)
     const failures = this.failures(node)
@@ -119,16 +119,16 @@ class Evaluation implements Entangled {
     }
   }
 
-  private takes(node: Failover): number {
+  private takes(node: FailoverExpression): number {
     return node.takes ?? this.supposition.unknown ?? Number.NaN
   }
 
-  private failures(node: Failover): number | null {
+  private failures(node: FailoverExpression): number | null {
     return node.every === null ? this.reliability(node.primary).frequency : 1 / node.every
   }
 }
 
-function partReliability({ value }: Part, unknown = Number.NaN): Reliability {
+function partReliability({ value }: PartExpression, unknown = Number.NaN): Reliability {
   if ('unavailability' in value) {
     const unavailability = value.unavailability ?? unknown
     return { unavailability, frequency: unavailability === 0 ? 0 : null }

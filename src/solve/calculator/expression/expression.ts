@@ -2,7 +2,7 @@
  * The tree of an expression. A named node is the same part wherever it occurs, so the same object may have several
  * parents. A node without a name has one parent, and `copies` creates independent ones of it.
  */
-export type Expression = Part | Group | Copies | Choice | Failover
+export type Expression = PartExpression | GroupExpression | Copies | KOfNExpression | FailoverExpression
 
 interface Node {
   readonly name: string | null
@@ -11,7 +11,7 @@ interface Node {
 }
 
 /** A part that is up or down. */
-export interface Part extends Node {
+export interface PartExpression extends Node {
   readonly kind: 'part'
   /** The text of the part without its name. */
   readonly text: string
@@ -24,7 +24,7 @@ export type PartValue =
   | { readonly meanUp: number | null; readonly meanDown: number | null }
 
 /** Up if all its parts are up (series), or if one is (parallel). */
-export interface Group extends Node {
+export interface GroupExpression extends Node {
   readonly kind: 'series' | 'parallel'
   readonly parts: readonly Expression[]
 }
@@ -38,14 +38,14 @@ export interface Copies extends Node {
 }
 
 /** Up if k of the listed parts are up. */
-export interface Choice extends Node {
+export interface KOfNExpression extends Node {
   readonly kind: 'choice'
   readonly k: number
   readonly parts: readonly Expression[]
 }
 
 /** A standby that takes over when the primary fails. */
-export interface Failover extends Node {
+export interface FailoverExpression extends Node {
   readonly kind: 'failover'
   readonly primary: Expression
   readonly standby: Expression

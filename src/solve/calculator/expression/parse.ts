@@ -2,7 +2,7 @@ import {
   listing,
   makeSource,
   type Problem,
-  type Source,
+  type SourceText,
   say,
   spanIn,
   suggest,
@@ -10,15 +10,20 @@ import {
 } from '../../../base/diagnostics/index.js'
 import { type Calendar, countIn, isNines } from '../../../base/units/index.js'
 import { allOne, impossible, nothing, notJoined, power } from './errors.js'
-import { childrenOf, type Expression, type Failover, type Unknown } from './expression.js'
+import { childrenOf, type Expression, type FailoverExpression, type Unknown } from './expression.js'
 import { readAvailability, readCycle, readDuration, readShare } from './quantities.js'
-import { Reader, Refused } from './reader.js'
+import { ExpressionError, Reader } from './reader.js'
 import { type Token, tokensOf } from './tokens.js'
 
 /** The result of parsing an expression. */
 export type ParsedExpression =
-  | { readonly ok: true; readonly expression: Expression; readonly unknown: Unknown | null; readonly source: Source }
-  | { readonly ok: false; readonly problem: Problem; readonly source: Source }
+  | {
+      readonly ok: true
+      readonly expression: Expression
+      readonly unknown: Unknown | null
+      readonly source: SourceText
+    }
+  | { readonly ok: false; readonly problem: Problem; readonly source: SourceText }
 
 const LONGEST_TEXT = 1_000_000
 const MOST_COPIES = 10_000
@@ -80,7 +85,7 @@ function readExpression(text: string, calendar: Calendar, file: string): ParsedE
     if (reader.peek().kind !== 'end') notJoined(reader, 'the end')
     return { ok: true, expression, unknown: state.unknown, source }
   } catch (error) {
-    if (error instanceof Refused) return { ok: false, problem: error.problem, source }
+    if (error instanceof ExpressionError) return { ok: false, problem: error.problem, source }
     throw error
   }
 }
@@ -317,7 +322,7 @@ function hasOwnParts(node: Expression): boolean {
   return node.kind === 'failover' || node.parts.some(hasOwnParts)
 }
 
-function failover(state: State, name: string | null): Failover {
+function failover(state: State, name: string | null): FailoverExpression {
   const { reader } = state
   const start = reader.next()
   if (reader.peek().kind !== '(')

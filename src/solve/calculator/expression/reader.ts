@@ -3,7 +3,7 @@ import {
   type Phrase,
   type Problem,
   problem,
-  type Source,
+  type SourceText,
   type Span,
   say,
   spanIn,
@@ -13,7 +13,7 @@ import type { Refusal } from '../../../base/units/index.js'
 import type { Token } from './tokens.js'
 
 /** Ends the parsing of an expression at its first mistake. */
-export class Refused extends Error {
+export class ExpressionError extends Error {
   readonly problem: Problem
 
   constructor(found: Problem) {
@@ -27,12 +27,12 @@ const DEEPEST = 200
 
 /** Reads the tokens of an expression and reports mistakes. */
 export class Reader {
-  readonly source: Source
+  readonly source: SourceText
   private readonly tokens: readonly Token[]
   private position = 0
   private depth = 0
 
-  constructor(source: Source, tokens: readonly Token[]) {
+  constructor(source: SourceText, tokens: readonly Token[]) {
     this.source = source
     this.tokens = tokens
   }
@@ -68,12 +68,12 @@ export class Reader {
   }
 
   /** Creates the error for a mistake at this place. The caller throws it. */
-  refuse(code: string, at: Pick<Token, 'start' | 'end'>, message: Phrase, details: Details = {}): Refused {
-    return new Refused(problem(code, 'error', message, { ...details, span: this.span(at.start, at.end) }))
+  refuse(code: string, at: Pick<Token, 'start' | 'end'>, message: Phrase, details: Details = {}): ExpressionError {
+    return new ExpressionError(problem(code, 'error', message, { ...details, span: this.span(at.start, at.end) }))
   }
 
   /** Creates the error for a next token other than `expected`. `meant` is a word that was probably intended. */
-  unexpected(expected: string, meant: string | null = null, help: readonly Phrase[] = []): Refused {
+  unexpected(expected: string, meant: string | null = null, help: readonly Phrase[] = []): ExpressionError {
     const token = this.peek()
     const found = token.kind === 'end' ? words('the end') : say`${token.text}`
     return this.refuse('E101', token, say`expected ${words(expected)}, found ${found}`, {
@@ -83,7 +83,7 @@ export class Reader {
   }
 
   /** Creates the error for a quantity that room `units` refused. Its text begins at `start`. */
-  unreadable(start: number, text: string, refusal: Refusal): Refused {
+  unreadable(start: number, text: string, refusal: Refusal): ExpressionError {
     const from = start + Math.min(refusal.at ?? 0, text.length)
     const place = { start: from, end: from + (refusal.length ?? 1) }
     const { suggestion, example } = refusal

@@ -1,6 +1,6 @@
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { compileDiagram, conditionals, type FaultTree } from '../../fault-tree/index.js'
-import type { Expression, Failover } from './expression.js'
+import type { Expression, FailoverExpression } from './expression.js'
 import type { Reliability } from './redundancy.js'
 
 const MOST_NODES = 10_000
@@ -19,7 +19,7 @@ export interface Entangled {
    * failed, or is under way. If an outage has an exponential length with mean d, it spends the share 1 − exp(−t/d) in
    * its first t.
    */
-  uncovered(node: Failover): number
+  uncovered(node: FailoverExpression): number
 }
 
 /**

@@ -2,30 +2,30 @@
  * The share of time in which something is true, and how often it begins: the derivative of the share along the failure
  * rates, per microsecond (Vesely 1970).
  */
-export interface Chance {
+export interface ShareAndRate {
   readonly share: number
   readonly rate: number
 }
 
-export const never: Chance = { share: 0, rate: 0 }
-export const always: Chance = { share: 1, rate: 0 }
+export const never: ShareAndRate = { share: 0, rate: 0 }
+export const always: ShareAndRate = { share: 1, rate: 0 }
 
-export const not = ({ share, rate }: Chance): Chance => ({ share: 1 - share, rate: -rate })
+export const not = ({ share, rate }: ShareAndRate): ShareAndRate => ({ share: 1 - share, rate: -rate })
 
 /** Both at once, for independent events. */
-export const both = (a: Chance, b: Chance): Chance => ({
+export const both = (a: ShareAndRate, b: ShareAndRate): ShareAndRate => ({
   share: a.share * b.share,
   rate: a.rate * b.share + a.share * b.rate,
 })
 
-export const plus = (a: Chance, b: Chance, times = 1): Chance => ({
+export const plus = (a: ShareAndRate, b: ShareAndRate, times = 1): ShareAndRate => ({
   share: a.share + times * b.share,
   rate: a.rate + times * b.rate,
 })
 
 /** Parts with equal failures. */
 export interface Alike {
-  readonly chance: Chance
+  readonly chance: ShareAndRate
   readonly count: number
 }
 
@@ -36,7 +36,7 @@ const negligible = 1e-40
  * At least `needed` of the parts are down. Only the number of parts that are down is computed, and not which. The run
  * time is the number of parts times the width of that number's distribution.
  */
-export function atLeast(needed: number, groups: readonly Alike[]): Chance {
+export function atLeast(needed: number, groups: readonly Alike[]): ShareAndRate {
   if (needed <= 0) return always
   const shares = new Float64Array(needed)
   const rates = new Float64Array(needed)

@@ -1,9 +1,9 @@
-import { both, type Chance, never, plus } from './chance.js'
+import { both, never, plus, type ShareAndRate } from './chance.js'
 import type { Failure } from './failures.js'
 import type { Situations } from './situation.js'
 
 /** Parts whose failures together take a service down, over all combinations. */
-export interface CutKind extends Chance {
+export interface CutKind extends ShareAndRate {
   /** Kinds of shared parts. A kind is repeated if several parts of it are needed. */
   readonly shared: readonly number[]
   /** Kinds of failures of single nodes, and the number of nodes that must be down; 0 if it varies. */
@@ -15,7 +15,7 @@ export interface CutKind extends Chance {
 interface Orbit {
   readonly down: readonly Failure[]
   readonly sets: number
-  readonly chance: Chance
+  readonly chance: ShareAndRate
 }
 
 /** Maximum number of shared parts in a set. */
@@ -75,12 +75,12 @@ function larger(situations: Situations, { down, sets, chance }: Orbit, shared: r
 function kindsWith(situations: Situations, { down, sets, chance }: Orbit, choices: readonly Choice[]): CutKind[] {
   const margin = situations.margin(down)
   const subsets = subsetsOf(down)
-  const beyondShared = (kinds: readonly number[]): Chance =>
+  const beyondShared = (kinds: readonly number[]): ShareAndRate =>
     subsets.reduce(
       (sum, some) => plus(sum, situations.chance(some, kinds), (down.length - some.length) % 2 === 0 ? 1 : -1),
       never,
     )
-  const added = new Map<string, Chance>()
+  const added = new Map<string, ShareAndRate>()
   const kinds: CutKind[] = []
   for (const { ofNodes, within } of choices) {
     const all = beyondShared(ofNodes)

@@ -1,13 +1,13 @@
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component, Effect } from '../component.js'
-import type { Chance } from './chance.js'
+import type { ShareAndRate } from './chance.js'
 import type { PartKinds } from './part-kinds.js'
 
 /** The effect of a component on services. */
 export interface Failure {
   /** Kind of the part: index into `PartKinds.labels`. */
   readonly kind: number
-  readonly chance: Chance
+  readonly chance: ShareAndRate
   /** Failures of one set exclude each other. */
   readonly set: number
   /** Members that each service loses, by index in `needed`. */
@@ -27,7 +27,7 @@ export interface Failures {
 export function failuresOf(
   scenario: Scenario,
   components: readonly Component[],
-  chances: readonly Chance[],
+  chances: readonly ShareAndRate[],
   kinds: PartKinds,
   needed: readonly number[],
 ): Failures {

@@ -1,20 +1,20 @@
 import { constant, type Law, mean } from '../../../base/laws/index.js'
-import { type Cycle, downtimeBy, failuresBy, meanRepair } from '../../../base/laws/renewal/index.js'
+import { downtimeBy, failuresBy, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import { YEAR } from '../../../base/units/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../component.js'
-import type { Chance } from './chance.js'
+import type { ShareAndRate } from './chance.js'
 
 /** `trials`: the time from the start to the horizon. `long run`: the worse of that and an endless operation. */
-export type View = 'trials' | 'long run'
+export type TimeView = 'trials' | 'long run'
 
 type Timing = Pick<Scenario, 'start' | 'horizon'>
 
 /** A part of the horizon, with the probability that each component is down in it. */
-export interface Stretch {
+export interface HorizonSegment {
   /** Its share of the horizon. */
   readonly weight: number
-  readonly chances: readonly Chance[]
+  readonly chances: readonly ShareAndRate[]
 }
 
 /** Number of steps for parts that start new, until their repairs have settled. */
@@ -23,13 +23,13 @@ const steps = 4
 const atOnce = 1e-3
 
 /** The rate of failures in an endless operation, and their share of time. */
-function endless(cycle: Cycle): Chance {
+function endless(cycle: RenewalCycle): ShareAndRate {
   const [up, down] = [mean(cycle.life), meanRepair(cycle)]
   return { rate: 1 / (up + down), share: Number.isFinite(down) ? down / (up + down) : 1 }
 }
 
 /** The rate of a fault and its share of time. */
-export function chanceOf(timing: Timing, cycle: Cycle, view: View): Chance {
+export function chanceOf(timing: Timing, cycle: RenewalCycle, view: TimeView): ShareAndRate {
   const always = endless(cycle)
   const { start, horizon } = timing
   if (start === 'steady' || isSettled(cycle, horizon)) return always
@@ -40,11 +40,11 @@ export function chanceOf(timing: Timing, cycle: Cycle, view: View): Chance {
   return { rate: Math.max(rate, always.rate), share: Math.max(share, always.share) }
 }
 
-const isSettled = (cycle: Cycle, horizon: number): boolean =>
+const isSettled = (cycle: RenewalCycle, horizon: number): boolean =>
   cycle.life.kind === 'exponential' && meanRepair(cycle) <= atOnce * horizon
 
 /** A part of a mission is not repaired, so its long run says nothing. A constant life is a schedule, not such a risk. */
-function isLostForGood(cycle: Cycle, horizon: number): boolean {
+function isLostForGood(cycle: RenewalCycle, horizon: number): boolean {
   const down = meanRepair(cycle)
   return cycle.life.kind !== 'constant' && down >= horizon && down >= Math.min(YEAR, mean(cycle.life))
 }
@@ -70,9 +70,12 @@ export function withLateFaults(scenario: Scenario): Scenario {
 }
 
 /** Finds the laws of components. Equal nodes share one object, so that it is evaluated once. */
-export function cyclesOf({ nodes, domains, faults }: Scenario, components: readonly Component[]): (Cycle | null)[] {
-  const known = new Map<object, Cycle>()
-  const once = (owner: object, life: Law, repair: readonly Law[]): Cycle => {
+export function cyclesOf(
+  { nodes, domains, faults }: Scenario,
+  components: readonly Component[],
+): (RenewalCycle | null)[] {
+  const known = new Map<object, RenewalCycle>()
+  const once = (owner: object, life: Law, repair: readonly Law[]): RenewalCycle => {
     if (!known.has(owner)) known.set(owner, { life, repair })
     return known.get(owner)!
   }
@@ -92,11 +95,11 @@ export function cyclesOf({ nodes, domains, faults }: Scenario, components: reado
 /** Components with their laws. */
 export interface Ageing {
   readonly components: readonly Component[]
-  readonly cycles: readonly (Cycle | null)[]
+  readonly cycles: readonly (RenewalCycle | null)[]
 }
 
 /** The probability that each component is down, over the whole horizon. */
-export function chancesWithin(timing: Timing, ageing: Ageing, view: View): Chance[] {
+export function chancesWithin(timing: Timing, ageing: Ageing, view: TimeView): ShareAndRate[] {
   return scaled(ageing, cycle => chanceOf(timing, cycle, view))
 }
 
@@ -104,7 +107,7 @@ export function chancesWithin(timing: Timing, ageing: Ageing, view: View): Chanc
  * The same for successive parts of the horizon. Mean shares do not determine how often many parts are down together:
  * half of a fleet may be down for months, though on average over the year a smaller part is down.
  */
-export function stretchesOf(timing: Timing, ageing: Ageing, view: View): Stretch[] {
+export function stretchesOf(timing: Timing, ageing: Ageing, view: TimeView): HorizonSegment[] {
   const { start, horizon } = timing
   const longest = ageing.components.reduce((most, one) => Math.max(most, one.probability && one.meanDown), 0)
   const settled = Math.min(longest, horizon)
@@ -124,8 +127,8 @@ export function stretchesOf(timing: Timing, ageing: Ageing, view: View): Stretch
 }
 
 /** A component knows its boots and what stops its ageing. So its own figures change as those of its laws do. */
-function scaled({ components, cycles }: Ageing, chanceOfCycle: (cycle: Cycle) => Chance): Chance[] {
-  const known = new Map<Cycle, Chance>()
+function scaled({ components, cycles }: Ageing, chanceOfCycle: (cycle: RenewalCycle) => ShareAndRate): ShareAndRate[] {
+  const known = new Map<RenewalCycle, ShareAndRate>()
   return components.map(({ probability, rate, again }, c) => {
     const cycle = cycles[c]
     if (cycle === null) return { share: probability, rate: rate - again }

@@ -1,10 +1,10 @@
 import { mean } from '../../../base/laws/index.js'
-import { type Cycle, meanRepair } from '../../../base/laws/renewal/index.js'
+import { meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import type { Component, Effect } from '../component.js'
 import type { Ageing } from './first-years.js'
 
 /** Components in which those that always fail together are one. */
-export interface Joined extends Ageing {
+export interface JoinedComponents extends Ageing {
   /** The id of the joint component, by the ids of those that it replaces. */
   readonly joint: ReadonlyMap<string, string>
 }
@@ -13,7 +13,7 @@ export interface Joined extends Ageing {
  * Parts with constant lives and equal periods that start new fail together every time. As independent components they
  * would hardly ever meet. They become one component, which lasts as long as the longest of them.
  */
-export function inStep({ components, cycles }: Ageing): Joined {
+export function inStep({ components, cycles }: Ageing): JoinedComponents {
   const byPeriod = new Map<number, number[]>()
   for (const [c, cycle] of cycles.entries()) {
     // A fault that strikes the leader has a component for each member, and these exclude each other.
@@ -31,7 +31,7 @@ export function inStep({ components, cycles }: Ageing): Joined {
     const longest = group.reduce((a, b) => (components[b].meanDown > components[a].meanDown ? b : a))
     const component = together(members, components[longest])
     for (const { id } of members) joint.set(id, component.id)
-    found.push({ component, cycle: cycles[longest] as Cycle })
+    found.push({ component, cycle: cycles[longest] as RenewalCycle })
   }
   return { components: found.map(one => one.component), cycles: found.map(one => one.cycle), joint }
 }

@@ -41,7 +41,7 @@ export function strikesOnLeaders({ faults, services }: Scenario): Component[] {
         repairing: share,
         rate,
         again: 0,
-        awake: 1,
+        ageingShare: 1,
         set: -1 - index,
         probability: share,
       }

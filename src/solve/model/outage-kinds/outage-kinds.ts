@@ -4,19 +4,19 @@ import { type Component, untouched } from '../component.js'
 import { componentsOf } from '../components.js'
 import { type Layout, layoutOf } from '../layout.js'
 import { askedBy, neededBy } from '../needed.js'
-import type { Chance } from './chance.js'
+import type { ShareAndRate } from './chance.js'
 import { type CutKind, cutKinds } from './cut-kinds.js'
 import { failuresOf } from './failures.js'
 import {
   type Ageing,
   chancesWithin,
   cyclesOf,
-  type Stretch,
+  type HorizonSegment,
   stretchesOf,
-  type View,
+  type TimeView,
   withLateFaults,
 } from './first-years.js'
-import { inStep, type Joined } from './in-step.js'
+import { inStep, type JoinedComponents } from './in-step.js'
 import { leaderlessOf, strikesOnLeaders } from './leaders.js'
 import { type PartKinds, partKindsOf } from './part-kinds.js'
 import { scheduledOf } from './scheduled.js'
@@ -47,9 +47,9 @@ export class OutageKinds {
   readonly #layout: Layout
   /** With faults that strike the current leader. */
   readonly #failing: readonly Component[]
-  readonly #chances: readonly Chance[]
-  readonly #joined: Joined
-  readonly #stretches: readonly Stretch[]
+  readonly #chances: readonly ShareAndRate[]
+  readonly #joined: JoinedComponents
+  readonly #stretches: readonly HorizonSegment[]
   /** Of the joined components. */
   readonly #partKinds: PartKinds
   /** The kinds of parts that are scheduled faults. */
@@ -61,7 +61,7 @@ export class OutageKinds {
   readonly #ofRequests: OutageKind[][] = []
   #ofNodes: OutageKind[][] | null = null
 
-  constructor(written: Scenario, view: View = 'trials') {
+  constructor(written: Scenario, view: TimeView = 'trials') {
     const scenario = uncontrolled(view === 'trials' ? written : withLateFaults(written))
     this.#scenario = scenario
     this.#layout = layoutOf(scenario)

@@ -24,7 +24,7 @@ export function scheduledOf(scenario: Scenario, layout: Layout): Component[] {
       {
         ...{ id, label: id, family: id, part: { kind: 'fault', index }, effect: does },
         ...{ meanUp: (horizon - time) / within.length, meanDown: time / within.length },
-        ...{ unavailability: share, repairing: share, probability: share, rate, again: 0, awake: 1 },
+        ...{ unavailability: share, repairing: share, probability: share, rate, again: 0, ageingShare: 1 },
         set: -1 - faults.length,
       },
     ]

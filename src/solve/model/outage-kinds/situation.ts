@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../scenario/index.js'
 import { byText } from '../order.js'
-import { type Alike, always, atLeast, both, type Chance, never, not } from './chance.js'
+import { type Alike, always, atLeast, both, never, not, type ShareAndRate } from './chance.js'
 import type { Failure, Failures } from './failures.js'
 import { type Tolerance, toleranceOf } from './tolerance.js'
 
@@ -20,7 +20,7 @@ export class Situations {
   readonly #members: readonly (readonly number[])[]
   readonly #tolerances: readonly Tolerance[]
   readonly #profiles = new Map<number, Profile>()
-  readonly #found = new Map<string, Chance>()
+  readonly #found = new Map<string, ShareAndRate>()
 
   constructor({ services }: Scenario, { needed, ofNode }: Failures) {
     this.#members = needed.map(s => services[s].members)
@@ -71,7 +71,7 @@ export class Situations {
    * The probability if `down` has failed and no other shared part has. Of the nodes' own failures, only these kinds
    * occur.
    */
-  chance(down: readonly Failure[], kinds: readonly number[]): Chance {
+  chance(down: readonly Failure[], kinds: readonly number[]): ShareAndRate {
     let up = always
     /** Nodes that must all be up. */
     const series = new Set<number>()
@@ -95,7 +95,7 @@ export class Situations {
     return not(up)
   }
 
-  #anyOf(needed: number, nodes: readonly number[], kinds: readonly number[]): Chance {
+  #anyOf(needed: number, nodes: readonly number[], kinds: readonly number[]): ShareAndRate {
     const groups = new Map<string, { readonly failures: readonly Failure[]; count: number }>()
     for (const node of nodes) {
       const profile = this.#profiles.get(node)
@@ -122,12 +122,12 @@ export class Situations {
     members: readonly number[],
     lost: ReadonlySet<number>,
     kinds: readonly number[],
-  ): Chance {
+  ): ShareAndRate {
     const chances = members.map((node, m) =>
       lost.has(m) ? always : anyFailed(this.#profiles.get(node)?.failures ?? [], kinds),
     )
     const down = new Set<number>()
-    const from = (m: number): Chance => {
+    const from = (m: number): ShareAndRate => {
       if (m === members.length) return serves(member => !down.has(member)) ? never : always
       const chance = chances[m]
       const up = chance.share === 1 ? never : both(not(chance), from(m + 1))
@@ -145,7 +145,7 @@ function lostOf(down: readonly Failure[], place: number): ReadonlySet<number> {
   return new Set(down.flatMap(({ lost }) => lost[place]))
 }
 
-function anyFailed(failures: readonly Failure[], kinds: readonly number[]): Chance {
+function anyFailed(failures: readonly Failure[], kinds: readonly number[]): ShareAndRate {
   return not(failures.reduce((up, { kind, chance }) => (kinds.includes(kind) ? both(up, not(chance)) : up), always))
 }
 
