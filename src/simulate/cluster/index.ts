@@ -3,6 +3,7 @@
  * traffic. A trial is a pure function of a plan, a seed and a trial number.
  */
 export { compile } from './compile.js'
+export { hasFault } from './faults/state.js'
 export type { LeapWatcher } from './leap/state.js'
 export { viewOfMember } from './member-view.js'
 export { linksAmong } from './network/links-among.js'

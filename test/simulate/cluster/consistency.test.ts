@@ -36,6 +36,15 @@ describe('a world that contradicts itself', () => {
       ({ state }) => state.nodes[0].crashes.push(0),
       /whether .* runs although a crash is active/,
     ],
+    ['a repair step without a fault', 'single-server', ({ state }) => (state.sources[0].step = 0), /in a repair step/],
+    ['a lifetime that is idle', 'single-server', ({ state }) => (state.sources[0].stage = 'idle'), /is idle/],
+    [
+      'a node that runs and does not age',
+      'single-server',
+      ({ state }) => (state.sources[0].stage = 'suspended'),
+      /whether .* ages/,
+    ],
+    ['a lifetime that never ends', 'single-server', ({ state }) => (state.sources[0].due = 0), /has an event/],
   ]
 
   it.each(breaks)('is refused when it is looked at: %s', (_, shipped, wrong, message) => {

@@ -56,3 +56,14 @@ describe('a trial that starts in the steady state is in it from the first moment
     expect(squares.reduce((sum, square) => sum + square, 0)).toBeLessThan(18.47)
   })
 })
+
+describe('a process fault that is active at a steady start', () => {
+  // The fault refreshes the other sources of its node before they have drawn a lifetime, so they strike at once.
+  it.fails('does not trigger the other failure modes of its node', () => {
+    const killed = mode(days(1), days(1), { name: 'app', effect: 'kill-process' })
+    const hardware = mode(days(1e9), days(1), { name: 'hardware' })
+    const design = inZone([], { domains: [], nodes: [node('a', { failures: [killed, hardware] })], horizon: DAY })
+    const causes = ofService(trialsOf(design, 20)).flatMap(({ charges }) => charges.map(({ cause }) => cause))
+    expect(new Set(causes)).toEqual(new Set([0]))
+  })
+})

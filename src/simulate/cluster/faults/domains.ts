@@ -1,7 +1,7 @@
 import { observeComponent } from '../../tallies/index.js'
 import type { DomainIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { refreshAging } from './aging.js'
+import { refreshAgeing } from './ageing.js'
 
 /**
  * Updates fault sources and ledgers of a domain, and of all domains inside it, after a fault of the domain began or
@@ -9,7 +9,7 @@ import { refreshAging } from './aging.js'
  */
 export function refreshDomain(world: World, domain: DomainIndex): void {
   for (const d of world.plan.domainsInside[domain]) {
-    for (const s of world.plan.domainSources[d]) refreshAging(world, s)
+    for (const s of world.plan.domainSources[d]) refreshAgeing(world, s)
     if (world.state.stage === 'measuring') observeDomain(world, d)
   }
 }

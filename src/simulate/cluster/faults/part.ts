@@ -4,11 +4,12 @@ import { STEP, STRIKE } from '../world/events.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
-import { powerFaults, refreshAging } from './aging.js'
+import { ageingRate, powerFaults, refreshAgeing } from './ageing.js'
 import { observeDomain } from './domains.js'
-import { beginSources, onStep, onStrike } from './lifetimes.js'
 import { faultsOf } from './plan.js'
-import { firstSource } from './state.js'
+import { onStep, onStrike } from './repair.js'
+import { startSources } from './start.js'
+import { firstSource, hasFault } from './state.js'
 
 /** Fault sources: when faults begin and end, and what they do to nodes, domains and links. */
 export const faults: Part = {
@@ -29,7 +30,7 @@ export const faults: Part = {
     measure(world) {
       for (const d of world.state.domainLedgers.keys()) observeDomain(world, d)
     },
-    release: beginSources,
+    release: startSources,
     close({ state, plan }) {
       for (const ledger of state.domainLedgers) closeComponent(ledger, plan.to)
     },
@@ -44,28 +45,48 @@ export const faults: Part = {
     },
   },
   check(world) {
-    const { nodes, networkFaults, sources } = world.state
-    for (const [s, { step, victims }] of sources.entries()) {
-      const { id, effect, link } = world.plan.sources[s]
-      assertSame(`whether ${id} affects the network`, networkFaults.includes(s), step >= 0 && link !== null)
-      if (effect.kind !== 'crash') continue
-      const down = nodes.filter(({ crashes }) => crashes.includes(s)).length
-      assertSame(`the number of nodes that ${id} keeps down`, down, step >= 0 ? victims.length : 0)
+    for (const s of world.state.sources.keys()) {
+      checkStage(world, s)
+      checkEffect(world, s)
     }
   },
 }
 
+function checkStage(world: World, s: SourceIndex): void {
+  const { stage, step, handle, due, left } = world.state.sources[s]
+  const { id, lifetime, repair } = world.plan.sources[s]
+  const isRepairing = stage === 'repairing'
+  assertSame(`whether ${id} is in a repair step`, step >= 0 && step < repair.length, isRepairing)
+  if (world.state.stage === 'warm-up') return assertSame(`whether ${id} has begun`, isRepairing || handle >= 0, false)
+  assertSame(`whether ${id} is idle`, stage === 'idle', lifetime === null && !isRepairing)
+  if (stage === 'ageing' || stage === 'suspended')
+    assertSame(`whether ${id} ages`, stage === 'ageing', ageingRate(world, s) > 0)
+  if (stage === 'suspended') assertSame(`whether the remaining lifetime of ${id} is negative`, left < 0, false)
+  const endsInTrial = (stage === 'ageing' || isRepairing) && Math.round(due) <= world.plan.to
+  assertSame(`whether ${id} has an event`, handle >= 0, endsInTrial)
+  if (endsInTrial) assertSame(`whether the event of ${id} is pending`, world.sim.isPending(handle), true)
+}
+
+function checkEffect({ state, plan }: World, s: SourceIndex): void {
+  const { id, effect, link } = plan.sources[s]
+  const isActive = hasFault(state.sources[s])
+  assertSame(`whether ${id} affects the network`, state.networkFaults.includes(s), isActive && link !== null)
+  if (effect.kind !== 'crash') return
+  const down = state.nodes.filter(({ crashes }) => crashes.includes(s)).length
+  assertSame(`the number of nodes that ${id} keeps down`, down, isActive ? state.sources[s].victims.length : 0)
+}
+
 /** Fault sources of a node age only while its machine is up. */
 function refreshSources(world: World, n: NodeIndex): void {
-  for (const s of world.plan.nodeSources[n]) refreshAging(world, s)
+  for (const s of world.plan.nodeSources[n]) refreshAgeing(world, s)
 }
 
 /** Returns when a fault source next begins a fault or changes its repair step. */
 function nextOf({ plan, state, now }: World, s: SourceIndex): number {
-  const { handle, step, due, next } = state.sources[s]
+  const { stage, handle, due, next } = state.sources[s]
   const { times } = plan.sources[s]
   if (times.length === 0) return handle >= 0 ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY
-  const ends = step >= 0 ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY
+  const ends = stage === 'repairing' ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY
   const strikes = next > 0 ? plan.from + times[next - 1] : 0
   return strikes > now ? Math.min(ends, strikes) : ends
 }

@@ -1,5 +1,6 @@
 import type { ComponentLedger } from '../../tallies/index.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'
+import type { Source } from './source.js'
 
 declare module '../world/state.js' {
   interface WorldState {
@@ -10,28 +11,43 @@ declare module '../world/state.js' {
   }
 }
 
+/** Has the same fields in every stage, so that V8 keeps one hidden class. */
 export interface SourceState {
-  /** The current repair step, or -1 while no fault is active. */
+  /**
+   * - `ageing`: the lifetime passes, and ends at `due`.
+   * - `suspended`: the lifetime does not pass, and `left` remains of it.
+   * - `repairing`: a fault is active, and its repair step `step` ends at `due`.
+   * - `idle`: the source has no lifetime, and waits for its next scheduled time.
+   *
+   * A source with a lifetime draws the first one when measuring begins.
+   */
+  stage: 'ageing' | 'suspended' | 'repairing' | 'idle'
+  /** Index of the repair step while `repairing`, otherwise -1. */
   step: number
+  /** The event at `due` while `ageing` or `repairing`. -1 in other stages, and when `due` is after the end of the trial. */
   handle: number
   /** The unrounded end of the current lifetime or repair step. The next one starts from this exact time. */
   due: number
-  /** When the current fault began. */
+  /** When the latest fault began. */
   since: number
-  /** The remaining lifetime while the source does not age, or -1 while it ages. */
+  /** The remaining lifetime. Valid only while `suspended`. */
   left: number
-  /** The nodes that the current fault affects. */
+  /** The nodes that the latest fault affects. */
   victims: readonly NodeIndex[]
-  /** Index of the next entry of `times`. */
+  /** Index of the first entry of `times` that is not yet scheduled. */
   next: number
 }
 
-export const firstSource = (): SourceState => ({
+export const firstSource = ({ lifetime }: Source): SourceState => ({
+  stage: lifetime === null ? 'idle' : 'ageing',
   step: -1,
   handle: -1,
   due: 0,
   since: 0,
-  left: -1,
+  left: 0,
   victims: [],
   next: 0,
 })
+
+/** Whether the source has a fault that has begun and not ended. */
+export const hasFault = ({ stage }: SourceState): boolean => stage === 'repairing'

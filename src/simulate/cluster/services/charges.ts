@@ -1,5 +1,6 @@
 import type { OutagePhase } from '../../../base/units/index.js'
 import type { Charge, ChargeSets } from '../../tallies/index.js'
+import { hasFault } from '../faults/state.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
@@ -18,8 +19,8 @@ export interface OwnCondition {
  * `restore`. So is that of an operation.
  */
 export function phaseOf(world: World, s: SourceIndex): OutagePhase {
-  const step = s < world.state.sources.length ? world.state.sources[s].step : -1
-  return step < 0 ? 'restore' : world.plan.sources[s].repair[step].phase
+  const { sources } = world.state
+  return s < sources.length && hasFault(sources[s]) ? world.plan.sources[s].repair[sources[s].step].phase : 'restore'
 }
 
 export const chargeFor = (world: World, s: SourceIndex): Charge => ({ cause: s, phase: phaseOf(world, s) })

@@ -6,6 +6,7 @@ import { hasLeader, type Scenario } from '../../../scenario/index.js'
 import {
   compile,
   type HostedService,
+  hasFault,
   nextChange,
   type Plan,
   runToVisit,
@@ -147,7 +148,7 @@ export class CostTrials {
     const { plan, state } = world
     const { up, everUp: served, disturbedAt } = state.services[this.#s]
     const repaired =
-      this.sources.every(source => state.sources[source].step < 0) &&
+      this.sources.every(source => !hasFault(state.sources[source])) &&
       plan.scenario.services[this.#s].members.every(n => state.nodes[n].running)
     const unrecovered = !up && repaired && plan.to - disturbedAt > Math.max(plan.from, plan.settle[this.#s])
     const { downtime, measured, outages, dual } = summarise(world).services[this.#s]

@@ -7,7 +7,7 @@ import {
   type WorstOutage,
 } from '../../../results/index.js'
 import { leadService, type Scenario } from '../../../scenario/index.js'
-import { compile, type Plan, restoreWorld, startWorld, summarise } from '../../cluster/index.js'
+import { compile, hasFault, type Plan, restoreWorld, startWorld, summarise } from '../../cluster/index.js'
 import { Trace, type TraceRecord } from '../../kernel/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import { causesOfOutage, phasesOfOutage } from '../result/outage.js'
@@ -110,7 +110,7 @@ function lead(plan: Plan, s: number): number {
  */
 function earlyEnough(checkpoints: readonly Checkpoint[], from: number): Checkpoint {
   const { sources } = nearest(checkpoints, from - 1).snapshot.state
-  const oldest = sources.reduce((time, { step, since }) => (step < 0 ? time : Math.min(time, since)), from)
+  const oldest = sources.filter(hasFault).reduce((time, { since }) => Math.min(time, since), from)
   return nearest(checkpoints, oldest - 1)
 }
 

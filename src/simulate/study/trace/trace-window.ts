@@ -1,7 +1,7 @@
 import { printDuration } from '../../../base/units/index.js'
 import { type Lane, operand, type SpaceTime, shellCommand, version } from '../../../results/index.js'
 import { kindOf, roundOf, type Scenario } from '../../../scenario/index.js'
-import { compile, type LeapWatcher, type Plan, startWorld, type World } from '../../cluster/index.js'
+import { compile, hasFault, type LeapWatcher, type Plan, startWorld, type World } from '../../cluster/index.js'
 import { NO_TRACE, Trace, type TraceRecord } from '../../kernel/index.js'
 import { summaryOf } from '../result/scenario-summary.js'
 import { vary } from '../run/variation.js'
@@ -166,8 +166,8 @@ class Window implements LeapWatcher {
       return { id: this.#plan.scenario.nodes[n].id, kind: 'member', first: says }
     })
     const faults = this.#plan.sources.flatMap(({ label, services }, source) => {
-      const { step, since } = state.sources[source]
-      return step < 0 || !services.includes(this.#service) ? [] : [{ label, since: since - this.#plan.from }]
+      const one = state.sources[source]
+      return hasFault(one) && services.includes(this.#service) ? [{ label, since: one.since - this.#plan.from }] : []
     })
     return { lanes, up: this.#from > 0 && state.services[this.#service].up, faults }
   }

@@ -1,5 +1,5 @@
 import type { LaneState, TimelineLane } from '../../../../results/index.js'
-import { type Plan, viewOfMember, type World } from '../../../cluster/index.js'
+import { hasFault, type Plan, viewOfMember, type World } from '../../../cluster/index.js'
 import type { TraceRecord } from '../../../kernel/index.js'
 import { concerning } from '../trace-outage.js'
 
@@ -89,8 +89,8 @@ export class Lanes {
     const { status, unsynced, ...view } = viewOfMember(world, this.#services[0], this.#members[i])
     const node = members[this.#members[i]]
     const faults = this.#sources[i].flatMap(source => {
-      const { step, victims } = world.state.sources[source]
-      return step >= 0 && victims.some(n => n === node || n === world.state.nodes[node].host)
+      const state = world.state.sources[source]
+      return hasFault(state) && state.victims.some(n => n === node || n === world.state.nodes[node].host)
         ? [this.#plan.sources[source].label]
         : []
     })

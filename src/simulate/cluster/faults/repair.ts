@@ -1,0 +1,89 @@
+/** A fault from its beginning, through the steps of its repair, to its end. */
+import { sample } from '../../../base/random/index.js'
+import { FAULTS_FIRST, STEP } from '../world/events.js'
+import type { SourceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { refreshAgeing, scheduleNextTime, setLifetime } from './ageing.js'
+import { activate, deactivate } from './effects.js'
+import { lifeStream, repairStream } from './streams.js'
+
+declare module '../world/part.js' {
+  interface Hooks {
+    /** The repair of fault `source` enters its next step. */
+    repairStep(world: World, source: SourceIndex): void
+  }
+}
+
+/** Begins a fault when a lifetime ends or a scheduled time is reached. */
+export function onStrike(world: World, s: SourceIndex): void {
+  world.currentSource = s
+  const state = world.state.sources[s]
+  if (world.plan.sources[s].lifetime === null) {
+    scheduleNextTime(world, s)
+    if (state.stage === 'repairing') return extendStep(world, s)
+    state.due = world.now
+  }
+  state.handle = -1
+  beginFault(world, s, 0, null)
+}
+
+/** Ends the current repair step. */
+export function onStep(world: World, s: SourceIndex): void {
+  world.currentSource = s
+  const state = world.state.sources[s]
+  state.handle = -1
+  beginStep(world, s, state.step + 1, null)
+}
+
+/** Begins a fault in repair step `step`. `rest` is what remains of a step that began before the trial. */
+export function beginFault(world: World, s: SourceIndex, step: number, rest: number | null): void {
+  const state = world.state.sources[s]
+  const { label, repair } = world.plan.sources[s]
+  if (rest !== null) state.due = world.now
+  if (world.trace.story) world.trace.record(world.now, 'story', label, 'fault', { step: repair[step].name })
+  state.stage = 'repairing'
+  state.step = step
+  activate(world, s)
+  beginStep(world, s, step, rest)
+}
+
+/** Begins a repair step at once and draws its end. Skips steps that take no time, and ends the fault after the last. */
+function beginStep(world: World, s: SourceIndex, step: number, rest: number | null): void {
+  const state = world.state.sources[s]
+  const { label, repair } = world.plan.sources[s]
+  let at = step
+  for (; at < repair.length; at++) {
+    state.due += at === step && rest !== null ? rest : sample(repair[at].law, repairStream(world, s))
+    if (Math.round(state.due) > world.now) break
+  }
+  if (at === repair.length) return endFault(world, s)
+  state.stage = 'repairing'
+  state.step = at
+  if (world.trace.story && step > 0)
+    world.trace.record(world.now, 'story', label, 'repair-step', { step: repair[at].name })
+  state.handle = world.scheduleWithin(state.due, STEP, s, FAULTS_FIRST)
+  world.hooks.repairStep?.(world, s)
+}
+
+/** Extends an active fault whose next scheduled time is reached. The fault ends at the later of both ends. */
+function extendStep(world: World, s: SourceIndex): void {
+  const state = world.state.sources[s]
+  const until = world.now + sample(world.plan.sources[s].repair[state.step].law, repairStream(world, s))
+  if (until <= state.due) return
+  if (state.handle >= 0) world.sim.cancel(state.handle)
+  state.due = until
+  state.handle = world.scheduleWithin(until, STEP, s, FAULTS_FIRST)
+}
+
+function endFault(world: World, s: SourceIndex): void {
+  const state = world.state.sources[s]
+  const { label, lifetime } = world.plan.sources[s]
+  // The error of rounding the end of the repair is carried into the lifetime.
+  const carried = state.due - world.now
+  if (world.trace.story) world.trace.record(world.now, 'story', label, 'repaired')
+  state.step = -1
+  if (lifetime === null) state.stage = 'idle'
+  else setLifetime(world, s, Math.max(0, sample(lifetime, lifeStream(world, s)) + carried))
+  deactivate(world, s)
+  refreshAgeing(world, s)
+}
