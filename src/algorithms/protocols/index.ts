@@ -80,7 +80,6 @@ export type {
 export { LocalAppendThread, LocalApplyThread, RawNode } from './raft/raw-node/index.js'
 export type { Progress, RaftState } from './raft/state.js'
 export type { BuiltInSetting, BuiltInSettings, ChosenQuorums, ValuesOf } from './settings.js'
-export type { NoteTexts } from './trace-texts.js'
 export type { VsrConfig } from './vsr/config.js'
 export type { VsrMessage } from './vsr/messages.js'
 export type { VsrState } from './vsr/state.js'

@@ -5,7 +5,7 @@ interface NoteLine {
 }
 
 /** The lines for notes, by the name of the note. `value` is the note's value as text. Null leaves the note out. */
-export type NoteTexts = { readonly [what: string]: ((value: string) => NoteLine | null) | undefined }
+export type NoteTexts = { readonly [what: string]: (value: string) => NoteLine | null }
 
 /** How traces show a protocol. */
 export interface TraceTexts {

@@ -13,4 +13,14 @@ export { type Condition, type Configuration, readConfiguration } from './traffic
 export { endMeasuring, restoreWorld, runTrial, startWorld, summarise, trialInSteps, worldBeside } from './trial.js'
 export { nextChange, runToVisit, servingMembers, visit } from './visits.js'
 export type { Plan } from './world/plan.js'
+export {
+  isKind,
+  isMessage,
+  isNote,
+  peerOf,
+  type RecordFields,
+  type RecordKind,
+  serviceOfRecord,
+  type WorldRecord,
+} from './world/trace-records.js'
 export type { World, WorldSnapshot } from './world/world.js'

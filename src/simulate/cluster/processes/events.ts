@@ -12,7 +12,7 @@ import { refusePeer } from './refusals.js'
 import { stepProcess } from './step.js'
 import { applySync } from './storage.js'
 import { onTimer } from './timers.js'
-import { tellArrival, tellSynced } from './trace-records.js'
+import { traceArrival, traceSynced } from './tracing.js'
 
 /**
  * Handles an event of a process. Events from before a restart are dropped. Events of a paused node wait until it
@@ -32,7 +32,7 @@ export function onProcess(world: World, event: EventView): void {
       stalled.push(deferredFrom(event))
       return
     }
-    if (world.trace.detail) tellSynced(world, p, event.a)
+    if (world.trace.detail) traceSynced(world, p, event.a)
     applySync(process, event.a)
   }
   if (event.kind === MESSAGE && event.b === 0 && isCut(world, senderOf(world, p, event.a), node)) {
@@ -40,7 +40,7 @@ export function onProcess(world: World, event: EventView): void {
   }
   if (isPaused(world, node)) {
     if (world.trace.detail && event.kind === MESSAGE && event.b === 0) {
-      tellArrival(world, p, senderOf(world, p, event.a), event.payload as Plain, 'held')
+      traceArrival(world, p, senderOf(world, p, event.a), event.payload as Plain, 'held')
     }
     return defer(world, node, forResumedNode(event))
   }
@@ -72,7 +72,7 @@ export function onArrival(world: World, event: EventView): void {
 /** Records dropped messages in the trace; drops other events of a stopped process silently. */
 function dropped(world: World, { kind, target, a, payload }: EventView, why: 'down' | 'cut'): void {
   if (!world.trace.detail || kind !== MESSAGE) return
-  tellArrival(world, target, senderOf(world, target, a), payload as Plain, 'dropped', why)
+  traceArrival(world, target, senderOf(world, target, a), payload as Plain, why)
 }
 
 /** Returns the event that a paused node will process when it resumes. */
@@ -94,7 +94,7 @@ function senderOf(world: World, p: ProcessIndex, from: MemberIndex): number {
 
 /** Delivers a message to a running process. */
 function onMessage(world: World, p: ProcessIndex, from: MemberIndex, message: Plain): void {
-  if (world.trace.detail) tellArrival(world, p, senderOf(world, p, from), message, 'receive')
+  if (world.trace.detail) traceArrival(world, p, senderOf(world, p, from), message, 'receive')
   heardPeer(world, p, from)
   stepProcess(world, p, { kind: 'message', from, message })
 }

@@ -18,7 +18,7 @@ import { whenSynced } from './disk.js'
 import { nodeOfProcess, type ProcessPlan } from './plan.js'
 import type { ProcessState, TimerState } from './state.js'
 import { setTimer } from './timers.js'
-import { tellSend } from './trace-records.js'
+import { traceSend } from './tracing.js'
 
 declare module '../world/state.js' {
   interface Tools {
@@ -84,7 +84,7 @@ export class HostEffects implements Effects<Plain> {
       link !== null && (!world.tools.beating || isPlainBeat(world, this.group, way, link.to))
         ? transmitOn(world, link, MESSAGE, receiver, member, 0, message)
         : this.sendByNodes(to, way, receiver, message)
-    if (world.trace.detail) tellSend(world, this.p, receiver, message, arrives)
+    if (world.trace.detail) traceSend(world, this.p, receiver, message, arrives)
   }
 
   /** Sends any message, and keeps its link for later ones. Returns the time of its arrival, or -1. */

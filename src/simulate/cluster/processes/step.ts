@@ -3,7 +3,7 @@ import { sameQuorum } from '../services/service-quorum.js'
 import { touch } from '../services/touch.js'
 import type { ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { tellStatus } from './trace-records.js'
+import { traceStatus } from './tracing.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -18,7 +18,7 @@ export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>):
   const { protocol, config, state: process } = host
   protocol.step(config, process.state as Plain, input, host)
   const status = protocol.status(config, process.state as Plain)
-  if (world.trace.detail) tellStatus(world, p, process.status, status)
+  if (world.trace.detail) traceStatus(world, p, process.status, status)
   if (hasChanged(process.status, status)) touch(world, host.process.service)
   process.status = status
   if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)

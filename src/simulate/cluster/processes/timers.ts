@@ -4,7 +4,7 @@ import type { NodeIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import type { TimerState } from './state.js'
 import { stepProcess } from './step.js'
-import { tellTimer } from './trace-records.js'
+import { traceTimer } from './tracing.js'
 
 /**
  * Sets a timer to `due`. An earlier standing event remains in the queue and is scheduled again when it fires. So an
@@ -40,7 +40,7 @@ export function onTimer(world: World, p: ProcessIndex, index: number): void {
   } else {
     timer.due = -1
   }
-  if (world.trace.detail) tellTimer(world, p, timer.name, timer.period)
+  if (world.trace.detail) traceTimer(world, p, timer.name, timer.period)
   world.tools.beating = timer.period > 0
   stepProcess(world, p, { kind: 'timer', name: timer.name })
   world.tools.beating = false

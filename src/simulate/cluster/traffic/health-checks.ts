@@ -9,7 +9,7 @@ import { defer, isPaused } from '../fleet/nodes.js'
 import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { transmit } from '../network/sending.js'
-import { tellClient } from '../processes/trace-records.js'
+import { traceClientSend } from '../processes/tracing.js'
 import { ARRIVALS_FIRST, CHECK_ANSWER, CHECK_DUE, CHECK_PATIENCE, CHECK_WORKED, CHECKED } from '../world/events.js'
 import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -82,7 +82,7 @@ export function onCheckDue(world: World, s: ServiceIndex, m: MemberIndex): void 
   awaitUntil(world, s, m, state, Math.min(world.now + check.patience(config).connect, endOfSilence(world, s, state)))
   const node = nodeOf(world, s, m)
   const arrives = transmit(world, world.plan.checkChannels[s], -1, node, CHECKED, s, m, state.serial)
-  if (world.trace.detail) tellClient(world, s, 'send', -1, node, 'health check', arrives)
+  if (world.trace.detail) traceClientSend(world, s, -1, node, 'health check', arrives)
 }
 
 /**

@@ -4,7 +4,7 @@ import { isCut } from '../network/cuts.js'
 import { transmit } from '../network/sending.js'
 import { nodeOfProcess } from '../processes/plan.js'
 import { stepProcess } from '../processes/step.js'
-import { tellClient } from '../processes/trace-records.js'
+import { traceClientArrival, traceClientSend } from '../processes/tracing.js'
 import { ASK, REQUEST, RESPONSE } from '../world/events.js'
 import type { MemberIndex, NodeIndex, ProcessIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -49,7 +49,7 @@ export function ask(world: World, r: RequestIndex, request: RequestState): void 
   const at = transmit(world, s, caller, node, REQUEST, r, where, request.ask, order)
   request.lost = at < 0
   if (at >= 0) world.state.pools[s].asks++
-  if (world.trace.detail) tellClient(world, s, 'send', caller, node, describeOrder(order, request.ask), at)
+  if (world.trace.detail) traceClientSend(world, s, caller, node, describeOrder(order, request.ask), at)
 }
 
 /** Returns the next message of a request. A write without a session opens one first. */
@@ -84,11 +84,11 @@ export function answerClient(world: World, p: ProcessIndex, serial: number, repl
   const [{ request, asker: caller }] = asked.splice(place, 1)
   const at = transmit(world, service, node, caller, RESPONSE, request, OF_PROCESS, serial, reply)
   if (at < 0) noteLostAnswer(world, request, serial)
-  if (world.trace.detail) tellClient(world, service, 'send', node, caller, saidBy(world, service, reply), at)
+  if (world.trace.detail) traceClientSend(world, service, node, caller, saidBy(world, service, reply), at)
 }
 
 export function tellAnswer(world: World, s: ServiceIndex, node: NodeIndex, caller: NodeIndex, reply: Plain): void {
-  if (world.trace.detail) tellClient(world, s, 'receive', node, caller, saidBy(world, s, reply), world.now)
+  if (world.trace.detail) traceClientArrival(world, s, node, caller, saidBy(world, s, reply), 'receive')
 }
 
 function saidBy(world: World, s: ServiceIndex, reply: Plain): string {
@@ -206,8 +206,6 @@ export function arrivedAt(
   // A duplicated message was counted once.
   state.asks = Math.max(0, state.asks - 1)
   if (!world.trace.detail) return
-  const text = describeOrder(order, serial)
-  if (!world.state.nodes[node].running) tellClient(world, s, 'dropped', caller, node, text, world.now, 'down')
-  else if (isCut(world, caller, node)) tellClient(world, s, 'dropped', caller, node, text, world.now, 'cut')
-  else tellClient(world, s, 'receive', caller, node, text, world.now)
+  const fate = !world.state.nodes[node].running ? 'down' : isCut(world, caller, node) ? 'cut' : 'receive'
+  traceClientArrival(world, s, caller, node, describeOrder(order, serial), fate)
 }

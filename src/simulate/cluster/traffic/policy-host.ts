@@ -11,7 +11,7 @@ import {
 import type { Stream } from '../../../base/random/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
-import { tellClient } from '../processes/trace-records.js'
+import { traceClientSend } from '../processes/tracing.js'
 import { BALANCER_CLOCK, PROBED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -172,6 +172,6 @@ function sendProbes(world: World, { policy, config, state, s }: PolicyHost): voi
   for (const m of policy.probes(config, state, world.tools.draws.probes(s))) {
     const node = nodeOf(world, s, m)
     const arrives = transmit(world, world.plan.probeChannels[s], -1, node, PROBED, s, m, 0)
-    if (world.trace.detail) tellClient(world, s, 'send', -1, node, 'probe', arrives)
+    if (world.trace.detail) traceClientSend(world, s, -1, node, 'probe', arrives)
   }
 }

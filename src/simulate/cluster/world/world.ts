@@ -5,13 +5,13 @@ import {
   type KernelSnapshot,
   type Simulation,
   type StopReason,
-  type Trace,
 } from '../../kernel/index.js'
 import { mergedForTrial } from './merged.js'
 import type { Hooks, Parts } from './part.js'
 import type { Plan } from './plan.js'
 import type { Tools, WorldState } from './state.js'
 import { type StreamEntry, Streams } from './streams.js'
+import type { WorldTrace } from './trace-records.js'
 
 /**
  * The complete state of a run between two events. It is JSON-safe. A run restored from it, with the same plan and seed,
@@ -35,7 +35,7 @@ export class World {
   readonly tools: Tools
   /** Each hook calls its implementations in the order of the parts. A hook that no part implements is absent. */
   readonly hooks: Partial<Hooks>
-  trace: Trace
+  trace: WorldTrace
   /** The fault source whose event is being handled, or -1. An outage that begins in this event is charged to it. */
   currentSource = -1
   /** Set when the current event changed something whose consequences must be computed at its end. */
@@ -45,7 +45,7 @@ export class World {
   readonly #parts: Parts
   readonly #handler: (event: EventView) => void
 
-  constructor(parts: Parts, plan: Plan, seed: string, sim: Simulation, state: WorldState, trace: Trace) {
+  constructor(parts: Parts, plan: Plan, seed: string, sim: Simulation, state: WorldState, trace: WorldTrace) {
     this.#parts = parts
     this.hooks = parts.hooks
     this.plan = plan

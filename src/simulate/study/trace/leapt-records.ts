@@ -1,4 +1,11 @@
-import { type Plan, type World, type WorldSnapshot, worldBeside } from '../../cluster/index.js'
+import {
+  isMessage,
+  type Plan,
+  serviceOfRecord,
+  type World,
+  type WorldSnapshot,
+  worldBeside,
+} from '../../cluster/index.js'
 import { Trace, type TraceRecord } from '../../kernel/index.js'
 
 /** A leap of the group of a service, as a `LeapWatcher` sees it. */
@@ -26,10 +33,11 @@ export function worldOfLeap(
   const beside = worldBeside(plan, seed, before, plan.groupOfService[service], Math.max(began, from))
   beside.run(lead)
   beside.trace = new Trace('detail', record => {
-    const { time, source, fields } = record
-    if (fields['service'] !== id) return
+    const { time, source } = record
+    if (serviceOfRecord(record) !== id) return
     // A message belongs to the cadence of its sender.
-    const owner = members.findIndex(n => nodes[n].id === (fields['from'] ?? source))
+    const sender = isMessage(record) && record.what !== 'send' ? record.fields.from : source
+    const owner = members.findIndex(n => nodes[n].id === sender)
     if (owner >= 0 && time > lead && time <= began + by[owner]) hear(record)
   })
   return beside

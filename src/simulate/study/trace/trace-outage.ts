@@ -7,7 +7,15 @@ import {
   type WorstOutage,
 } from '../../../results/index.js'
 import { leadService, type Scenario } from '../../../scenario/index.js'
-import { compile, hasFault, type Plan, restoreWorld, startWorld, summarise } from '../../cluster/index.js'
+import {
+  compile,
+  hasFault,
+  type Plan,
+  restoreWorld,
+  serviceOfRecord,
+  startWorld,
+  summarise,
+} from '../../cluster/index.js'
 import { Trace, type TraceRecord } from '../../kernel/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import { causesOfOutage, phasesOfOutage } from '../result/outage.js'
@@ -161,7 +169,7 @@ export function concerning(plan: Plan, s: number): (record: TraceRecord) => bool
     const source = sources.get(record.source)
     if (source !== undefined) return source.services.some(service => involved.has(service))
     // The processes of several services may run on a node.
-    const service = services.findIndex(one => one.id === (record.fields['service'] ?? record.source))
+    const service = services.findIndex(one => one.id === (serviceOfRecord(record) ?? record.source))
     if (service >= 0) return involved.has(service)
     const node = places.get(record.source) ?? -1
     return node < 0 || hosts.has(node) || plan.servicesOfNode[node].some(one => involved.has(one))

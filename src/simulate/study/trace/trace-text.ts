@@ -1,69 +1,108 @@
-import type { TraceLine } from '../../../results/index.js'
-import type { Plan } from '../../cluster/index.js'
+import { traceTextsFor } from '../../../algorithms/protocols/index.js'
+import type { Happening, TraceLine } from '../../../results/index.js'
+import { isNote, type Plan, type RecordFields, type RecordKind } from '../../cluster/index.js'
 import type { TraceRecord } from '../../kernel/index.js'
 
-type LineBuilder = (fields: TraceRecord['fields'], plan: Plan) => Pick<TraceLine, 'kind' | 'text'> | null
+type Text<Kind> = { readonly kind: Kind; readonly text: string }
 
-/** Texts for the steps of a repair. */
-const steps: { readonly [step: string]: string } = {
+/** How a kind of record is shown. Where a text is absent, the record is left out. */
+interface RecordText<Fields> {
+  /** In the trace of an outage, after the name of the record's source. */
+  line?(fields: Fields): Text<TraceLine['kind']>
+  /** In a sequence diagram, across all lanes. */
+  acrossLanes?(fields: Fields, source: string): Text<Happening>
+  /** In a sequence diagram, in the lane of the source. `round` is the protocol's word for a term. */
+  inLane?(fields: Fields, round: string): Text<Happening>
+}
+
+const REPAIR_STEPS: { readonly [step: string]: string | undefined } = {
   diagnose: 'is noticed and being diagnosed',
   repair: 'is under repair',
   restore: 'is repaired, service being restored',
 }
 
-function says(text: string): LineBuilder {
-  return () => ({ kind: 'protocol', text })
+/** A record of a fault has the same text in both views. */
+function ofFault<Fields>(kind: 'fault' | 'repair', text: (fields: Fields) => string): RecordText<Fields> {
+  return {
+    line: fields => ({ kind, text: text(fields) }),
+    acrossLanes: (fields, source) => ({ kind, text: `${source} ${text(fields)}` }),
+  }
 }
 
-/** Texts for records of the trace. Records that only repeat others have none. */
-const lineBuilders: { readonly [what: string]: LineBuilder } = {
-  fault: () => ({ kind: 'fault', text: 'strikes' }),
-  'repair-step': ({ step }) => ({ kind: 'repair', text: steps[String(step)] ?? String(step) }),
-  repaired: () => ({ kind: 'repair', text: 'is over' }),
-  stopped: () => ({ kind: 'fault', text: 'stops' }),
-  started: () => ({ kind: 'repair', text: 'runs again' }),
-  operation: ({ said }) => ({ kind: 'note', text: String(said) }),
-  managed: ({ said }) => ({ kind: 'note', text: String(said) }),
-  suspect: ({ of }) => ({ kind: 'suspect', text: `suspects ${of}` }),
-  trust: ({ of }) => ({ kind: 'trust', text: `trusts ${of} again` }),
-  down: () => ({ kind: 'down', text: 'not available' }),
-  up: () => ({ kind: 'up', text: 'available' }),
-  // A candidate also records its election, which says more.
-  role: ({ value }) => (plain(value) === 'candidate' ? null : { kind: 'protocol', text: `becomes ${plain(value)}` }),
-  'election-started': ({ value }) => ({ kind: 'protocol', text: `starts an election for term ${plain(value)}` }),
-  serving: ({ value }) => ({ kind: 'protocol', text: `serves in term ${plain(value)}` }),
-  sdown: ({ value }) =>
-    value === 'true'
-      ? { kind: 'suspect', text: 'suspects the master' }
-      : { kind: 'trust', text: 'trusts the master again' },
-  odown: ({ value }) => (value === 'true' ? { kind: 'protocol', text: 'has a quorum of suspicions' } : null),
-  pfail: () => ({ kind: 'suspect', text: 'suspects the master' }),
-  'master-failed': says('has a quorum of suspicions'),
-  'leads-failover': says('is elected to perform the failover'),
-  'failover-ended': ({ value }) => ({ kind: 'protocol', text: `ends the failover: ${plain(value)}` }),
-  'switch-master': says('names the new master to clients'),
-  tilt: says('was paused, and only watches for 30s'),
-  'store-leader': says('leads the store'),
-  'lock-expired': says('lets the lock expire'),
-  'lock-token': ({ value }) => ({ kind: 'protocol', text: `holds the lock with token ${plain(value)}` }),
-  'stale-write': says('accepts a stale write'),
-  'fenced-write': says('rejects a stale write'),
-  propose: ({ value }) => ({ kind: 'protocol', text: `proposes ${plain(value)}` }),
-  decided: ({ value }) => ({ kind: 'protocol', text: `learns the decision ${plain(value)}` }),
+const TEXTS: { readonly [K in RecordKind]: RecordText<RecordFields[K]> } = {
+  fault: ofFault('fault', () => 'strikes'),
+  'repair-step': ofFault('repair', ({ step }) => REPAIR_STEPS[step] ?? String(step)),
+  repaired: ofFault('repair', () => 'is over'),
+  stopped: {
+    line: () => ({ kind: 'fault', text: 'stops' }),
+    inLane: () => ({ kind: 'stop', text: 'stops' }),
+  },
+  started: {
+    line: () => ({ kind: 'repair', text: 'runs again' }),
+    inLane: () => ({ kind: 'start', text: 'runs again' }),
+  },
+  down: {
+    line: () => ({ kind: 'down', text: 'not available' }),
+    acrossLanes: (_, service) => ({ kind: 'down', text: `${service} is not available` }),
+  },
+  up: {
+    line: () => ({ kind: 'up', text: 'available' }),
+    acrossLanes: (_, service) => ({ kind: 'up', text: `${service} is available` }),
+  },
+  suspect: {
+    line: ({ of }) => ({ kind: 'suspect', text: `suspects ${of}` }),
+    inLane: ({ of }) => ({ kind: 'suspect', text: `suspects ${of}` }),
+  },
+  trust: {
+    line: ({ of }) => ({ kind: 'trust', text: `trusts ${of} again` }),
+    inLane: ({ of }) => ({ kind: 'trust', text: `trusts ${of}` }),
+  },
+  operation: {
+    line: ({ said }) => ({ kind: 'note', text: String(said) }),
+    acrossLanes: ({ said }, operation) => ({ kind: 'note', text: `${operation}: ${said}` }),
+  },
+  managed: {
+    line: ({ said }) => ({ kind: 'note', text: String(said) }),
+    inLane: ({ said }) => ({ kind: 'note', text: said }),
+  },
+  timer: { inLane: ({ name }) => ({ kind: 'timer', text: `${name} timer` }) },
+  synced: { inLane: ({ writes }) => ({ kind: 'synced', text: `synced ${writes}` }) },
+  status: {
+    inLane: ({ role, term, serving }, round) => ({
+      kind: 'status',
+      text: `${role}, ${round} ${term}${serving ? ', serving' : ''}`,
+    }),
+  },
+  follows: { inLane: ({ leader }) => ({ kind: 'status', text: `follows ${leader}` }) },
+  commit: { inLane: ({ index }) => ({ kind: 'commit', text: `commit ${index}` }) },
+  apply: { inLane: ({ index }) => ({ kind: 'apply', text: `apply ${index}` }) },
+  restore: { inLane: ({ index }) => ({ kind: 'apply', text: `restore ${index}` }) },
+  // A message is an arrow between two lanes, with the text that its protocol gives it.
+  send: {},
+  receive: {},
+  held: {},
+  dropped: {},
+  // The messages of a leap are simulated again and shown in its place.
+  leap: {},
 }
 
-/** Converts a record to a line of a timeline, or to none. */
+/** Returns the texts for the kind of a record. They take the fields of that record. */
+export const textsOf = ({ what }: TraceRecord): RecordText<TraceRecord['fields']> =>
+  Object.hasOwn(TEXTS, what) ? TEXTS[what as RecordKind] : {}
+
+/** Converts a record to a line in the trace of an outage, or to none. */
 export function linesOfRecord(plan: Plan, record: TraceRecord): TraceLine[] {
-  const told = Object.hasOwn(lineBuilders, record.what) ? lineBuilders[record.what](record.fields, plan) : null
-  return told === null ? [] : [{ at: record.time, subject: record.source, ...told }]
+  const text = textOfNote(plan, record) ?? textsOf(record).line?.(record.fields)
+  return text === undefined ? [] : [{ at: record.time, subject: record.source, ...text }]
 }
 
-/** Values of notes are JSON text, which is shown without quotes. */
-function plain(value: TraceRecord['fields'][string]): string {
-  const text = String(value)
-  return text
-    .replace(/^"(.*)"$/, '$1')
-    .replace(/[{}"]/g, '')
-    .replaceAll(',', ', ')
-    .replaceAll(':', ' ')
+function textOfNote({ scenario }: Plan, record: TraceRecord): Text<TraceLine['kind']> | null {
+  if (!isNote(record)) return null
+  const { what, fields } = record
+  const { notes } = traceTextsFor(scenario.services.find(({ id }) => id === fields.service)!.redundancy)
+  return Object.hasOwn(notes, what) ? notes[what](noteValue(fields.value)) : null
 }
+
+/** The value of a note is JSON text, which is shown without quotes and braces. */
+export const noteValue = (json: string): string =>
+  String(json).replace(/[{}"]/g, '').replaceAll(',', ', ').replaceAll(':', ' ')

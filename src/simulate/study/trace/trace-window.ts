@@ -1,7 +1,18 @@
 import { printDuration } from '../../../base/units/index.js'
 import { type Lane, operand, type SpaceTime, shellCommand, version } from '../../../results/index.js'
 import { kindOf, roundOf, type Scenario } from '../../../scenario/index.js'
-import { compile, hasFault, type LeapWatcher, type Plan, startWorld, type World } from '../../cluster/index.js'
+import {
+  compile,
+  hasFault,
+  isKind,
+  isMessage,
+  type LeapWatcher,
+  type Plan,
+  peerOf,
+  serviceOfRecord,
+  startWorld,
+  type World,
+} from '../../cluster/index.js'
 import { NO_TRACE, Trace, type TraceRecord } from '../../kernel/index.js'
 import { summaryOf } from '../result/scenario-summary.js'
 import { vary } from '../run/variation.js'
@@ -65,9 +76,9 @@ function command({ file, trial, from, to }: WindowOptions, seed: string, service
 
 const clients: Lane = { id: 'clients', kind: 'clients', first: null }
 
-const isOfClients = ({ source, fields }: TraceRecord, members: readonly Lane[]): boolean =>
-  source === '' ||
-  ('message' in fields && [source, fields['from'] ?? fields['to']].some(name => members.every(({ id }) => id !== name)))
+const isOfClients = (record: TraceRecord, members: readonly Lane[]): boolean =>
+  record.source === '' ||
+  (isMessage(record) && [record.source, peerOf(record)].some(name => members.every(({ id }) => id !== name)))
 
 /** An interval of a trial, with times as in the simulation. */
 class Window implements LeapWatcher {
@@ -105,7 +116,7 @@ class Window implements LeapWatcher {
     this.#run(this.#world)
     const records = this.#records.sort((a, b) => a.time - b.time)
     const lanes = records.some(record => isOfClients(record, members)) ? [...members, clients] : members
-    const moments = new Moments(this.#plan, lanes, this.#round(), this.#from).of(records)
+    const moments = new Moments(lanes, this.#round(), this.#from).of(records)
     if (moments.length > mostMoments) this.#told = Math.min(this.#told, moments[mostMoments].at - 1)
     const told = moments.filter(({ at }) => at <= this.#told)
     const shifted = told.map(moment =>
@@ -146,12 +157,14 @@ class Window implements LeapWatcher {
     if (record.time >= this.#from) this.#counted++
   }
 
-  #concerns({ source, what, fields }: TraceRecord): boolean {
+  #concerns(record: TraceRecord): boolean {
+    const { source } = record
     const { services, nodes } = this.#plan.scenario
     const { id, members } = services[this.#service]
-    if (fields['service'] !== undefined) return fields['service'] === id
-    if (what === 'up' || what === 'down') return source === id
-    if (what === 'stopped' || what === 'started' || what === 'managed') return members.some(n => nodes[n].id === source)
+    const service = serviceOfRecord(record)
+    if (service !== undefined) return service === id
+    if (isKind(record, 'up', 'down')) return source === id
+    if (isKind(record, 'stopped', 'started', 'managed')) return members.some(n => nodes[n].id === source)
     return this.#plan.sources.some(one => one.label === source && one.services.includes(this.#service))
   }
 

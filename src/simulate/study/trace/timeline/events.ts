@@ -1,5 +1,5 @@
 import type { LaneChange, LaneState, Moment, Stretch, Timeline, TimelineEvent } from '../../../../results/index.js'
-import type { Plan } from '../../../cluster/index.js'
+import { isKind, isNote, type Plan } from '../../../cluster/index.js'
 import { Moments } from '../sequence-events.js'
 import { linesOfRecord } from '../trace-text.js'
 import type { Lanes } from './lanes.js'
@@ -15,7 +15,7 @@ interface Setting {
 }
 
 /** Kinds of events that begin a step of a member. */
-const INPUTS: ReadonlySet<string> = new Set(['receive', 'held', 'dropped', 'timer', 'synced'])
+const INPUTS: ReadonlySet<Moment['kind']> = new Set(['receive', 'held', 'dropped', 'timer', 'synced'])
 
 /** Turns a recording into events with their causes, and changes of state. */
 export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<Timeline, 'events' | 'changes'> {
@@ -24,7 +24,7 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
   const named = lanes.all.map(({ name, kind }) =>
     kind === 'service' ? { id: ' ', kind: 'member' as const, first: null } : { id: name, kind, first: null },
   )
-  const reader = new Moments(plan, named, round, 0)
+  const reader = new Moments(named, round, 0)
   // All are read first, because an arrival fills in the fate of its message.
   const moments = entries.map(entry => momentOf(entry, reader, plan))
   for (const i of flickersIn(entries)) moments[i] = null
@@ -77,10 +77,10 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
 /** Changes of a service that are undone in the same microsecond. The study does not count them either. */
 function flickersIn(entries: readonly Entry[]): number[] {
   const latest = new Map<number, number>()
-  return entries.flatMap(({ record: { what, time }, lane }, i) => {
-    if (what !== 'up' && what !== 'down') return []
+  return entries.flatMap(({ record, lane }, i) => {
+    if (!isKind(record, 'up', 'down')) return []
     const before = latest.get(lane)
-    const isUndone = before !== undefined && entries[before].record.time === time
+    const isUndone = before !== undefined && entries[before].record.time === record.time
     if (isUndone) latest.delete(lane)
     else latest.set(lane, i)
     return isUndone ? [before, i] : []
@@ -88,12 +88,18 @@ function flickersIn(entries: readonly Entry[]): number[] {
 }
 
 function momentOf({ record, lane }: Entry, reader: Moments, plan: Plan): Moment | null {
-  const { what, fields, source, time: at } = record
-  if ((what === 'suspect' || what === 'trust') && fields['service'] === undefined)
-    return { kind: what, at, lane, text: `is marked as ${what === 'trust' ? 'up' : 'down'} by the balancer` }
-  if (what === 'managed' && lane === 0) return { kind: 'note', at, lane, text: `${source} ${fields['said']}` }
+  const { source, time: at } = record
+  if (isKind(record, 'suspect', 'trust') && record.fields.service === undefined)
+    return {
+      kind: record.what,
+      at,
+      lane,
+      text: `is marked as ${record.what === 'trust' ? 'up' : 'down'} by the balancer`,
+    }
+  if (isKind(record, 'managed') && lane === 0)
+    return { kind: 'note', at, lane, text: `${source} ${record.fields.said}` }
   const moment = reader.one(record)
-  const [line] = moment?.kind === 'note' && 'value' in fields ? linesOfRecord(plan, record) : []
+  const [line] = moment?.kind === 'note' && isNote(record) ? linesOfRecord(plan, record) : []
   if (line === undefined) return moment
   return { kind: line.kind === 'suspect' || line.kind === 'trust' ? line.kind : 'note', at, lane, text: line.text }
 }
@@ -102,8 +108,8 @@ function contentOf({ record }: Entry, moment: Moment, { lanes, votes }: Setting)
   const { kind, text } = moment
   if (moment.kind === 'send') return { kind, text, peer: moment.to, fate: moment.fate }
   if ('from' in moment) return { kind, text, peer: moment.from, ...(moment.why !== null && { fate: moment.why }) }
-  if (!votes || record.what !== 'vote') return { kind, text }
-  const peer = lanes.ofMember(Number(record.fields['value']))
+  if (!votes || !isNote(record) || record.what !== 'vote') return { kind, text }
+  const peer = lanes.ofMember(Number(record.fields.value))
   return { kind: 'vote', text: `votes for ${lanes.all[peer].name}`, peer }
 }
 

@@ -1,5 +1,14 @@
 import type { LaneState, TimelineLane } from '../../../../results/index.js'
-import { hasFault, type Plan, viewOfMember, type World } from '../../../cluster/index.js'
+import {
+  hasFault,
+  isKind,
+  isMessage,
+  type Plan,
+  peerOf,
+  serviceOfRecord,
+  viewOfMember,
+  type World,
+} from '../../../cluster/index.js'
 import type { TraceRecord } from '../../../kernel/index.js'
 import { concerning } from '../trace-outage.js'
 
@@ -45,26 +54,27 @@ export class Lanes {
 
   /** The lane of a record, or -1 if it does not belong to this timeline. */
   of(record: TraceRecord): number {
-    const { source, what, fields } = record
+    const { source } = record
     const { services } = this.#plan.scenario
-    if (fields['service'] !== undefined) {
-      if (fields['service'] !== this.all[0].name) return -1
-      if (what === 'operation') return 0
-      return 'message' in fields && this.ofEndpoint(fields['to'] ?? fields['from']) < 0 ? -1 : this.ofEndpoint(source)
+    const named = serviceOfRecord(record)
+    if (named !== undefined) {
+      if (named !== this.all[0].name) return -1
+      if (isKind(record, 'operation')) return 0
+      return isMessage(record) && this.ofEndpoint(peerOf(record)) < 0 ? -1 : this.ofEndpoint(source)
     }
-    if (what === 'up' || what === 'down') return this.#services.findIndex(s => services[s].id === source)
-    if (what === 'suspect' || what === 'trust') {
+    if (isKind(record, 'up', 'down')) return this.#services.findIndex(s => services[s].id === source)
+    if (isKind(record, 'suspect', 'trust')) {
       const [s] = this.#services
       const ofBalancer = this.#plan.watches.some(({ id, service }) => id === source && service === s)
-      return ofBalancer || source === services[s].id ? this.ofEndpoint(fields['of']) : -1
+      return ofBalancer || source === services[s].id ? this.ofEndpoint(record.fields.of) : -1
     }
-    if (what === 'fault' || what === 'repair-step' || what === 'repaired') return this.#ofFault(record)
-    return this.#ofMember.get(source) ?? (what === 'managed' && this.#matters(record) ? 0 : -1)
+    if (isKind(record, 'fault', 'repair-step', 'repaired')) return this.#ofFault(record)
+    return this.#ofMember.get(source) ?? (isKind(record, 'managed') && this.#matters(record) ? 0 : -1)
   }
 
   /** -1 for a hidden member. A node of a calling service is one of the clients. */
-  ofEndpoint(name: unknown): number {
-    return this.#ofMember.get(String(name)) ?? (this.#allMembers.has(String(name)) ? -1 : this.all.length - 1)
+  ofEndpoint(name: string): number {
+    return this.#ofMember.get(name) ?? (this.#allMembers.has(name) ? -1 : this.all.length - 1)
   }
 
   ofMember(m: number): number {

@@ -1,3 +1,4 @@
+import { traceTextsFor } from '../../../../algorithms/protocols/index.js'
 import { moreThanHalf } from '../../../../algorithms/quorum/index.js'
 import { formatDuration, SECOND } from '../../../../base/units/index.js'
 import {
@@ -9,7 +10,7 @@ import {
   type Timeline,
 } from '../../../../results/index.js'
 import { leadService, roundOf, type Scenario } from '../../../../scenario/index.js'
-import { compile, type Plan, startWorld, summarise, type World } from '../../../cluster/index.js'
+import { compile, isKind, type Plan, startWorld, summarise, type World } from '../../../cluster/index.js'
 import { Trace } from '../../../kernel/index.js'
 import { variationIn, vary } from '../../run/variation.js'
 import { concerning, serviceIn } from '../trace-outage.js'
@@ -61,6 +62,8 @@ export function recordTimeline(written: Scenario, options: TimelineOptions): Tim
     detailed,
     votes: service.redundancy.kind !== 'own',
   })
+  const { voteRequest } = traceTextsFor(service.redundancy)
+  const asksForVotes = voteRequest !== undefined && events.some(({ text }) => text.startsWith(voteRequest))
   const clients = lanes.all.length - 1
   const count = events.some(({ lane, peer }) => lane === clients || peer === clients) ? clients + 1 : clients
   const what = outage
@@ -72,7 +75,7 @@ export function recordTimeline(written: Scenario, options: TimelineOptions): Tim
     service: service.id,
     trial,
     round,
-    votesNeeded: events.some(({ text }) => text.startsWith('request-vote t')) ? votesNeeded(recorder.world, s) : null,
+    votesNeeded: asksForVotes ? votesNeeded(recorder.world, s) : null,
     origin: from - plan.from,
     holds: shown(recording.holds),
     detailed,
@@ -113,14 +116,10 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
   return all
 }
 
-/** Known only for Raft with fixed members. In ZAB a member changes its vote, and Sentinel has two quorums. */
+/** Null if an order may change the members, or if the quorum is not a number of votes. */
 function votesNeeded({ plan, state }: World, s: number): number | null {
-  const { members, redundancy } = plan.scenario.services[s]
-  if (
-    (redundancy.kind !== 'raft' && redundancy.kind !== 'etcd') ||
-    plan.scenario.operations?.some(({ service }) => service === s)
-  )
-    return null
+  const { members } = plan.scenario.services[s]
+  if (plan.scenario.operations?.some(({ service }) => service === s)) return null
   const quorum = state.services[s].elects ?? { kind: 'majority', of: members }
   return quorum.kind === 'majority' ? moreThanHalf(quorum.of.length) : quorum.kind === 'count' ? quorum.needed : null
 }
@@ -165,7 +164,7 @@ export function outagesOfTrial(
   const matters = concerning(plan, s)
   const strikes = new Map(plan.sources.map(({ label }): [string, number[]] => [label, []]))
   const trace = new Trace('story', record => {
-    if (record.what === 'fault' && matters(record)) strikes.get(record.source)?.push(record.time - plan.from)
+    if (isKind(record, 'fault') && matters(record)) strikes.get(record.source)?.push(record.time - plan.from)
   })
   const world = startWorld(plan, options.seed ?? scenario.seed, options.trial, trace)
   if (world.run(plan.to, most) === 'events') {

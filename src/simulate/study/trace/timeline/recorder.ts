@@ -1,6 +1,15 @@
 import { DAY } from '../../../../base/units/index.js'
 import type { LaneState, Stretch } from '../../../../results/index.js'
-import { type LeapWatcher, type Plan, startWorld, type World, type WorldSnapshot } from '../../../cluster/index.js'
+import {
+  isKind,
+  isNote,
+  type LeapWatcher,
+  type Plan,
+  type RecordKind,
+  startWorld,
+  type World,
+  type WorldSnapshot,
+} from '../../../cluster/index.js'
 import { NO_TRACE, Trace, type TraceRecord } from '../../../kernel/index.js'
 import { worldOfLeap } from '../leapt-records.js'
 import type { Lanes } from './lanes.js'
@@ -34,9 +43,21 @@ export interface Recording {
 /** Limits of what is recorded on either side of the focus. */
 const AROUND = { time: 15 * DAY, events: 30_000, records: 400 }
 
-const MAJOR: ReadonlySet<string> = new Set(
-  'fault repair-step repaired stopped started up down operation managed status suspect trust'.split(' '),
-)
+/** Kinds of records that are kept outside the detailed stretches too. */
+const MAJOR: ReadonlySet<string> = new Set<RecordKind>([
+  'fault',
+  'repair-step',
+  'repaired',
+  'stopped',
+  'started',
+  'up',
+  'down',
+  'operation',
+  'managed',
+  'status',
+  'suspect',
+  'trust',
+])
 
 /** Runs a trial exactly as a study does, and reads the state of the lanes after each event that concerns them. */
 export class Recorder implements LeapWatcher {
@@ -139,7 +160,7 @@ export class Recorder implements LeapWatcher {
       const writes = this.#writes[lane]
       for (const [token, entry] of writes) {
         if (unsynced.includes(token)) continue
-        if (first?.lane === lane && first.record.what === 'synced') first.wrote = entry
+        if (first?.lane === lane && isKind(first.record, 'synced')) first.wrote = entry
         writes.delete(token)
       }
       for (const token of unsynced)
@@ -150,12 +171,12 @@ export class Recorder implements LeapWatcher {
   }
 
   #admit(record: TraceRecord, first: Entry | null, into: Entry[]): void {
-    const { what, time, fields } = record
+    const { what, time } = record
     const detail = this.#detailAt(time)
-    const isCommit = what === 'commit' && 'index' in fields
+    const isCommit = !isNote(record) && isKind(record, 'commit')
     const lane = MAJOR.has(what) || isCommit || detail !== undefined ? this.#lanes.of(record) : -1
     if (lane < 0) return
-    if (what === 'status') this.#unsettled.add(lane)
+    if (isKind(record, 'status')) this.#unsettled.add(lane)
     // Without its first commit in a term, a follower would seem to lag for days.
     const isMajor = MAJOR.has(what) || (isCommit && this.#unsettled.delete(lane))
     if (isMajor) this.#major++

@@ -1,0 +1,49 @@
+import { describe, expect, expectTypeOf, it } from 'vitest'
+import { compile, isKind, type RecordKind, type World } from '../../../src/simulate/cluster/index.js'
+import type { TraceRecord } from '../../../src/simulate/kernel/index.js'
+import { linesOfRecord } from '../../../src/simulate/study/trace/trace-text.js'
+import { loadShipped } from '../../support/shipped.js'
+
+/** The texts of the lines for a note of the first service of a shipped scenario. */
+function textsOfNote(shipped: string, what: string, value: unknown): string[] {
+  const plan = compile(loadShipped(shipped).scenario!)
+  const fields = { service: plan.scenario.services[0].id, value: JSON.stringify(value) }
+  return linesOfRecord(plan, { time: 0, level: 'story', source: 'a', what, fields }).map(({ text }) => text)
+}
+
+describe('the note of a protocol', () => {
+  it.each([
+    ['sentinel-stale-replica', 'sdown', true, ['suspects the master']],
+    ['sentinel-stale-replica', 'odown', false, []],
+    ['sentinel-stale-replica', 'role', 'master', ['becomes master']],
+    ['fencing', 'lock-token', 7, ['holds the lock with token 7']],
+    ['raft-three-or-five', 'sdown', true, []],
+    ['raft-three-or-five', 'constructor', true, []],
+  ])('gets its text from the descriptor: %s, %s %s', (shipped, what, value, texts) => {
+    expect(textsOfNote(shipped, what, value)).toEqual(texts)
+  })
+
+  // Kinds are matched by name alone, so this note reads `suspects undefined`. Results contain these lines.
+  it.fails('is not taken for a record of the world that has the same name', () => {
+    expect(textsOfNote('raft-three-or-five', 'suspect', 2)).toEqual([])
+  })
+})
+
+describe('the compiler', () => {
+  it('refuses a misspelt kind or field, and the wrong level', () => {
+    expectTypeOf<'repair-step'>().toExtend<RecordKind>()
+    expectTypeOf(({ trace }: World, record: TraceRecord) => {
+      trace.record(0, 'story', 'a', 'repair-step', { step: 'repair' })
+      // @ts-expect-error the kind
+      trace.record(0, 'story', 'a', 'repair-stop', { step: 'repair' })
+      // @ts-expect-error the field
+      trace.record(0, 'story', 'a', 'repair-step', { stop: 'repair' })
+      // @ts-expect-error the level
+      trace.record(0, 'detail', 'a', 'repair-step', { step: 'repair' })
+      // @ts-expect-error the kind that is read
+      isKind(record, 'repair-stop')
+      // @ts-expect-error the field that is read
+      return isKind(record, 'repair-step') && record.fields.stop
+    }).toBeFunction()
+  })
+})
