@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest'
+import { folder, server } from '../../support/comparing.js'
+import { sized } from '../../support/effort.js'
+
+const one = server('', 'mtbf: 120d, mttr: 1h')
+const given = { 'one.yaml': one, 'old.json': 'the result of an earlier command' }
+const compare = 'compare one.yaml --vary mttr=1h,2h'
+
+/** Runs a command line, and presses Ctrl-C as soon as the command listens for it. */
+const interruptAtOnce = ({ nines }, line: string) =>
+  nines(line, {}, ({ environment }) => {
+    environment.onInterrupt = handler => {
+      queueMicrotask(handler)
+      return () => {}
+    }
+  })
+
+/** Presses Ctrl-C once, at the first line of progress. */
+const interruptMidway = ({ nines }, line: string) =>
+  nines(line, { tty: true, tick: 400 }, ({ environment, interrupt }) => {
+    let pressed = false
+    environment.stderr.write = text => {
+      if (pressed || !/\d/.test(text)) return
+      pressed = true
+      interrupt()
+    }
+  })
+
+const moments = Object.entries({ midway: interruptMidway, 'at once': interruptAtOnce })
+
+describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
+  it.each([
+    'run one.yaml --trials 9000 --shard 1/2 --output old.json',
+    'run one.yaml --trials 9000 --shard 2/2 --output new.json',
+    `${compare} --trials 9000 --shard 1/2 --output old.json`,
+    `${compare} --trials 9000 --save-baseline old.json`,
+    'compare one.yaml --what-matters --points 20 --trials 20 --output old.json',
+    'trace one.yaml --format svg --output old.json',
+  ])('exits with 130 and changes no file: %s', async line => {
+    const before = { ...given, 'one.yaml': one.replace('trials: 30', 'trials: 9000') }
+    const here = folder(before)
+    expect((await interrupt(here, line)).code).toBe(130)
+    expect(here.files).toEqual(before)
+  })
+
+  it.each(['run one.yaml', compare].flatMap(command => ['text', 'markdown', 'json'].map(format => [command, format])))(
+    'writes a report that is marked: %s as %s',
+    async (command, format) => {
+      const here = folder(given)
+      const { code } = await interrupt(here, `${command} --trials 9000 --format ${format} --output old.json`)
+      expect(code).toBe(130)
+      expect(here.files['old.json']).toMatch(/interrupted|"incomplete": true/)
+    },
+  )
+})
+
+it.each(['run one.yaml', 'run one.yaml --shard 1/1', compare])(
+  'after Ctrl-C, `%s --resume` writes the bytes of an undisturbed command',
+  async command => {
+    const line = `${command} --trials 60 --format json --output new.json --resume trials`
+    const [disturbed, undisturbed] = [folder(given), folder(given)]
+    expect((await interruptAtOnce(disturbed, line)).code).toBe(130)
+    for (const { nines } of [disturbed, undisturbed]) expect((await nines(line)).code).toBe(0)
+    expect(disturbed.files['new.json']).toBe(undisturbed.files['new.json'])
+  },
+)
+
+// The command counts as interrupted only if a study is incomplete. A study that never began is not.
+it.fails('exits with 130 if Ctrl-C lets one scenario finish and skips the next', async () => {
+  const here = folder({ ...given, 'two.yaml': one })
+  expect((await interruptMidway(here, 'run one.yaml two.yaml --trials 1')).code).toBe(130)
+})
