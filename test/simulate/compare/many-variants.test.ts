@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest'
+import { studentQuantile } from '../../../src/base/numerics/index.js'
+import { folder } from '../../support/comparing.js'
+
+/** Variants differ in the number of idle nodes, which changes no trial, or in the repairs of the server. */
+const text = `version: 1
+name: Many variants
+horizon: 30d
+start: steady
+nodes: { web: { mtbf: 3d, mttr: 1h }, idle: { count: 1 } }
+services: { shop: { on: web } }
+`
+const { json, nines } = folder({ 'a.yaml': text, 'b.yaml': text.replace('1h', '2h') })
+const TRIALS = 20
+const idle = (variants: number) => `--vary idle.count=${Array.from({ length: variants }, (_, i) => i + 1)}`
+const repairs = (variants: number) => `--vary web.mttr=${Array.from({ length: variants }, (_, i) => `${i + 1}h`)}`
+
+/** Skew lengthens only one side of an interval. The other is Student's quantile times the standard error. */
+const shortSide = ({ low, value, high }) => Math.min(value - low, high - value)
+
+/**
+ * The factor by which Bonferroni's correction lengthens that side. The degrees of freedom follow from the kurtosis, which
+ * is near 3 in these trials.
+ */
+const widening = (intervals: number, dof: number) =>
+  studentQuantile(1 - 0.025 / intervals, dof) / studentQuantile(0.975, dof)
+const [FEWEST, MOST] = [12, TRIALS - 1]
+
+function expectCorrected(estimate, alone, intervals: number): void {
+  expect(estimate.value).toBe(alone.value)
+  const factor = shortSide(estimate) / shortSide(alone)
+  expect(factor).toBeGreaterThan(widening(intervals, MOST) - 1e-9)
+  expect(factor).toBeLessThan(widening(intervals, FEWEST))
+}
+
+const second = ({ variants }) => variants.find(({ name }) => name === 'mttr=2h').difference.estimate
+const pair = async () => second(await json(`compare a.yaml ${repairs(2)} --trials ${TRIALS}`))
+
+describe('the 5 % of error are divided', () => {
+  it.each([
+    [3, 3],
+    [5, 10],
+  ])('in a ranking of %i variants among %i pairs', async (variants, pairs) => {
+    expectCorrected(second(await json(`compare a.yaml ${repairs(variants)} --trials ${TRIALS}`)), await pair(), pairs)
+  })
+
+  it('among the looks of a selection, of which the first gets a sixth', async () => {
+    expectCorrected(
+      second(await json(`compare a.yaml ${repairs(2)} --simulate --max-trials ${TRIALS}`)),
+      await pair(),
+      6,
+    )
+  })
+
+  it('among the variants that one expectation concerns', async () => {
+    const promise = `--reference 1h --expect 'difference(availability(shop)) <= 0'`
+    const observed = async (variants: number) =>
+      (await json(`compare a.yaml ${repairs(variants)} --trials ${TRIALS} ${promise}`)).expectations[0].observed
+    expectCorrected(await observed(4), await observed(2), 3)
+  })
+
+  it('among the variants of a baseline', async () => {
+    const difference = async (variants: number) => {
+      await nines(`compare a.yaml ${idle(variants)} --trials ${TRIALS} --save-baseline old.json`)
+      const found = await json(`compare b.yaml ${idle(variants)} --baseline old.json --trials ${TRIALS}`)
+      return found.variants[0].difference.estimate
+    }
+    expectCorrected(await difference(4), await difference(1), 4)
+  })
+
+  it.each([2, 8])('among %i variants that are held against a target', async count => {
+    const line = `compare a.yaml ${idle(count)} --trials ${TRIALS}`
+    const [{ estimate }] = (await json(line)).variants
+    const { low, value, high } = estimate
+    const [towards, beyond] = value - low < high - value ? [-1, 'fail'] : [1, 'pass']
+    const verdictsAt = async (factor: number) => {
+      const target = 100 * (1 - (value + towards * factor * shortSide(estimate)))
+      return (await json(`${line} --target ${target.toFixed(8)}%`)).variants.map(({ meets }) => meets)
+    }
+    expect(await verdictsAt(0.999 * widening(count, MOST))).toEqual(Array(count).fill('unknown'))
+    expect(await verdictsAt(widening(count, FEWEST))).toEqual(Array(count).fill(beyond))
+  })
+})
