@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { metrics } from '../../../src/scenario/index.js'
+import { loadScenario, metrics } from '../../../src/scenario/index.js'
+import type { ServiceSummary } from '../../../src/simulate/tallies/index.js'
 import { folder, server, trap } from '../../support/comparing.js'
+import { ofService, trialsOf } from '../../support/trials.js'
 
 const everything = `version: 1
 name: Everything
@@ -96,8 +98,8 @@ describe('a ranking', () => {
 
   it('names the open variants in its progress, and reports the finished trials after Ctrl-C', async () => {
     const line = 'compare one.yaml --vary mttr=9h,60m,59.99m --simulate'
-    const { code, out } = await nines(line, { tty: true, tick: 400 }, ({ world, interrupt }) => {
-      world.stderr.write = text => text.includes('2 of 3 open: mttr=60m, mttr=59.99m') && interrupt()
+    const { code, out } = await nines(line, { tty: true, tick: 400 }, ({ environment, interrupt }) => {
+      environment.stderr.write = text => text.includes('2 of 3 open: mttr=60m, mttr=59.99m') && interrupt()
     })
     expect([code, out]).toEqual([130, expect.stringContaining('INCOMPLETE')])
   })
@@ -156,13 +158,36 @@ it('every metric has the difference that two runs show', async () => {
   const { expectations } = await json(`compare a.yaml b.yaml --trials 14 ${asked}`)
   const [a, b] = [await json('run a.yaml --trials 14'), await json('run b.yaml --trials 14')]
   for (const [i, { name }] of metrics.entries()) {
+    // A comparison counts failed requests in a latency, and takes maxima in each trial. These have their own tests.
+    if (['latency', 'longest-outage', 'imbalance'].includes(name)) continue
     const [x, y] = [a, b].map(run => run.expectations[i + 1].observed.value)
-    // A comparison counts failed requests in a latency, and has its own tests for that.
-    if (name === 'latency') continue
-    // Maxima are taken in each trial, and outages that the horizon cuts off are counted more simply.
-    const tolerance = { 'longest-outage': 1, imbalance: 0.2, 'mean-outage': 0.1, 'outage-length': 0.1 }[name] ?? 0.01
-    expect(Math.abs(expectations[i].observed.value - (y - x)), name).toBeLessThanOrEqual(tolerance * y)
+    expect(Math.abs(expectations[i].observed.value - (y - x)), name).toBeLessThanOrEqual(1e-9 * y)
   }
+})
+
+describe('a maximum is taken in each trial and averaged', () => {
+  const sum = (terms: number[]) => terms.reduce((a, b) => a + b, 0)
+
+  async function expectDifference(line: string, byHand: (trials: ServiceSummary[]) => number): Promise<void> {
+    const { variants } = await json(`compare ${line} --trials 6`)
+    const [x, y] = variants.map(({ text }) => byHand(ofService(trialsOf(loadScenario(text, 'a.yaml').scenario!, 6))))
+    expect(variants[1].difference.estimate.value / (y - x)).toBeCloseTo(1, 9)
+  }
+
+  it('for the longest outage', () =>
+    expectDifference(
+      'one.yaml --vary mttr=1h,2h --by longest-outage(shop)',
+      trials => sum(trials.map(({ records }) => Math.max(...records.map(({ length }) => length)))) / trials.length,
+    ))
+
+  it('for the busiest member, against the mean member', () =>
+    expectDifference(
+      'queue.yaml --vary services.shop.balancer.policy=round-robin,random --by imbalance(shop)',
+      trials => {
+        const work = trials.map(({ attempts }) => attempts!.members.map(({ busy }) => busy))
+        return sum(work.map(busy => Math.max(...busy))) / sum(work.map(busy => sum(busy) / busy.length))
+      },
+    ))
 })
 
 it.each([
