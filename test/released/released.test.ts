@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
 import { Simulation } from '../../src/simulate/kernel/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { shippedFolder } from '../support/shipped.js'
 import { kept, keptScenarios, linesOf, nines, stillRuns } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
@@ -61,9 +62,12 @@ describe.each(keptScenarios)('%s', file => {
     expect(made.code, made.err).toBe(0)
   })
 
-  it.skipIf(existsSync(new URL(file, shippedFolder)))('still runs, and its result has the fields it had', () => {
-    return stillRuns(file)
-  })
+  it.runIf(FULL_SIZE && !existsSync(new URL(file, shippedFolder)))(
+    'still runs, and its result has the fields it had',
+    () => {
+      return stillRuns(file)
+    },
+  )
 })
 
 describe('results of other commands', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadAgreement } from '../../src/scenario/index.js'
+import { sized } from '../support/effort.js'
 
 const codesOf = (text: string): string[] =>
   loadAgreement(text, 'sla.yaml').problems.map(({ code, span }) => `${code} at ${span?.line}:${span?.column}`)
@@ -34,7 +35,7 @@ describe('the tiers of a service level agreement', () => {
     ['tiers: [{ below: 99%, credit: 10%, per: month }]', 'S101 at 1:36'],
     ['tiers: [{ below: 99% }]', 'S102 at 1:9'],
     ['tiers: [{ below: 99%, credit: 10%', 'S100 at 1:34'],
-    [`tiers: ${'['.repeat(100_000)}`, 'S111 at 1:72'],
+    [`tiers: ${'['.repeat(sized(1000, 100_000))}`, 'S111 at 1:72'],
   ])('%#: told at its place', (text, found) => {
     expect(codesOf(text)).toContain(found)
     expect(loadAgreement(text, 'sla.yaml').agreement).toBeNull()

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, mostBytes } from '../../src/scenario/index.js'
+import { FULL_SIZE } from '../support/effort.js'
 
 const head = 'version: 1\nname: x\nhorizon: 1y\n'
 const node = 'nodes: { web: { mtbf: 60d, mttr: 5m } }\n'
@@ -60,7 +61,7 @@ describe('YAML meant to break its reader', () => {
     expect(codesOf(text)).toEqual(['S111'])
   })
 
-  it.each([
+  it.runIf(FULL_SIZE).each([
     ['commas', `[${','.repeat(size)}]`],
     ['items', '- a\n'.repeat(size)],
     ['closing braces', '}'.repeat(size)],

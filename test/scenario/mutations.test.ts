@@ -177,11 +177,11 @@ describe('a mutated scenario', () => {
       fc.property(fc.constantFrom(...texts), fc.array(change, { minLength: 1, maxLength: 4 }), (text, changes) => {
         outcomes[expectSurvives(changes.reduce(apply, text))]++
       }),
-      { seed: 2026, numRuns: sized(300, 800) },
+      { seed: 2026, numRuns: sized(120, 800) },
     )
     // Otherwise the test would hardly look at one of the two.
-    expect(outcomes.runs).toBeGreaterThan(sized(18, 50))
-    expect(outcomes.refused).toBeGreaterThan(sized(110, 300))
+    expect(outcomes.runs).toBeGreaterThan(sized(7, 50))
+    expect(outcomes.refused).toBeGreaterThan(sized(44, 300))
   })
 
   it('of random bytes is refused', () => {

@@ -1,5 +1,8 @@
-/** True when `test/long/full-size.test.ts` runs the test. That file finds all tests that import this module. */
+/** True under `npm run test:full`, which runs every test file that imports this module. */
 export const FULL_SIZE = process.env['NINES_FULL_SIZE'] === '1'
 
-/** The size of a test in `npm test`, and in the long tests. */
+/** The usual size of a test, and its full size. */
 export const sized = <T>(quick: T, full: T): T => (FULL_SIZE ? full : quick)
+
+/** Every nth case, starting with the first; at full size, all cases. */
+export const everyNth = <T>(n: number, cases: readonly T[]): T[] => cases.filter((_, i) => FULL_SIZE || i % n === 0)

@@ -15,6 +15,7 @@ import {
   wake as wakeGate,
 } from '../../../src/algorithms/balancers/linkerd/breaker.js'
 import { SeedTree } from '../../../src/base/random/index.js'
+import { sized } from '../../support/effort.js'
 
 const ok = { outcome: 'ok', status: 200, latency: 5000 } as const
 const bad = { outcome: 'ok', status: 503, latency: 5000 } as const
@@ -136,14 +137,15 @@ describe('Finagle', () => {
     const luck = new SeedTree('finagle').stream('slice')
     const inside = indicesOf(slice)
     const counts = new Map<number, number>(inside.map(i => [i, 0]))
-    for (let i = 0; i < 20_000; i++) {
+    for (let i = 0; i < sized(4000, 20_000); i++) {
       const [a, b] = twoOf(slice, luck)
       expect(a).not.toBe(b)
       expect(inside).toContain(b)
       counts.set(a, (counts.get(a) as number) + 1)
     }
     const total = inside.reduce((sum, i) => sum + weightIn(slice, i), 0)
-    for (const i of inside) expect((counts.get(i) as number) / 20_000).toBeCloseTo(weightIn(slice, i) / total, 1)
+    for (const i of inside)
+      expect((counts.get(i) as number) / sized(4000, 20_000)).toBeCloseTo(weightIn(slice, i) / total, 1)
   })
 
   // Balancers.scala: the default band "attempts to create a 1:1 relationship between a client's offered load and the

@@ -8,6 +8,7 @@ import {
   phiAccrual,
 } from '../../../src/algorithms/detectors/index.js'
 import { openWindow } from '../../../src/algorithms/detectors/interval-window.js'
+import { sized } from '../../support/effort.js'
 
 const period = 1_000_000
 
@@ -200,10 +201,10 @@ describe('the least silence', () => {
           if (settled) cases++
         },
       ),
-      { seed: 43, numRuns: 10_000 },
+      { seed: 43, numRuns: sized(2000, 10_000) },
     )
-    expect(cases).toBeGreaterThan(5000)
-    expect(looks).toBeGreaterThan(100_000)
+    expect(cases).toBeGreaterThan(sized(1000, 5000))
+    expect(looks).toBeGreaterThan(sized(20_000, 100_000))
   })
 
   it('is reached: no greater one would do', () => {

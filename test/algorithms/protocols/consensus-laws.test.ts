@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 import { hostilities } from './support/consensus/hostilities.js'
 import { cases } from './support/consensus/subjects/index.js'
 import { reproduction, seedOf } from './support/consensus/suite.js'
@@ -59,7 +59,7 @@ for (const of of chosen === undefined ? cases : []) {
       }
     })
 
-    for (const [place, { name, hostility, within }] of of.mutants.entries()) {
+    for (const [place, { name, hostility, within }] of everyNth(4, [...of.mutants.entries()])) {
       if (within === 0) continue
       it(
         `is found out: ${name}`,

@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { paxosLockMutants } from '../../../src/algorithms/protocols/mutants/single-paxos.js'
+import { sized } from '../../support/effort.js'
 import { runPaxosSchedule } from './support/paxos-schedule.js'
 
 describe('the Paxos lock under random schedules of crashes, partitions, losses, doubles, overtaking and slow disks', () => {
   it('keeps agreement, validity, P1 and P2 in every epoch, and settles when the trouble ends', () => {
     let decisions = 0
-    for (let n = 0; n < 1000; n++) {
+    for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runPaxosSchedule(`paxos/${n}`)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)
       decisions += outcome.decisions
     }
-    expect(decisions).toBeGreaterThan(1.5 * 1000)
+    expect(decisions).toBeGreaterThan(1.5 * sized(200, 1000))
   })
 })
 

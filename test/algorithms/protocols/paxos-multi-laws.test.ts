@@ -5,6 +5,7 @@ import {
   type MultiPaxosState,
   multiPaxos,
 } from '../../../src/algorithms/protocols/index.js'
+import { sized } from '../../support/effort.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { multiPaxosSubject } from './support/consensus/subjects/multi-paxos.js'
 import { hostileNetwork, leaderOf, makeTrouble } from './support/hostility.js'
@@ -47,12 +48,12 @@ function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosLaws {
 describe('Multi-Paxos under random schedules (PMMC, section 2)', () => {
   it('keeps A1, A2, A5, C1, C2, R1 and R5', () => {
     let slots = 0
-    for (let n = 0; n < 200; n++) {
+    for (let n = 0; n < sized(60, 200); n++) {
       const laws = run(`multi/${n}`)
       expect(`${n}: ${laws.broken}`).toBe(`${n}: null`)
       slots += laws.chosenSlots
     }
-    expect(slots).toBeGreaterThan(20 * 200)
+    expect(slots).toBeGreaterThan(20 * sized(60, 200))
   })
 })
 

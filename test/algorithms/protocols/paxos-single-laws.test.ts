@@ -1,18 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { count } from '../../../src/algorithms/quorum/index.js'
+import { sized } from '../../support/effort.js'
 import { brokenSinglePaxos } from './support/consensus/subjects/single-paxos.js'
 import { runDuel } from './support/paxos-single-duels.js'
 
 describe('single-decree Paxos in short duels with crashes, cuts, losses, doubles and slow disks', () => {
   it('chooses one value, keeps P1a and P2b, and everybody learns it', () => {
     let ballots = 0
-    for (let n = 0; n < 1500; n++) {
+    for (let n = 0; n < sized(300, 1500); n++) {
       const outcome = runDuel(`duel/${n}`)
       expect(`${n}: ${outcome.broken}, decided ${outcome.decided}`).toBe(`${n}: null, decided true`)
       ballots += outcome.ballots
     }
     // They are duels: a good many ballots to a decision.
-    expect(ballots).toBeGreaterThan(5 * 1500)
+    expect(ballots).toBeGreaterThan(5 * sized(300, 1500))
   })
 })
 

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { sized } from '../../support/effort.js'
 import { primaryBackupMutants } from './support/primary-backup-mutants.js'
 import { runPrimaryBackupSchedule } from './support/primary-backup-schedule.js'
 
 describe('primary-backup under random schedules', () => {
   it('never lets two serve when only processes fail, and settles when they stop failing', () => {
-    for (let n = 0; n < 1000; n++) {
+    for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runPrimaryBackupSchedule(`quiet/${n}`, true)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)
     }
@@ -12,7 +13,7 @@ describe('primary-backup under random schedules', () => {
 
   it('keeps one primary an epoch in every case, shows split brain, and heals', () => {
     let dual = 0
-    for (let n = 0; n < 1000; n++) {
+    for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runPrimaryBackupSchedule(`hostile/${n}`, false)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)
       if (outcome.dual > 0) dual += 1

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { sized } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { type ElectionModel, leaderlessTime } from '../../support/raft-election-oracle.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { electionTrial } from './support/raft-election-trial.js'
 
-const trials = 1000
+const trials = sized(300, 1000)
 
 function oracle(model: ElectionModel, name: string): number[] {
   const stream = new SeedTree('election-figure').stream('oracle', name)

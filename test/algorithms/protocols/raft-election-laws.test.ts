@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { etcdWays } from '../../../src/algorithms/protocols/raft/config.js'
 import { normalQuantile } from '../../../src/base/numerics/index.js'
 import { clopperPearson } from '../../../src/base/statistics/index.js'
-import { sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { meanOver } from '../../support/trials.js'
@@ -97,7 +97,7 @@ describe('the chance of a split first vote, latency constant (thesis, section 9.
   })
 
   it.each(splitVoteCells)('is met by votes counted one by one: $live of $members, l = $l', cell => {
-    const trials = 40_000
+    const trials = sized(10000, 40_000)
     const unit = unitsOf(`count/${cell.members}/${cell.live}/${cell.l}`)
     const hits = countOf(trials, () => isSplitAtRandom(modelOf(cell), unit))
     expectShare(hits, trials, splitVoteChance(cell.members, cell.live, cell.l))
@@ -114,7 +114,7 @@ describe('the chance of a split first vote, latency constant (thesis, section 9.
 describe('the protocol splits its first vote as often', () => {
   const trialsOf = (l: number) => (l === 0.01 ? 6 : 1) * sized(1500, 5000)
 
-  it.each(splitVoteCells)('$live of $members, l = $l', cell => {
+  it.each(everyNth(3, splitVoteCells))('$live of $members, l = $l', cell => {
     const { members, live, l } = cell
     const model = modelOf(cell)
     const trials = trialsOf(l)
@@ -167,7 +167,7 @@ describe('the protocol splits its first vote as often', () => {
 })
 
 describe('elections on the simulated WAN (thesis, section 9.4): 30–40 ms one way, timeouts 300–600 ms', () => {
-  it.each([5, 4, 3])('take as long as by the independent model: %i of 5 live', live => {
+  it.each(sized([4], [5, 4, 3]))('take as long as by the independent model: %i of 5 live', live => {
     const model = wan(live)
     const unit = unitsOf(`wan/${live}`)
     const reference = Array.from({ length: 50_000 }, () => electionTime(model, unit))

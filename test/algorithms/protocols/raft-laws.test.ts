@@ -1,19 +1,20 @@
 import { describe, expect, it } from 'vitest'
+import { sized } from '../../support/effort.js'
 import { figure2Mutants, runSchedule } from './support/raft-schedule.js'
 
 describe('Raft under random schedules of crashes, partitions, losses, doubles, overtaking and slow disks', () => {
   it('keeps the laws of figure 3, and recovers when the trouble ends', () => {
     let commits = 0
     let leaders = 0
-    for (let n = 0; n < 1000; n++) {
+    for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runSchedule(`raft/${n}`)
       expect(`${n}: ${outcome.broken}, converged ${outcome.converged}`).toBe(`${n}: null, converged true`)
       commits += outcome.commits
       leaders += outcome.leaders
     }
     // The schedules are hostile, yet not so hostile that nothing happens.
-    expect(leaders).toBeGreaterThan(5 * 1000)
-    expect(commits).toBeGreaterThan(10 * 1000)
+    expect(leaders).toBeGreaterThan(5 * sized(200, 1000))
+    expect(commits).toBeGreaterThan(10 * sized(200, 1000))
   })
 })
 

@@ -10,6 +10,7 @@ import {
   type Vote,
   voteResult,
 } from '../../../src/algorithms/quorum/index.js'
+import { sized } from '../../support/effort.js'
 import { anyQuorum, everyMember, familyOf, isEnough, perMember, settings, subsetsOf } from './all-subsets.js'
 
 describe('of every quorum system, by all sets of its members', () => {
@@ -84,11 +85,11 @@ describe('of every quorum system, by all sets of its members', () => {
         expect(minimalQuorums(a)).toContainEqual(first)
         expect(minimalQuorums(b)).toContainEqual(second)
       }),
-      { ...settings, numRuns: 1000 },
+      { ...settings, numRuns: sized(250, 1000) },
     )
     // Systems named at random often miss each other; both answers have to have been asked for.
-    expect(met).toBeGreaterThan(50)
-    expect(met).toBeLessThan(950)
+    expect(met).toBeGreaterThan(sized(12, 50))
+    expect(met).toBeLessThan(sized(238, 950))
   })
 
   it('members may be down as long as no loss of so many spoils every quorum', () => {

@@ -7,6 +7,7 @@ import {
   QuorumError,
   withWitnesses,
 } from '../../../src/algorithms/quorum/index.js'
+import { sized } from '../../support/effort.js'
 import { subsetsOf } from './all-subsets.js'
 
 const first = (members: number, from = 0) => Array.from({ length: members }, (_, i) => from + i)
@@ -26,7 +27,7 @@ describe('witnesses vote and hold no data', () => {
   })
 
   it('in every group each election meets each write, and where they meet there is data', () => {
-    for (let data = 1; data <= 6; data += 1) {
+    for (let data = 1; data <= sized(5, 6); data += 1) {
       for (let witnesses = 0; witnesses < data; witnesses += 1) {
         const { elections, writes, ...group } = withWitnesses(first(data), first(witnesses, data))
         expect(apart(elections, writes)).toBeNull()

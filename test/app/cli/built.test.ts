@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { FULL_SIZE } from '../../support/effort.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 let dir = ''
@@ -67,7 +68,7 @@ describe('the built program', () => {
     expect(validating).not.toContain('simulate/cluster')
   })
 
-  it('loads the CSV library with the first CSV file', () => {
+  it.runIf(FULL_SIZE)('loads the CSV library with the first CSV file', () => {
     writeFileSync(join(dir, 'repairs.csv'), 'minutes\n5\n')
     const nodes = 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: repairs.csv, unit: m } } } }\n'
     writeFileSync(join(dir, 'measured.yaml'), `version: 1\nname: measured\nhorizon: 10y\n${nodes}`)
@@ -104,7 +105,7 @@ describe('the built program', () => {
     for (const line of lines) JSON.parse(line)
   })
 
-  it.each(['SIGINT', 'SIGTERM'] as const)(
+  it.runIf(FULL_SIZE).each(['SIGINT', 'SIGTERM'] as const)(
     'ends at %s while it writes a trace, and leaves no part of it',
     async signal => {
       const args = ['run', 'long.yaml', '--fidelity', 'full', '--trace', 'long.ndjson']
@@ -126,14 +127,14 @@ describe('the built program', () => {
     })
   })
 
-  it('survives a reader that leaves', () => {
+  it.runIf(FULL_SIZE)('survives a reader that leaves', () => {
     const script = `"$0" "$1" run one.yaml --format json | head -c 10; echo " \${PIPESTATUS[0]}"`
     const run = spawnSync('bash', ['-c', script, process.execPath, main], { cwd: dir, encoding: 'utf8' })
     expect(run.stdout).toMatch(/^\{\n {2}"forma 0\n$/)
     expect(run.stderr).toBe('')
   })
 
-  it('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
+  it.runIf(FULL_SIZE)('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
     let out = ''
     let code: number | null = null
     // A signal that comes while the program is still loading ends it: on a busy machine it is given more time.

@@ -20,6 +20,7 @@ import {
 } from '../../../src/results/report/timeline/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
+import { FULL_SIZE, sized } from '../../support/effort.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
 const read = (text: string) => {
@@ -54,7 +55,7 @@ describe('a recording', () => {
     'lock-service',
     'sentinel-stale-replica',
     'stateful-set-lost-node',
-    'zookeeper-sync-limit',
+    ...sized([], ['zookeeper-sync-limit']),
   ])('of %s shows the outages that the study counts, and causes before their effects', name => {
     const timeline = worst(shipped(name))
     const course = new Course(timeline)
@@ -222,7 +223,7 @@ describe('the split vote of raft-three-or-five', () => {
     }
   })
 
-  it('is replayed with the same faults under any timeout', () => {
+  it.runIf(FULL_SIZE)('is replayed with the same faults under any timeout', () => {
     const again = (value: string) => {
       const change = { path: 'services.of-five.protocol.raft.election-timeout', value }
       return replay({ ...timeline, carried: { file: 'a.yaml', text, files: [] }, change })

@@ -22,6 +22,7 @@ import {
   variance,
   weibull,
 } from '../../../src/base/laws/index.js'
+import { sized } from '../../support/effort.js'
 
 const between = (min: number, max: number) => fc.double({ min, max, noNaN: true })
 const size = between(1, 1e9)
@@ -109,7 +110,7 @@ describe('every law', () => {
         expect(Math.abs(sum / n - mean(law))).toBeLessThanOrEqual(0.02 * deviation + slack)
         expect(Math.abs(Math.sqrt(squares / n) - deviation)).toBeLessThanOrEqual(0.1 * deviation + slack)
       }),
-      { ...settings, numRuns: 30 },
+      { ...settings, numRuns: sized(10, 30) },
     )
   })
 

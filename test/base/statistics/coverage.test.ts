@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { diagnoseTail, stoppingRule, unavailabilityInterval } from '../../../src/base/statistics/index.js'
+import { everyNth } from '../../support/effort.js'
 import { coverageOf, studyOf, type Unit, unavailabilityOf } from './renewal.js'
 import { heavyUnits, plainUnits } from './units.js'
 
@@ -8,13 +9,15 @@ const tree = new SeedTree('interval coverage')
 
 describe('intervals at 95 % hold the truth in 93 to 97 % of 1,000 studies of a repairable unit with 100 outages', () => {
   for (const [name, unit] of Object.entries(plainUnits)) {
-    it.each([
-      [1, 100],
-      [5, 20],
-      [10, 10],
-      [20, 5],
-      [100, 1],
-    ])(`${name}, %i trials with %i outages each`, (trials, perTrial) => {
+    it.each(
+      everyNth(3, [
+        [1, 100],
+        [5, 20],
+        [10, 10],
+        [20, 5],
+        [100, 1],
+      ]),
+    )(`${name}, %i trials with %i outages each`, (trials, perTrial) => {
       const { covered } = coverageOf(unavailabilityOf(unit), 1000, tree, [name, `${trials}`], stream =>
         unavailabilityInterval(studyOf(unit, trials, perTrial, stream)),
       )

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { example, group, moduleOf, repairedLock } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
-import { FULL_SIZE } from '../../support/effort.js'
+import { everyNth, FULL_SIZE } from '../../support/effort.js'
 
 const modules = {
   'wrong.mjs': await moduleOf(example('lock-server.mjs')),
@@ -64,7 +64,7 @@ describe('a story as a regression test', () => {
     }
 
     // One run of the search does not find this bug, so a variation of the story must.
-    it.each(Object.keys(changes))('is not refitted after a change of the %s', async name => {
+    it.each(everyNth(3, Object.keys(changes)))('is not refitted after a change of the %s', async name => {
       const { files, check } = await changed(changes[name], story)
       expect(changes[name]).not.toBe(wrong)
       expect(await check('lock.story.yaml --refit --runs 1')).toMatchObject({
@@ -97,7 +97,7 @@ describe('a story as a regression test', () => {
     expect(files['a.yaml']).toBe(text)
   })
 
-  it('does not replace another story', async () => {
+  it.runIf(FULL_SIZE)('does not replace another story', async () => {
     const { files, check } = project({ 'lock.story.yaml': 'mine' })
     for (const _ of [1, 2]) expect((await check('lock.yaml --protocol wrong.mjs')).out).toContain('lock-2.story.yaml')
     expect(files['lock.story.yaml']).toBe('mine')
@@ -123,7 +123,7 @@ describe('a story as a regression test', () => {
 })
 
 describe('nines check', () => {
-  it.each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
+  it.runIf(FULL_SIZE).each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
     'prints the command that repeats %s',
     async line => {
       const { json } = project()

@@ -111,15 +111,18 @@ describe('a story', () => {
     'raft-snapshot-not-restored',
     'raft-joint-one-majority',
   ]
-  it.each(mutants.slice(0, sized(2, 5)))('of %s is short, fails when played, and has a sibling that passes', mutant => {
-    const { counterexample: found } = checked({ ...all, mutant }, { runs: 20_000 })
-    expect(found.story.length).toBeLessThan(Math.min(90, found.foundSteps))
-    const again = checked(caseOf(found.scenario, { mutant })).counterexample
-    expect([again.message, again.story]).toEqual([found.message, found.story])
-    expect(checked(caseOf(found.sibling.scenario, { mutant })).verdict).toBe('pass')
-  })
+  it.each(sized(mutants.slice(1, 2), mutants.slice(0, 5)))(
+    'of %s is short, fails when played, and has a sibling that passes',
+    mutant => {
+      const { counterexample: found } = checked({ ...all, mutant }, { runs: 20_000 })
+      expect(found.story.length).toBeLessThan(Math.min(90, found.foundSteps))
+      const again = checked(caseOf(found.scenario, { mutant })).counterexample
+      expect([again.message, again.story]).toEqual([found.message, found.story])
+      expect(checked(caseOf(found.sibling.scenario, { mutant })).verdict).toBe('pass')
+    },
+  )
 
-  it('has fewer members if they are enough', () => {
+  it.runIf(FULL_SIZE)('has fewer members if they are enough', () => {
     const { members, counterexample } = checked(caseOf(group('raft', 5), { mutant: 'raft-retry-applied-twice' }))
     expect([members, counterexample.members.length]).toEqual([5, 3])
     expect(counterexample.scenario).toContain('count: 3')

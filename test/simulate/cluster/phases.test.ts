@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { uniform } from '../../../src/base/laws/index.js'
 import { MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Redundancy } from '../../../src/scenario/index.js'
+import { everyNth } from '../../support/effort.js'
 import { ksOneSample, ksTwoSample } from '../../support/ks.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { trialsOf } from '../../support/trials.js'
@@ -45,7 +46,7 @@ function outages(redundancy: Redundancy, crashAt: number, trials = 100): number[
 }
 
 describe('a leader that crashes at a fixed time', () => {
-  it.each(Object.entries(protocols))('was anywhere between two heartbeats: %s', (_, redundancy) => {
+  it.each(everyNth(3, Object.entries(protocols)))('was anywhere between two heartbeats: %s', (_, redundancy) => {
     const [sharp, later] = [10 * SECOND, 10 * SECOND + 370 * MS].map(at => outages(redundancy, at))
     expect(Math.max(...sharp) - Math.min(...sharp)).toBeGreaterThan(0.7 * P)
     // Kolmogorov–Smirnov at level 1e-4.

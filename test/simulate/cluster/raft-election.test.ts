@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
+import { everyNth, FULL_SIZE } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { leaderlessTime } from '../../support/raft-election-oracle.js'
 import { type ElectionRow, worldLeaderlessTime } from './support/world-elections.js'
@@ -28,7 +28,7 @@ describe('a crashed Raft leader is replaced in the simulated world (Ongaro & Ous
   }
 
   // Kolmogorov–Smirnov, 300 against 1200 at 0.1 % for each of four: critical distance 0.126.
-  for (const [name, row] of Object.entries(rows)) {
+  for (const [name, row] of everyNth(3, Object.entries(rows))) {
     it(`after a time with the law of an independent model: ${name}`, () => {
       const { distance, critical } = ksTwoSample(world(row), oracle(row), 0.001)
       expect(distance).toBeLessThan(critical)

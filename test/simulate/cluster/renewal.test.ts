@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type Law, lognormal, mean, weibull } from '../../../src/base/laws/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
+import { everyNth } from '../../support/effort.js'
 import { constant, DAY, exponential, mode, node, scenario, service } from '../../support/scenarios.js'
 import { downtimeWithin, meanOver, ofService, trialsOf, unavailability } from '../../support/trials.js'
 import { expectedDowntime, unavailabilityFromNew } from './support/renewal-equation.js'
@@ -110,25 +111,28 @@ describe('a unit started new', () => {
     { shape: 1.5, scale: 60 / 0.902745292950934, apart: -0.03 },
   ]
 
-  it.each(cases)('Weibull lives of shape $shape: the first year is several per cent off the steady state', c => {
-    const alternating = { life: weibullCdf(c.shape, c.scale), repair: repairCdf }
-    const steps = 16 * year
-    const truth = expectedDowntime(unavailabilityFromNew(alternating, year / steps, steps), year / steps)
-    // The grid is fine enough: half as many steps change the answer by less than two in a thousand.
-    const coarse = expectedDowntime(
-      unavailabilityFromNew(alternating, (2 * year) / steps, steps / 2),
-      (2 * year) / steps,
-    )
-    expect(Math.abs(coarse / truth - 1)).toBeLessThan(2e-3)
+  it.each(everyNth(2, cases))(
+    'Weibull lives of shape $shape: the first year is several per cent off the steady state',
+    c => {
+      const alternating = { life: weibullCdf(c.shape, c.scale), repair: repairCdf }
+      const steps = 16 * year
+      const truth = expectedDowntime(unavailabilityFromNew(alternating, year / steps, steps), year / steps)
+      // The grid is fine enough: half as many steps change the answer by less than two in a thousand.
+      const coarse = expectedDowntime(
+        unavailabilityFromNew(alternating, (2 * year) / steps, steps / 2),
+        (2 * year) / steps,
+      )
+      expect(Math.abs(coarse / truth - 1)).toBeLessThan(2e-3)
 
-    const lives = weibull({ shape: c.shape, scale: c.scale * DAY })
-    const one = unit(lives, exponential(DAY), { horizon: year * DAY, seed: `first year/${c.shape}` })
-    const downtime = meanOver(ofService(trialsOf(one, 5000)).map(t => t.downtime / DAY))
-    expect(Math.abs(downtime.z(truth))).toBeLessThan(Z)
-    const steady = year / 61
-    expect(Math.sign(c.apart) * (truth / steady - 1)).toBeGreaterThan(Math.abs(c.apart))
-    expect(Math.sign(c.apart) * downtime.z(steady)).toBeGreaterThan(Z)
-  })
+      const lives = weibull({ shape: c.shape, scale: c.scale * DAY })
+      const one = unit(lives, exponential(DAY), { horizon: year * DAY, seed: `first year/${c.shape}` })
+      const downtime = meanOver(ofService(trialsOf(one, 5000)).map(t => t.downtime / DAY))
+      expect(Math.abs(downtime.z(truth))).toBeLessThan(Z)
+      const steady = year / 61
+      expect(Math.sign(c.apart) * (truth / steady - 1)).toBeGreaterThan(Math.abs(c.apart))
+      expect(Math.sign(c.apart) * downtime.z(steady)).toBeGreaterThan(Z)
+    },
+  )
 
   it('fractions of a microsecond are carried from one stretch to the next, not lost', () => {
     const one = unit(constant(1000.3), constant(100.4), {

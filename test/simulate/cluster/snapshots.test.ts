@@ -96,9 +96,9 @@ function everything(): Scenario {
 
 const scenarios: [string, () => Scenario][] = [
   ['everything at once', everything],
-  // Tables of hashes make the snapshots of one scenario slow.
+  // Many requests and tables of hashes make the snapshots of three scenarios slow.
   ...shippedNames
-    .filter(name => FULL_SIZE || name !== 'consistent-hashing')
+    .filter(name => FULL_SIZE || !['consistent-hashing', 'grey-nodes', 'haproxy-or-nginx'].includes(name))
     .map((name): [string, () => Scenario] => [name, () => loadShipped(name).scenario!]),
 ]
 
@@ -131,7 +131,7 @@ describe.each(scenarios)('a run of %s', (name, load) => {
     expect(JSON.stringify(summarise(world))).toBe(summary)
   })
 
-  it('is not disturbed by what becomes of a copy', () => {
+  it.runIf(FULL_SIZE || name === 'everything at once')('is not disturbed by what becomes of a copy', () => {
     const undisturbed = startWorld(plan, one.seed, 2)
     undisturbed.run()
     const world = startWorld(plan, one.seed, 2)

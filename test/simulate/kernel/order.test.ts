@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../src/simulate/kernel/index.js'
+import { sized } from '../../support/effort.js'
 import { type OracleEvent, SortedQueue } from './sorted-queue.js'
 
 type Op =
@@ -115,7 +116,7 @@ describe('events run in the order of time, priority and sequence', () => {
   it('as a sorted array has them, whatever is scheduled, cancelled, restored and forked', () => {
     fc.assert(
       fc.property(ops, sequence => compare(sequence as Op[])),
-      { numRuns: 2000, seed: 20_260_101 },
+      { numRuns: sized(500, 2000), seed: 20_260_101 },
     )
   })
 

@@ -83,7 +83,7 @@ describe('a year of elections and heartbeats', () => {
     expect(full.leapt).toBe(0)
   })
 
-  it('is refused with the reason when it cannot be leapt over', () => {
+  it.runIf(FULL_SIZE)('is refused with the reason when it cannot be leapt over', () => {
     const hasty = cutAtFirst('80ms..300ms')
     expect(() => beginStudy(compile(hasty), 'x')).toThrow(
       expect.objectContaining({

@@ -3,6 +3,7 @@ import { messageOf } from '../../../src/base/diagnostics/index.js'
 import type { RunResult } from '../../../src/results/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy, type StudyOptions } from '../../../src/simulate/study/index.js'
+import { FULL_SIZE } from '../../support/effort.js'
 
 async function study(text: string, options: Partial<StudyOptions> = {}): Promise<RunResult> {
   const { scenario, problems } = loadScenario(`version: 1\nname: unseen\n${text}`, 'unseen.yaml')
@@ -128,7 +129,7 @@ expect: [${promises}]`
   })
 })
 
-it('a crash of the primary while its standby copies is a rare outage', async () => {
+it.runIf(FULL_SIZE)('a crash of the primary while its standby copies is a rare outage', async () => {
   const text = `horizon: 1y
 start: steady
 nodes: { db: { count: 2, mtbf: 100d, mttr: { constant: 1h } } }

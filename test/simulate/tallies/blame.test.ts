@@ -9,6 +9,7 @@ import {
   minimalSets,
   setsLimit,
 } from '../../../src/simulate/tallies/index.js'
+import { sized } from '../../support/effort.js'
 
 const crash = (cause: number): Charge => ({ cause, phase: 'repair' })
 const causes = (sets: ChargeSets) => sets.map(set => set.map(charge => charge.cause))
@@ -61,14 +62,14 @@ const canonical = (sets: readonly (readonly number[])[]) =>
   sets.map(set => [...set].sort((a, b) => a - b).join()).sort()
 
 describe('the faults to blame', () => {
-  it('are those of the definition, on 5,000 random nested structures with shared faults', () => {
+  it('are those of the definition, on random nested structures with shared faults', () => {
     fc.assert(
       fc.property(structure, activeFaults, (s, active) => {
         const sets = blame(s, new Set(active))
         const expected = holds(s, new Set(active)) ? [] : minimalByDefinition(s, active)
         expect(canonical(causes(sets))).toEqual(canonical(expected))
       }),
-      { numRuns: 5000, seed: 20 },
+      { numRuns: sized(1000, 5000), seed: 20 },
     )
   })
 

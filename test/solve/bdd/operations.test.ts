@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { BddManager, FALSE, TRUE } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
+import { sized } from '../../support/effort.js'
 import { randomFunction, tableOf } from './random-function.js'
 
 const seeds = new SeedTree('diagrams')
@@ -58,7 +59,7 @@ describe('operations on diagrams', () => {
   })
 
   it('restrict as the truth table does, and know what a function depends on', () => {
-    for (let round = 0; round < 500; round++) {
+    for (let round = 0; round < sized(100, 500); round++) {
       const stream = seeds.stream('restrict', `${round}`)
       const bdd = new BddManager({ variables: 6 })
       const { edge, table } = randomFunction(bdd, stream, 15)

@@ -3,6 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { BddManager, FALSE, minimalSolutions } from '../../../src/solve/bdd/index.js'
 import { LevelSwap } from '../../../src/solve/bdd/level-swap.js'
 import { countSets } from '../../../src/solve/bdd/set-counts.js'
+import { sized } from '../../support/effort.js'
 import { randomFunction, tableOf } from './random-function.js'
 
 const seeds = new SeedTree('reordering')
@@ -53,7 +54,7 @@ function rebuilt(from: BddManager, edge: number, to: BddManager): number {
 
 describe('sifting', () => {
   it('keeps all functions, over hundreds of random ones', () => {
-    for (let round = 0; round < 300; round++) {
+    for (let round = 0; round < sized(60, 300); round++) {
       const stream = seeds.stream('sifting', `${round}`)
       const bdd = new BddManager({ variables: 8 })
       const functions = [0, 1].map(() => randomFunction(bdd, stream, 30))
@@ -118,7 +119,7 @@ describe('sifting', () => {
 
 describe('garbage collection', () => {
   it('keeps what is protected and its edges, and nothing else', () => {
-    for (let round = 0; round < 200; round++) {
+    for (let round = 0; round < sized(50, 200); round++) {
       const stream = seeds.stream('garbage', `${round}`)
       const bdd = new BddManager({ variables: 7 })
       const functions = [0, 1, 2, 3].map(() => randomFunction(bdd, stream, 20))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { YEAR } from '../../../src/base/units/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
+import { everyNth } from '../../support/effort.js'
 import { agreements, type Case } from './agreement.js'
 
 const DAY = 86_400e6
@@ -32,7 +32,7 @@ describe('formula against simulation: the share of time, and how often', () => {
     { name: 'active-standby', trials: 4, hotter: 300, horizon: 60 * DAY, spread: 7, services: ['after-10s'] },
   ]
 
-  it.each(cases.filter((_, i) => FULL_SIZE || i % 4 === 0))('$name', async one => {
+  it.each(everyNth(5, cases))('$name', async one => {
     for (const { z, zOfOutages } of await found(one)) {
       expect(Math.abs(z)).toBeLessThan(CRITICAL)
       expect(Math.abs(zOfOutages)).toBeLessThan(CRITICAL)
@@ -47,7 +47,7 @@ describe('failovers to first order', () => {
     { name: 'lock-service', trials: 6, services: ['lock'] },
   ]
 
-  it.each(cases)('$name: as many as stops of the leader, and about as long', async one => {
+  it.each(everyNth(3, cases))('$name: as many as stops of the leader, and about as long', async one => {
     for (const { failovers, expectedFailovers, failoverLength, service } of await found(one)) {
       expect(Math.abs(failovers - expectedFailovers) / Math.sqrt(expectedFailovers)).toBeLessThan(CRITICAL)
       expect(failoverLength / (service.failover?.length ?? 0)).toBeGreaterThan(0.9)

@@ -4,7 +4,7 @@ import { FULL_SIZE, sized } from '../../support/effort.js'
 import { randomDesign, withoutStandstill } from '../advice/random-designs.js'
 import { everyState, givenState, type Part, partsOf } from './every-state.js'
 
-const DESIGNS = sized(120, 300)
+const DESIGNS = sized(40, 300)
 /** States of all parts together; larger designs are left to other seeds. */
 const MOST_STATES = 8_000
 

@@ -43,7 +43,7 @@ describe('XML from strangers', () => {
     expect(await told('<opsa-mef>&nbsp;</opsa-mef>')).toEqual(['F601 1:16 not well-formed XML: undefined entity'])
   })
 
-  it('nested 100,000 deep is told, not followed', async () => {
+  it.runIf(FULL_SIZE)('nested 100,000 deep is told, not followed', async () => {
     const deep = `${'<not>'.repeat(1e5)}${A}${'</not>'.repeat(1e5)}`
     expect(await told(inTree(`<define-gate name="g">${deep}</define-gate>`))).toEqual([
       'F603 3:2508 elements are nested more than 500 deep',
@@ -156,13 +156,17 @@ describe('long chains', () => {
     expect(topProbability(compileDiagram(treeOf(model!, 'g').tree))).toBe(0.1)
   })
 
-  it('on a single line of megabytes are read in little time', async () => {
-    const gates = Array.from(
-      { length: 40_000 },
-      (_, i) => `<define-gate name="g${i}"><or>${A}${A}</or></define-gate>`,
-    ).join('')
-    const { model, problems } = await readOpenPsa([makeSource('line.xml', inTree(gates + EVENT))])
-    expect(problems).toEqual([])
-    expect(model!.faultTrees[0].tops).toHaveLength(40_000)
-  }, 10_000)
+  it.runIf(FULL_SIZE)(
+    'on a single line of megabytes are read in little time',
+    async () => {
+      const gates = Array.from(
+        { length: 40_000 },
+        (_, i) => `<define-gate name="g${i}"><or>${A}${A}</or></define-gate>`,
+      ).join('')
+      const { model, problems } = await readOpenPsa([makeSource('line.xml', inTree(gates + EVENT))])
+      expect(problems).toEqual([])
+      expect(model!.faultTrees[0].tops).toHaveLength(40_000)
+    },
+    10_000,
+  )
 })

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { messageOf, pages, renderText } from '../../../../src/base/diagnostics/index.js'
 import { evaluate, FrequencyUnknownError, parseExpression } from '../../../../src/solve/calculator/expression/index.js'
+import { sized } from '../../../support/effort.js'
 
 /** `E101 at 7-10: message → suggestion`, or what it is worth. */
 function told(text: string): string {
@@ -145,7 +146,7 @@ describe('a hostile expression is refused and never overflows the stack', () => 
           expect(error).toBeInstanceOf(FrequencyUnknownError)
         }
       }),
-      { seed: 4, numRuns: 800 },
+      { seed: 4, numRuns: sized(200, 800) },
     )
   })
 })

@@ -9,8 +9,8 @@ import {
   named,
   textOf,
   unfold,
-} from './support/browser.js'
-import { HOSTILE, MARKUP, WATCHED } from './support/watched.js'
+} from '../app/studio/support/browser.js'
+import { HOSTILE, MARKUP, WATCHED } from '../app/studio/support/watched.js'
 
 describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
   const { open, nines, path, studio, noise } = browsing()
