@@ -1,45 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import type { TraceRecord } from '../../src/simulate/kernel/index.js'
 import { traceTrial } from '../../src/simulate/study/index.js'
-import { type Part, resultsReference } from './support/results-reference.js'
 
-/** The tables of fields are made by `UPDATE=1 npx vitest run test/house`; the rest is written by hand. */
-const FILE = new URL('../../docs/results.md', import.meta.url)
-const MADE = /(<!-- made: fields -->\n\n)[\s\S]*?(<!-- end -->)/
-
-const PARTS: readonly Part[] = [
-  { title: 'Studies', about: '`nines run --format json`, and `runFile` in a program.', type: 'RunResult' },
-  {
-    title: 'Forecasts',
-    about: '`nines run --dry-run --format json`, which adds `file` and `seconds`.',
-    type: 'Forecast',
-  },
-  { title: 'Formulas', about: '`nines solve --format json`.', type: 'SolveResult' },
-  {
-    title: 'Comparisons',
-    about: '`nines compare --format json`, and `compareFiles` in a program.',
-    type: 'CompareResult',
-  },
-  { title: 'Influences', about: '`nines compare --what-matters --format json`.', type: 'InfluenceResult' },
-  { title: 'Checks', about: '`nines check --format json`, and `checkProtocol` in a test.', type: 'CheckResult' },
-  { title: 'Mutants', about: '`nines check --mutants --format json`.', type: 'MutantsResult' },
-  { title: 'Outages', about: '`nines trace --trial N --format json`.', type: 'OutageStory' },
-  { title: 'Stretches of time', about: '`nines trace --from --to --format json`.', type: 'SpaceTime' },
-]
-
-const page = readFileSync(FILE, 'utf8')
+const page = readFileSync(new URL('../../docs/results.md', import.meta.url), 'utf8')
 
 describe('docs/results.md', () => {
-  it('lists every field with its meaning', () => {
-    const made = resultsReference(PARTS)
-    expect(made.split('\n').filter(line => /^\| .*\| {2}\|$/.test(line) && !line.startsWith('| field'))).toEqual([])
-    const text = page.replace(MADE, (_, before, after) => `${before}${made}\n${after}`)
-    if (process.env['UPDATE'] === '1') writeFileSync(FILE, text)
-    expect(readFileSync(FILE, 'utf8')).toBe(text)
-  })
-
   it('leads every link to a heading', () => {
     const headings = [...page.matchAll(/^##+ (.+)$/gm)].map(([, title]) => title.toLowerCase().replaceAll(' ', '-'))
     const links = [...page.matchAll(/\]\(#([^)]+)\)/g)].map(([, target]) => target)

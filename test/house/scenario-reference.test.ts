@@ -1,18 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { metrics } from '../../src/scenario/index.js'
-import { scenarioReference } from './support/scenario-reference.js'
-
-/** Made by `UPDATE=1 npx vitest run test/house`. */
-const FILE = new URL('../../docs/scenario-language.md', import.meta.url)
 
 describe('docs/scenario-language.md', () => {
-  const text = scenarioReference()
-
-  it('is the reference of the scenarios that are read', () => {
-    if (process.env['UPDATE'] === '1') writeFileSync(FILE, text)
-    expect(readFileSync(FILE, 'utf8')).toBe(text)
-  })
+  const text = readFileSync(new URL('../../docs/scenario-language.md', import.meta.url), 'utf8')
 
   it('leads every link to a heading, and every heading but the first two is led to', () => {
     const anchor = (title: string) =>

@@ -1,4 +1,4 @@
-import { type JsonSchema, type Metric, metrics, scenarioJsonSchema } from '../../../src/scenario/index.js'
+import { type JsonSchema, type Metric, metrics, scenarioJsonSchema } from '../../src/scenario/index.js'
 
 type Schemas = { readonly [key: string]: JsonSchema }
 

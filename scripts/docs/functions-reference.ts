@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { ROOT, targetOf } from '../../support/sources.js'
-import { packageExports } from '../package-exports.js'
+import { packageExports } from '../../test/house/package-exports.js'
+import { ROOT, targetOf } from '../../test/support/sources.js'
 
 /** What the package exports as Markdown, from the declarations and the comments above them. */
 

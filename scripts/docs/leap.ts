@@ -1,11 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import assert from 'node:assert/strict'
 import { formatDuration } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import type { TraceRecord } from '../../src/simulate/kernel/index.js'
 import { traceTrial } from '../../src/simulate/study/index.js'
+import { fenced, withBlocks } from './blocks.js'
 
-const page = new URL('../../docs/leap.md', import.meta.url)
 const HEARTBEAT = 100_000
 
 /** What a record says in the timeline; null for those that it leaves out. */
@@ -38,15 +37,11 @@ function timeline(text: string): string {
     const at = Math.round((record.time - from) / 1000).toLocaleString('en')
     if (words !== null) lines.push(`${at.padStart(12)} ms  ${words}`)
   }
-  return `\`\`\`text\n${lines.join('\n')}\n\`\`\``
+  return lines.join('\n')
 }
 
-it('docs/leap.md shows what is simulated of its scenario (UPDATE=1 rewrites it)', () => {
-  const text = readFileSync(page, 'utf8')
-  const scenario = /```yaml\n([\s\S]*?)```/.exec(text)![1]
-  const block = `<!-- made: timeline -->\n\n${timeline(scenario)}\n\n<!-- end -->`
-  const made = text.replace(/<!-- made: timeline -->[\s\S]*?<!-- end -->/, () => block)
-  if (process.env['UPDATE'] === '1') writeFileSync(page, made)
-  expect(readFileSync(page, 'utf8')).toBe(made)
-  expect(block).toContain('starts an election')
-})
+export function leapPage(page: string): Promise<string> {
+  const text = timeline(/```yaml\n([\s\S]*?)```/.exec(page)![1])
+  assert.match(text, /starts an election/)
+  return withBlocks(page, { timeline: () => fenced('text', text) })
+}

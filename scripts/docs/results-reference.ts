@@ -29,7 +29,7 @@ type Shape = ts.InterfaceDeclaration | ts.TypeAliasDeclaration
 
 const shapes = new Map<string, Shape>()
 for (const file of FILES) {
-  const text = readFileSync(new URL(`../../../src/${file}.ts`, import.meta.url), 'utf8')
+  const text = readFileSync(new URL(`../../src/${file}.ts`, import.meta.url), 'utf8')
   for (const statement of ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true).statements) {
     if (!ts.isInterfaceDeclaration(statement) && !ts.isTypeAliasDeclaration(statement)) continue
     shapes.set(ALIASES[statement.name.text] ?? statement.name.text, statement)

@@ -1,0 +1,52 @@
+// Writes the pages of the docs that are generated, wholly or in part.
+//
+//   npm run docs                  all pages that scripts/docs/main.ts lists
+//   npm run docs -- measured      first copies the pages that long tests left in .cache/measured to docs/measured
+//   npm run docs -- --out FOLDER  writes below FOLDER, and leaves the repository as it is
+import { copyFileSync, existsSync, readdirSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { rolldown } from 'rolldown'
+import { ROOT, runNode } from './run-node.mjs'
+
+const MEASURED = '.cache/measured'
+const BUNDLE = '.cache/docs/main.mjs'
+
+/** Only TypeScript outside src is bundled. The source is loaded from dist, where its workers are. */
+const againstBuild = {
+  name: 'against-build',
+  resolveId(id, importer) {
+    if (importer === undefined) return null
+    if (!id.startsWith('.')) return { id, external: true }
+    const [folder, ...path] = relative(ROOT, resolve(dirname(importer), id)).split(sep)
+    return folder === 'src' ? { id: pathToFileURL(join(ROOT, 'dist', ...path)).href, external: true } : null
+  },
+  // Modules find files by their own place, not by that of the bundle.
+  transform: (code, id) => code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)),
+}
+
+function copyMeasuredPages() {
+  const names = existsSync(MEASURED) ? readdirSync(MEASURED).filter(name => name.endsWith('.md')) : []
+  if (names.length === 0) fail(`${MEASURED} has no pages. docs/measured/README.md names the tests that write them.`)
+  for (const name of names) {
+    copyFileSync(join(MEASURED, name), join('docs/measured', name))
+    console.log(`copied docs/measured/${name}`)
+  }
+}
+
+function fail(message) {
+  console.error(message)
+  process.exit(2)
+}
+
+const args = process.argv.slice(2)
+const out = args.length === 2 && args[0] === '--out' ? resolve(args[1]) : undefined
+process.chdir(ROOT)
+if (args.join(' ') === 'measured') copyMeasuredPages()
+else if (args.length > 0 && out === undefined) fail('usage: npm run docs [-- measured | -- --out FOLDER]')
+
+runNode('scripts/build.mjs')
+const bundle = await rolldown({ input: 'scripts/docs/main.ts', platform: 'node', plugins: [againstBuild] })
+await bundle.write({ file: BUNDLE })
+await bundle.close()
+runNode(BUNDLE, out ?? ROOT)

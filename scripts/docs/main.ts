@@ -1,0 +1,49 @@
+// Generates each page below the folder that the argument names. scripts/docs.mjs bundles and runs this file.
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { scenarioJsonSchema } from '../../src/scenario/index.js'
+import { type PageGenerator, read } from './blocks.js'
+import { calculatorPage, commandsPage } from './commands.js'
+import { intervalsPage, readingPage, readmePage, scenariosPage } from './examples.js'
+import { findABugPage } from './find-a-bug.js'
+import { leapPage } from './leap.js'
+import { ownProtocolPage } from './own-protocol.js'
+import { protocolPage } from './protocols.js'
+import { scenarioReference } from './scenario-reference.js'
+import { functionsPage, resultsPage } from './types.js'
+
+const PAGES: Readonly<Record<string, PageGenerator>> = {
+  'scenario.schema.json': () => `${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`,
+  'README.md': readmePage,
+  'scenarios/README.md': scenariosPage,
+  'docs/scenario-language.md': scenarioReference,
+  'docs/commands.md': commandsPage,
+  'docs/calculator.md': calculatorPage,
+  // The list of functions links to the headings of results.md, which is therefore first.
+  'docs/results.md': resultsPage,
+  'docs/functions.md': functionsPage,
+  'docs/intervals.md': intervalsPage,
+  'docs/leap.md': leapPage,
+  'docs/reading-a-report.md': readingPage,
+  'docs/protocols/raft.md': page => protocolPage(page, 'raft'),
+  'docs/protocols/paxos.md': page => protocolPage(page, 'paxos'),
+  'docs/protocols/zab.md': page => protocolPage(page, 'zab'),
+  'docs/protocols/vsr.md': page => protocolPage(page, 'vsr'),
+  // These load protocols for the whole process, so they are last.
+  'docs/own-protocol.md': ownProtocolPage,
+  'docs/find-a-bug.md': findABugPage,
+}
+
+for (const [path, generate] of Object.entries(PAGES)) {
+  try {
+    const before = read(path)
+    const text = await generate(before)
+    const file = join(process.argv[2], path)
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, text)
+    console.log(`${text === before ? 'same   ' : 'changed'} ${path}`)
+  } catch (error) {
+    console.error(`failed  ${path}:`, error)
+    process.exitCode = 1
+  }
+}
