@@ -2,7 +2,7 @@ import type { Scenario } from '../../scenario/index.js'
 import { parts } from './parts.js'
 import { withoutBalancers } from './traffic/plan.js'
 import { merged } from './world/merged.js'
-import type { Cause, Channel, Plan } from './world/plan.js'
+import type { Cause, ChannelName, Plan } from './world/plan.js'
 
 /**
  * Compiles a scenario for the simulation. The function is pure. Its time is linear in the number of nodes, members and
@@ -11,7 +11,7 @@ import type { Cause, Channel, Plan } from './world/plan.js'
 export function compile(written: Scenario): Plan {
   const scenario = written.traffic === undefined ? written : withoutBalancers(written)
   const causes: Cause[] = []
-  const channels: Channel[] = []
+  const channels: ChannelName[] = []
   const firstCause: { [part: string]: number } = {}
   const firstChannel: { [part: string]: number } = {}
   const { warmup, horizon } = scenario

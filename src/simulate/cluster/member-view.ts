@@ -6,7 +6,7 @@ import type { MemberIndex, NodeIndex, ServiceIndex } from './world/indices.js'
 import type { World } from './world/world.js'
 
 /** What a picture shows of a member. */
-export interface MemberView {
+export interface MemberPicture {
   readonly run: 'up' | 'down' | 'paused' | 'starting' | 'not ready' | 'stopping' | 'empty'
   readonly status: Status | null
   readonly suspectedBy: readonly string[]
@@ -17,7 +17,7 @@ export interface MemberView {
 }
 
 /** Reads the state of a member between two events, and changes nothing. */
-export function viewOfMember(world: World, s: ServiceIndex, m: MemberIndex): MemberView {
+export function viewOfMember(world: World, s: ServiceIndex, m: MemberIndex): MemberPicture {
   const { nodes, processes, pools } = world.state
   const first = world.plan.firstProcess[s]
   const node = nodesOf(world, s)[m]
@@ -39,7 +39,7 @@ export function viewOfMember(world: World, s: ServiceIndex, m: MemberIndex): Mem
   }
 }
 
-function runOf(world: World, s: ServiceIndex, node: NodeIndex): MemberView['run'] {
+function runOf(world: World, s: ServiceIndex, node: NodeIndex): MemberPicture['run'] {
   const { host, running, bootHandle, closingBy, unlisted } = world.state.nodes[node]
   if (world.plan.scenario.services[s].pods !== undefined && host < 0) return 'empty'
   if (!running) return bootHandle >= 0 ? 'starting' : 'down'

@@ -3,7 +3,7 @@ import type { Input, Plain } from '../../algorithms/protocols/index.js'
 import { nextBoundary } from './leap/boundary.js'
 import { stepProcess } from './processes/step.js'
 import { statusesOf } from './services/protocol-service.js'
-import { bit, viewOf } from './services/views.js'
+import { hasBit, viewOf } from './services/views.js'
 import type { MemberIndex, ServiceIndex } from './world/indices.js'
 import type { World } from './world/world.js'
 
@@ -22,7 +22,7 @@ export function runToVisit(world: World, time: number, events: number): boolean 
 export function servingMembers(world: World, s: ServiceIndex): MemberIndex[] {
   const { reachable } = viewOf(world, s)
   const statuses = statusesOf(world, s, world.plan.scenario.services[s])
-  return [...statuses.keys()].filter(m => statuses[m]?.serving === true && bit(reachable, m))
+  return [...statuses.keys()].filter(m => statuses[m]?.serving === true && hasBit(reachable, m))
 }
 
 /** Steps a running member, after `runToVisit`. */

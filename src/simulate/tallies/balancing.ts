@@ -34,18 +34,18 @@ export function openBalancer(members: number): BalancerTally {
 }
 
 /** Counts the end of an attempt. `latency` is the time since it was sent. */
-export function attemptOver(tally: BalancerTally, member: number, good: boolean, latency: number): void {
+export function countAttemptEnd(tally: BalancerTally, member: number, good: boolean, latency: number): void {
   const of = tally.members[member]
   if (good) record(of.latency, latency)
   else of.failed++
 }
 
-export function waited(tally: BalancerTally, time: number): void {
+export function countWait(tally: BalancerTally, time: number): void {
   record(tally.waits, time)
 }
 
 /** Counts a look-up of a key in a member's cache. */
-export function lookedUp({ members }: BalancerTally, member: number, there: boolean): void {
+export function countLookUp({ members }: BalancerTally, member: number, there: boolean): void {
   const of = members[member]
   of.hits = (of.hits ?? 0) + (there ? 1 : 0)
   of.misses = (of.misses ?? 0) + (there ? 0 : 1)

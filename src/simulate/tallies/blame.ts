@@ -1,3 +1,4 @@
+import { ascending } from './ascending.js'
 import { type Charge, type ChargeSets, chargeKey, shareEqually } from './charge.js'
 import { type FaultMask, maskOf, minimalMasks, union, within } from './fault-mask.js'
 import { witnesses } from './witnesses.js'
@@ -165,11 +166,6 @@ function classes(families: readonly FaultMask[][]): PartClass[] {
     else known.count++
   }
   return [...found.values()]
-}
-
-function ascending(numbers: readonly number[]): number[] {
-  const sorted = [...numbers].sort((a, b) => a - b)
-  return sorted.filter((value, i) => i === 0 || value !== sorted[i - 1])
 }
 
 /** Lists each charge once, by its key, with the sets that contain it. */

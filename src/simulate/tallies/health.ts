@@ -45,7 +45,7 @@ export function observeHealth(
 }
 
 /** Counts a request to the member. */
-export function sentUnderChecks(tally: HealthTally, watch: HealthWatch, now: number): void {
+export function countSent(tally: HealthTally, watch: HealthWatch, now: number): void {
   if (watch.failedAt < 0) return
   watch.lastSent = now
   tally.sent++

@@ -2,8 +2,9 @@
  * The measurements of a trial: availability with its causes, detection, requests. They are plain state and functions
  * that change it.
  */
+export { ascending } from './ascending.js'
 export type { BalancerTally, MemberTally } from './balancing.js'
-export { attemptOver, lookedUp, openBalancer, waited } from './balancing.js'
+export { countAttemptEnd, countLookUp, countWait, openBalancer } from './balancing.js'
 export { conjunction, disjunction, kOfN, minimalSets, setsLimit } from './blame.js'
 export type { Charge, ChargeSets } from './charge.js'
 export type { ComponentLedger } from './component-ledger.js'
@@ -12,11 +13,11 @@ export type { DetectionTally, PairCondition, PairTally } from './detection.js'
 export { closePair, observePair, openDetection, openPair } from './detection.js'
 export type { Exposure } from './exposure.js'
 export type { HealthTally, HealthWatch } from './health.js'
-export { closeHealth, observeHealth, openHealth, openHealthWatch, sentUnderChecks } from './health.js'
-export type { Condition, LedgerOptions, OutageRecord, ServiceLedger } from './ledger.js'
+export { closeHealth, countSent, observeHealth, openHealth, openHealthWatch } from './health.js'
+export type { LedgerOptions, OutageRecord, ServiceCondition, ServiceLedger } from './ledger.js'
 export { closeLedger, observe, openLedger } from './ledger.js'
 export type { ClassTally, RequestTally } from './requests.js'
-export { answered, chargeRequest, failed, openRequests, wasCancelled } from './requests.js'
+export { chargeRequest, countAnswered, countCancelled, countFailed, openRequests } from './requests.js'
 export { summariseComponent, summariseDetection, summariseLedger, summariseRequests } from './summarise.js'
 export type {
   ComponentSummary,

@@ -4,7 +4,7 @@ import { type ChargeSets, downtimeOfKey } from './charge.js'
 import { splitDowntime } from './split.js'
 
 /** The state of a service from an instant on. */
-export interface Condition {
+export interface ServiceCondition {
   readonly up: boolean
   /** Up, but without a soft dependency. It has no meaning while the service is down. */
   readonly degraded: boolean
@@ -57,7 +57,7 @@ export interface ServiceLedger {
   readonly keep: number
   /** The ledger is settled up to here, and `condition` holds from here on. */
   since: number
-  condition: Condition
+  condition: ServiceCondition
   closed: boolean
   /** The open outage with its downtime by charge key, or null. */
   open: { readonly start: number; readonly spent: { [key: number]: number } } | null
@@ -126,7 +126,7 @@ export function openLedger(start: number, options: LedgerOptions = {}): ServiceL
  *
  * @throws Error when time runs backwards, the ledger is closed, or `sets` and `up` contradict each other
  */
-export function observe(ledger: ServiceLedger, now: number, condition: Condition): void {
+export function observe(ledger: ServiceLedger, now: number, condition: ServiceCondition): void {
   const consistent = condition.up ? condition.sets.length === 0 : condition.sets.length > 0
   if (!consistent || condition.sets.some(set => set.length === 0)) {
     throw new Error(`a condition must have fault sets if and only if the service is down; up: ${condition.up}`)

@@ -38,7 +38,7 @@ export function openRequests(classes = 0, charged = false): RequestTally {
 const openClass = (): ClassTally => ({ answered: 0, failed: 0, latency: emptyHistogram() })
 
 /** Counts a request that was answered in time. `of` is its class, or -1. */
-export function answered(tally: RequestTally, latency: number, of = -1): void {
+export function countAnswered(tally: RequestTally, latency: number, of = -1): void {
   tally.answered++
   record(tally.latency, latency)
   if (of < 0) return
@@ -47,13 +47,13 @@ export function answered(tally: RequestTally, latency: number, of = -1): void {
 }
 
 /** Counts a request without a successful answer in time. `error` is the reason. */
-export function failed(tally: RequestTally, error: string, of = -1): void {
+export function countFailed(tally: RequestTally, error: string, of = -1): void {
   tally.failed++
   if (of >= 0) tally.classes[of].failed++
   tally.errors[error] = (Object.hasOwn(tally.errors, error) ? tally.errors[error] : 0) + 1
 }
 
-export function wasCancelled(tally: RequestTally): void {
+export function countCancelled(tally: RequestTally): void {
   tally.cancelled = (tally.cancelled ?? 0) + 1
 }
 

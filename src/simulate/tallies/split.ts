@@ -1,7 +1,7 @@
 import { type ChargeSets, chargeKey, type EqualShares, equalShares } from './charge.js'
 
 /** The part of an interval that one charge receives: whole microseconds, and the remainder that it is owed. */
-export interface Part {
+export interface ChargePart {
   readonly key: number
   downtime: number
   /** What it was owed before, plus its fraction of this interval, minus what rounding gave it. */
@@ -16,14 +16,14 @@ export interface Part {
  *
  * @param owed what earlier splits owe to the charge with this key
  */
-export function splitDowntime(length: number, sets: ChargeSets, owed: (key: number) => number): Part[] {
+export function splitDowntime(length: number, sets: ChargeSets, owed: (key: number) => number): ChargePart[] {
   if (sets.length === 1 && sets[0].length === 1) {
     const key = chargeKey(sets[0][0])
     return [{ key, downtime: length, credit: owed(key) }]
   }
   const shares = sets.length > 1 ? equalShares(sets) : undefined
   if (shares !== undefined) return splitEqually(length, sets.length * sets[0].length, shares, owed)
-  const parts = new Map<number, Part>()
+  const parts = new Map<number, ChargePart>()
   let left = length
   for (const set of sets) {
     const phases = phasesOf(set)
@@ -56,11 +56,11 @@ function splitEqually(
   divisor: number,
   { charges, times }: EqualShares,
   owed: (key: number) => number,
-): Part[] {
+): ChargePart[] {
   const rest = length % divisor
   const whole = (length - rest) / divisor
   const fraction = rest / divisor
-  const parts = charges.map((charge): Part => {
+  const parts = charges.map((charge): ChargePart => {
     const key = chargeKey(charge)
     let credit = owed(key)
     // Added one by one, as set by set, because a product would be rounded differently.
@@ -75,14 +75,14 @@ function splitEqually(
  * Gives microseconds one by one to the part that is owed the most. The parts form a heap, because a large fleet may
  * have hundreds to distribute.
  */
-function giveOut(count: number, parts: readonly Part[]): void {
+function giveOut(count: number, parts: readonly ChargePart[]): void {
   const rest = count > parts.length ? count - giveMost(count, parts) : count
   const heap = [...parts]
-  for (let at = (heap.length >>> 1) - 1; at >= 0; at--) sink(heap, at)
+  for (let at = (heap.length >>> 1) - 1; at >= 0; at--) siftDown(heap, at)
   for (let left = rest; left > 0; left--) {
     heap[0].downtime++
     heap[0].credit--
-    sink(heap, 0)
+    siftDown(heap, 0)
   }
 }
 
@@ -91,7 +91,7 @@ function giveOut(count: number, parts: readonly Part[]): void {
  * is owed above a common level. Credits stay at 1 or more, where whole numbers are subtracted without rounding. Returns
  * the number distributed.
  */
-function giveMost(count: number, parts: readonly Part[]): number {
+function giveMost(count: number, parts: readonly ChargePart[]): number {
   const owed = parts.reduce((sum, { credit }) => sum + credit, 0)
   const level = Math.max(1, (owed - count) / parts.length + 1)
   const above = parts.map(({ credit }) => Math.max(0, Math.floor(credit - level)))
@@ -104,7 +104,7 @@ function giveMost(count: number, parts: readonly Part[]): number {
   return given
 }
 
-function sink(heap: Part[], from: number): void {
+function siftDown(heap: ChargePart[], from: number): void {
   for (let at = from; ; ) {
     let next = at
     for (let child = 2 * at + 1; child <= 2 * at + 2 && child < heap.length; child++) {
@@ -119,7 +119,8 @@ function sink(heap: Part[], from: number): void {
 }
 
 /** Whether `a` is owed more than `b`. Among equals the lower cause comes first. */
-const isFirst = (a: Part, b: Part): boolean => a.credit > b.credit || (a.credit === b.credit && a.key < b.key)
+const isFirst = (a: ChargePart, b: ChargePart): boolean =>
+  a.credit > b.credit || (a.credit === b.credit && a.key < b.key)
 
 /** The number of phases of each cause in a set; null if each has one, which is the usual case. */
 function phasesOf(set: ChargeSets[number]): Map<number, number> | null {

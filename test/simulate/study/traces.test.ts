@@ -3,14 +3,14 @@ import type { OutageStory } from '../../../src/results/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { traceOutage } from '../../../src/simulate/study/index.js'
-import type { Checkpoint } from '../../../src/simulate/study/trace/checkpoints.js'
+import type { TrialCheckpoint } from '../../../src/simulate/study/trace/checkpoints.js'
 import { loadShipped } from '../../support/shipped.js'
 
 const from = vi.hoisted(() => ({ start: false }))
 
 vi.mock('../../../src/simulate/study/trace/checkpoints.js', async original => {
   const real = await original<typeof import('../../../src/simulate/study/trace/checkpoints.js')>()
-  return { ...real, nearest: (all: Checkpoint[], time: number) => (from.start ? all[0] : real.nearest(all, time)) }
+  return { ...real, nearest: (all: TrialCheckpoint[], time: number) => (from.start ? all[0] : real.nearest(all, time)) }
 })
 
 function shipped(name: string): Scenario {

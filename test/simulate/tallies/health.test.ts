@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import {
   closeHealth,
+  countSent,
   observeHealth,
   openHealth,
   openHealthWatch,
-  sentUnderChecks,
 } from '../../../src/simulate/tallies/health.js'
 
 /** A member under checks that fails at 10, with what happens after that. */
@@ -20,8 +20,8 @@ function failing(then: (tally: ReturnType<typeof openHealth>, watch: ReturnType<
 describe('the failure of a member under checks', () => {
   it('has a last request, or is spared, once the member is back', () => {
     const back = failing((tally, watch) => {
-      sentUnderChecks(tally, watch, 14)
-      sentUnderChecks(tally, watch, 17)
+      countSent(tally, watch, 14)
+      countSent(tally, watch, 17)
       observeHealth(tally, watch, 30, { serving: true, held: true })
       closeHealth(tally, watch, 100)
     })
@@ -32,7 +32,7 @@ describe('the failure of a member under checks', () => {
 
   it('is neither where the checks have not seen it when measuring ends: more requests may follow', () => {
     const unseen = failing((tally, watch) => {
-      sentUnderChecks(tally, watch, 14)
+      countSent(tally, watch, 14)
       closeHealth(tally, watch, 20)
     })
     expect(unseen).toMatchObject({ spared: 0, last: [0, expect.anything()] })
@@ -42,7 +42,7 @@ describe('the failure of a member under checks', () => {
 
   it('has its last request where the checks have seen it when measuring ends', () => {
     const seen = failing((tally, watch) => {
-      sentUnderChecks(tally, watch, 14)
+      countSent(tally, watch, 14)
       observeHealth(tally, watch, 16, { serving: false, held: false })
       closeHealth(tally, watch, 20)
     })

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import {
   type Charge,
   type ChargeSets,
-  type Condition,
   closeLedger,
   kOfN,
   type LedgerOptions,
@@ -11,24 +10,25 @@ import {
   observe,
   openLedger,
   phases,
+  type ServiceCondition,
   type ServiceLedger,
   summariseLedger,
 } from '../../../src/simulate/tallies/index.js'
 
-const up: Condition = { up: true, degraded: false, sets: [] }
-const degraded: Condition = { up: true, degraded: true, sets: [] }
-const downBy = (...sets: Charge[][]): Condition => ({ up: false, degraded: false, sets })
+const up: ServiceCondition = { up: true, degraded: false, sets: [] }
+const degraded: ServiceCondition = { up: true, degraded: true, sets: [] }
+const downBy = (...sets: Charge[][]): ServiceCondition => ({ up: false, degraded: false, sets })
 const repair = (cause: number): Charge => ({ cause, phase: 'repair' })
 
 const charge = fc.record({ cause: fc.nat(5), phase: fc.constantFrom(...phases) })
 const chargeSet = fc.uniqueArray(charge, { minLength: 1, maxLength: 4, selector: c => `${c.cause}${c.phase}` })
-const condition: fc.Arbitrary<Condition> = fc.oneof(
+const condition: fc.Arbitrary<ServiceCondition> = fc.oneof(
   fc.constantFrom(up, degraded),
   fc.array(chargeSet, { minLength: 1, maxLength: 3 }).map(sets => downBy(...sets)),
 )
 interface Step {
   readonly after: number
-  readonly condition: Condition
+  readonly condition: ServiceCondition
 }
 const course = fc.array(fc.record({ after: fc.nat(12), condition }), { maxLength: 30 })
 
@@ -43,8 +43,8 @@ function measured(steps: readonly Step[], tail: number, options?: LedgerOptions)
 }
 
 /** What is true of every single microsecond. */
-function everyMicrosecond(steps: readonly Step[], tail: number): Condition[] {
-  const line: Condition[] = []
+function everyMicrosecond(steps: readonly Step[], tail: number): ServiceCondition[] {
+  const line: ServiceCondition[] = []
   let now = up
   for (const step of steps) {
     for (let i = 0; i < step.after; i++) line.push(now)
@@ -54,7 +54,7 @@ function everyMicrosecond(steps: readonly Step[], tail: number): Condition[] {
   return line
 }
 
-function outagesOn(line: readonly Condition[]) {
+function outagesOn(line: readonly ServiceCondition[]) {
   const outages: { start: number; length: number; censored: boolean }[] = []
   for (let t = 0; t < line.length; ) {
     const start = t
@@ -66,7 +66,7 @@ function outagesOn(line: readonly Condition[]) {
 }
 
 /** Fractions of a microsecond, in floating point. */
-function idealShares(line: readonly Condition[]): Map<string, number> {
+function idealShares(line: readonly ServiceCondition[]): Map<string, number> {
   const shares = new Map<string, number>()
   for (const { sets } of line) {
     for (const set of sets) {

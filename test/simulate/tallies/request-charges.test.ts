@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import {
   chargeRequest,
+  countCancelled,
+  countSent,
   observeHealth,
   openHealth,
   openHealthWatch,
   openRequests,
-  sentUnderChecks,
   summariseRequests,
-  wasCancelled,
 } from '../../../src/simulate/tallies/index.js'
 
 const crash = (cause: number) => ({ cause, phase: 'repair' as const })
@@ -40,7 +40,7 @@ describe('failed requests are charged whole', () => {
 
 it('cancelled calls are counted, and are neither answered nor failed', () => {
   const tally = openRequests()
-  for (let i = 0; i < 3; i++) wasCancelled(tally)
+  for (let i = 0; i < 3; i++) countCancelled(tally)
   expect(summariseRequests(tally)).toMatchObject({ requests: 0, failed: 0, cancelled: 3 })
 })
 
@@ -48,7 +48,7 @@ it('a request that reaches a member at the very start, as it fails, is its last 
   const [tally, watch] = [openHealth(), openHealthWatch()]
   observeHealth(tally, watch, 0, { serving: true, held: true })
   observeHealth(tally, watch, 0, { serving: false, held: true })
-  sentUnderChecks(tally, watch, 0)
+  countSent(tally, watch, 0)
   observeHealth(tally, watch, 30, { serving: true, held: true })
   expect([tally.spared, tally.sent, tally.lastRequest.count]).toEqual([0, 1, 1])
 })

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import {
-  answered,
   closeComponent,
   closePair,
-  failed,
+  countAnswered,
+  countFailed,
   observeComponent,
   observePair,
   openComponent,
@@ -46,8 +46,8 @@ describe('the ledger of a component', () => {
 describe('requests', () => {
   it('are counted by outcome, errors in order of their name', () => {
     const tally = openRequests()
-    for (const latency of [10, 20, 30]) answered(tally, latency)
-    for (const error of ['timeout', 'queue-full', 'timeout']) failed(tally, error)
+    for (const latency of [10, 20, 30]) countAnswered(tally, latency)
+    for (const error of ['timeout', 'queue-full', 'timeout']) countFailed(tally, error)
     const { latency, ...counts } = summariseRequests(tally)
     expect(counts).toEqual({
       requests: 6,

@@ -6,7 +6,7 @@ import { nodesOf } from '../fleet/placement.js'
 import { separatorsOf } from '../network/cuts.js'
 import { leaderOf } from '../processes/leader.js'
 import { stepProcess } from '../processes/step.js'
-import { release, stop, tell } from '../supervisors/life.js'
+import { release, stop, traceNode } from '../supervisors/life.js'
 import { hasCome, wake } from '../world/alarm.js'
 import type { MemberIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -62,7 +62,7 @@ function begin(world: World, state: ReplacementState): void {
   const [spare] = state.spares.splice(place, 1)
   const voters = [...votersOf(world, state).filter(m => m !== lost || !remove), spare].sort((a, b) => a - b)
   state.change = { lost, voters, askAt: world.now }
-  tell(world, members[spare], `replaces ${world.endpointName(members[lost])}`)
+  traceNode(world, members[spare], `replaces ${world.endpointName(members[lost])}`)
   release(world, members[spare], state.cause)
   wake(world, world.state.control)
 }
@@ -73,7 +73,7 @@ function retire(world: World, state: ReplacementState, lost: MemberIndex): void 
   const votes = votersOf(world, state).includes(lost)
   state.change = null
   state[votes ? 'gone' : 'spares'].push(lost)
-  tell(world, n, votes ? 'is gone, and still counts towards the quorum' : 'is removed')
+  traceNode(world, n, votes ? 'is gone, and still counts towards the quorum' : 'is removed')
   stop(world, n, state.cause + (votes ? 1 : 0), 0)
   wake(world, world.state.control)
 }

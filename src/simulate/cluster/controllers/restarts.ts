@@ -1,7 +1,7 @@
 import { sample } from '../../../base/random/index.js'
 import type { Restart } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
-import { disturb, release, stop } from '../supervisors/life.js'
+import { markDisturbed, release, stop } from '../supervisors/life.js'
 import { carryOutOrder } from '../traffic/balancer-orders.js'
 import { hasCome, wake } from '../world/alarm.js'
 import type { World } from '../world/world.js'
@@ -30,7 +30,7 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
   const { control, nodes } = world.state
   const n = nodeOf(world, restart.service, turn.member)
   const tellBalancer = (kind: 'drain' | 'ready'): void => {
-    disturb(world, n, cause)
+    markDisturbed(world, n, cause)
     carryOutOrder(world, restart.service, cause, { kind, members: [turn.member] })
   }
   const enter = (stage: Turn['stage'], length = 0): void => {

@@ -41,7 +41,7 @@ export const faults: Part = {
       for (const d of world.plan.domainsOfNode[n]) by.push(...powerFaults(world, d))
     },
     findBoundaries(world, { sources }, at) {
-      for (const s of sources) at.push(nextOf(world, s))
+      for (const s of sources) at.push(nextChangeOf(world, s))
     },
   },
   check(world) {
@@ -82,7 +82,7 @@ function refreshSources(world: World, n: NodeIndex): void {
 }
 
 /** Returns when a fault source next begins a fault or changes its repair step. */
-function nextOf({ plan, state, now }: World, s: SourceIndex): number {
+function nextChangeOf({ plan, state, now }: World, s: SourceIndex): number {
   const { stage, handle, due, next } = state.sources[s]
   const { times } = plan.sources[s]
   if (times.length === 0) return handle >= 0 ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY

@@ -1,9 +1,9 @@
 import type { SourceIndex } from '../world/indices.js'
 import { invert } from '../world/invert.js'
 import type { Plan } from '../world/plan.js'
-import { type Clocks, clocksOf } from './equilibrium/clocks.js'
+import { type AgeingGroup, ageingGroupsOf } from './equilibrium/ageing-groups.js'
 import type { Source } from './source.js'
-import { sourcesOf } from './sources.js'
+import { compileFaultSources } from './sources.js'
 
 declare module '../world/plan.js' {
   interface Plan extends Faults {}
@@ -16,11 +16,11 @@ interface Faults {
   readonly nodeSources: readonly (readonly SourceIndex[])[]
   readonly domainSources: readonly (readonly SourceIndex[])[]
   /** Groups of fault sources that stop ageing together. Empty unless trials start in equilibrium. */
-  readonly steadyClocks: readonly Clocks[]
+  readonly ageingGroups: readonly AgeingGroup[]
 }
 
 export function faultsOf({ scenario, nodesOfDomain, servicesOfNode, domainsOfDomain }: Plan): Faults {
-  const sources = sourcesOf(scenario, nodesOfDomain, servicesOfNode)
+  const sources = compileFaultSources(scenario, nodesOfDomain, servicesOfNode)
   return {
     sources,
     nodeSources: invert(
@@ -31,6 +31,6 @@ export function faultsOf({ scenario, nodesOfDomain, servicesOfNode, domainsOfDom
       sources.map(s => (s.domain < 0 ? [] : [s.domain])),
       scenario.domains.length,
     ),
-    steadyClocks: scenario.start === 'steady' ? clocksOf({ scenario, sources, domainsOfDomain }) : [],
+    ageingGroups: scenario.start === 'steady' ? ageingGroupsOf({ scenario, sources, domainsOfDomain }) : [],
   }
 }

@@ -10,6 +10,7 @@ import {
   type Scenario,
   strikesProcess,
 } from '../../../scenario/index.js'
+import { ascending } from '../../tallies/index.js'
 import type { DomainIndex, NodeIndex } from '../world/indices.js'
 import { linkFaultOf } from './effects.js'
 import type { Source } from './source.js'
@@ -22,7 +23,7 @@ type Affected = Pick<Source, 'nodes' | 'services'>
  * Lists all fault sources of a scenario: the failure modes of domains, nodes and disks, then the faults that the author
  * wrote.
  */
-export function sourcesOf(
+export function compileFaultSources(
   scenario: Scenario,
   nodesOfDomain: readonly (readonly number[])[],
   servicesOfNode: readonly (readonly number[])[],
@@ -131,8 +132,4 @@ function affected(
   // Other faults reach a pod through the node that it runs on at that time.
   const isOfLinks = sets.length > 0 && messagesHit(effect, nodesOfDomain) !== null
   return { nodes: isOfLinks ? withPods : nodes, services: ascending(withPods.flatMap(n => servicesOfNode[n])) }
-}
-
-function ascending(numbers: readonly number[]): number[] {
-  return [...new Set(numbers)].sort((a, b) => a - b)
 }

@@ -3,17 +3,17 @@ import { bootWithin, stopNode } from '../fleet/nodes.js'
 import type { SourceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { refreshAgeing, scheduleNextTime, setLifetime } from './ageing.js'
-import type { Standing } from './equilibrium/standing.js'
+import type { InitialState } from './equilibrium/initial-state.js'
 import { drawSteady } from './equilibrium/steady-start.js'
 import { beginFault } from './repair.js'
 import { lifeStream } from './streams.js'
 
 /** Starts every fault source when measuring begins, either new or in equilibrium, as the scenario says. */
 export function startSources(world: World): void {
-  const begun = drawSteady(world)
-  const steady = new Map<SourceIndex, { readonly standing: Standing; readonly m: number }>()
-  for (const { clocks, standing } of begun) {
-    for (let m = 0; m < clocks.members.length; m++) steady.set(clocks.members[m].source, { standing, m })
+  const starts = drawSteady(world)
+  const steady = new Map<SourceIndex, { readonly initial: InitialState; readonly m: number }>()
+  for (const { group, initial } of starts) {
+    for (let m = 0; m < group.members.length; m++) steady.set(group.members[m].source, { initial, m })
   }
   for (const [s, source] of world.plan.sources.entries()) {
     const found = steady.get(s)
@@ -24,17 +24,17 @@ export function startSources(world: World): void {
     } else {
       // Faults begin one after the other, so that each is charged for the outages it begins.
       world.currentSource = s
-      const { standing, m } = found
-      if (standing.active === m) beginFault(world, s, standing.step, standing.rest)
-      else startLifetime(world, s, standing.left[m])
+      const { initial, m } = found
+      if (initial.active === m) beginFault(world, s, initial.step, initial.rest)
+      else startLifetime(world, s, initial.left[m])
       world.settle()
     }
   }
-  for (const { clocks, standing } of begun) {
-    if (standing.boot === 0) continue
-    world.currentSource = standing.after
-    stopNode(world, clocks.node)
-    bootWithin(world, clocks.node, standing.after, standing.boot)
+  for (const { group, initial } of starts) {
+    if (initial.boot === 0) continue
+    world.currentSource = initial.after
+    stopNode(world, group.node)
+    bootWithin(world, group.node, initial.after, initial.boot)
     world.settle()
   }
 }

@@ -3,8 +3,8 @@ import type { Autoscaler } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import type { World } from '../world/world.js'
 import { changeSet } from './orders.js'
+import { isDue, requeue } from './requeue.js'
 import { clusterOf, hostOf, isActive, isLost, isReady, type Pod, type SetState, slotsOf, specOf } from './state.js'
-import { again, isDue } from './waiting.js'
 
 /** One decision may double the replicas, or raise them to this number. That is the rule without `behavior`. */
 const leastLimit = 4
@@ -19,7 +19,7 @@ export function autoscale(world: World, set: SetState): void {
   set.busy = slots.map(pod => busyTime(world, pod))
   // The cadence has a random phase. Its first, shorter period decides nothing.
   set.decideAt += now === plan.from ? 1 + Math.floor(world.streams.of('autoscaler', id).unit() * period) : period
-  again(world)
+  requeue(world)
   const isMeasured = (pod: Pod): boolean => isReady(pod) && !isLost(world, hostOf(world, pod))
   const shares = slots.flatMap((pod, i) => (isMeasured(pod) ? [(set.busy[i] - before[i]) / period] : []))
   if (now < plan.from + period || set.replicas === 0) return

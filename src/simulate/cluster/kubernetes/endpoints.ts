@@ -1,11 +1,11 @@
 /** The Service: which pods the balancers know. */
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import { refreshServing } from '../network/serving.js'
-import { disturb, tell } from '../supervisors/life.js'
+import { markDisturbed, traceNode } from '../supervisors/life.js'
 import { setEligible } from '../traffic/balancer-events.js'
 import type { World } from '../world/world.js'
+import { drawWaitEnd, isDue, requeue } from './requeue.js'
 import { clusterOf, isReady, kubeOf, type Pod, slotsOf, specOf } from './state.js'
-import { after, again, isDue } from './waiting.js'
 
 export function updateEndpoints(world: World, set: number): void {
   const slots = slotsOf(world, set)
@@ -15,22 +15,25 @@ export function updateEndpoints(world: World, set: number): void {
     const { node, news } = pod
     const listed = isEmpty ? pod.readyAt >= 0 : isReady(pod)
     if (listed !== (news.at(-1)?.listed ?? !world.state.nodes[node].unlisted))
-      news.push({ at: arrivalOfNews(world, set), listed })
+      news.push({ at: drawUpdateArrival(world, set), listed })
     if (news.length === 0 || !isDue(world, news[0].at)) continue
     const joins = news.shift()!.listed
-    tell(world, node, joins ? 'joins the endpoints' : 'leaves the endpoints')
-    disturb(world, node, pod.cause)
+    traceNode(world, node, joins ? 'joins the endpoints' : 'leaves the endpoints')
+    markDisturbed(world, node, pod.cause)
     setListed(world, pod, joins)
-    again(world)
+    requeue(world)
   }
 }
 
 /** Balancers receive whole lists. Changes of one moment arrive together, and none overtakes an earlier one. */
-function arrivalOfNews(world: World, set: number): number {
+function drawUpdateArrival(world: World, set: number): number {
   const { news } = kubeOf(world).sets[set]
   if (news.sentAt < world.now) {
     news.sentAt = world.now
-    news.at = Math.max(news.at, after(world, clusterOf(world).endpointLag, specOf(world, set).slots[0], 'endpoints'))
+    news.at = Math.max(
+      news.at,
+      drawWaitEnd(world, clusterOf(world).endpointLag, specOf(world, set).slots[0], 'endpoints'),
+    )
   }
   return news.at
 }

@@ -1,18 +1,18 @@
 /** What happens to one pod: its start, its probes, its eviction and its termination. */
 import type { Probe } from '../../../scenario/index.js'
 import { isLive, isMachineUp, isPaused } from '../fleet/nodes.js'
-import { sourcesOf } from '../services/component-service.js'
-import { kill, stop, tell } from '../supervisors/life.js'
+import { blockingFaults } from '../services/component-service.js'
+import { kill, stop, traceNode } from '../supervisors/life.js'
 import { lifeOf, settingsOf } from '../supervisors/state.js'
 import type { World } from '../world/world.js'
 import { deletePod, removePod, schedulePod } from './pods.js'
-import { type Host, hostOf, isLost, type Pod, type Prober, specOf } from './state.js'
-import { again, isDue, tickFrom } from './waiting.js'
+import { isDue, requeue, tickFrom } from './requeue.js'
+import { hostOf, isLost, type KubeNode, type Pod, type Prober, specOf } from './state.js'
 
 /** A container gets this long after SIGTERM, even if its preStop hook used up the grace period. */
 const leastGrace = 2_000_000
 
-export function tendPod(world: World, pod: Pod): void {
+export function syncPod(world: World, pod: Pod): void {
   const host = hostOf(world, pod)
   if (host === undefined) return pod.deletedAt < 0 ? schedulePod(world, pod) : removePod(world, pod)
   noteCause(world, pod)
@@ -35,7 +35,7 @@ export function tendPod(world: World, pod: Pod): void {
 
 export function noteCause(world: World, pod: Pod): void {
   const { serving, running } = world.state.nodes[pod.node]
-  if (!serving || !running) pod.cause = sourcesOf(world, pod.node)[0] ?? pod.cause
+  if (!serving || !running) pod.cause = blockingFaults(world, pod.node)[0] ?? pod.cause
 }
 
 /** A new container is not ready, and is taken to be alive. */
@@ -53,7 +53,7 @@ function probePod(world: World, pod: Pod): void {
   if (liveness === null || pod.deletedAt >= 0) return
   if (pod.liveness.passes) probe(world, pod, pod.liveness, liveness)
   if (!pod.liveness.passes && pod.killAt < 0) {
-    tell(world, pod.node, 'has failed its liveness probe')
+    traceNode(world, pod.node, 'has failed its liveness probe')
     pod.killAt = world.now + settingsOf(world, pod.node).grace
   }
   // A process that hangs ignores SIGTERM.
@@ -72,7 +72,7 @@ function probe(world: World, { node: n, createdAt }: Pod, prober: Prober, settin
     prober.due = tickFrom(Math.max(world.now + 1, earliest), Math.floor(prober.phase * period), period)
   }
   if (!isDue(world, prober.due)) return
-  again(world)
+  requeue(world)
   prober.waits = running && isPaused(world, n) && !prober.waits
   prober.due = prober.waits ? world.now + timeout : -1
   if (prober.waits) return
@@ -83,15 +83,15 @@ function probe(world: World, { node: n, createdAt }: Pod, prober: Prober, settin
 }
 
 /** A silent node reports nothing, so its pods stay ready until the node controller notices. */
-function reportReadiness(world: World, pod: Pod, host: Host): void {
+function reportReadiness(world: World, pod: Pod, host: KubeNode): void {
   const was = pod.readyAt >= 0
   const is = isLost(world, host) ? was && host.ready : pod.readiness.passes
   if (is === was) return
   pod.readyAt = is ? world.now : -1
-  if (pod.deletedAt < 0) tell(world, pod.node, is ? 'is ready' : 'is not ready')
+  if (pod.deletedAt < 0) traceNode(world, pod.node, is ? 'is ready' : 'is not ready')
 }
 
-function terminate(world: World, pod: Pod, host: Host): void {
+function terminate(world: World, pod: Pod, host: KubeNode): void {
   const { kind, preStop } = specOf(world, pod.set)
   if (isLost(world, host)) {
     // Only the node can confirm the end of the pod. A StatefulSet needs its name, but other sets go on without it.

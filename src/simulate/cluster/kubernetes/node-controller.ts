@@ -1,9 +1,9 @@
 /** Notices lost nodes and taints them. Heartbeats are not events: their times follow from the phase of each node. */
-import { sourcesOf } from '../services/component-service.js'
-import { tell } from '../supervisors/life.js'
+import { blockingFaults } from '../services/component-service.js'
+import { traceNode } from '../supervisors/life.js'
 import type { World } from '../world/world.js'
-import { clusterOf, type Host, healthy, isLost, kubeOf } from './state.js'
-import { after, again, isDue, tickFrom } from './waiting.js'
+import { drawWaitEnd, isDue, requeue, tickFrom } from './requeue.js'
+import { clusterOf, healthy, isLost, type KubeNode, kubeOf } from './state.js'
 
 /** A zone is unhealthy with this share and number of nodes that are not ready. */
 const unhealthy = { share: 0.55, nodes: 3 }
@@ -23,17 +23,17 @@ export function watchNodes(world: World): void {
 }
 
 /** A check acts on the condition that a node had before it. So the check after the one that marks a node taints it. */
-export const earliestTaint = (world: World, host: Host): number => host.noticedAt + clusterOf(world).monitorPeriod
+export const earliestTaint = (world: World, host: KubeNode): number => host.noticedAt + clusterOf(world).monitorPeriod
 
-function watch(world: World, host: Host): void {
+function watch(world: World, host: KubeNode): void {
   if (host.terminating.length > 0 && (!isLost(world, host) || isDue(world, host.collectAt))) host.terminating = []
   if (!isLost(world, host)) {
-    if (!host.ready) tell(world, host.node, 'is ready again')
+    if (!host.ready) traceNode(world, host.node, 'is ready again')
     if (host.noticedAt >= 0) Object.assign(host, healthy)
     return
   }
   const { leaseRenewal, monitorPeriod, gracePeriod, deleteLostNode } = clusterOf(world)
-  host.cause = sourcesOf(world, host.node)[0] ?? host.cause
+  host.cause = blockingFaults(world, host.node)[0] ?? host.cause
   if (host.noticedAt < 0) {
     // The grace period counts from the check that saw the last renewal.
     const check = (time: number): number => tickFrom(time, kubeOf(world).phase, monitorPeriod)
@@ -41,13 +41,13 @@ function watch(world: World, host: Host): void {
   }
   if (host.ready && isDue(world, host.noticedAt)) {
     host.ready = false
-    tell(world, host.node, 'is marked NotReady')
-    if (deleteLostNode !== null) host.deleteAt = after(world, deleteLostNode, host.node, 'delete')
+    traceNode(world, host.node, 'is marked NotReady')
+    if (deleteLostNode !== null) host.deleteAt = drawWaitEnd(world, deleteLostNode, host.node, 'delete')
   }
   if (isDue(world, host.deleteAt)) deleteNode(world, host, host.cause)
 }
 
-function taint(world: World, host: Host, known: readonly Host[]): void {
+function taint(world: World, host: KubeNode, known: readonly KubeNode[]): void {
   const { tainted } = kubeOf(world)
   const zone = known.filter(other => other.zone === host.zone)
   const lost = zone.filter(({ ready }) => !ready).length
@@ -60,10 +60,10 @@ function taint(world: World, host: Host, known: readonly Host[]): void {
   tainted[host.zone] = world.now
 }
 
-export function deleteNode(world: World, host: Host, cause: number): void {
+export function deleteNode(world: World, host: KubeNode, cause: number): void {
   if (host.collectAt >= 0) return
   if (!isLost(world, host)) host.cause = cause
-  host.collectAt = after(world, clusterOf(world).podGc, host.node, 'collect')
-  tell(world, host.node, 'is deleted')
-  again(world)
+  host.collectAt = drawWaitEnd(world, clusterOf(world).podGc, host.node, 'collect')
+  traceNode(world, host.node, 'is deleted')
+  requeue(world)
 }

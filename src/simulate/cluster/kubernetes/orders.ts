@@ -1,10 +1,11 @@
 /** Orders of operators to Kubernetes. */
 import type { Law } from '../../../base/laws/index.js'
 import { protectedPods } from '../../../scenario/index.js'
-import { release, stop, tell } from '../supervisors/life.js'
+import { release, stop, traceNode } from '../supervisors/life.js'
 import type { World } from '../world/world.js'
 import { deleteNode } from './node-controller.js'
 import { deletePod } from './pods.js'
+import { drawWaitEnd, isDue, requeue, tickFrom } from './requeue.js'
 import {
   clusterOf,
   type Drain,
@@ -17,7 +18,6 @@ import {
   slotsOf,
   specOf,
 } from './state.js'
-import { after, again, isDue, tickFrom } from './waiting.js'
 
 /** `kubectl drain` repeats a refused eviction at this interval. */
 const evictionRetry = 5_000_000
@@ -30,7 +30,7 @@ export function continueOrder(world: World, o: number): void {
   const isIdle = state.drains.length + state.waiting.length === 0
   if (isIdle && isDue(world, world.plan.from + (times[state.next] ?? Infinity))) {
     state.next++
-    again(world)
+    requeue(world)
     if (order.kind === 'rollout') changeSet(sets[order.set], cause, { revision: sets[order.set].revision + 1 })
     else if (order.kind === 'scale')
       for (const { set, replicas } of order.sizes) changeSet(sets[set], cause, { replicas })
@@ -40,7 +40,7 @@ export function continueOrder(world: World, o: number): void {
   if (order.kind !== 'drain-nodes') return
   for (const node of state.waiting.splice(0, order.atOnce - state.drains.length)) {
     hosts[node].cordons++
-    tell(world, node, 'is cordoned')
+    traceNode(world, node, 'is cordoned')
     state.drains.push({ node, since: world.now, backAt: -1 })
   }
   state.drains = state.drains.filter(drain => !continueDrain(world, drain, order.down, cause))
@@ -59,14 +59,14 @@ function continueDrain(world: World, drain: Drain, down: Law, cause: number): bo
       if (mayEvict(world, pod) && isDue(world, tickFrom(world.now, since, evictionRetry)))
         deletePod(world, pod, cause, 'is evicted')
     if (pods.length + kubeOf(world).hosts[node].terminating.length > 0) return false
-    drain.backAt = after(world, down, node, 'drained')
+    drain.backAt = drawWaitEnd(world, down, node, 'drained')
     if (drain.backAt > world.now) stop(world, node, cause, 0)
   }
   if (!isDue(world, drain.backAt)) return false
   release(world, node, cause)
   kubeOf(world).hosts[node].cordons--
-  tell(world, node, 'is uncordoned')
-  again(world)
+  traceNode(world, node, 'is uncordoned')
+  requeue(world)
   return true
 }
 

@@ -5,7 +5,7 @@ import type { OutagePhase } from '../../../base/units/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 import { blockersOf, isMachineUp } from '../fleet/nodes.js'
 import { phaseOf } from '../services/charges.js'
-import { sourcesOf } from '../services/component-service.js'
+import { blockingFaults } from '../services/component-service.js'
 import { beginFailover, endFailover } from '../services/decisions.js'
 import { enterStep } from '../services/failover-steps.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
@@ -39,7 +39,7 @@ export function chargePods(world: World, s: ServiceIndex, found: ChargeSets[]): 
   const { set } = world.plan.scenario.services[s].pods!
   for (const pod of slotsOf(world, set)) {
     if (!pod.exists || world.state.nodes[pod.node].serving) continue
-    const causes = sourcesOf(world, pod.node)
+    const causes = blockingFaults(world, pod.node)
     found.push([
       (causes.length > 0 ? causes : [pod.cause]).map(cause => ({ cause, phase: phaseFor(world, pod, cause) })),
     ])

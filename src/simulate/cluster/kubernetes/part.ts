@@ -1,6 +1,6 @@
 import { isMachineUp, stopNode } from '../fleet/nodes.js'
 import { servicesOn } from '../fleet/placement.js'
-import { touch } from '../services/touch.js'
+import { markDirty } from '../services/dirty.js'
 import { assertSame } from '../world/assert-same.js'
 import { RECONCILE } from '../world/events.js'
 import type { NodeIndex } from '../world/indices.js'
@@ -8,14 +8,14 @@ import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { autoscale } from './autoscaler.js'
 import { setListed, updateEndpoints } from './endpoints.js'
-import { noteCause, resetProbes, tendPod } from './kubelet.js'
+import { noteCause, resetProbes, syncPod } from './kubelet.js'
 import { watchNodes } from './node-controller.js'
 import { continueOrder } from './orders.js'
 import { chargePods, findBlockers, followFailover } from './outages.js'
 import { drawPhases, followHost } from './pods.js'
+import { beginReconcile, requeue } from './requeue.js'
 import { controlSet } from './sets.js'
 import { clusterOf, firstKube, kubeOf, podAt, podsOn, type SetState, slotsOf } from './state.js'
-import { again, beginLook } from './waiting.js'
 
 /**
  * Pods and their controllers. After a change the controllers compare what is with what should be, as in Kubernetes.
@@ -33,18 +33,18 @@ export const kubernetes: Part = {
     start,
     nodeStopped(world, n) {
       if (isHost(world, n)) for (const pod of podsOn(world, n)) stopNode(world, pod.node)
-      containerChanged(world, n)
+      onContainerChanged(world, n)
     },
-    machineChanged: containerChanged,
-    launchChanged: containerChanged,
+    machineChanged: onContainerChanged,
+    launchChanged: onContainerChanged,
     nodeChanged(world, n) {
-      if (isManaged(world, n)) again(world, podAt(world, n)?.set ?? -1)
+      if (isManaged(world, n)) requeue(world, podAt(world, n)?.set ?? -1)
     },
     faultApplied(world, s) {
       if (world.state.kube === null) return
       for (const n of world.state.sources[s].victims.filter(victim => isHost(world, victim))) {
         for (const pod of podsOn(world, n)) followHost(world, pod)
-        again(world)
+        requeue(world)
       }
     },
     findBlockers,
@@ -92,22 +92,22 @@ function start(world: World): void {
   }
 }
 
-function containerChanged(world: World, n: NodeIndex): void {
+function onContainerChanged(world: World, n: NodeIndex): void {
   const pod = podAt(world, n)
   if (pod === undefined) return
   noteCause(world, pod)
   resetProbes(pod)
-  again(world, pod.set)
+  requeue(world, pod.set)
 }
 
 function reconcile(world: World): void {
   const kube = kubeOf(world)
   kube.alarm.handle = -1
-  const isAll = beginLook(world, kube)
+  const isAll = beginReconcile(world, kube)
   if (isAll) watchNodes(world)
   for (const set of kube.sets) {
     kube.focus = set.index
-    if (beginLook(world, set) || isAll) reconcileSet(world, set)
+    if (beginReconcile(world, set) || isAll) reconcileSet(world, set)
   }
   kube.focus = -1
   for (const o of kube.orders.keys()) continueOrder(world, o)
@@ -115,12 +115,12 @@ function reconcile(world: World): void {
 
 function reconcileSet(world: World, set: SetState): void {
   const slots = slotsOf(world, set.index)
-  for (const pod of slots) if (pod.exists) tendPod(world, pod)
+  for (const pod of slots) if (pod.exists) syncPod(world, pod)
   autoscale(world, set)
   controlSet(world, set)
   updateEndpoints(world, set.index)
   for (const s of servicesOn(world, slots[0].node)) {
     followFailover(world, s)
-    touch(world, s)
+    markDirty(world, s)
   }
 }

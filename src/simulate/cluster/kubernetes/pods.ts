@@ -2,19 +2,19 @@
 import { type PodCounts, spreadPod } from '../../../scenario/placement/index.js'
 import { hangsOf, remove } from '../faults/effects.js'
 import { releaseDeferred, releaseStalled, stopNode } from '../fleet/nodes.js'
-import { disturb, tell } from '../supervisors/life.js'
+import { markDisturbed, traceNode } from '../supervisors/life.js'
 import type { NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { requeue } from './requeue.js'
 import { clusterOf, hostOf, isActive, kubeOf, type Pod, specOf } from './state.js'
-import { again } from './waiting.js'
 
 export function createPod(world: World, pod: Pod): void {
   const { revision, cause } = kubeOf(world).sets[pod.set]
   Object.assign(pod, { exists: true, revision, cause, createdAt: world.now, deletedAt: -1 })
   for (const s of hangsOf(world, pod.node)) remove(world.state.nodes[pod.node].pauses, s)
   drawPhases(world, pod)
-  tell(world, pod.node, 'is created')
-  again(world)
+  traceNode(world, pod.node, 'is created')
+  requeue(world)
 }
 
 export function drawPhases(world: World, { node, readiness, liveness }: Pod): void {
@@ -24,15 +24,15 @@ export function drawPhases(world: World, { node, readiness, liveness }: Pod): vo
 }
 
 /** Begins the termination of a pod. */
-export function deletePod(world: World, pod: Pod, cause: number, said = 'is deleted'): void {
+export function deletePod(world: World, pod: Pod, cause: number, text = 'is deleted'): void {
   if (!isActive(pod)) return
   pod.deletedAt = world.now
   pod.deletedBy = cause
   pod.cause = cause
   kubeOf(world).sets[pod.set].cause = cause
-  tell(world, pod.node, said)
-  disturb(world, pod.node, cause)
-  again(world, pod.set)
+  traceNode(world, pod.node, text)
+  markDisturbed(world, pod.node, cause)
+  requeue(world, pod.set)
 }
 
 /** Frees the slot of a deleted pod. Its address answers nothing from then on. */
@@ -42,7 +42,7 @@ export function removePod(world: World, pod: Pod): void {
   Object.assign(pod, { exists: false, readyAt: -1, signalled: false })
   bind(world, pod, -1)
   // A pending pod of another set may fit now.
-  again(world, -1)
+  requeue(world, -1)
 }
 
 /** Gives a pending pod a node, if it fits on one. */
@@ -67,7 +67,7 @@ export function schedulePod(world: World, pod: Pod): void {
     .map(n => hosts[n])
   const best = spreadPod(candidates, { onNode: active, inZone, ofAllSets: all })
   if (best === undefined) return
-  tell(world, pod.node, `is placed on ${world.endpointName(best)}`)
+  traceNode(world, pod.node, `is placed on ${world.endpointName(best)}`)
   bind(world, pod, best)
 }
 

@@ -2,18 +2,18 @@
 import { rollingLimits } from '../../../scenario/index.js'
 import type { World } from '../world/world.js'
 import { createPod, deletePod } from './pods.js'
+import { isDue } from './requeue.js'
 import {
-  type Host,
   hostOf,
   hostsWithOldPods,
   isActive,
   isReady,
+  type KubeNode,
   type Pod,
   type SetState,
   slotsOf,
   specOf,
 } from './state.js'
-import { isDue } from './waiting.js'
 
 export function controlSet(world: World, set: SetState): void {
   const slots = slotsOf(world, set.index)
@@ -53,7 +53,7 @@ function controlReplicas(world: World, set: SetState, slots: readonly Pod[]): vo
 /** Deletes pending pods first, then those that are not available, those on crowded nodes, and the youngest. */
 function shrink(world: World, set: SetState, pods: readonly Pod[], count: number): void {
   if (count <= 0) return
-  const crowds = new Map<Host | undefined, number>()
+  const crowds = new Map<KubeNode | undefined, number>()
   const ranked = pods.map(pod => {
     const host = hostOf(world, pod)
     crowds.set(host, (crowds.get(host) ?? 0) + 1)

@@ -16,12 +16,12 @@ declare module '../world/state.js' {
 /** Times are -1 while they are not set. */
 interface KubeState {
   readonly alarm: Alarm
-  /** When the nodes and all sets are looked at next, and the set that is being looked at or -1. */
-  lookAt: number
+  /** When the nodes and all sets are reconciled next, and the set that is being reconciled or -1. */
+  reconcileAt: number
   focus: number
   /** A time at which the node controller checks. */
   phase: number
-  readonly hosts: { [node: number]: Host }
+  readonly hosts: { [node: number]: KubeNode }
   /** One for each slot, in the order of the nodes. */
   readonly pods: Pod[]
   readonly sets: SetState[]
@@ -30,7 +30,7 @@ interface KubeState {
   readonly tainted: { [zone: number]: number | undefined }
 }
 
-export interface Host {
+export interface KubeNode {
   readonly node: NodeIndex
   readonly zone: number
   /** A time at which it renews its lease. */
@@ -83,7 +83,7 @@ export interface Prober {
 
 export interface SetState {
   readonly index: number
-  lookAt: number
+  reconcileAt: number
   replicas: number
   revision: number
   /** What last removed a pod or asked for one, and what last began a rollout or changed the replicas. */
@@ -122,7 +122,7 @@ export function firstKube(plan: Plan): KubeState | null {
   }
   return {
     alarm: { kind: RECONCILE, handle: -1, at: 0 },
-    lookAt: 0,
+    reconcileAt: 0,
     focus: -1,
     phase: 0,
     hosts,
@@ -131,7 +131,7 @@ export function firstKube(plan: Plan): KubeState | null {
     ),
     sets: kubernetes.sets.map(({ replicas, slots }, index) => ({
       index,
-      lookAt: 0,
+      reconcileAt: 0,
       replicas,
       revision: 0,
       cause,
@@ -175,13 +175,13 @@ export function podAt({ state: { kube, nodes } }: World, n: NodeIndex): Pod | un
 }
 
 export const slotsOf = (world: World, set: number): Pod[] => specOf(world, set).slots.map(n => podAt(world, n)!)
-export const hostOf = (world: World, pod: Pod): Host | undefined =>
+export const hostOf = (world: World, pod: Pod): KubeNode | undefined =>
   kubeOf(world).hosts[world.state.nodes[pod.node].host]
 export const podsOn = (world: World, host: NodeIndex): Pod[] =>
   kubeOf(world).pods.filter(({ node }) => world.state.nodes[node].host === host)
 
 /** The lost nodes that have a pod of an earlier revision of a set. */
-export const hostsWithOldPods = (world: World, { index, revision }: SetState): Host[] =>
+export const hostsWithOldPods = (world: World, { index, revision }: SetState): KubeNode[] =>
   Object.values(kubeOf(world).hosts).filter(({ terminating }) =>
     terminating.some(pod => pod.set === index && pod.revision !== revision),
   )
@@ -191,5 +191,5 @@ export const isActive = (pod: Pod): boolean => pod.exists && pod.deletedAt < 0
 export const isReady = (pod: Pod): boolean => isActive(pod) && pod.readyAt >= 0
 
 /** Whether a node is out of touch with the control plane, which stands where the clients do. */
-export const isLost = (world: World, host: Host | undefined): boolean =>
+export const isLost = (world: World, host: KubeNode | undefined): boolean =>
   host !== undefined && !world.state.nodes[host.node].serving

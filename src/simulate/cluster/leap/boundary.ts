@@ -1,10 +1,10 @@
 import type { World } from '../world/world.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 
 declare module '../world/part.js' {
   interface Hooks {
     /** Adds to `at` the next time at which a part may affect `group`. No leap of the group goes beyond it. */
-    findBoundaries(world: World, group: Group, at: number[]): void
+    findBoundaries(world: World, group: LeapGroup, at: number[]): void
   }
 }
 
@@ -12,7 +12,7 @@ declare module '../world/part.js' {
  * Returns the next time at which something outside a group may affect it: a fault, a repair step, a boot, a client's
  * request, or the beginning or end of measuring.
  */
-export function nextBoundary(world: World, group: Group): number {
+export function nextBoundary(world: World, group: LeapGroup): number {
   const at = [world.state.stage === 'warm-up' ? world.plan.from : world.plan.to]
   world.hooks.findBoundaries?.(world, group, at)
   return at.reduce((next, moment) => Math.min(next, moment))

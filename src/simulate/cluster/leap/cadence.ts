@@ -1,10 +1,10 @@
 import { trueTime } from '../fleet/clocks.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { TimerState } from '../processes/state.js'
-import { bit } from '../services/views.js'
+import { hasBit } from '../services/views.js'
 import type { NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 
 /** The heartbeat rounds of one member. */
 export interface Cadence {
@@ -23,16 +23,16 @@ export interface Cadence {
 }
 
 /** Returns the cadences of the members in `mask`, or null when a member has more than one. */
-export function cadencesOf(world: World, group: Group, mask: number): Cadence[] | null {
+export function cadencesOf(world: World, group: LeapGroup, mask: number): Cadence[] | null {
   return group.kind === 'watch' ? ofWatch(world, group) : ofService(world, group, mask)
 }
 
-function ofService(world: World, group: Group, mask: number): Cadence[] | null {
+function ofService(world: World, group: LeapGroup, mask: number): Cadence[] | null {
   const members = nodesOf(world, group.index)
   const first = world.plan.firstProcess[group.index]
   const cadences: Cadence[] = []
   for (let member = 0; member < members.length; member++) {
-    if (!bit(mask, member)) continue
+    if (!hasBit(mask, member)) continue
     const node = members[member]
     const before = cadences.length
     for (const rounds of world.state.processes[first + member].timers) {
@@ -47,7 +47,7 @@ function ofService(world: World, group: Group, mask: number): Cadence[] | null {
 
 const isCadence = (timer: TimerState): boolean => timer.period > 0 && timer.due >= 0
 
-function ofWatch(world: World, group: Group): Cadence[] {
+function ofWatch(world: World, group: LeapGroup): Cadence[] {
   const { members, monitor } = world.plan.watches[group.index]
   const { beats } = world.state.watches[group.index]
   const cadences: Cadence[] = []

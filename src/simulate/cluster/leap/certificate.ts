@@ -11,19 +11,19 @@ import type { PeerState } from '../processes/state.js'
 import { listeningOf } from '../services/listening.js'
 import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum } from '../services/service-quorum.js'
-import { bit, type View, viewOf } from '../services/views.js'
+import { hasBit, type View, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
 import type { PairState } from '../watches/state.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 
 /**
  * Returns the members of a group whose state will not change until the next fault, as a bit mask (all bits for a
  * watch). Returns null when this cannot be guaranteed. The check uses the members' statuses, their suspicions and the
  * actual faults, but not the protocols' own state.
  */
-export function steadyMembers(world: World, group: Group): number | null {
+export function steadyMembers(world: World, group: LeapGroup): number | null {
   if (group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group)) return null
   return group.kind === 'watch' ? steadyWatch(world, group) : steadyService(world, group)
 }
@@ -32,12 +32,12 @@ export function steadyMembers(world: World, group: Group): number | null {
  * Whether a fault adds loss or delay to the group's links. It changes the outcome of heartbeats, so such times are
  * simulated.
  */
-export function isDisturbed(world: World, group: Group): boolean {
+export function isDisturbed(world: World, group: LeapGroup): boolean {
   return world.state.networkFaults.some(s => linkFault(world, s).loss < 1 && group.sources.includes(s))
 }
 
 /** Returns all bits when every observer suspects exactly the members that it cannot hear; otherwise null. */
-function steadyWatch(world: World, group: Group): number | null {
+function steadyWatch(world: World, group: LeapGroup): number | null {
   const { index } = group
   const watch = world.plan.watches[index]
   const { pairs } = world.state.watches[index]
@@ -55,7 +55,7 @@ function steadyWatch(world: World, group: Group): number | null {
 
 function isCorrect(
   world: World,
-  { shortest, spreads, channel }: Group,
+  { shortest, spreads, channel }: LeapGroup,
   { detector }: Monitor,
   belief: PairState | PeerState,
   member: NodeIndex,
@@ -71,7 +71,7 @@ function isCorrect(
   return settled(detector, belief.detector, shortest, spreads[number])
 }
 
-function steadyService(world: World, group: Group): number | null {
+function steadyService(world: World, group: LeapGroup): number | null {
   const service = world.plan.scenario.services[group.index]
   if (keepsLog(service) && hasOpenRequests(world, group.index)) return null
   const view = viewOf(world, group.index)
@@ -91,7 +91,7 @@ function leaderOf(view: View, statuses: readonly (Status | null)[]): number {
   let leader = -1
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (status === null || !bit(view.live, m) || !status.serving) continue
+    if (status === null || !hasBit(view.live, m) || !status.serving) continue
     if (leader < 0 || status.term > statuses[leader]!.term) leader = m
   }
   return leader
@@ -101,7 +101,7 @@ function leaderOf(view: View, statuses: readonly (Status | null)[]): number {
 function willRemain(world: World, service: Service, view: View, leader: number): boolean {
   if ((listeningOf(service)?.leaderPatience ?? 0) === 0) return true
   const { quorum } = world.state.services[world.plan.scenario.services.indexOf(service)]
-  return bit(inQuorum(view, service.members.length, quorum), leader)
+  return hasBit(inQuorum(view, service.members.length, quorum), leader)
 }
 
 /**
@@ -115,10 +115,10 @@ function isIsolated(world: World, s: ServiceIndex, view: View, mask: number): bo
   const { quorum } = world.state.services[s]
   if (!needsQuorum(service) || (inQuorum(view, members.length, quorum) & mask) === 0) return false
   for (const [a, from] of members.entries()) {
-    if (bit(mask, a) && (view.peers[a] & mask) !== mask) return false
-    if (bit(mask, a) || !bit(view.live, a)) continue
+    if (hasBit(mask, a) && (view.peers[a] & mask) !== mask) return false
+    if (hasBit(mask, a) || !hasBit(view.live, a)) continue
     for (const [b, to] of members.entries()) {
-      if (bit(mask, b) && !(isCut(world, from, to) && isCut(world, to, from))) return false
+      if (hasBit(mask, b) && !(isCut(world, from, to) && isCut(world, to, from))) return false
     }
   }
   return true
@@ -129,7 +129,7 @@ function areInSync(view: View, statuses: readonly (Status | null)[], leader: num
   const lead = statuses[leader]!
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (!bit(view.peers[leader], m)) continue
+    if (!hasBit(view.peers[leader], m)) continue
     if (status === null || status.pending > 0 || status.leader !== leader || status.term !== lead.term) return false
     if (status.serving !== (m === leader)) return false
     if (status.lastIndex !== lead.lastIndex || status.commitIndex !== lead.lastIndex) return false
@@ -137,12 +137,12 @@ function areInSync(view: View, statuses: readonly (Status | null)[], leader: num
   return true
 }
 
-function areDetectorsCorrect(world: World, group: Group, together: number): boolean {
+function areDetectorsCorrect(world: World, group: LeapGroup, together: number): boolean {
   const monitor = monitorOf(world, group.index)
   if (monitor === null) return true
   const first = world.plan.firstProcess[group.index]
   for (const [m, observer] of nodesOf(world, group.index).entries()) {
-    if (!bit(together, m)) continue
+    if (!hasBit(together, m)) continue
     for (const [other, peer] of world.state.processes[first + m].peers!.entries()) {
       if (other === m) continue
       const member = nodeOf(world, group.index, other)

@@ -7,7 +7,7 @@ import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { isDisturbed } from './certificate.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 import { moveLastArrivals } from './move.js'
 
 /**
@@ -16,7 +16,7 @@ import { moveLastArrivals } from './move.js'
  *
  * @returns the time of the next check
  */
-export function checkToFreeze(world: World, g: GroupIndex, group: Group, settles: number): number {
+export function checkToFreeze(world: World, g: GroupIndex, group: LeapGroup, settles: number): number {
   const state = world.state.groups[g]
   const { period, guard } = group
   const soon = world.now + period
@@ -42,7 +42,7 @@ export function checkToFreeze(world: World, g: GroupIndex, group: Group, settles
   return Math.max(soon, boundary)
 }
 
-function isQuiet(world: World, group: Group): boolean {
+function isQuiet(world: World, group: LeapGroup): boolean {
   if (group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group) || hasOpenRequests(world, group.index))
     return false
   const first = world.plan.firstProcess[group.index]
@@ -53,7 +53,7 @@ function isQuiet(world: World, group: Group): boolean {
   )
 }
 
-function freeze(world: World, { index, period }: Group, by: number): void {
+function freeze(world: World, { index, period }: LeapGroup, by: number): void {
   const service = world.plan.scenario.services[index]
   const first = world.plan.firstProcess[index]
   const nodes = nodesOf(world, index)

@@ -23,7 +23,7 @@ import { expectedStepDowns } from './leader-patience.js'
  * Processes that exchange heartbeats and leap over quiet time together: the members of a service that runs a protocol,
  * or the nodes of a watch.
  */
-export interface Group {
+export interface LeapGroup {
   readonly id: string
   /** Name in reports. */
   readonly label: string
@@ -78,8 +78,8 @@ const minQuietIntervals = 10
 type Compiled = Pick<Plan, 'scenario' | 'domainsOfNode' | 'sources' | 'watches'>
 
 /** Returns the groups of a plan: services that run a protocol, in their order, then watches. */
-export function groupsOf(plan: Compiled): Group[] {
-  const groups: Group[] = []
+export function groupsOf(plan: Compiled): LeapGroup[] {
+  const groups: LeapGroup[] = []
   const known: KnownWays = new Map()
   for (const [s, service] of plan.scenario.services.entries()) {
     if (service.redundancy.kind !== 'k-of-n') groups.push(ofService(plan, known, s, service))
@@ -88,7 +88,7 @@ export function groupsOf(plan: Compiled): Group[] {
   return groups
 }
 
-function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: Service): Group {
+function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: Service): LeapGroup {
   const { members, id } = service
   const nodes = [...members].sort((a, b) => a - b)
   const named = { id, label: id, kind: 'service' as const, index: s, channel: s, nodes }
@@ -100,7 +100,7 @@ function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: S
   return withLeaderPatience(plan, service, withRequests(plan, s, group))
 }
 
-function frozen(plan: Compiled, named: Named, { period, settles, silences }: Quiet): Group {
+function frozen(plan: Compiled, named: Named, { period, settles, silences }: Quiet): LeapGroup {
   const { scenario } = plan
   const links = linksAmong(plan, named.nodes)
   const rate = silences.reduce((sum, one) => sum + Math.max(0, ...links.map(link => mistakeRate(one, link))), 0)
@@ -112,7 +112,7 @@ function frozen(plan: Compiled, named: Named, { period, settles, silences }: Qui
   return { ...alwaysSimulated(plan, named, true), ...treated, period, shortest: period, settles }
 }
 
-function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watch): Group {
+function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watch): LeapGroup {
   const { members, observers, id, monitor } = watch
   return finish(plan, known, silenceCheckOfMonitor(monitor), observers, {
     id: watch.service < 0 ? id : `${id}/health`,
@@ -136,7 +136,7 @@ function silenceCheckOf(service: Service): SilenceCheck | null {
 }
 
 /** Returns the group of a protocol that does not declare its timers. Such a group is always simulated. */
-function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): Group {
+function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): LeapGroup {
   const rest = { ...named, sources: sourcesOn(plan.sources, withCluster(plan, named.nodes)), period: 0, shortest: 0 }
   const spreads = plan.scenario.network.classes.map(() => 0)
   return {
@@ -155,7 +155,7 @@ function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): Group {
  * Accounts for a leader that steps down because replies are missing. This is either rare enough to ignore, or the group
  * is simulated.
  */
-function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Service, group: Group): Group {
+function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Service, group: LeapGroup): LeapGroup {
   const listening = listeningOf(service)
   const commit = firstQuorums(service)?.commit
   if (commit === undefined || listening === null || listening.leaderPatience === 0) return group
@@ -176,7 +176,7 @@ function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Serv
 }
 
 /** Marks a group as simulated when its requests leave no quiet time to leap over. */
-function withRequests({ scenario }: Compiled, s: ServiceIndex, group: Group): Group {
+function withRequests({ scenario }: Compiled, s: ServiceIndex, group: LeapGroup): LeapGroup {
   if (scenario.workloads.some(({ service, caller }) => service === s && caller !== undefined))
     return {
       ...group,
@@ -196,7 +196,7 @@ const silenceCheckOfMonitor = ({ detector, heartbeat }: Monitor): SilenceCheck =
   period: heartbeat,
 })
 
-type Named = Pick<Group, 'id' | 'label' | 'kind' | 'index' | 'channel' | 'nodes'>
+type Named = Pick<LeapGroup, 'id' | 'label' | 'kind' | 'index' | 'channel' | 'nodes'>
 
 function finish(
   plan: Compiled,
@@ -204,7 +204,7 @@ function finish(
   silenceCheck: SilenceCheck,
   listeners: readonly number[],
   named: Named,
-): Group {
+): LeapGroup {
   const { scenario } = plan
   const drift = Math.max(0, ...named.nodes.map(n => scenario.nodes[n].clock.drift))
   const { period } = silenceCheck
@@ -253,7 +253,7 @@ function withoutModels(
   why: string,
   neglected: number,
   scenario: Scenario,
-): Pick<Group, 'treatment' | 'why' | 'neglected' | 'models' | 'guard'> {
+): Pick<LeapGroup, 'treatment' | 'why' | 'neglected' | 'models' | 'guard'> {
   return { treatment, why, neglected, models: scenario.network.classes.map(() => null), guard: usualGuard }
 }
 

@@ -7,8 +7,8 @@ import { nextBoundary } from './boundary.js'
 import { type Cadence, cadencesOf } from './cadence.js'
 import { steadyMembers } from './certificate.js'
 import { checkToFreeze } from './freeze.js'
-import type { Group } from './group.js'
-import { carryOut } from './move.js'
+import type { LeapGroup } from './group.js'
+import { moveCadences } from './move.js'
 import { eachWay } from './ways.js'
 
 /** Number of consecutive checks, one heartbeat interval apart, that must find a group steady before it leaps. */
@@ -57,9 +57,9 @@ export function onCheck(world: World, g: GroupIndex): void {
 }
 
 /** Leaps as far as possible. Returns the time before which no further leap is possible. */
-function leap(world: World, g: GroupIndex, group: Group, mask: number): number {
+function leap(world: World, g: GroupIndex, group: LeapGroup, mask: number): number {
   const cadences = cadencesOf(world, group, mask)
-  if (cadences === null || !isCalm(world, g, group, cadences)) return world.now
+  if (cadences === null || !hasFreshHeartbeats(world, g, group, cadences)) return world.now
   const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
   const before = Math.min(boundary, world.tools.leapsUntil) - group.guard * group.period
   const until = Math.min(before, limitOfBeats(world, g, group, cadences))
@@ -67,7 +67,7 @@ function leap(world: World, g: GroupIndex, group: Group, mask: number): number {
   for (const cadence of cadences) rounds.push(roundsUntil(cadence, until))
   if (rounds.some(count => count >= minRounds)) {
     const seen = world.tools.leapWatcher?.wants(g, until) ? world.snapshot() : null
-    const by = carryOut(world, g, group, mask, cadences, rounds)
+    const by = moveCadences(world, g, group, mask, cadences, rounds)
     if (seen !== null) world.tools.leapWatcher?.see(g, seen, by)
   }
   return until < before ? until : boundary
@@ -77,12 +77,12 @@ function leap(world: World, g: GroupIndex, group: Group, mask: number): number {
  * Whether every link has delivered a good heartbeat since a suspicion was last possible. A leap must not postpone a
  * pending suspicion.
  */
-function isCalm(world: World, g: GroupIndex, group: Group, cadences: readonly Cadence[]): boolean {
-  const { calm } = world.state.groups[g]
+function hasFreshHeartbeats(world: World, g: GroupIndex, group: LeapGroup, cadences: readonly Cadence[]): boolean {
+  const { firstGoodAt } = world.state.groups[g]
   let all = true
   for (const cadence of cadences) {
     eachWay(world, group, cadence, way => {
-      if (calm[way] < 0 || calm[way] > world.now) all = false
+      if (firstGoodAt[way] < 0 || firstGoodAt[way] > world.now) all = false
     })
   }
   return all
@@ -91,7 +91,7 @@ function isCalm(world: World, g: GroupIndex, group: Group, cadences: readonly Ca
 /**
  * Returns the latest time to which rounds can be skipped so that the rounds before a possible suspicion are simulated.
  */
-function limitOfBeats(world: World, g: GroupIndex, group: Group, cadences: readonly Cadence[]): number {
+function limitOfBeats(world: World, g: GroupIndex, group: LeapGroup, cadences: readonly Cadence[]): number {
   const state = world.state.groups[g]
   let until = Number.POSITIVE_INFINITY
   if (state.left.length === 0) return until

@@ -3,10 +3,10 @@ import { sample } from '../../../base/random/index.js'
 import type { Monitor } from '../../../scenario/index.js'
 import { lateDelay } from '../network/beat-model.js'
 import { beatStream, linkIndex, linkOf } from '../network/links.js'
-import type { Link } from '../network/state.js'
+import type { LinkState } from '../network/state.js'
 import type { MemberIndex, NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 import { membersOf } from './ways.js'
 
 /**
@@ -15,7 +15,7 @@ import { membersOf } from './ways.js'
  */
 export function moveBelief(
   world: World,
-  group: Group,
+  group: LeapGroup,
   { detector }: Monitor,
   belief: DetectorState,
   member: MemberIndex,
@@ -39,7 +39,7 @@ const rate = (world: World, node: NodeIndex): number => (node < 0 ? 1 : 1 + worl
  * The times before the first and after the last arrival form one interval. So there is one interval per received
  * heartbeat, and their sum is the length of the rounds.
  */
-function intervalsOf(world: World, group: Group, from: number, to: number, rounds: number, room: number): number[] {
+function intervalsOf(world: World, group: LeapGroup, from: number, to: number, rounds: number, room: number): number[] {
   const link = linkOf(world, linkIndex(world, group.channel, from, to), group.channel, from, to)
   const period = group.period / rate(world, from)
   const delays = delaysOf(world, group, link, from, to)
@@ -65,7 +65,7 @@ function intervalsOf(world: World, group: Group, from: number, to: number, round
  * Returns a function that draws the delays of heartbeats while no suspicion is possible; -1 stands for a lost
  * heartbeat.
  */
-function delaysOf(world: World, group: Group, link: Link, from: number, to: number): () => number {
+function delaysOf(world: World, group: LeapGroup, link: LinkState, from: number, to: number): () => number {
   const stream = beatStream(world, link, group.channel, from, to)
   const { latency, loss } = link.class
   const model = group.models[link.number]

@@ -3,12 +3,12 @@ import { nodeOf } from '../fleet/placement.js'
 import { linkIndex } from '../network/links.js'
 import { monitorOf } from '../processes/peers.js'
 import { configOf, protocolOf } from '../services/protocols.js'
-import { bit } from '../services/views.js'
+import { hasBit } from '../services/views.js'
 import { HEARD, HEARTBEAT, MESSAGE, PEER_CHECK, TIMER, WATCH } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import type { Cadence } from './cadence.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 import { moveBelief } from './move-belief.js'
 import { eachWay, listenersOf, membersOf } from './ways.js'
 
@@ -24,10 +24,10 @@ interface Moves {
  *
  * @returns the shift of each member in microseconds
  */
-export function carryOut(
+export function moveCadences(
   world: World,
   g: GroupIndex,
-  group: Group,
+  group: LeapGroup,
   mask: number,
   cadences: readonly Cadence[],
   rounds: readonly number[],
@@ -51,7 +51,7 @@ export function carryOut(
   return moves.by
 }
 
-function moveRounds(world: World, group: Group, cadences: readonly Cadence[], rounds: readonly number[]): Moves {
+function moveRounds(world: World, group: LeapGroup, cadences: readonly Cadence[], rounds: readonly number[]): Moves {
   const moves: Moves = { by: [], rounds: [] }
   for (let m = membersOf(world, group).length; m > 0; m--) {
     moves.by.push(0)
@@ -66,7 +66,7 @@ function moveRounds(world: World, group: Group, cadences: readonly Cadence[], ro
   return moves
 }
 
-function moveWatch(world: World, group: Group, moves: Moves): void {
+function moveWatch(world: World, group: LeapGroup, moves: Moves): void {
   const { index } = group
   const { members, observers, monitor } = world.plan.watches[index]
   for (const [o, observer] of observers.entries()) {
@@ -82,7 +82,7 @@ function moveWatch(world: World, group: Group, moves: Moves): void {
   })
 }
 
-function moveService(world: World, group: Group, mask: number, cadences: readonly Cadence[], moves: Moves): void {
+function moveService(world: World, group: LeapGroup, mask: number, cadences: readonly Cadence[], moves: Moves): void {
   const service = world.plan.scenario.services[group.index]
   const first = world.plan.firstProcess[group.index]
   const protocol = protocolOf(service)
@@ -91,14 +91,14 @@ function moveService(world: World, group: Group, mask: number, cadences: readonl
   const names = new Array<string | undefined>(service.members.length)
   for (const { member, name } of cadences) names[member] = name
   for (let m = 0; m < service.members.length; m++) {
-    if (!bit(mask, m) || names[m] !== undefined) continue
+    if (!hasBit(mask, m) || names[m] !== undefined) continue
     const { leader } = world.state.processes[first + m].status!
     moves.by[m] = moves.by[leader]
     moves.rounds[m] = moves.rounds[leader]
     names[m] = names[leader] ?? ''
   }
   for (let m = 0; m < service.members.length; m++) {
-    if (!bit(mask, m)) continue
+    if (!hasBit(mask, m)) continue
     const process = world.state.processes[first + m]
     protocol.advance(configOf(service), process.state!, names[m]!, moves.rounds[m])
     for (const timer of process.timers) {
@@ -113,14 +113,14 @@ function moveService(world: World, group: Group, mask: number, cadences: readonl
     }
   }
   world.sim.shift((kind, target, a) => {
-    if (target < first || target > last || !bit(mask, target - first)) return 0
+    if (target < first || target > last || !hasBit(mask, target - first)) return 0
     if (kind === TIMER) return moves.by[target - first]
-    return (kind === MESSAGE || kind === PEER_CHECK) && bit(mask, a) ? moves.by[a] : 0
+    return (kind === MESSAGE || kind === PEER_CHECK) && hasBit(mask, a) ? moves.by[a] : 0
   })
 }
 
 /** Moves the last arrival times of links, which keep messages in order. */
-export function moveLastArrivals(world: World, group: Group, { by }: Pick<Moves, 'by'>): void {
+export function moveLastArrivals(world: World, group: LeapGroup, { by }: Pick<Moves, 'by'>): void {
   const { lastArrival } = world.state
   const listeners = listenersOf(world, group)
   const members = membersOf(world, group)

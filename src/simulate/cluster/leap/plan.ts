@@ -1,5 +1,5 @@
 import type { Plan } from '../world/plan.js'
-import { type Group, groupsOf } from './group.js'
+import { groupsOf, type LeapGroup } from './group.js'
 import type { GroupState } from './state.js'
 
 declare module '../world/plan.js' {
@@ -8,7 +8,7 @@ declare module '../world/plan.js' {
 
 interface Groups {
   /** All groups of processes that exchange heartbeats. */
-  readonly groups: readonly Group[]
+  readonly groups: readonly LeapGroup[]
   /** The group of each service, or -1 when it runs no protocol, and the group of each watch. */
   readonly groupOfService: readonly number[]
   readonly groupOfWatch: readonly number[]
@@ -23,15 +23,15 @@ export function leapPlan(plan: Plan): Groups {
   }
 }
 
-export function firstGroup(plan: Plan, group: Group): GroupState {
+export function firstGroup(plan: Plan, group: LeapGroup): GroupState {
   const ways = plan.scenario.fidelity === 'leap' && group.treatment !== 'simulated' ? waysOf(plan, group) : 0
   const none = (length: number) => new Array<number>(length).fill(0)
   const drawn = group.treatment === 'drawn' ? ways : 0
-  return { steady: 0, leapt: 0, leaps: 0, run: none(drawn), left: none(drawn), calm: none(ways) }
+  return { steady: 0, leapt: 0, leaps: 0, run: none(drawn), left: none(drawn), firstGoodAt: none(ways) }
 }
 
 /** Returns the number of directed pairs of a group. */
-function waysOf(plan: Plan, { kind, index }: Group): number {
+function waysOf(plan: Plan, { kind, index }: LeapGroup): number {
   if (kind === 'watch') return plan.watches[index].observers.length * plan.watches[index].members.length
   const { members } = plan.scenario.services[index]
   return members.length * members.length

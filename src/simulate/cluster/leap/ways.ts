@@ -2,15 +2,15 @@ import { nodesOf } from '../fleet/placement.js'
 import { isUndisturbed } from '../network/beats.js'
 import type { World } from '../world/world.js'
 import type { Cadence } from './cadence.js'
-import type { Group } from './group.js'
+import type { LeapGroup } from './group.js'
 
 /** Returns the nodes of a group that send heartbeats, in the order of its members. */
-export function membersOf(world: World, { kind, index }: Group): readonly number[] {
+export function membersOf(world: World, { kind, index }: LeapGroup): readonly number[] {
   return kind === 'watch' ? world.plan.watches[index].members : nodesOf(world, index)
 }
 
 /** Returns the nodes that receive heartbeats in a group; -1 stands for a balancer. */
-export function listenersOf(world: World, { kind, index }: Group): readonly number[] {
+export function listenersOf(world: World, { kind, index }: LeapGroup): readonly number[] {
   return kind === 'watch' ? world.plan.watches[index].observers : nodesOf(world, index)
 }
 
@@ -20,7 +20,7 @@ export function listenersOf(world: World, { kind, index }: Group): readonly numb
  */
 export function eachWay(
   world: World,
-  group: Group,
+  group: LeapGroup,
   { member, node }: Cadence,
   visit: (way: number, from: number, to: number) => void,
 ): void {

@@ -15,5 +15,5 @@ export interface BeatsAhead {
    * last affected the link; -1 while there is none. Before that arrival, a suspicion may be pending. Empty where the
    * group never leaps.
    */
-  readonly calm: number[]
+  readonly firstGoodAt: number[]
 }

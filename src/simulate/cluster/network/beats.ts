@@ -11,7 +11,7 @@ import { isCut, linkFault } from './cuts.js'
 import { affects } from './link-faults.js'
 import { beatStream, linkIndex, linkOf } from './links.js'
 import { inOrder, transmit } from './sending.js'
-import type { Link } from './state.js'
+import type { LinkState } from './state.js'
 
 const good = 0
 const mild = 1
@@ -39,41 +39,41 @@ export function sendBeat(
 ): number {
   const { channel, models } = world.plan.groups[g]
   const ahead = world.state.groups[g]
-  if (ahead.calm.length === 0) return transmit(world, channel, from, to, kind, target, a, b, payload)
+  if (ahead.firstGoodAt.length === 0) return transmit(world, channel, from, to, kind, target, a, b, payload)
   const index = linkIndex(world, channel, from, to)
   const link = linkOf(world, index, channel, from, to)
   const model = ahead.left.length === 0 ? null : models[link.number]
   if (!isUndisturbed(world, from, to)) {
-    disturb(ahead, way, model)
+    markDisturbed(ahead, way, model)
     return transmit(world, channel, from, to, kind, target, a, b, payload)
   }
   if (model === null) {
     const at = transmit(world, channel, from, to, kind, target, a, b, payload)
-    if (ahead.calm[way] < 0) ahead.calm[way] = at
+    if (ahead.firstGoodAt[way] < 0) ahead.firstGoodAt[way] = at
     return at
   }
   const stream = beatStream(world, link, channel, from, to)
-  const beat = outcome(model, ahead, way, stream)
+  const beat = drawOutcome(model, ahead, way, stream)
   const delay = delayOf(model, link, stream, beat)
   if (delay < 0) return -1
   const at = inOrder(world, link, wholeTime(world.now + delay))
   world.sim.schedule(at, kind, target, a, b, payload)
-  if (beat === good && ahead.calm[way] < 0) ahead.calm[way] = at
+  if (beat === good && ahead.firstGoodAt[way] < 0) ahead.firstGoodAt[way] = at
   return at
 }
 
 /** Whether `sendBeat` would only transmit a heartbeat to node `to`, because there is nothing to draw or record. */
 export function isPlainBeat(world: World, g: GroupIndex, way: number, to: NodeIndex): boolean {
   const { state } = world
-  const { calm, left } = state.groups[g]
-  if (calm.length === 0) return true
-  const isCalm = calm[way] >= 0
-  return left.length === 0 && state.networkFaults.length === 0 && isCalm === isLive(world, to)
+  const { firstGoodAt, left } = state.groups[g]
+  if (firstGoodAt.length === 0) return true
+  const isFresh = firstGoodAt[way] >= 0
+  return left.length === 0 && state.networkFaults.length === 0 && isFresh === isLive(world, to)
 }
 
 /** Records a heartbeat whose outcome depends on a fault instead of the link's law. It counts as missed. */
-function disturb(ahead: BeatsAhead, way: number, model: BeatModel | null): void {
-  ahead.calm[way] = -1
+function markDisturbed(ahead: BeatsAhead, way: number, model: BeatModel | null): void {
+  ahead.firstGoodAt[way] = -1
   if (model === null) return
   ahead.run[way] = runAfter(model.chain, ahead.run[way], mild)
   ahead.left[way] = 0
@@ -97,9 +97,9 @@ export function beatsLeft(model: BeatModel, ahead: BeatsAhead, way: number, stre
   return ahead.left[way]
 }
 
-function outcome(model: BeatModel, ahead: BeatsAhead, way: number, stream: Stream): number {
+function drawOutcome(model: BeatModel, ahead: BeatsAhead, way: number, stream: Stream): number {
   const left = beatsLeft(model, ahead, way, stream)
-  if (left === 1) ahead.calm[way] = -1
+  if (left === 1) ahead.firstGoodAt[way] = -1
   const beat = nextBeat(model.chain, ahead.run[way], left, stream.openUnit())
   ahead.run[way] = runAfter(model.chain, ahead.run[way], beat)
   ahead.left[way] = left - 1
@@ -107,7 +107,7 @@ function outcome(model: BeatModel, ahead: BeatsAhead, way: number, stream: Strea
 }
 
 /** Returns the delay of a heartbeat in microseconds, or -1 when it is lost. */
-function delayOf(model: BeatModel, link: Link, stream: Stream, beat: number): number {
+function delayOf(model: BeatModel, link: LinkState, stream: Stream, beat: number): number {
   const { latency } = link.class
   if (beat === good) return goodDelay(model, latency, link.stream)
   if (beat !== mild) return graveDelay(model, latency, stream.openUnit())

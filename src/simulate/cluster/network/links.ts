@@ -2,7 +2,7 @@ import type { Stream } from '../../../base/random/index.js'
 import type { ChannelIndex, NodeIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
-import type { Link } from './state.js'
+import type { LinkState } from './state.js'
 
 /** Returns the number of the directed link between two endpoints in a channel. Endpoint -1 stands for the clients. */
 export function linkIndex({ plan }: World, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): number {
@@ -10,15 +10,15 @@ export function linkIndex({ plan }: World, channel: ChannelIndex, from: NodeInde
   return (channel * endpoints + from + 1) * endpoints + to + 1
 }
 
-export function linkOf(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): Link {
+export function linkOf(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): LinkState {
   return world.tools.links.get(index) ?? newLink(world, index, channel, from, to)
 }
 
-function newLink(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): Link {
+function newLink(world: World, index: number, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): LinkState {
   const number = classBetween(world.plan, from, to)
   const linkClass = world.plan.scenario.network.classes[number]
   const { loss, duplicate, reorder, latency } = linkClass
-  const link: Link = {
+  const link: LinkState = {
     index,
     from,
     to,
@@ -35,7 +35,13 @@ function newLink(world: World, index: number, channel: ChannelIndex, from: NodeI
 }
 
 /** Returns the stream that decides ahead which heartbeats of a link are lost or delayed. */
-export function beatStream(world: World, link: Link, channel: ChannelIndex, from: NodeIndex, to: NodeIndex): Stream {
+export function beatStream(
+  world: World,
+  link: LinkState,
+  channel: ChannelIndex,
+  from: NodeIndex,
+  to: NodeIndex,
+): Stream {
   link.beats ??= world.streams.of('beats', ...namesOf(world, channel, from, to))
   return link.beats
 }

@@ -6,7 +6,7 @@ import type { World } from '../world/world.js'
 import { isCut, linkFault } from './cuts.js'
 import { affects } from './link-faults.js'
 import { linkIndex, linkOf } from './links.js'
-import type { LastArrival, Link } from './state.js'
+import type { LastArrival, LinkState } from './state.js'
 
 /**
  * Sends one message and schedules its arrival. Latency, loss, duplication and reordering follow from the link's class
@@ -38,7 +38,7 @@ export function transmit(
 /** Like `transmit`, for a caller that knows the link. */
 export function transmitOn(
   world: World,
-  link: Link,
+  link: LinkState,
   kind: number,
   target: number,
   a: number,
@@ -55,13 +55,13 @@ export function transmitOn(
 }
 
 /** Like `sample`, which is too long for V8 to inline and so returns its number on the heap. */
-const drawLatency = ({ class: { latency }, stream }: Link): number =>
+const drawLatency = ({ class: { latency }, stream }: LinkState): number =>
   latency.kind === 'lognormal' ? exp(latency.mu + latency.sigma * stream.normal()) : sample(latency, stream)
 
 /** Sends a message that may be lost, delayed, duplicated or reordered. */
 function transmitAtRisk(
   world: World,
-  link: Link,
+  link: LinkState,
   kind: number,
   target: number,
   a: number,
@@ -83,7 +83,7 @@ function transmitAtRisk(
   return at
 }
 
-function arrival(world: World, link: Link): number {
+function arrival(world: World, link: LinkState): number {
   const { class: linkClass, stream, from, to } = link
   let travel = sample(linkClass.latency, stream)
   if (world.state.networkFaults.length > 0) travel += addedDelay(world, from, to, stream)
@@ -94,7 +94,7 @@ function arrival(world: World, link: Link): number {
 }
 
 /** Returns when a message arrives that is `due`. It waits for earlier messages, unless the link allows overtaking. */
-export function inOrder(world: World, link: Link, due: number): number {
+export function inOrder(world: World, link: LinkState, due: number): number {
   if (link.class.overtaking) return due
   const last = link.last ?? findLast(world, link)
   // The later of both times. A branch would often be mispredicted on a busy link.
@@ -103,7 +103,7 @@ export function inOrder(world: World, link: Link, due: number): number {
   return last.at
 }
 
-const findLast = (world: World, link: Link): LastArrival =>
+const findLast = (world: World, link: LinkState): LastArrival =>
   (link.last = world.state.lastArrival[link.index] ??= { at: 0 })
 
 function addedLoss(world: World, from: NodeIndex, to: NodeIndex): number {

@@ -11,14 +11,14 @@ declare module '../world/state.js' {
     readonly lastArrival: { [link: number]: LastArrival }
   }
   interface Tools {
-    readonly links: Map<number, Link>
+    readonly links: Map<number, LinkState>
     /** Network faults in which each pod is on the side of its node. Cleared when a pod moves. */
     readonly faultsWithPods: Map<SourceIndex, LinkFault>
   }
 }
 
 /** A directed link between two endpoints within a channel. */
-export interface Link {
+export interface LinkState {
   /** The result of `linkIndex`. */
   readonly index: number
   readonly from: NodeIndex

@@ -42,8 +42,8 @@ export function onOperate(world: World, o: OperationIndex): void {
   const state = world.state.operations[o]
   const { order: requested } = operation
   if (isForBalancer(requested)) {
-    disturb(world, o)
-    return trace(world, o, carryOutOrder(world, operation.service, causeOfOrder(world.plan, o), requested))
+    markDisturbed(world, o)
+    return traceOperation(world, o, carryOutOrder(world, operation.service, causeOfOrder(world.plan, o), requested))
   }
   if (state.since < 0) state.since = world.now
   if (state.asked >= 0) return
@@ -54,9 +54,9 @@ export function onOperate(world: World, o: OperationIndex): void {
   if (p < 0) return retryLater(world, o, requested.kind === 'propose' ? 'the member is down' : 'no leader')
   const order = orderFor(world, operation.service, requested)
   if (order === null) return close(world, o, 'nothing to change')
-  trace(world, o, `to ${world.endpointName(nodeOfProcess(world, p))}`)
+  traceOperation(world, o, `to ${world.endpointName(nodeOfProcess(world, p))}`)
   state.asked = p
-  disturb(world, o)
+  markDisturbed(world, o)
   const id = firstOrder + o
   if (requested.kind === 'propose') stepProcess(world, p, { kind: 'request', id, command: requested.value })
   else stepProcess(world, p, { kind: 'operate', id, operation: order })
@@ -73,14 +73,14 @@ export function answerOperator(world: World, id: number, answer: Plain): void {
   const state = world.state.operations[o]
   if (state === undefined || state.asked < 0) return
   state.asked = -1
-  disturb(world, o)
+  markDisturbed(world, o)
   const { service } = operationsOf(world)[o]
   const chosen = reply.kind === 'done' && operationsOf(world)[o].order.kind === 'propose'
-  const said = chosen
+  const text = chosen
     ? `chosen value: ${JSON.stringify(reply.result)}`
     : describeReply(reply, member => world.endpointName(nodeOf(world, service, member)))
-  if (reply.kind === 'done' || reply.kind === 'refused') close(world, o, said)
-  else retryLater(world, o, said)
+  if (reply.kind === 'done' || reply.kind === 'refused') close(world, o, text)
+  else retryLater(world, o, text)
 }
 
 /** Retries orders whose process stopped before it replied. It is unknown whether such an order was carried out. */
@@ -96,12 +96,12 @@ export function forgetOrders(world: World, p: ProcessIndex): void {
  * Records the operation as the last disturbance of its service, so that a leaderless time that begins now or soon is
  * charged to it.
  */
-function disturb(world: World, o: OperationIndex): void {
+function markDisturbed(world: World, o: OperationIndex): void {
   noteDisturbance(world, operationsOf(world)[o].service, causeOfOrder(world.plan, o))
 }
 
 /** Adds the cause numbers of a service's orders that are in progress, or were answered at this moment. */
-export function ordersInProgress(world: World, service: ServiceIndex, causes: number[]): void {
+export function findOrdersInProgress(world: World, service: ServiceIndex, causes: number[]): void {
   const { lastDisturbance, disturbedAt } = world.state.services[service]
   for (const [o, { service: s }] of operationsOf(world).entries()) {
     if (s !== service) continue
@@ -116,15 +116,18 @@ function retryLater(world: World, o: OperationIndex, why: string): void {
   world.scheduleWithin(world.now + retryInterval, OPERATE, o)
 }
 
-function close(world: World, o: OperationIndex, said: string): void {
+function close(world: World, o: OperationIndex, text: string): void {
   world.state.operations[o].since = -1
-  trace(world, o, said)
+  traceOperation(world, o, text)
 }
 
-function trace(world: World, o: OperationIndex, said: string): void {
+function traceOperation(world: World, o: OperationIndex, text: string): void {
   if (!world.trace.story) return
   const { id, service } = operationsOf(world)[o]
-  world.trace.record(world.now, 'story', id, 'operation', { service: world.plan.scenario.services[service].id, said })
+  world.trace.record(world.now, 'story', id, 'operation', {
+    service: world.plan.scenario.services[service].id,
+    said: text,
+  })
 }
 
 /** Returns the process of the member that must propose, or -1 while it is down. */

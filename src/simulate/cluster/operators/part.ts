@@ -2,10 +2,10 @@ import { OPERATE } from '../world/events.js'
 import type { Part } from '../world/part.js'
 import {
   answerOperator,
+  findOrdersInProgress,
   forgetOrders,
   nextOperation,
   onOperate,
-  ordersInProgress,
   scheduleOperations,
 } from './operations.js'
 import type { OperationState } from './state.js'
@@ -22,7 +22,7 @@ export const operators: Part = {
     release: scheduleOperations,
     processStopped: forgetOrders,
     replied: (world, _, id, reply) => answerOperator(world, id, reply),
-    findLeadMoves: ordersInProgress,
+    findLeadMoves: findOrdersInProgress,
     findBoundaries(world, { kind, index }, at) {
       if (kind === 'service') at.push(nextOperation(world, index))
     },

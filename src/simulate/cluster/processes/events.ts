@@ -7,7 +7,7 @@ import { isCut } from '../network/cuts.js'
 import { CLOCK, MESSAGE, PEER_CHECK, REFUSAL, SYNC_SEEN, SYNCED, TIMER } from '../world/events.js'
 import type { MemberIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { heardPeer, onPeerCheck } from './peers.js'
+import { onPeerCheck, recordPeerMessage } from './peers.js'
 import { refusePeer } from './refusals.js'
 import { stepProcess } from './step.js'
 import { applySync } from './storage.js'
@@ -25,7 +25,7 @@ export function onProcess(world: World, event: EventView): void {
   const isCurrent = event.kind === MESSAGE || event.b === incarnation
   if (!isCurrent || process.state === null) {
     if (event.kind === MESSAGE) refusePeer(world, p, event.a)
-    return dropped(world, event, 'down')
+    return traceDropped(world, event, 'down')
   }
   if (event.kind === SYNCED) {
     if (stalls.length > 0) {
@@ -36,7 +36,7 @@ export function onProcess(world: World, event: EventView): void {
     applySync(process, event.a)
   }
   if (event.kind === MESSAGE && event.b === 0 && isCut(world, senderOf(world, p, event.a), node)) {
-    return dropped(world, event, 'cut')
+    return traceDropped(world, event, 'cut')
   }
   if (isPaused(world, node)) {
     if (world.trace.detail && event.kind === MESSAGE && event.b === 0) {
@@ -70,7 +70,7 @@ export function onArrival(world: World, event: EventView): void {
 }
 
 /** Records dropped messages in the trace; drops other events of a stopped process silently. */
-function dropped(world: World, { kind, target, a, payload }: EventView, why: 'down' | 'cut'): void {
+function traceDropped(world: World, { kind, target, a, payload }: EventView, why: 'down' | 'cut'): void {
   if (!world.trace.detail || kind !== MESSAGE) return
   traceArrival(world, target, senderOf(world, target, a), payload as Plain, why)
 }
@@ -95,6 +95,6 @@ function senderOf(world: World, p: ProcessIndex, from: MemberIndex): number {
 /** Delivers a message to a running process. */
 function onMessage(world: World, p: ProcessIndex, from: MemberIndex, message: Plain): void {
   if (world.trace.detail) traceArrival(world, p, senderOf(world, p, from), message, 'receive')
-  heardPeer(world, p, from)
+  recordPeerMessage(world, p, from)
   stepProcess(world, p, { kind: 'message', from, message })
 }

@@ -7,10 +7,10 @@ import type { NodeState } from '../fleet/state.js'
 import { isPlainBeat, sendBeat } from '../network/beats.js'
 import { linkIndex, linkOf } from '../network/links.js'
 import { transmit, transmitOn } from '../network/sending.js'
-import type { Link } from '../network/state.js'
+import type { LinkState } from '../network/state.js'
 import { noteDecision, noteHandOver } from '../services/decisions.js'
 import { noteData } from '../services/failover-steps.js'
-import { type AnyProtocol, configOf, protocolOf } from '../services/protocols.js'
+import { configOf, type HostedProtocol, protocolOf } from '../services/protocols.js'
 import { CLOCK, MESSAGE, SYNCED } from '../world/events.js'
 import type { GroupIndex, MemberIndex, NodeIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -49,13 +49,13 @@ export class HostEffects implements Effects<Plain> {
   readonly state: ProcessState
   readonly node: NodeIndex
   readonly machine: NodeState
-  readonly protocol: AnyProtocol
+  readonly protocol: HostedProtocol
   readonly config: Plain
   private readonly world: World
   private readonly group: GroupIndex
   private readonly members: readonly NodeIndex[]
   /** The link to each other member, from its first use on. */
-  private readonly links: (Link | null)[] = []
+  private readonly links: (LinkState | null)[] = []
   private readonly streams: { readonly kind: StreamKind; readonly name: string; readonly stream: Stream }[] = []
   private disk: Stream | null = null
 

@@ -1,5 +1,5 @@
+import { markDirty } from '../services/dirty.js'
 import { configOf, protocolOf } from '../services/protocols.js'
-import { touch } from '../services/touch.js'
 import type { ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { forgetPeers, watchPeers } from './peers.js'
@@ -36,5 +36,5 @@ export function haltProcess(world: World, p: ProcessIndex): void {
   process.asked = []
   resetPeers(world, p)
   world.hooks.processStopped?.(world, p)
-  touch(world, world.plan.processes[p].service)
+  markDirty(world, world.plan.processes[p].service)
 }

@@ -41,7 +41,7 @@ export function forgetPeers(world: World, p: ProcessIndex): void {
 }
 
 /** Records a message from a peer in its detector, and ends a suspicion of this peer. */
-export function heardPeer(world: World, p: ProcessIndex, from: MemberIndex): void {
+export function recordPeerMessage(world: World, p: ProcessIndex, from: MemberIndex): void {
   const { service, member } = world.plan.processes[p]
   const node = nodeOfProcess(world, p)
   const { peers } = world.state.processes[p]

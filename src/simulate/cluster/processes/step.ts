@@ -1,6 +1,6 @@
 import type { Input, Plain, Status } from '../../../algorithms/protocols/index.js'
+import { markDirty } from '../services/dirty.js'
 import { sameQuorum } from '../services/service-quorum.js'
-import { touch } from '../services/touch.js'
 import type { ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { traceStatus } from './tracing.js'
@@ -19,7 +19,7 @@ export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>):
   protocol.step(config, process.state as Plain, input, host)
   const status = protocol.status(config, process.state as Plain)
   if (world.trace.detail) traceStatus(world, p, process.status, status)
-  if (hasChanged(process.status, status)) touch(world, host.process.service)
+  if (hasChanged(process.status, status)) markDirty(world, host.process.service)
   process.status = status
   if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)
 }

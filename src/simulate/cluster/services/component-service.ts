@@ -1,5 +1,5 @@
 import type { Service } from '../../../scenario/index.js'
-import { type Charge, type ChargeSets, kOfN } from '../../tallies/index.js'
+import { ascending, type Charge, type ChargeSets, kOfN } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import { separatorsOf } from '../network/cuts.js'
@@ -29,17 +29,14 @@ export function componentCondition(world: World, s: ServiceIndex, service: Servi
   for (const n of nodesOf(world, s)) {
     if (world.state.nodes[n].serving) continue
     const charges: Charge[] = []
-    for (const source of sourcesOf(world, n)) charges.push(chargeFor(world, source))
+    for (const source of blockingFaults(world, n)) charges.push(chargeFor(world, source))
     found.push([charges])
   }
   return { up: false, sets: kOfN(missing, found) }
 }
 
 /** Returns the faults that keep a node from serving, ascending. */
-export function sourcesOf(world: World, n: NodeIndex): readonly number[] {
+export function blockingFaults(world: World, n: NodeIndex): readonly number[] {
   const blockers = blockersOf(world, n)
-  return unique(world.state.networkFaults.length === 0 ? blockers : [...blockers, ...separatorsOf(world, n)])
+  return ascending(world.state.networkFaults.length === 0 ? blockers : [...blockers, ...separatorsOf(world, n)])
 }
-
-const unique = (sources: readonly number[]): readonly number[] =>
-  sources.length < 2 ? sources : [...new Set(sources)].sort((a, b) => a - b)

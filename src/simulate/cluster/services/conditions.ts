@@ -3,19 +3,19 @@ import { type ChargeSets, conjunction, observe } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { componentCondition } from './component-service.js'
+import { markDirty } from './dirty.js'
 import { protocolCondition } from './protocol-service.js'
 import type { ServiceState } from './state.js'
-import { touch } from './touch.js'
 
 /**
  * Updates the condition of every service that may have changed, dependencies first. A change also updates the services
  * that depend on it.
  */
 export function settleServices(world: World): void {
-  const { touched } = world.tools
+  const { dirty } = world.tools
   for (const s of world.plan.serviceOrder) {
-    if (!touched[s]) continue
-    touched[s] = false
+    if (!dirty[s]) continue
+    dirty[s] = false
     refresh(world, s)
   }
 }
@@ -35,7 +35,7 @@ function refresh(world: World, s: ServiceIndex): void {
   state.degraded = degraded
   state.charges = sets
   if (world.state.stage === 'measuring') observe(state.ledger, world.now, { up, degraded, sets })
-  for (const dependent of world.plan.dependents[s]) touch(world, dependent)
+  for (const dependent of world.plan.dependents[s]) markDirty(world, dependent)
 }
 
 /**

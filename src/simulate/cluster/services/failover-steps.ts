@@ -3,7 +3,7 @@ import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import type { Statuses } from './service-quorum.js'
 import type { ServiceState } from './state.js'
-import { bit } from './views.js'
+import { hasBit } from './views.js'
 
 /** Counts the time of the current failover for `step` from now on. A failover may return to an earlier step. */
 export function enterStep(world: World, { failoverSince, step: current }: ServiceState, step: FailoverStep): void {
@@ -18,7 +18,7 @@ export function reportedStep(statuses: Statuses, mask: number): FailoverStep | n
   let furthest = -1
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (status?.step !== undefined && bit(mask, m)) furthest = Math.max(furthest, failoverSteps.indexOf(status.step))
+    if (status?.step !== undefined && hasBit(mask, m)) furthest = Math.max(furthest, failoverSteps.indexOf(status.step))
   }
   return furthest < 0 ? null : failoverSteps[furthest]
 }

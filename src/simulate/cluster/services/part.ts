@@ -6,10 +6,10 @@ import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { causes, noteDisturbance } from './charges.js'
 import { observeNow, settleServices } from './conditions.js'
+import { markDirty } from './dirty.js'
 import { servicesOf } from './plan.js'
-import { settleDual } from './split-brain.js'
+import { settleSplitBrain } from './split-brain.js'
 import { firstService } from './state.js'
-import { touch } from './touch.js'
 
 /** Tracks whether each service is available, and charges its downtime to causes. */
 export const services: Part = {
@@ -18,10 +18,10 @@ export const services: Part = {
   causes: () => causes,
   channels: ({ scenario }) => scenario.services.map(({ id }) => ['service', id] as const),
   state: plan => ({ services: plan.scenario.services.map(service => firstService(plan, service)) }),
-  tools: ({ plan }) => ({ views: [], touched: plan.scenario.services.map(() => false) }),
+  tools: ({ plan }) => ({ views: [], dirty: plan.scenario.services.map(() => false) }),
   hooks: {
     start(world) {
-      for (const s of world.plan.scenario.services.keys()) touch(world, s)
+      for (const s of world.plan.scenario.services.keys()) markDirty(world, s)
     },
     measure(world) {
       for (const service of world.state.services) observeNow(world, service)
@@ -29,25 +29,25 @@ export const services: Part = {
     settle: settleServices,
     close(world) {
       for (const service of world.state.services) {
-        settleDual(world, service, world.plan.to)
+        settleSplitBrain(world, service, world.plan.to)
         closeLedger(service.ledger, world.plan.to)
       }
     },
-    nodeStarted: touchMembers,
-    machineChanged: touchMembers,
+    nodeStarted: markServicesDirty,
+    machineChanged: markServicesDirty,
     servingChanged(world, n) {
       const change = world.state.nodes[n].serving ? 1 : -1
       for (const s of servicesOn(world, n)) world.state.services[s].servingMembers += change
-      touchMembers(world, n)
+      markServicesDirty(world, n)
     },
     faultChanged(world, source) {
       for (const s of world.plan.sources[source].services) {
         noteDisturbance(world, s, source)
-        touch(world, s)
+        markDirty(world, s)
       }
     },
     repairStep(world, source) {
-      for (const s of world.plan.sources[source].services) touch(world, s)
+      for (const s of world.plan.sources[source].services) markDirty(world, s)
     },
   },
   check(world) {
@@ -62,6 +62,6 @@ export const services: Part = {
  * Marks all services on a node that started or changed. A node that boots while it is cut off does not serve, but the
  * fault before the boot is no longer a cause.
  */
-function touchMembers(world: World, n: NodeIndex): void {
-  for (const s of servicesOn(world, n)) touch(world, s)
+function markServicesDirty(world: World, n: NodeIndex): void {
+  for (const s of servicesOn(world, n)) markDirty(world, s)
 }

@@ -1,5 +1,6 @@
 import { traitsFor } from '../../../algorithms/protocols/index.js'
 import { horizonOf, periodBoundaries, type Service } from '../../../scenario/index.js'
+import { ascending } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
 import { invert } from '../world/invert.js'
 import type { Plan } from '../world/plan.js'
@@ -35,7 +36,7 @@ export function servicesOf({ scenario }: Plan): Services {
     settle: services.map(settleTime),
     months,
     years,
-    windows: [...new Set([...months, ...years])].sort((a, b) => a - b),
+    windows: ascending([...months, ...years]),
   }
 }
 

@@ -1,6 +1,7 @@
 import { type FailoverStep, traitsFor } from '../../../algorithms/protocols/index.js'
 import type { OutagePhase } from '../../../base/units/index.js'
 import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario/index.js'
+import { ascending } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { ServiceIndex } from '../world/indices.js'
@@ -10,9 +11,9 @@ import { beginFailover, endFailover } from './decisions.js'
 import { enterStep, reportedStep } from './failover-steps.js'
 import { minimalSets } from './minimal-sets.js'
 import { commits, inQuorum, learnQuorums, type Statuses, withoutRecovering } from './service-quorum.js'
-import { noteDual } from './split-brain.js'
+import { noteSplitBrain } from './split-brain.js'
 import type { ServiceState } from './state.js'
-import { bit, type View, viewOf } from './views.js'
+import { hasBit, type View, viewOf } from './views.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -32,12 +33,12 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   const statuses = statusesOf(world, s, service)
   const view = withoutRecovering(viewOf(world, s), statuses)
   learnQuorums(state, statuses)
-  noteDual(world, s, service, view, statuses)
+  noteSplitBrain(world, s, service, view, statuses)
   const leader = leaderOf(service, state, view, statuses)
   const electable = leader < 0 && canElect(service, state, view)
   if (leader >= 0 || (electable && !hasLeader(service))) {
     endFailover(world, state)
-    if (leader !== state.leader) state.movedBy = state.ownUp ? initiators(world, s) : state.initiators
+    if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators
     state.leader = leader
     state.everUp = true
     state.termAtStart = statuses[leader]?.term ?? 0
@@ -64,14 +65,14 @@ function outageCondition(
       return canElect(service, state, then) || leaderOf(service, state, then, statuses) >= 0
     })
     if (sets.length === 0) return lostState(world, s)
-    state.initiators = [...new Set(sets.flat())].sort((a, b) => a - b)
+    state.initiators = ascending(sets.flat())
     return { up: false, sets: sets.map(set => set.map(source => chargeFor(world, source))) }
   }
   if (!state.everUp) {
     if (state.initiators.length === 0) state.initiators = [startUp(world.plan)]
   } else if (state.ownUp) {
-    const planned = handedOver(world, s)
-    state.initiators = planned ?? initiators(world, s)
+    const planned = handOverCauses(world, s)
+    state.initiators = planned ?? initiatorsOf(world, s)
     if (planned === null) beginFailover(world, state)
   }
   const electors = electorsIn(service, state, view)
@@ -87,7 +88,7 @@ function outageCondition(
  */
 function lostState(world: World, s: ServiceIndex): OwnCondition {
   const state = world.state.services[s]
-  if (state.ownUp || state.initiators.length === 0) state.initiators = initiators(world, s)
+  if (state.ownUp || state.initiators.length === 0) state.initiators = initiatorsOf(world, s)
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase: 'restore' }))] }
 }
 
@@ -99,7 +100,7 @@ function leaderOf(service: Service, state: ServiceState, view: View, statuses: S
   let leader = -1
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (status?.serving !== true || !bit(view.reachable, m)) continue
+    if (status?.serving !== true || !hasBit(view.reachable, m)) continue
     if (leader >= 0 && status.term <= statuses[leader]!.term) continue
     if (!needsQuorum(service) || commits(view, m, statuses, state.quorum)) leader = m
   }
@@ -157,7 +158,7 @@ const isAffected = (world: World, s: ServiceIndex): boolean =>
  * an operator's order. When a preferred member takes over again, the cause is what had moved the leadership away from
  * it.
  */
-function handedOver(world: World, s: ServiceIndex): readonly number[] | null {
+function handOverCauses(world: World, s: ServiceIndex): readonly number[] | null {
   if (isAffected(world, s)) return null
   const ordered: number[] = []
   world.hooks.findLeadMoves?.(world, s, ordered)
@@ -171,7 +172,7 @@ function handedOver(world: World, s: ServiceIndex): readonly number[] | null {
  * of the current event; active faults that disturb members without stopping them (loss, delay, slowness, pause); the
  * fault that recently began or ended on a member; a false suspicion.
  */
-function initiators(world: World, s: ServiceIndex): number[] {
+function initiatorsOf(world: World, s: ServiceIndex): number[] {
   if (isAffected(world, s)) return [world.currentSource]
   const disturbing = disturbances(world, s)
   if (disturbing.length > 0) return disturbing
@@ -198,7 +199,7 @@ function stepByRoles(service: Service, electors: number, statuses: Statuses, ter
   let moved = false
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (status === null || !bit(electors, m)) continue
+    if (status === null || !hasBit(electors, m)) continue
     if (leading.includes(status.role) && (status.term > termAtStart || !status.serving)) return 'promote'
     if (choosing.includes(status.role) || status.term > termAtStart) moved = true
   }

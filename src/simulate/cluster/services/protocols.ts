@@ -2,11 +2,11 @@ import { type Plain, type Protocol, protocolFor } from '../../../algorithms/prot
 import type { Service } from '../../../scenario/index.js'
 
 /** A protocol whose state and messages are opaque data. */
-export type AnyProtocol = Protocol<Plain, Plain, Plain>
+export type HostedProtocol = Protocol<Plain, Plain, Plain>
 
 /** A service whose members may run other code than the scenario names, with the same configuration and traits. */
 export interface HostedService extends Service {
-  readonly substitute?: AnyProtocol
+  readonly substitute?: HostedProtocol
 }
 
 /**
@@ -14,8 +14,8 @@ export interface HostedService extends Service {
  *
  * @throws Error for a service without a protocol, and for a user's protocol that was not loaded
  */
-export function protocolOf({ id, redundancy, substitute }: HostedService): AnyProtocol {
-  const protocol = substitute ?? (protocolFor(redundancy) as AnyProtocol | null)
+export function protocolOf({ id, redundancy, substitute }: HostedService): HostedProtocol {
+  const protocol = substitute ?? (protocolFor(redundancy) as HostedProtocol | null)
   if (protocol !== null) return protocol
   if (redundancy.kind === 'own') throw new Error(`protocol ${redundancy.name} is not loaded`)
   throw new Error(`service ${id} runs no protocol`)

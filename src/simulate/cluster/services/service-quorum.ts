@@ -1,7 +1,7 @@
 import type { Status } from '../../../algorithms/protocols/index.js'
 import { isQuorum, membersOf, type Quorum } from '../../../algorithms/quorum/index.js'
 import type { ServiceState } from './state.js'
-import { bit, bitCount, type View } from './views.js'
+import { bitCount, hasBit, type View } from './views.js'
 
 /** The status that each member reports; null while the member is down. */
 export type Statuses = readonly (Status | null)[]
@@ -32,7 +32,7 @@ function isNewer(one: Status, other: Status): boolean {
 export function withoutRecovering(view: View, statuses: Statuses): View {
   const active = statuses.reduce((mask, status, m) => (status?.recovering === true ? mask & ~(1 << m) : mask), -1)
   if (active === -1) return view
-  const peers = view.peers.map((mask, m) => (bit(active, m) ? mask & active : 0))
+  const peers = view.peers.map((mask, m) => (hasBit(active, m) ? mask & active : 0))
   return { live: view.live & active, reachable: view.reachable & active, peers }
 }
 
@@ -43,7 +43,7 @@ export function withoutRecovering(view: View, statuses: Statuses): View {
 export function commits(view: View, m: number, statuses: Statuses, quorum: Quorum | null): boolean {
   const term = statuses[m]?.term ?? 0
   const follows = (other: number): boolean => {
-    if (!bit(view.peers[m], other)) return false
+    if (!hasBit(view.peers[m], other)) return false
     const status = statuses[other]
     return status === null || (status.term <= term && status.leftLeader !== true)
   }
@@ -64,7 +64,7 @@ export function inQuorum(view: View, members: number, quorum: Quorum | null): nu
     return mask
   }
   for (const m of membersOf(quorum)) {
-    if (m < members && bit(view.live, m) && isQuorum(quorum, other => bit(view.peers[m], other))) mask |= 1 << m
+    if (m < members && hasBit(view.live, m) && isQuorum(quorum, other => hasBit(view.peers[m], other))) mask |= 1 << m
   }
   return mask
 }

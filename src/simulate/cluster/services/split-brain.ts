@@ -6,20 +6,20 @@ import type { World } from '../world/world.js'
 import { configOf, protocolOf } from './protocols.js'
 import { commits, type Statuses } from './service-quorum.js'
 import type { ServiceState } from './state.js'
-import { bit, type View } from './views.js'
+import { hasBit, type View } from './views.js'
 
 /**
  * Measures the time in which two members of a service with one leader serve at the same time. A member that believes it
  * is the leader does not count when it can neither commit nor answer clients alone.
  */
-export function noteDual(world: World, s: ServiceIndex, service: Service, view: View, statuses: Statuses): void {
+export function noteSplitBrain(world: World, s: ServiceIndex, service: Service, view: View, statuses: Statuses): void {
   const state = world.state.services[s]
-  settleDual(world, state, world.now)
+  settleSplitBrain(world, state, world.now)
   let claims = 0
   for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true) claims++
   if (claims < 2 || protocolOf(service).leaders === 'several') return
   const serving: number[] = []
-  for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true && bit(view.live, m)) serving.push(m)
+  for (let m = 0; m < statuses.length; m++) if (statuses[m]?.serving === true && hasBit(view.live, m)) serving.push(m)
   if (serving.length < 2) return
   const ends = serving.map(m =>
     commits(view, m, statuses, state.quorum) ? Infinity : aloneUntil(world, s, service, m),
@@ -41,7 +41,7 @@ function aloneUntil(world: World, s: ServiceIndex, service: Service, m: MemberIn
 }
 
 /** Adds the time up to `now` in which two members served. */
-export function settleDual(world: World, state: ServiceState, now: number): void {
+export function settleSplitBrain(world: World, state: ServiceState, now: number): void {
   const { dualSince, dualUntil } = state
   if (dualSince < 0) return
   state.dualSince = -1

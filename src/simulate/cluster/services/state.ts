@@ -9,7 +9,7 @@ declare module '../world/state.js' {
   }
   interface Tools {
     /** For each service, whether its condition may have changed during the current event. */
-    readonly touched: boolean[]
+    readonly dirty: boolean[]
   }
 }
 

@@ -43,15 +43,15 @@ function viewWithFaults(world: World, s: ServiceIndex, without: ReadonlySet<numb
   for (let m = 0; m < members.length; m++) if (wouldRun(world, members[m], without)) live |= 1 << m
   const cutting = world.state.networkFaults.filter(s => !without.has(s))
   const peers: number[] = []
-  for (let m = 0; m < members.length; m++) peers.push(cutting.length === 0 && bit(live, m) ? live : 0)
+  for (let m = 0; m < members.length; m++) peers.push(cutting.length === 0 && hasBit(live, m) ? live : 0)
   if (cutting.length === 0) return { live, reachable: live, peers }
   const connected = (a: number, b: number): boolean => !cutting.some(s => cuts(world, s, a, b) || cuts(world, s, b, a))
   let reachable = 0
   for (let a = 0; a < members.length; a++) {
-    if (!bit(live, a)) continue
+    if (!hasBit(live, a)) continue
     if (connected(-1, members[a])) reachable |= 1 << a
     for (let b = 0; b < members.length; b++) {
-      if (bit(live, b) && (a === b || connected(members[a], members[b]))) peers[a] |= 1 << b
+      if (hasBit(live, b) && (a === b || connected(members[a], members[b]))) peers[a] |= 1 << b
     }
   }
   return { live, reachable, peers }
@@ -64,7 +64,7 @@ function wouldRun(world: World, node: number, without: ReadonlySet<number>): boo
   return blockersOf(world, node).every(s => without.has(s))
 }
 
-export const bit = (mask: number, m: number): boolean => ((mask >>> m) & 1) === 1
+export const hasBit = (mask: number, m: number): boolean => ((mask >>> m) & 1) === 1
 
 export function bitCount(mask: number): number {
   let count = 0

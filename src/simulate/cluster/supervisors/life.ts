@@ -1,20 +1,21 @@
 /** The life of the processes of a node whose machine is up: launch, listen, shut down, exit, and restart. */
+
 import type { Plain } from '../../../algorithms/protocols/index.js'
 import { sample } from '../../../base/random/index.js'
 import { formatDuration } from '../../../base/units/index.js'
+import type { Supervisor } from '../../../scenario/index.js'
 import { hangsOf, remove } from '../faults/effects.js'
 import { haltNode, isHalted, isPaused, startNode } from '../fleet/nodes.js'
 import { servicesOn } from '../fleet/placement.js'
 import { processesOn } from '../processes/plan.js'
 import { stepProcess } from '../processes/step.js'
 import { noteDisturbance } from '../services/charges.js'
+import { markDirty } from '../services/dirty.js'
 import { configOf, protocolOf } from '../services/protocols.js'
-import { touch } from '../services/touch.js'
 import { FAULTS_FIRST, SUPERVISE } from '../world/events.js'
 import type { NodeIndex, ProcessIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { countStart, nextDelay } from './back-off.js'
-import { lifeOf, type Next, settingsOf } from './state.js'
+import { type Life, type LifeStep, lifeOf, settingsOf } from './state.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -24,7 +25,7 @@ declare module '../world/part.js' {
 }
 
 /** Replaces the next step of a node's processes. */
-function expect(world: World, n: NodeIndex, next: Next, wait = 0, cause = -1): void {
+function scheduleNext(world: World, n: NodeIndex, next: LifeStep, wait = 0, cause = -1): void {
   const life = lifeOf(world, n)
   if (life.handle >= 0) world.sim.cancel(life.handle)
   life.next = next
@@ -54,8 +55,8 @@ export function kill(world: World, n: NodeIndex, cause: number): void {
   end(world, n, cause)
   if (supervisor === null || isKeptDown(world, n)) return
   life.delay = nextDelay(supervisor, life.delay)
-  if (life.delay > 0) tell(world, n, `is restarted in ${formatDuration(Math.round(life.delay))}`)
-  expect(world, n, 'launch', life.delay, cause)
+  if (life.delay > 0) traceNode(world, n, `is restarted in ${formatDuration(Math.round(life.delay))}`)
+  scheduleNext(world, n, 'launch', life.delay, cause)
 }
 
 function exit(world: World, n: NodeIndex, cause: number): void {
@@ -64,9 +65,9 @@ function exit(world: World, n: NodeIndex, cause: number): void {
 }
 
 function end(world: World, n: NodeIndex, cause: number): void {
-  expect(world, n, 'nothing')
+  scheduleNext(world, n, 'nothing')
   lifeOf(world, n).launched = -1
-  disturb(world, n, cause)
+  markDisturbed(world, n, cause)
   if (world.state.nodes[n].running) haltNode(world, n, cause)
   for (const s of hangsOf(world, n)) remove(world.state.nodes[n].pauses, s)
   world.hooks.launchChanged?.(world, n)
@@ -79,12 +80,12 @@ export function stop(world: World, n: NodeIndex, cause: number, grace = settings
   if (!node.running) return end(world, n, cause)
   if (node.closingBy >= 0) return
   node.closingBy = cause
-  tell(world, n, 'is asked to stop')
-  disturb(world, n, cause)
+  traceNode(world, n, 'is asked to stop')
+  markDisturbed(world, n, cause)
   world.hooks.nodeChanged?.(world, n)
-  if (isPaused(world, n)) return expect(world, n, 'exit', grace, cause)
+  if (isPaused(world, n)) return scheduleNext(world, n, 'exit', grace, cause)
   const asked = processesOn(world, n).filter(p => hasStopped(world, p) !== undefined)
-  expect(world, n, 'exit', asked.length > 0 ? grace : Math.min(grace, draw(world, n, 'shutdown')), cause)
+  scheduleNext(world, n, 'exit', asked.length > 0 ? grace : Math.min(grace, draw(world, n, 'shutdown')), cause)
   for (const p of asked) stepProcess(world, p, { kind: 'stop' })
 }
 
@@ -92,7 +93,7 @@ export function stop(world: World, n: NodeIndex, cause: number, grace = settings
 export function exitIfStopped(world: World, n: NodeIndex): void {
   const { closingBy } = world.state.nodes[n]
   if (closingBy < 0 || processesOn(world, n).some(p => hasStopped(world, p) === false)) return
-  expect(world, n, 'exit', 0, closingBy)
+  scheduleNext(world, n, 'exit', 0, closingBy)
 }
 
 function hasStopped(world: World, p: ProcessIndex): boolean | undefined {
@@ -124,37 +125,37 @@ function isKeptDown(world: World, n: NodeIndex): boolean {
 function restart(world: World, n: NodeIndex, cause: number): void {
   const life = lifeOf(world, n)
   if (countStart(settingsOf(world, n).supervisor!, life, world.now)) return launch(world, n, cause)
-  tell(world, n, 'has reached its start limit')
+  traceNode(world, n, 'has reached its start limit')
   // The end of a fault starts the process again. Without an active fault, the end of the interval does.
   if (world.state.nodes[n].holds.length + life.loops.length === 0)
-    expect(world, n, 'launch', life.countedUntil - world.now, cause)
+    scheduleNext(world, n, 'launch', life.countedUntil - world.now, cause)
 }
 
 function launch(world: World, n: NodeIndex, cause: number): void {
   const { holds } = world.state.nodes[n]
   lifeOf(world, n).launched = world.now
   if (holds.length > 0) return kill(world, n, holds[0])
-  expect(world, n, 'listen', draw(world, n, 'start'), cause)
+  scheduleNext(world, n, 'listen', draw(world, n, 'start'), cause)
   world.hooks.launchChanged?.(world, n)
 }
 
 function listen(world: World, n: NodeIndex, cause: number): void {
   const loop = lifeOf(world, n).loops.find(s => lengthOfRun(world, s) === 0)
   if (loop !== undefined) return kill(world, n, loop)
-  disturb(world, n, cause)
+  markDisturbed(world, n, cause)
   startNode(world, n)
 }
 
 /** Schedules the death of running processes by a watchdog or a crash loop, or withdraws it. */
-export function foresee(world: World, n: NodeIndex): void {
+export function scheduleKill(world: World, n: NodeIndex): void {
   const { running, closingBy } = world.state.nodes[n]
   if (!running || closingBy >= 0) return
   const life = lifeOf(world, n)
   const watchdog = settingsOf(world, n).supervisor?.watchdog ?? null
   const [cause] = [...(watchdog === null ? [] : hangsOf(world, n)), ...life.loops]
-  if (cause === undefined) expect(world, n, 'nothing')
+  if (cause === undefined) scheduleNext(world, n, 'nothing')
   else if (life.next !== 'die' || life.cause !== cause)
-    expect(world, n, 'die', lengthOfRun(world, cause) ?? watchdog ?? 0, cause)
+    scheduleNext(world, n, 'die', lengthOfRun(world, cause) ?? watchdog ?? 0, cause)
 }
 
 function lengthOfRun(world: World, source: number): number | null {
@@ -163,16 +164,16 @@ function lengthOfRun(world: World, source: number): number | null {
 }
 
 /** A supervisor ends with its machine, and forgets its back-off. */
-export function forget(world: World, n: NodeIndex): void {
-  expect(world, n, 'nothing')
+export function resetSupervisor(world: World, n: NodeIndex): void {
+  scheduleNext(world, n, 'nothing')
   Object.assign(lifeOf(world, n), { launched: -1, delay: -1, countedUntil: 0 })
 }
 
 /** Records that a cause acts on the services of a node now. */
-export function disturb(world: World, n: NodeIndex, cause: number): void {
+export function markDisturbed(world: World, n: NodeIndex, cause: number): void {
   for (const s of servicesOn(world, n)) {
     noteDisturbance(world, s, cause)
-    touch(world, s)
+    markDirty(world, s)
   }
 }
 
@@ -180,6 +181,22 @@ const draw = (world: World, n: NodeIndex, what: 'start' | 'shutdown'): number =>
   sample(settingsOf(world, n)[what], world.streams.of('node', world.endpointName(n), what))
 
 /** Adds a line about a node to the trace. */
-export function tell(world: World, n: NodeIndex, said: string): void {
-  if (world.trace.story) world.trace.record(world.now, 'story', world.endpointName(n), 'managed', { said })
+export function traceNode(world: World, n: NodeIndex, text: string): void {
+  if (world.trace.story) world.trace.record(world.now, 'story', world.endpointName(n), 'managed', { said: text })
+}
+
+/** Returns the delay that follows delay `last`, which is -1 before the first. */
+function nextDelay({ firstAtOnce, delay, factor, maxDelay }: Supervisor, last: number): number {
+  if (last < 0 && firstAtOnce) return 0
+  return last <= 0 ? delay : Math.min(maxDelay, last * factor)
+}
+
+/** Counts a start. Returns false if it exceeds the limit. An interval begins with its first start. */
+function countStart({ startLimit }: Supervisor, life: Life, now: number): boolean {
+  if (startLimit === null) return true
+  if (now >= life.countedUntil) {
+    life.countedUntil = now + startLimit.interval
+    life.starts = 0
+  }
+  return ++life.starts <= startLimit.burst
 }

@@ -7,7 +7,7 @@ import { SUPERVISE } from '../world/events.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
-import { exitIfStopped, foresee, forget, kill, onSupervise, release, resume, stop } from './life.js'
+import { exitIfStopped, kill, onSupervise, release, resetSupervisor, resume, scheduleKill, stop } from './life.js'
 import { lifeOf } from './state.js'
 
 /** Processes that end while their machine stays up, and the supervisors that restart them. */
@@ -21,21 +21,21 @@ export const supervisors: Part = {
       for (const n of world.state.sources[s].victims) {
         if (active) strike(world, n, s)
         else relieve(world, n, s)
-        foresee(world, n)
+        scheduleKill(world, n)
       }
     },
     nodeStopped(world, n) {
-      if (world.state.lives[n] !== undefined && !isHalted(world, n)) forget(world, n)
+      if (world.state.lives[n] !== undefined && !isHalted(world, n)) resetSupervisor(world, n)
     },
     machineChanged(world, n) {
-      forget(world, n)
+      resetSupervisor(world, n)
       resume(world, n)
     },
     nodeStarted(world, n) {
       const life = world.state.lives[n]
       if (life === undefined) return
       if (life.launched < 0) life.launched = world.now
-      foresee(world, n)
+      scheduleKill(world, n)
     },
     mayExit: (world, p) => exitIfStopped(world, nodeOfProcess(world, p)),
     findBoundaries({ state, now }, { nodes }, at) {

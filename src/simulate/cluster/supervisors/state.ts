@@ -10,10 +10,10 @@ declare module '../world/state.js' {
 }
 
 /** What happens next to the processes of a node. */
-export type Next = 'nothing' | 'launch' | 'listen' | 'exit' | 'die'
+export type LifeStep = 'nothing' | 'launch' | 'listen' | 'exit' | 'die'
 
 export interface Life {
-  next: Next
+  next: LifeStep
   due: number
   handle: number
   /** The cause of the next step. */

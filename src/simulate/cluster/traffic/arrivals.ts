@@ -5,7 +5,7 @@ import type { WorkloadIndex } from '../world/indices.js'
 import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
 import { nextArrival, startArrivals } from './arrival-times.js'
-import { nextOfClient } from './closed-loop.js'
+import { scheduleNextRequest } from './closed-loop.js'
 import { drawKey } from './keys.js'
 import { begin, newRequest } from './request-start.js'
 import { type Route, routeOf } from './routes.js'
@@ -33,7 +33,7 @@ function schedule(world: World, route: Route): void {
 
 /** Schedules the first request of a client in a closed loop, after a random share of its think time. */
 function startClient(world: World, w: WorkloadIndex, client: number): void {
-  nextOfClient(world, w, client, world.tools.draws.start(w).unit())
+  scheduleNextRequest(world, w, client, world.tools.draws.start(w).unit())
 }
 
 /** Creates a request of a client. */

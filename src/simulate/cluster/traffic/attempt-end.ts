@@ -1,7 +1,7 @@
 import type { Ending, LoadReport, Retry } from '../../../algorithms/balancers/index.js'
 import type { Plain, Reply } from '../../../algorithms/protocols/index.js'
 import type { EventView } from '../../kernel/index.js'
-import { answered, attemptOver, wasCancelled } from '../../tallies/index.js'
+import { countAnswered, countAttemptEnd, countCancelled } from '../../tallies/index.js'
 import { defer, isPaused } from '../fleet/nodes.js'
 import { nodeOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
@@ -10,15 +10,15 @@ import { CANCEL, RESPONSE, RETRY, TIMEOUT } from '../world/events.js'
 import type { RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CALL_FAILED, CLOSED, cancelled, endingOf, errorOf, OF_PROCESS, OK, RESET, silenceOf } from './answers.js'
-import { attempt, leave, stopConnecting, tellBalancer, tellPolicy } from './attempts.js'
-import { tellLoad } from './balancer-events.js'
-import { nextOfClient } from './closed-loop.js'
+import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './attempts.js'
+import { reportLoad } from './balancer-events.js'
+import { scheduleNextRequest } from './closed-loop.js'
 import { close, counts, finish } from './finishing.js'
 import { errorOfCall } from './joins.js'
-import { type Outcome, onClosed, onReply, onSilence, tellAnswer } from './log-clients.js'
+import { type AskOutcome, onClosed, onReply, onSilence, traceAnswer } from './log-clients.js'
 import { callerOf, isPinned, placeOf } from './place.js'
 import { balancersRetry } from './policy-host.js'
-import { afterAttempt, type Next } from './retrying.js'
+import { afterAttempt, type RetryDecision } from './retrying.js'
 import { routeOf } from './routes.js'
 import type { CallFailure, RequestState } from './state.js'
 import { hasTimer, startTimer, stopTimer } from './timeouts.js'
@@ -44,13 +44,13 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
   pool.members[server].inFlight--
   request.member = -1
   if (counts(world, request)) {
-    if (pool.attempts !== null) attemptOver(pool.attempts, server, true, latency)
-    answered(clients.tally, now - request.started, request.class)
+    if (pool.attempts !== null) countAttemptEnd(pool.attempts, server, true, latency)
+    countAnswered(clients.tally, now - request.started, request.class)
   }
   if (host.plain !== null) host.plain.backends[server].inFlight--
-  else tellPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
+  else notifyPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
   close(world, r, request)
-  if (request.client >= 0) nextOfClient(world, request.workload, request.client)
+  if (request.client >= 0) scheduleNextRequest(world, request.workload, request.client)
 }
 
 function receive(
@@ -68,13 +68,13 @@ function receive(
   if (caller >= 0 && isPaused(world, caller))
     return defer(world, caller, { kind: RESPONSE, target: r, a: what, b: serial, payload: reply })
   if (request.ask > 0) {
-    if (what >= CLOSED) return afterAsk(world, r, request, onClosed(world, r, request, what === RESET))
-    if (what === OF_PROCESS) tellAnswer(world, s, node, caller, reply)
+    if (what >= CLOSED) return continueAfterAsk(world, r, request, onClosed(world, r, request, what === RESET))
+    if (what === OF_PROCESS) traceAnswer(world, s, node, caller, reply)
     const outcome =
       what === OF_PROCESS
         ? onReply(world, r, request, reply as unknown as Reply)
         : { kind: 'again', error: errorOf(what) }
-    return afterAsk(world, r, request, outcome as Outcome)
+    return continueAfterAsk(world, r, request, outcome as AskOutcome)
   }
   if (what >= CALL_FAILED && what < CLOSED) {
     request.failure = reply as unknown as CallFailure
@@ -88,18 +88,18 @@ function receive(
       errorOfCall(world, request.failure),
     )
   }
-  if (reply !== null && reply !== undefined) tellLoad(world, s, request.member, reply as unknown as LoadReport)
+  if (reply !== null && reply !== undefined) reportLoad(world, s, request.member, reply as unknown as LoadReport)
   stopTimer(world, request)
   endAttempt(world, s, r, request, endingOf(what, world.now - request.sentAt), errorOf(what))
 }
 
 /** Continues a request to a service with a log, which has no balancer to notify. */
-function afterAsk(world: World, r: RequestIndex, request: RequestState, outcome: Outcome): void {
+function continueAfterAsk(world: World, r: RequestIndex, request: RequestState, outcome: AskOutcome): void {
   if (outcome.kind === 'waits') return
   stopTimer(world, request)
   if (outcome.kind === 'done') finish(world, r, request, '')
   else if (outcome.kind === 'failed') finish(world, r, request, outcome.error)
-  else clientsRetry(world, r, request, outcome.error)
+  else retryAtClient(world, r, request, outcome.error)
 }
 
 /** Handles the timeout of an attempt. `held` is 1 when a pause of the caller delayed it. */
@@ -111,17 +111,17 @@ export function onTimeout(world: World, r: RequestIndex, held: number, serial: n
   const caller = callerOf(request)
   if (caller >= 0 && isPaused(world, caller))
     return defer(world, caller, { kind: TIMEOUT, target: r, a: 1, b: serial, payload: null })
-  if (request.ask > 0) return clientsRetry(world, r, request, onSilence(world, request))
+  if (request.ask > 0) return retryAtClient(world, r, request, onSilence(world, request))
   if (request.queued) {
     delete world.state.pools[s].balancing.waiting[request.id]
     request.queued = false
     leave(world, s, request)
-    return clientsRetry(world, r, request, 'queue-timeout')
+    return retryAtClient(world, r, request, 'queue-timeout')
   }
   // The balancer is waiting before its next attempt.
   if (request.member < 0) {
     leave(world, s, request)
-    return clientsRetry(world, r, request, 'timeout')
+    return retryAtClient(world, r, request, 'timeout')
   }
   abandon(world, s, r, request)
   endAttempt(world, s, r, request, silenceOf(request.connected, world.now - request.sentAt), 'timeout')
@@ -161,12 +161,12 @@ function endAttempt(
   stopConnecting(world, request)
   const { attempts } = world.state.pools[s]
   const measured = attempts !== null && counts(world, request) ? attempts : null
-  if (measured !== null) attemptOver(measured, server, error === '', ending.latency)
+  if (measured !== null) countAttemptEnd(measured, server, error === '', ending.latency)
   if (isPinned(request)) return proceed(world, r, request, nextOf(world, request, error, null), error)
   const balancer = error === '' ? null : balancersRetry(world, s, request, ending)
   const next = nextOf(world, request, error, balancer)
   const again = next.kind === 'balancer-repeats' || (balancer === null && next.kind === 'client-retries')
-  tellBalancer(world, s, { kind: 'ended', server, id, now, ending, again })
+  notifyBalancer(world, s, { kind: 'ended', server, id, now, ending, again })
   if (next.kind === 'balancer-repeats') {
     if (measured !== null) measured.repeated++
   } else if (balancer !== null) {
@@ -177,10 +177,10 @@ function endAttempt(
   proceed(world, r, request, next, error)
 }
 
-const nextOf = (world: World, request: RequestState, error: string, balancer: Retry | null): Next =>
+const nextOf = (world: World, request: RequestState, error: string, balancer: Retry | null): RetryDecision =>
   afterAttempt({ answered: error === '', late: isLate(world, request), retries: request.retries, balancer })
 
-function proceed(world: World, r: RequestIndex, request: RequestState, next: Next, error: string): void {
+function proceed(world: World, r: RequestIndex, request: RequestState, next: RetryDecision, error: string): void {
   if (next.kind === 'over') return finish(world, r, request, error)
   if (next.kind === 'client-retries') request.retries--
   else if (next.delay > 0) {
@@ -191,7 +191,7 @@ function proceed(world: World, r: RequestIndex, request: RequestState, next: Nex
   attempt(world, routeOf(world, request.workload), r, request)
 }
 
-function clientsRetry(world: World, r: RequestIndex, request: RequestState, error: string): void {
+function retryAtClient(world: World, r: RequestIndex, request: RequestState, error: string): void {
   proceed(world, r, request, nextOf(world, request, error, null), error)
 }
 
@@ -206,9 +206,10 @@ export function drop(world: World, r: RequestIndex, request: RequestState, notif
     if (notifyMember) abandon(world, s, r, request)
     world.state.pools[s].members[server].inFlight--
     const ending = cancelled(world.now - request.sentAt)
-    if (!isPinned(request)) tellBalancer(world, s, { kind: 'ended', server, id, now: world.now, ending, again: false })
+    if (!isPinned(request))
+      notifyBalancer(world, s, { kind: 'ended', server, id, now: world.now, ending, again: false })
   } else if (asked === 0) leave(world, s, request)
-  if (counts(world, request)) wasCancelled(world.state.workloads[request.workload].tally)
+  if (counts(world, request)) countCancelled(world.state.workloads[request.workload].tally)
   close(world, r, request)
 }
 

@@ -1,5 +1,5 @@
 import type { Happening, Release } from '../../../algorithms/balancers/index.js'
-import { sentUnderChecks, waited } from '../../tallies/index.js'
+import { countSent, countWait } from '../../tallies/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
@@ -47,7 +47,7 @@ function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, 
     route.pool.balancing.waiting[request.id] = r
     return
   }
-  tellPolicy(world, host, { kind: 'sent', server, id: request.id, now: world.now })
+  notifyPolicy(world, host, { kind: 'sent', server, id: request.id, now: world.now })
   send(world, route, r, request, server)
 }
 
@@ -67,7 +67,7 @@ function sendReleased(world: World, host: PolicyHost, { id, server }: Release): 
   delete waiting[id]
   request.queued = false
   const { attempts } = world.state.pools[s]
-  if (attempts !== null && counts(world, request)) waited(attempts, world.now - request.sentAt)
+  if (attempts !== null && counts(world, request)) countWait(attempts, world.now - request.sentAt)
   const route = routeOf(world, request.workload)
   if (server < 0) balance(world, route, host, r, request)
   else send(world, route, r, request, server)
@@ -82,7 +82,7 @@ function send(world: World, route: Route, r: RequestIndex, request: RequestState
   if (route.host?.plain === null) request.tried.push(server)
   const { attempts, health } = route.pool
   if (attempts !== null && counts(world, request)) attempts.members[server].sent++
-  if (health !== undefined) sentUnderChecks(health.tally, health.members[server].watch, now)
+  if (health !== undefined) countSent(health.tally, health.members[server].watch, now)
   request.sentAt = now
   request.connected = false
   const { serial, call } = request
@@ -97,19 +97,19 @@ function send(world: World, route: Route, r: RequestIndex, request: RequestState
 }
 
 /** Notifies the balancing policy, and sends the requests that it releases, in its order. */
-export function tellPolicy(world: World, host: PolicyHost, happening: Happening): void {
+export function notifyPolicy(world: World, host: PolicyHost, happening: Happening): void {
   const releases = host.policy.tell(host.config, host.state, happening)
   for (let i = 0; i < releases.length; i++) sendReleased(world, host, releases[i])
   if (host.active) servePolicy(world, host)
 }
 
-export function tellBalancer(world: World, s: ServiceIndex, happening: Happening): void {
-  tellPolicy(world, hostOf(world, s), happening)
+export function notifyBalancer(world: World, s: ServiceIndex, happening: Happening): void {
+  notifyPolicy(world, hostOf(world, s), happening)
 }
 
 /** Notifies the balancer that a waiting or rejected request will not return. */
 export function leave(world: World, s: ServiceIndex, request: RequestState): void {
-  tellBalancer(world, s, { kind: 'gone', id: request.id, now: world.now })
+  notifyBalancer(world, s, { kind: 'gone', id: request.id, now: world.now })
   request.id = 0
   request.tried.length = 0
 }

@@ -1,7 +1,7 @@
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { tellBalancer } from './attempts.js'
+import { notifyBalancer } from './attempts.js'
 
 /** Notifications to balancers about health, load and time. */
 
@@ -10,16 +10,16 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
   const { members } = world.state.pools[s]
   if (members[member].eligible === eligible) return
   members[member].eligible = eligible
-  tellBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
+  notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }
 
-export function tellLoad(world: World, s: ServiceIndex, member: MemberIndex, report: LoadReport): void {
-  tellBalancer(world, s, { kind: 'load', server: member, report, now: world.now })
+export function reportLoad(world: World, s: ServiceIndex, member: MemberIndex, report: LoadReport): void {
+  notifyBalancer(world, s, { kind: 'load', server: member, report, now: world.now })
 }
 
 /** Notifies the policy at the time that it asked for. */
 export function onBalancerClock(world: World, s: ServiceIndex): void {
   const { balancing } = world.state.pools[s]
   balancing.handle = -1
-  tellBalancer(world, s, { kind: 'clock', now: world.now })
+  notifyBalancer(world, s, { kind: 'clock', now: world.now })
 }

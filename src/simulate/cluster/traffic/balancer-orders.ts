@@ -2,7 +2,7 @@ import type { BalancerOrder } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { tellBalancer } from './attempts.js'
+import { notifyBalancer } from './attempts.js'
 import { pauseChecks } from './health-checks.js'
 
 /**
@@ -15,7 +15,7 @@ export function carryOutOrder(world: World, s: ServiceIndex, cause: number, orde
   const nameOf = (m: MemberIndex) => world.endpointName(nodeOf(world, s, m))
   if (order.kind === 'weight') {
     for (const { member, weight } of order.weights) {
-      tellBalancer(world, s, { kind: 'weight', server: member, weight, now: world.now })
+      notifyBalancer(world, s, { kind: 'weight', server: member, weight, now: world.now })
       world.state.pools[s].members[member].weightlessBy = weight === 0 ? cause : -1
     }
     return `weights ${order.weights.map(({ member, weight }) => `${nameOf(member)} ${weight}`).join(', ')}`
@@ -33,10 +33,10 @@ function setAvailability(
 ): void {
   const member = world.state.pools[s].members[m]
   member.drainedBy = kind === 'ready' ? -1 : cause
-  tellBalancer(world, s, { kind, server: m, now: world.now })
+  notifyBalancer(world, s, { kind, server: m, now: world.now })
   pauseChecks(world, s, m, kind === 'maintenance')
   // Products mark a server that returns from maintenance as up. If health checks have found it down, the policy is
   // notified again.
   if (kind === 'ready' && !world.state.pools[s].members[m].eligible)
-    tellBalancer(world, s, { kind: 'down', server: m, now: world.now })
+    notifyBalancer(world, s, { kind: 'down', server: m, now: world.now })
 }

@@ -38,14 +38,14 @@ export function startCalls(world: World, s: ServiceIndex, member: MemberIndex, j
   }
   const request = world.state.requests[job.request]
   if (request.serial === job.serial) request.calling = c
-  nextStage(world, c, callings.all[c])
+  beginNextStage(world, c, callings.all[c])
 }
 
 /** Begins the next stage that makes a call. After the last stage, the calls are complete. */
-function nextStage(world: World, c: number, calling: Calling): void {
+function beginNextStage(world: World, c: number, calling: Calling): void {
   const { calls } = world.plan.scenario.services[calling.service]
   const stages = calls?.stages ?? []
-  const deadline = calling.job.task?.onward?.deadline ?? -1
+  const deadline = calling.job.task?.context?.deadline ?? -1
   while (++calling.stage < stages.length) {
     if (deadline >= 0 && world.now >= deadline) return end(world, c, calling, EXPIRED)
     const made = stages[calling.stage].filter(call => isMade(world, call))
@@ -73,7 +73,7 @@ const joinOf = ({ workload, needs, requests, optional }: Call): Join => {
 }
 
 function makeCall(world: World, { job, joins }: Calling, call: Call, of: CallOf): void {
-  const { key = 0, deadline = -1 } = job.task?.onward ?? {}
+  const { key = 0, deadline = -1 } = job.task?.context ?? {}
   const { requests } = joins[of.join]
   for (let i = 0; i < call.requests; i++) {
     const own = call.ownKeys ? drawKey(world, call.workload) : key
@@ -91,7 +91,7 @@ export function onJoined(world: World, c: number, serial: number): void {
   const { failure } = calling
   for (const join of calling.joins) if (join.over || failure !== null) cancelRequests(world, calling, join)
   if (failure !== null) end(world, c, calling, failure.late ? CALL_LATE : CALL_FAILED)
-  else if (calling.joins.every(({ over }) => over)) nextStage(world, c, calling)
+  else if (calling.joins.every(({ over }) => over)) beginNextStage(world, c, calling)
 }
 
 /** Cancels the open requests of a call. Members that support cancellation stop their work. Other members continue. */

@@ -1,4 +1,4 @@
-import { type Charge, type ChargeSets, chargeRequest, minimalSets } from '../../tallies/index.js'
+import { ascending, type Charge, type ChargeSets, chargeRequest, minimalSets } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { linkFault } from '../network/cuts.js'
@@ -7,7 +7,6 @@ import { falseSuspicion } from '../services/charges.js'
 import type { NodeIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { Cause, Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
-import { pendingCallOf } from './call-blame.js'
 import { callerOf } from './place.js'
 import type { MemberState, RequestState } from './state.js'
 
@@ -82,7 +81,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
 }
 
 /** Returns the faults that affect any member. */
-function faultsOfMembers(world: World, s: ServiceIndex, caller: NodeIndex): number[] {
+function faultsOfMembers(world: World, s: ServiceIndex, caller: NodeIndex): readonly number[] {
   return unionOf(nodesOf(world, s).map(n => faultsAffecting(world, n, caller)))
 }
 
@@ -97,7 +96,7 @@ export function noteLostAnswer(world: World, r: RequestIndex, serial: number): v
 }
 
 /** Returns the faults that keep a node from serving, slow it down, or disturb its link to the caller. */
-function faultsAffecting(world: World, n: NodeIndex, caller: NodeIndex): number[] {
+function faultsAffecting(world: World, n: NodeIndex, caller: NodeIndex): readonly number[] {
   const onLink = world.state.networkFaults.filter(f => {
     const fault = linkFault(world, f)
     return affects(fault, caller, n) || affects(fault, n, caller)
@@ -106,10 +105,10 @@ function faultsAffecting(world: World, n: NodeIndex, caller: NodeIndex): number[
 }
 
 /** Returns the causes of all lists once each, ascending. Most lists are empty. */
-function unionOf(lists: readonly (readonly number[])[]): number[] {
+function unionOf(lists: readonly (readonly number[])[]): readonly number[] {
   const all: number[] = []
   for (const list of lists) for (let i = 0; i < list.length; i++) all.push(list[i])
-  return all.length < 2 ? all : [...new Set(all)].sort((a, b) => a - b)
+  return ascending(all)
 }
 
 /** Returns a single set, whose causes share the charge equally. */
@@ -120,4 +119,22 @@ function sharedBy(causes: readonly number[]): ChargeSets {
 /** Returns the operators' orders that keep requests away from a member. */
 function ordersAgainst({ drainedBy = -1, weightlessBy = -1 }: MemberState): number[] {
   return (drainedBy === weightlessBy ? [drainedBy] : [drainedBy, weightlessBy]).filter(cause => cause >= 0)
+}
+
+/**
+ * Returns a call that a member was still waiting for when the client abandoned the request, or null when there was
+ * none.
+ */
+function pendingCallOf(world: World, { calling: c, serial }: RequestState): RequestState | null {
+  if (c < 0 || world.state.callings === undefined) return null
+  const calling = world.state.callings.all[c]
+  if (calling.serial === 0 || calling.job.serial !== serial) return null
+  for (const { requests, over } of calling.joins) {
+    if (over) continue
+    for (const r of requests) {
+      const request = world.state.requests[r]
+      if (request.serial > 0 && request.call?.serial === calling.serial) return request
+    }
+  }
+  return null
 }

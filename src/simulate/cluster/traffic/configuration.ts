@@ -10,7 +10,7 @@ import type { World } from '../world/world.js'
  * The condition of a member as far as it affects requests. A node that is down has no further fields. Losses are shares
  * of messages lost in addition to the link's own loss. Delays are indices of faults, because each adds a random delay.
  */
-export interface Condition {
+export interface MemberCondition {
   readonly running: boolean
   readonly paused: boolean
   readonly slow: number
@@ -26,8 +26,8 @@ export interface Condition {
 /**
  * The conditions of all members of a service, and whether each hard dependency is up, in the order of the dependencies.
  */
-export interface Configuration {
-  readonly members: readonly Condition[]
+export interface ServiceConfiguration {
+  readonly members: readonly MemberCondition[]
   readonly dependencies: readonly boolean[]
 }
 
@@ -70,7 +70,7 @@ function wayOf(world: World, way: 'in' | 'out', from: number, to: number): strin
 }
 
 /** Parses the text of a configuration. */
-export function readConfiguration(text: string): Configuration {
+export function readConfiguration(text: string): ServiceConfiguration {
   const bar = text.lastIndexOf(' |')
   const words = text.slice(0, bar)
   return {
@@ -80,7 +80,7 @@ export function readConfiguration(text: string): Configuration {
 }
 
 /** Parses the word of one member. */
-export function readCondition(word: string): Condition {
+export function readCondition(word: string): MemberCondition {
   const parts = word.split(',').map(part => part.split('='))
   const has = (name: string): boolean => parts.some(([of]) => of === name)
   const all = (name: string): number[] => parts.filter(([of]) => of === name).map(([, value]) => Number(value))

@@ -1,8 +1,8 @@
-import { answered, failed } from '../../tallies/index.js'
+import { countAnswered, countFailed } from '../../tallies/index.js'
 import type { RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { chargeFailure } from './charging.js'
-import { nextOfClient } from './closed-loop.js'
+import { scheduleNextRequest } from './closed-loop.js'
 import { noteCallOver } from './joins.js'
 import { freeSession } from './log-clients.js'
 import type { RequestState } from './state.js'
@@ -14,15 +14,15 @@ import type { RequestState } from './state.js'
 export function finish(world: World, r: RequestIndex, request: RequestState, error: string): void {
   if (counts(world, request)) {
     const { tally } = world.state.workloads[request.workload]
-    if (error === '') answered(tally, world.now - request.started, request.class)
+    if (error === '') countAnswered(tally, world.now - request.started, request.class)
     else {
-      failed(tally, error, request.class)
+      countFailed(tally, error, request.class)
       chargeFailure(world, request, error)
     }
   }
   if (request.call !== null) noteCallOver(world, request, request.call, error)
   close(world, r, request)
-  if (request.client >= 0) nextOfClient(world, request.workload, request.client)
+  if (request.client >= 0) scheduleNextRequest(world, request.workload, request.client)
 }
 
 export function close(world: World, r: RequestIndex, request: RequestState): void {

@@ -22,16 +22,16 @@ import { isClosed } from './closed-ports.js'
  * reply. A node that is down or cut off does not reply. The kernel refuses connections to a dead process at once.
  */
 
-interface Hosted {
+interface HostedCheck {
   readonly check: HealthCheck<object, object>
   readonly config: object
   readonly work: Law | undefined
 }
 
-const known = new WeakMap<CheckUse, Hosted>()
+const known = new WeakMap<CheckUse, HostedCheck>()
 
 /** Returns the health check of a service, or null when its balancer has none. */
-function checksOf({ balancer }: Service): Hosted | null {
+function checksOf({ balancer }: Service): HostedCheck | null {
   const use = balancer?.check
   if (use === undefined) return null
   let hosted = known.get(use)
@@ -50,7 +50,8 @@ export function firstOfChecks(service: Service): object | null {
   return hosted === null ? null : hosted.check.init(hosted.config)
 }
 
-const hostedOf = (world: World, s: ServiceIndex): Hosted => checksOf(world.plan.scenario.services[s]) as Hosted
+const hostedOf = (world: World, s: ServiceIndex): HostedCheck =>
+  checksOf(world.plan.scenario.services[s]) as HostedCheck
 const checkOf = (world: World, s: ServiceIndex, m: MemberIndex): CheckState | undefined =>
   world.state.pools[s].health?.members[m]
 
@@ -146,18 +147,18 @@ export function onCheckWorked(world: World, s: ServiceIndex, m: MemberIndex, ser
 /** Returns the number that stands for a refused check in its answer. */
 const refusal = (serial: number): number => -serial
 
-function answer(world: World, s: ServiceIndex, m: MemberIndex, said: number): void {
+function answer(world: World, s: ServiceIndex, m: MemberIndex, signedSerial: number): void {
   const node = nodeOf(world, s, m)
-  transmit(world, world.plan.checkChannels[s], node, -1, CHECK_ANSWER, s, m, said)
+  transmit(world, world.plan.checkChannels[s], node, -1, CHECK_ANSWER, s, m, signedSerial)
 }
 
 /** Handles an answer that reaches the balancer. Late answers are dropped. */
-export function onCheckAnswer(world: World, s: ServiceIndex, m: MemberIndex, said: number): void {
+export function onCheckAnswer(world: World, s: ServiceIndex, m: MemberIndex, signedSerial: number): void {
   const state = checkOf(world, s, m) as CheckState
-  if (state.began < 0 || state.serial !== Math.abs(said)) return
+  if (state.began < 0 || state.serial !== Math.abs(signedSerial)) return
   if (isCut(world, nodeOf(world, s, m), -1)) return
   world.sim.cancel(state.handle)
-  endCheck(world, s, m, state, said > 0)
+  endCheck(world, s, m, state, signedSerial > 0)
 }
 
 /** Handles the timeout of a check, for its connection or for its answer. */
@@ -198,7 +199,7 @@ function scheduleCheck(world: World, s: ServiceIndex, m: MemberIndex, wait: numb
 }
 
 /** Reschedules checks after a node started. Some products at once check a starting member that is marked as down. */
-export function checkStarted(world: World, n: NodeIndex): void {
+export function rescheduleChecks(world: World, n: NodeIndex): void {
   for (const s of servicesOn(world, n)) {
     if (world.state.pools[s].health === undefined) continue
     const m = memberOn(world, s, n)

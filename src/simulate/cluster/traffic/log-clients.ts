@@ -18,12 +18,12 @@ import type { Job, RequestState, WorkloadState } from './state.js'
  * The result of a message to a service with a log: the request is answered, has failed, is retried, or continues to
  * wait.
  */
-export type Outcome =
+export type AskOutcome =
   | { readonly kind: 'done' }
   | { readonly kind: 'failed' | 'again'; readonly error: string }
   | { readonly kind: 'waits' }
 
-const waits: Outcome = { kind: 'waits' }
+const waits: AskOutcome = { kind: 'waits' }
 
 /** Draws whether a new request reads or writes. A write takes a free session. */
 export function drawOrder(world: World, request: RequestState): void {
@@ -84,19 +84,19 @@ export function answerClient(world: World, p: ProcessIndex, serial: number, repl
   const [{ request, asker: caller }] = asked.splice(place, 1)
   const at = transmit(world, service, node, caller, RESPONSE, request, OF_PROCESS, serial, reply)
   if (at < 0) noteLostAnswer(world, request, serial)
-  if (world.trace.detail) traceClientSend(world, service, node, caller, saidBy(world, service, reply), at)
+  if (world.trace.detail) traceClientSend(world, service, node, caller, describeAnswer(world, service, reply), at)
 }
 
-export function tellAnswer(world: World, s: ServiceIndex, node: NodeIndex, caller: NodeIndex, reply: Plain): void {
-  if (world.trace.detail) traceClientArrival(world, s, node, caller, saidBy(world, s, reply), 'receive')
+export function traceAnswer(world: World, s: ServiceIndex, node: NodeIndex, caller: NodeIndex, reply: Plain): void {
+  if (world.trace.detail) traceClientArrival(world, s, node, caller, describeAnswer(world, s, reply), 'receive')
 }
 
-function saidBy(world: World, s: ServiceIndex, reply: Plain): string {
+function describeAnswer(world: World, s: ServiceIndex, reply: Plain): string {
   return describeReply(reply as unknown as Reply, member => world.endpointName(nodeOf(world, s, member)))
 }
 
 /** Handles the reply of a process at the client. The client follows a redirect, or retries after a pause. */
-export function onReply(world: World, r: RequestIndex, request: RequestState, reply: Reply): Outcome {
+export function onReply(world: World, r: RequestIndex, request: RequestState, reply: Reply): AskOutcome {
   const workload = world.state.workloads[request.workload]
   const members = nodesOf(world, world.plan.scenario.workloads[request.workload].service).length
   switch (reply.kind) {
@@ -119,7 +119,7 @@ export function onReply(world: World, r: RequestIndex, request: RequestState, re
       return pause(world, r, request, request.member)
     case 'unknown':
       workload.leader = reply.redirect >= 0 ? reply.redirect : next(request.member, members)
-      markDoubtful(request)
+      markIndeterminate(request)
       return { kind: 'again', error: 'unknown' }
     case 'refused': {
       const had = request.session !== null
@@ -127,7 +127,7 @@ export function onReply(world: World, r: RequestIndex, request: RequestState, re
       // An expired session is opened again once. A write that may have been carried out under the old session is not
       // sent again under another one, because the two could not be recognised as the same (Ongaro's thesis, section
       // 6.3).
-      if (!had || request.doubtful || request.hops > members) return { kind: 'failed', error: 'refused' }
+      if (!had || request.indeterminate || request.hops > members) return { kind: 'failed', error: 'refused' }
       request.hops = members + 1
       ask(world, r, request)
       return waits
@@ -136,7 +136,7 @@ export function onReply(world: World, r: RequestIndex, request: RequestState, re
 }
 
 /** Handles a connection that was refused or reset. After a reset the request may have been carried out. */
-export function onClosed(world: World, r: RequestIndex, request: RequestState, wasReset: boolean): Outcome {
+export function onClosed(world: World, r: RequestIndex, request: RequestState, wasReset: boolean): AskOutcome {
   const outcome = onReply(world, r, request, { kind: wasReset ? 'unknown' : 'redirect', redirect: -1 })
   return wasReset ? { kind: 'again', error: 'reset' } : outcome
 }
@@ -148,7 +148,7 @@ function isOpening(world: World, { workload }: RequestState): boolean {
 
 const next = (member: MemberIndex, members: number): number => (member + 1) % members
 
-function pause(world: World, r: RequestIndex, request: RequestState, leader: number): Outcome {
+function pause(world: World, r: RequestIndex, request: RequestState, leader: number): AskOutcome {
   const { orders } = world.plan.scenario.workloads[request.workload]
   world.state.workloads[request.workload].leader = leader
   request.hops = 0
@@ -162,8 +162,8 @@ export function onAsk(world: World, r: RequestIndex, serial: number): void {
   if (request !== undefined && request.serial > 0 && request.ask === serial) ask(world, r, request)
 }
 
-function markDoubtful(request: RequestState): void {
-  if (!request.reads && request.session !== null) request.doubtful = true
+function markIndeterminate(request: RequestState): void {
+  if (!request.reads && request.session !== null) request.indeterminate = true
 }
 
 /** Handles a timeout: the next attempt goes to another member. Returns the name of the error. */
@@ -173,7 +173,7 @@ export function onSilence(world: World, request: RequestState): string {
   const workload = world.state.workloads[request.workload]
   if (workload.leader === request.member) workload.leader = next(request.member, members.length)
   request.ask = 0
-  markDoubtful(request)
+  markIndeterminate(request)
   return request.why === '' ? 'timeout' : request.why
 }
 
@@ -194,7 +194,7 @@ export function hasOpenRequests(world: World, s: ServiceIndex): boolean {
 }
 
 /** Records that a client's message arrived at its member, or was lost there. */
-export function arrivedAt(
+export function recordArrival(
   world: World,
   s: ServiceIndex,
   caller: NodeIndex,

@@ -16,12 +16,12 @@ import { noteLostAnswer } from './charging.js'
 import { isClosed } from './closed-ports.js'
 import { noteHealth } from './health-checks.js'
 import { noteEnd } from './load-meter.js'
-import { arrivedAt, handOver } from './log-clients.js'
+import { handOver, recordArrival } from './log-clients.js'
 import type { Order } from './log-orders.js'
 import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
-import { type Target, targetAt } from './routes.js'
-import type { Job, Task } from './state.js'
+import { type RouteTarget, targetAt } from './routes.js'
+import type { Job, RequestTask } from './state.js'
 import { accept, answer, append, free } from './work.js'
 
 declare module '../world/state.js' {
@@ -34,7 +34,7 @@ declare module '../world/state.js' {
 /** Handles an attempt that arrives at its member. */
 export function onRequest(world: World, event: EventView): void {
   const { target: r, a: where, b: serial } = event
-  const what = event.payload as Order | Task | null
+  const what = event.payload as Order | RequestTask | null
   const target = targetAt(world, where)
   const order = what !== null && what.kind !== 'task' ? what : null
   if ((order !== null || !isUndisturbed(world, target)) && !reaches(world, target, event, order)) return
@@ -72,7 +72,7 @@ const emptyJob = (): Job => ({
 })
 
 /** Whether no fault can keep an attempt from a member. */
-const isUndisturbed = (world: World, { machine }: Target): boolean =>
+const isUndisturbed = (world: World, { machine }: RouteTarget): boolean =>
   machine.running &&
   machine.closingBy < 0 &&
   machine.haltedBy < 0 &&
@@ -82,7 +82,7 @@ const isUndisturbed = (world: World, { machine }: Target): boolean =>
 /** Returns whether an attempt reaches the process of its member now. Otherwise it is lost, refused or deferred. */
 function reaches(
   world: World,
-  { route: { s }, node, machine }: Target,
+  { route: { s }, node, machine }: RouteTarget,
   event: EventView,
   order: Order | null,
 ): boolean {
@@ -90,7 +90,7 @@ function reaches(
   const caller = callerAt(where)
   const there = machine.running && !isCut(world, caller, node)
   const waits = there && isPaused(world, node)
-  if (order !== null && !waits) arrivedAt(world, s, caller, node, order, serial)
+  if (order !== null && !waits) recordArrival(world, s, caller, node, order, serial)
   if (isClosed(world, s, node) && !isCut(world, caller, node)) {
     answer(world, where, r, serial, CLOSED)
     return false
@@ -104,7 +104,7 @@ function reaches(
 /** Answers an attempt that finds the queue full. */
 function reject(
   world: World,
-  { route }: Target,
+  { route }: RouteTarget,
   { target: r, a: where, b: serial }: EventView,
   order: Order | null,
 ): void {

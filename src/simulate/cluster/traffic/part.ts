@@ -14,13 +14,13 @@ import { Draws } from './draws.js'
 import { recordExposure } from './exposure.js'
 import { firstPool, firstWorkload } from './first-state.js'
 import {
-  checkStarted,
   noteHealth,
   onCheckAnswer,
   onCheckDue,
   onChecked,
   onCheckPatience,
   onCheckWorked,
+  rescheduleChecks,
   startChecks,
 } from './health-checks.js'
 import { noteBusy } from './load-meter.js'
@@ -85,7 +85,7 @@ export const traffic: Part = {
     nodeStopped: loseRequests,
     nodeStarted(world, n) {
       beginWarmUp(world, n)
-      checkStarted(world, n)
+      rescheduleChecks(world, n)
     },
     servingChanged: noteServing,
     memberSuspected: (world, service, member, suspected) => setEligible(world, service, member, !suspected),

@@ -1,5 +1,6 @@
 import type { Scenario, Service } from '../../../scenario/index.js'
-import type { Channel, Plan } from '../world/plan.js'
+import { ascending } from '../../tallies/index.js'
+import type { ChannelName, Plan } from '../world/plan.js'
 import { sendsProbes } from './policy-of.js'
 
 declare module '../world/plan.js' {
@@ -18,7 +19,7 @@ interface Traffic {
 const makesChecks = ({ balancer }: Service): boolean => balancer?.check !== undefined
 
 /** Lists the channels of health checks and load probes, which use their own connections. */
-export const channelsOf = ({ scenario: { services } }: Plan): readonly Channel[] => [
+export const channelsOf = ({ scenario: { services } }: Plan): readonly ChannelName[] => [
   ...services.filter(makesChecks).map(({ id }) => ['check', id] as const),
   ...services.filter(sendsProbes).map(({ id }) => ['probe', id] as const),
 ]
@@ -29,7 +30,7 @@ export function trafficOf({ scenario, channels }: Plan): Traffic {
   return {
     checkChannels: services.map(service => (makesChecks(service) ? next++ : -1)),
     probeChannels: services.map(service => (sendsProbes(service) ? next++ : -1)),
-    exposed: traffic === undefined ? [] : [...new Set(workloads.map(w => w.service))].sort((a, b) => a - b),
+    exposed: traffic === undefined ? [] : ascending(workloads.map(w => w.service)),
   }
 }
 

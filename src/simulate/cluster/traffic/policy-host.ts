@@ -15,7 +15,7 @@ import { traceClientSend } from '../processes/tracing.js'
 import { BALANCER_CLOCK, PROBED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { type Hosted, policyOf } from './policy-of.js'
+import { type HostedPolicy, policyOf } from './policy-of.js'
 import type { RequestState } from './state.js'
 
 /**
@@ -31,7 +31,7 @@ declare module '../world/state.js' {
 }
 
 /** A policy with its state and its stream in one world. */
-export interface PolicyHost extends Hosted {
+export interface PolicyHost extends HostedPolicy {
   readonly s: ServiceIndex
   readonly state: object
   readonly picks: Stream

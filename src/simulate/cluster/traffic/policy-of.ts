@@ -2,21 +2,21 @@ import { type BalancerConfig, type Policy, policyNamed } from '../../../algorith
 import type { BalancerUse, PolicyUse, Service } from '../../../scenario/index.js'
 
 /** A balancing policy with its configuration. The world does not inspect the configuration. */
-export interface Hosted {
+export interface HostedPolicy {
   readonly policy: Policy<object, object>
   readonly config: object
   /** Whether the policy uses load reports, which servers send with their answers. */
   readonly reports: boolean
 }
 
-const known = new WeakMap<BalancerUse, Hosted>()
+const known = new WeakMap<BalancerUse, HostedPolicy>()
 
 /**
  * Returns the balancing policy of a service.
  *
  * @throws Error when the service has no balancer
  */
-export function policyOf({ id, balancer, members }: Service): Hosted {
+export function policyOf({ id, balancer, members }: Service): HostedPolicy {
   if (balancer === null) throw new Error(`service ${id} has no balancer`)
   let hosted = known.get(balancer)
   if (hosted === undefined) {
@@ -30,7 +30,7 @@ export function policyOf({ id, balancer, members }: Service): Hosted {
 export const sendsProbes = (service: Service): boolean =>
   service.balancer !== null && policyOf(service).policy.probes !== undefined
 
-function hostedOf({ config: use }: BalancerUse, members: number): Hosted {
+function hostedOf({ config: use }: BalancerUse, members: number): HostedPolicy {
   const { name, config } = 'policy' in use ? plainUse(use, members) : use
   const described = policyNamed(name)
   if (described === null) throw new Error(`there is no policy ${name}`)

@@ -6,7 +6,7 @@ import { transmit } from '../network/sending.js'
 import { PROBE_ANSWER } from '../world/events.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { tellLoad } from './balancer-events.js'
+import { reportLoad } from './balancer-events.js'
 import { reportOf } from './load-meter.js'
 
 /**
@@ -25,5 +25,5 @@ export function onProbed(world: World, s: ServiceIndex, m: MemberIndex): void {
 /** Handles the reply to a probe at the balancer. */
 export function onProbeAnswer(world: World, s: ServiceIndex, m: MemberIndex, report: LoadReport): void {
   if (isCut(world, nodeOf(world, s, m), -1)) return
-  tellLoad(world, s, m, report)
+  reportLoad(world, s, m, report)
 }

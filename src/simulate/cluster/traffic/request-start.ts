@@ -58,7 +58,7 @@ export function newRequest(world: World, route: Route): RequestIndex {
   request.class = request.work = request.client = request.calling = -1
   request.member = request.last = request.timeout = request.connect = -1
   request.id = request.ask = request.hops = 0
-  request.queued = request.connected = request.lost = request.reads = request.doubtful = false
+  request.queued = request.connected = request.lost = request.reads = request.indeterminate = false
   request.session = request.call = request.failure = null
   request.why = ''
   // Setting the length would free the storage of the array.
@@ -105,7 +105,7 @@ function addEntry(world: World, { workload }: Route): RequestIndex {
     reads: false,
     session: null,
     ask: 0,
-    doubtful: false,
+    indeterminate: false,
     hops: 0,
     why: '',
     call: null,

@@ -12,12 +12,12 @@ export interface Attempt {
 }
 
 /** The next step: the balancer repeats the attempt after a delay, the client retries, or the request is over. */
-export type Next =
+export type RetryDecision =
   | { readonly kind: 'over' }
   | { readonly kind: 'client-retries' }
   | { readonly kind: 'balancer-repeats'; readonly delay: number }
 
-export function afterAttempt({ answered, late, retries, balancer }: Attempt): Next {
+export function afterAttempt({ answered, late, retries, balancer }: Attempt): RetryDecision {
   if (answered || late) return { kind: 'over' }
   if (balancer?.again === true) return { kind: 'balancer-repeats', delay: balancer.delay }
   return retries > 0 ? { kind: 'client-retries' } : { kind: 'over' }

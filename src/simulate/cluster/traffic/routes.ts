@@ -3,7 +3,7 @@ import { keepsLog, type Service, type Workload } from '../../../scenario/index.j
 import { nodeOf } from '../fleet/placement.js'
 import type { NodeState } from '../fleet/state.js'
 import { linkIndex, linkOf } from '../network/links.js'
-import type { Link } from '../network/state.js'
+import type { LinkState } from '../network/state.js'
 import type { MemberIndex, NodeIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { memberAt, placeOf, workloadAt } from './place.js'
@@ -38,11 +38,11 @@ export interface Route {
   readonly keys: Stream | null
   readonly demands: Stream
   /** By member, or null before the first use. */
-  readonly targets: (Target | null)[]
+  readonly targets: (RouteTarget | null)[]
 }
 
 /** A member at the end of a route. */
-export interface Target {
+export interface RouteTarget {
   readonly route: Route
   readonly member: MemberIndex
   readonly node: NodeIndex
@@ -53,17 +53,17 @@ export interface Target {
   readonly machine: NodeState
   readonly backend: MemberState
   /** The links from and to the clients. */
-  readonly inbound: Link
-  readonly outbound: Link
+  readonly inbound: LinkState
+  readonly outbound: LinkState
 }
 
 export const routeOf = (world: World, w: WorkloadIndex): Route => world.tools.routes[w] ?? newRoute(world, w)
 
-export const targetOf = (world: World, route: Route, member: MemberIndex): Target =>
+export const targetOf = (world: World, route: Route, member: MemberIndex): RouteTarget =>
   route.targets[member] ?? newTarget(world, route, member)
 
 /** Returns the target of a number from `placeOf`. */
-export function targetAt(world: World, where: number): Target {
+export function targetAt(world: World, where: number): RouteTarget {
   const known = world.tools.routes[workloadAt(where)]?.targets[memberAt(where)]
   return known ?? targetOf(world, routeOf(world, workloadAt(where)), memberAt(where))
 }
@@ -91,7 +91,7 @@ function newRoute(world: World, w: WorkloadIndex): Route {
   })
 }
 
-function newTarget(world: World, route: Route, member: MemberIndex): Target {
+function newTarget(world: World, route: Route, member: MemberIndex): RouteTarget {
   const { s, w, pool, service } = route
   const node = nodeOf(world, s, member)
   return (route.targets[member] = {

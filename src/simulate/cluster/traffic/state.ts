@@ -68,7 +68,7 @@ export interface Job {
   where: number
   /** The message for the member's process, or null when there is none. */
   order: Order | null
-  task: Task | null
+  task: RequestTask | null
   /** The service time that the request drew, or -1. */
   demand: number
   /**
@@ -206,7 +206,7 @@ export interface RequestState {
   reads: boolean
   session: Session | null
   /** Whether an earlier attempt of a write got no answer. The write may have been carried out, or may still be. */
-  doubtful: boolean
+  indeterminate: boolean
   /** Number of the last message to a process, and the number of redirects in a row in the current attempt. */
   ask: number
   hops: number
@@ -233,14 +233,14 @@ export interface LoadMeter {
 }
 
 /** Data that a request carries to its member. */
-export interface Task {
+export interface RequestTask {
   readonly kind: 'task'
   readonly class: number
   readonly work: number
   /** Absolute time at which the request is abandoned and the member drops it, or -1. */
   readonly deadline: number
   /** Data for calls to other services, if the service makes any. */
-  readonly onward?: Onward
+  readonly context?: CallContext
   /** Key of the request, if the service has a cache. */
   readonly key?: number | string
 }
@@ -248,7 +248,7 @@ export interface Task {
 /**
  * Data that a request passes to the calls made for it: its key, and the absolute time at which it is abandoned, or -1.
  */
-export interface Onward {
+export interface CallContext {
   readonly key: number | string
   readonly deadline: number
 }

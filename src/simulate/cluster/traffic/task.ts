@@ -1,12 +1,12 @@
 import type { Service, Workload } from '../../../scenario/index.js'
-import type { RequestState, Task } from './state.js'
+import type { RequestState, RequestTask } from './state.js'
 
 /** Whether `taskOf` may return data for a request of this workload. */
 export const hasTasks = ({ cancel, classes, arrivals }: Workload, { calls, cache }: Service): boolean =>
   cancel === true || classes !== undefined || arrivals?.kind === 'replay' || calls !== undefined || cache !== undefined
 
 /** Returns the data that a request carries to its member, or null when there is none. */
-export function taskOf(workload: Workload, service: Service, request: RequestState): Task | null {
+export function taskOf(workload: Workload, service: Service, request: RequestState): RequestTask | null {
   const deadline = workload.cancel === true ? request.deadline : -1
   if (service.calls !== undefined || service.cache !== undefined) return taskWithKey(service, request, deadline)
   const { class: of, work } = request
@@ -14,10 +14,10 @@ export function taskOf(workload: Workload, service: Service, request: RequestSta
 }
 
 /** The fields are listed for each case, because spreading objects takes several times as long. */
-function taskWithKey({ calls, cache }: Service, request: RequestState, deadline: number): Task {
+function taskWithKey({ calls, cache }: Service, request: RequestState, deadline: number): RequestTask {
   const { class: of, work, key } = request
   if (calls === undefined) return { kind: 'task', class: of, work, deadline, key }
-  const onward = { key, deadline: request.deadline }
-  if (cache === undefined) return { kind: 'task', class: of, work, deadline, onward }
-  return { kind: 'task', class: of, work, deadline, onward, key }
+  const context = { key, deadline: request.deadline }
+  if (cache === undefined) return { kind: 'task', class: of, work, deadline, context }
+  return { kind: 'task', class: of, work, deadline, context, key }
 }

@@ -1,5 +1,5 @@
 import { sample } from '../../../base/random/index.js'
-import { lookedUp } from '../../tallies/index.js'
+import { countLookUp } from '../../tallies/index.js'
 import { slowness } from '../faults/slowness.js'
 import { nodeOf } from '../fleet/placement.js'
 import { transmit } from '../network/sending.js'
@@ -12,20 +12,20 @@ import { noteLostAnswer } from './charging.js'
 import { noteEnd, noteStart, reportOf } from './load-meter.js'
 import { emptyCache, lookUp } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
-import { type Target, targetAt } from './routes.js'
-import type { Job, MemberState, Task } from './state.js'
+import { type RouteTarget, targetAt } from './routes.js'
+import type { Job, MemberState, RequestTask } from './state.js'
 
 /** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
 
 /** Starts a job, or adds it to the queue when all slots are busy. */
-export function accept(world: World, target: Target, job: Job): void {
+export function accept(world: World, target: RouteTarget, job: Job): void {
   const { backend } = target
   if (backend.working.length < target.route.service.concurrency) work(world, target, job)
   else append(backend.waiting, job)
 }
 
 /** Starts a job, unless its deadline has passed. */
-function work(world: World, target: Target, job: Job): void {
+function work(world: World, target: RouteTarget, job: Job): void {
   if (job.task !== null && !takeTask(world, target, job, job.task)) return
   scheduleEnd(world, target, job)
   job.began = world.now
@@ -39,7 +39,7 @@ export function append(jobs: Job[], job: Job): void {
 }
 
 /** Prepares the work on a task. Returns false, and answers, when its deadline has passed. */
-function takeTask(world: World, { route, backend }: Target, job: Job, { deadline }: Task): boolean {
+function takeTask(world: World, { route, backend }: RouteTarget, job: Job, { deadline }: RequestTask): boolean {
   const isLate = deadline >= 0 && world.now >= deadline
   if (isLate) answer(world, job.where, job.request, job.serial, EXPIRED)
   else noteKey(world, route.s, backend, job)
@@ -53,11 +53,11 @@ function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job):
   if (cache === undefined || key === undefined || job.called === true) return
   job.held = lookUp((backend.cache ??= emptyCache()), key, cache.entries)
   const { attempts } = world.state.pools[s]
-  if (attempts !== null && world.now >= world.plan.from) lookedUp(attempts, memberAt(job.where), job.held)
+  if (attempts !== null && world.now >= world.plan.from) countLookUp(attempts, memberAt(job.where), job.held)
 }
 
 /** Schedules the end of a job whose work begins now. */
-export function scheduleEnd(world: World, target: Target, job: Job): void {
+export function scheduleEnd(world: World, target: RouteTarget, job: Job): void {
   const isAsDrawn = target.nominal && job.task === null && job.demand >= 0 && target.machine.slows.length === 0
   const length = isAsDrawn ? job.demand : lengthOf(world, target, job)
   const { sim } = world
@@ -65,7 +65,7 @@ export function scheduleEnd(world: World, target: Target, job: Job): void {
 }
 
 /** Returns the time that a job takes at this member, with slowness and warm-up. */
-function lengthOf(world: World, { route, member, node, backend }: Target, job: Job): number {
+function lengthOf(world: World, { route, member, node, backend }: RouteTarget, job: Job): number {
   const { warmUp } = route.service
   const { speed } = world.plan.scenario.nodes[node]
   const length = (demandOf(world, route.s, member, job) * slowness(world, node)) / speed
@@ -90,7 +90,7 @@ function demandOf(world: World, s: ServiceIndex, member: MemberIndex, job: Job):
 }
 
 /** Frees the slot of a job and starts the next one. */
-export function free(world: World, target: Target, place: number): void {
+export function free(world: World, target: RouteTarget, place: number): void {
   const { backend } = target
   const { working, waiting } = backend
   const job = working[place]

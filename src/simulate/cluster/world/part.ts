@@ -1,5 +1,5 @@
 import type { EventView } from '../../kernel/index.js'
-import type { Cause, Channel, Plan } from './plan.js'
+import type { Cause, ChannelName, Plan } from './plan.js'
 import type { Tools, WorldState } from './state.js'
 import type { World } from './world.js'
 
@@ -14,7 +14,7 @@ export interface Part {
   /** Lists the causes of downtime that belong to this part. */
   causes?(plan: Plan): readonly Cause[]
   /** Lists the channels that this part sends over. */
-  channels?(plan: Plan): readonly Channel[]
+  channels?(plan: Plan): readonly ChannelName[]
   /** Creates the part's fields of the state at time 0. */
   state?(plan: Plan): Partial<WorldState>
   tools?(world: World): Partial<Tools>

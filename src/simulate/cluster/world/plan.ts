@@ -13,7 +13,7 @@ export interface Plan {
   readonly causes: readonly Cause[]
   readonly firstCause: { readonly [part: string]: number }
   /** Groups of connections that keep messages in order, and for each part the number of its first channel. */
-  readonly channels: readonly Channel[]
+  readonly channels: readonly ChannelName[]
   readonly firstChannel: { readonly [part: string]: number }
 }
 
@@ -23,4 +23,4 @@ export interface Cause {
 }
 
 /** The kind and the name of the user of a channel. They are part of the names of its random streams. */
-export type Channel = readonly [kind: string, id: string]
+export type ChannelName = readonly [kind: string, id: string]

@@ -1,6 +1,6 @@
 import type { Law } from '../../../base/laws/index.js'
 import type { ClusterNode, Fault, FaultEffect, Scenario, Service, Workload } from '../../../scenario/index.js'
-import { type Condition, type Configuration, type Plan, readConfiguration } from '../../cluster/index.js'
+import { type MemberCondition, type Plan, readConfiguration, type ServiceConfiguration } from '../../cluster/index.js'
 
 /** The scenario as written, and its plan without requests. */
 export interface Ground {
@@ -94,7 +94,7 @@ function standIn(id: string, node: number): Service {
   }
 }
 
-type Step = Configuration & { readonly at: number }
+type Step = ServiceConfiguration & { readonly at: number }
 
 interface Stretch {
   readonly word: string
@@ -141,8 +141,8 @@ function fault(of: string, { word, from, to }: Stretch, effect: FaultEffect): Fa
 type Trouble = readonly [word: string, effect: FaultEffect]
 
 /** What is wrong with member `m`. One that does not run has no other trouble. */
-function troublesOf(member: Condition, m: number, plan: Plan): readonly Trouble[] {
-  const parts = member.running ? (Object.keys(troubles) as (keyof Condition)[]) : (['running'] as const)
+function troublesOf(member: MemberCondition, m: number, plan: Plan): readonly Trouble[] {
+  const parts = member.running ? (Object.keys(troubles) as (keyof MemberCondition)[]) : (['running'] as const)
   return parts.flatMap(part => (troubles[part] as TroublesOf<unknown>)(member[part], m, plan))
 }
 
@@ -152,7 +152,7 @@ const inward = (m: number) => ({ from: [-1], to: [m] })
 const outward = (m: number) => ({ from: [m], to: [-1] })
 
 /** For every part of a condition. */
-const troubles: { readonly [Part in keyof Condition]: TroublesOf<Condition[Part]> } = {
+const troubles: { readonly [Part in keyof MemberCondition]: TroublesOf<MemberCondition[Part]> } = {
   running: (running, m) => (running ? [] : [['down', { kind: 'crash', nodes: [m] }]]),
   paused: (paused, m) => (paused ? [['paused', { kind: 'pause', nodes: [m] }]] : []),
   slow: (factor, m) => (factor === 1 ? [] : [[`slow=${factor}`, { kind: 'slow', nodes: [m], factor }]]),

@@ -2,7 +2,7 @@ import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { type Plan, startWorld, type World, type WorldSnapshot } from '../../cluster/index.js'
 
 /** A snapshot and its simulated time, in microseconds. */
-export interface Checkpoint {
+export interface TrialCheckpoint {
   readonly time: number
   readonly snapshot: WorldSnapshot
 }
@@ -22,13 +22,13 @@ export function runWithCheckpoints(
   plan: Plan,
   seed: string,
   trial: number,
-): { world: World; checkpoints: Checkpoint[] } {
+): { world: World; checkpoints: TrialCheckpoint[] } {
   const world = startWorld(plan, seed, trial)
   if (plan.scenario.services.some(({ redundancy }) => protocolFor(redundancy)?.opaque)) {
     world.run(plan.to)
     return { world, checkpoints: [] }
   }
-  let checkpoints: Checkpoint[] = [{ time: world.now, snapshot: world.snapshot() }]
+  let checkpoints: TrialCheckpoint[] = [{ time: world.now, snapshot: world.snapshot() }]
   const { length } = plan.scenario.nodes
   const most = Math.max(3, Math.min(mostSnapshots, mostNodeCopies / length))
   let stride = Math.max(firstStride, eventsPerNode * length)
@@ -42,7 +42,7 @@ export function runWithCheckpoints(
 }
 
 /** The last checkpoint at or before `time`. */
-export function nearest(checkpoints: readonly Checkpoint[], time: number): Checkpoint {
+export function nearest(checkpoints: readonly TrialCheckpoint[], time: number): TrialCheckpoint {
   let best = checkpoints[0]
   for (const checkpoint of checkpoints) if (checkpoint.time <= time) best = checkpoint
   return best

@@ -26,7 +26,7 @@ export function worldOfLeap(
   seed: string,
   { service, began, before, by }: Leap,
   { lead, from }: { readonly lead: number; readonly from: number },
-  hear: (record: TraceRecord) => void,
+  sink: (record: TraceRecord) => void,
 ): World {
   const { nodes, services } = plan.scenario
   const { members, id } = services[service]
@@ -38,7 +38,7 @@ export function worldOfLeap(
     // A message belongs to the cadence of its sender.
     const sender = isMessage(record) && record.what !== 'send' ? record.fields.from : source
     const owner = members.findIndex(n => nodes[n].id === sender)
-    if (owner >= 0 && time > lead && time <= began + by[owner]) hear(record)
+    if (owner >= 0 && time > lead && time <= began + by[owner]) sink(record)
   })
   return beside
 }

@@ -1,31 +1,36 @@
 import type { Sent } from '../../../results/index.js'
 
 /** A message from its sending on. Its fate is filled in later. */
-export type Entry = { -readonly [K in keyof Sent]: Sent[K] }
+export type SentMessage = { -readonly [K in keyof Sent]: Sent[K] }
 
 interface Way {
   /** Messages that may still arrive, the oldest first. */
-  readonly pending: { readonly entry: Entry; readonly due: number }[]
+  readonly pending: { readonly entry: SentMessage; readonly due: number }[]
   /** The latest arrivals, one of which a duplicate repeats. */
-  readonly done: Entry[]
+  readonly done: SentMessage[]
 }
 
 const remembered = 16
 
 /** Matches each arrival with the sending of the message, by connection, text and expected time of arrival. */
-export class MessageBook {
+export class MessageMatcher {
   readonly #ways = new Map<string, Way>()
   #count = 0
 
   /**
    * Records a message. `due` is its time of arrival, or -1 if it does not arrive, for the reason `lost`. Only a message
-   * that is shown (`told`) gets a number.
+   * that is shown gets a number.
    */
-  send(entry: Pick<Entry, 'at' | 'lane' | 'to' | 'text'>, due: number, lost: 'lost' | 'cut', told: boolean): Entry {
+  send(
+    entry: Pick<SentMessage, 'at' | 'lane' | 'to' | 'text'>,
+    due: number,
+    lost: 'lost' | 'cut',
+    isShown: boolean,
+  ): SentMessage {
     const { at, lane, to, text } = entry
-    const message = told ? ++this.#count : 0
+    const message = isShown ? ++this.#count : 0
     const fate = due < 0 ? lost : 'under way'
-    const sent: Entry = { kind: 'send', at, lane, to, message, text, fate, arrives: null }
+    const sent: SentMessage = { kind: 'send', at, lane, to, message, text, fate, arrives: null }
     if (due >= 0) this.#way(lane, to).pending.push({ entry: sent, due })
     return sent
   }
@@ -34,7 +39,7 @@ export class MessageBook {
    * Finds the message that arrives: the one expected now, otherwise the oldest with this text, which a pause or a leap
    * delayed. If there is none, it is a duplicate. Null if the message was sent before recording began.
    */
-  arrive(at: number, from: number, lane: number, text: string, fate: Sent['fate']): Entry | null {
+  arrive(at: number, from: number, lane: number, text: string, fate: Sent['fate']): SentMessage | null {
     const { pending, done } = this.#way(from, lane)
     const exact = pending.findIndex(({ entry, due }) => due === at && entry.text === text)
     const place = exact >= 0 ? exact : pending.findIndex(({ entry }) => entry.text === text)

@@ -1,18 +1,18 @@
 import type { Happening, Lane, Moment } from '../../../results/index.js'
 import { isKind, isMessage, isNote, type WorldRecord } from '../../cluster/index.js'
 import type { TraceRecord } from '../../kernel/index.js'
-import { MessageBook } from './message-matcher.js'
+import { MessageMatcher } from './message-matcher.js'
 import { noteValue, textsOf } from './trace-text.js'
 
 /** Notes of processes that repeat their status. */
 const silent: ReadonlySet<string> = new Set(['role', 'term', 'leader', 'serving', 'election-started', 'commit'])
 
 /** Converts the records of one service to moments. Records before `from` are used only to match later arrivals. */
-export class Moments {
+export class MomentReader {
   readonly #lanes: ReadonlyMap<string, number>
   readonly #round: string
   readonly #from: number
-  readonly #book = new MessageBook()
+  readonly #matcher = new MessageMatcher()
 
   constructor(lanes: readonly Lane[], round: string, from: number) {
     this.#lanes = new Map(lanes.map(({ id, kind }, lane) => [kind === 'clients' ? '' : id, lane]))
@@ -46,7 +46,7 @@ export class Moments {
   #matchSend({ time: at, source, fields }: WorldRecord<'send'>): Moment {
     const entry = { at, lane: this.#endpoint(source), to: this.#endpoint(fields.to), text: String(fields.message) }
     const [due, lost] = 'arrives' in fields ? [fields.arrives, 'lost' as const] : [-1, fields.lost]
-    return this.#book.send(entry, due, lost, at >= this.#from)
+    return this.#matcher.send(entry, due, lost, at >= this.#from)
   }
 
   #matchArrival({ time: at, source, what: kind, fields }: WorldRecord<'receive' | 'held' | 'dropped'>): Moment {
@@ -54,7 +54,7 @@ export class Moments {
     const text = String(fields.message)
     const reason = kind === 'dropped' ? fields.why : null
     const fate = kind === 'receive' ? 'arrives' : (reason ?? 'held')
-    const entry = this.#book.arrive(at, sender, lane, text, fate)
+    const entry = this.#matcher.arrive(at, sender, lane, text, fate)
     const number = entry === null || entry.message === 0 ? null : entry.message
     return { kind, at, lane, from: sender, message: number, text, why: reason }
   }

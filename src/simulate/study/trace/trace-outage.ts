@@ -21,7 +21,7 @@ import type { OutageRecord } from '../../tallies/index.js'
 import { causesOfOutage, phasesOfOutage } from '../result/outage.js'
 import { summaryOf } from '../result/scenario-summary.js'
 import { vary } from '../run/variation.js'
-import { type Checkpoint, nearest, runWithCheckpoints } from './checkpoints.js'
+import { nearest, runWithCheckpoints, type TrialCheckpoint } from './checkpoints.js'
 import { linesOfRecord } from './trace-text.js'
 import type { TrialOptions } from './trace-trial.js'
 
@@ -54,14 +54,14 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   const { record, place } = found
   const began = plan.from + record.start
   const from = began - lead(plan, s)
-  const heard: TraceRecord[] = []
-  const trace = new Trace('story', r => heard.push(r))
+  const traced: TraceRecord[] = []
+  const trace = new Trace('story', r => traced.push(r))
   const again =
     checkpoints.length === 0
       ? startWorld(plan, seed, options.trial, trace)
       : restoreWorld(plan, seed, earlyEnough(checkpoints, from).snapshot, trace)
   again.run(began + record.length)
-  const lines = heard.filter(concerning(plan, s)).flatMap(r => linesOfRecord(plan, r))
+  const lines = traced.filter(concerning(plan, s)).flatMap(r => linesOfRecord(plan, r))
   const shown = withoutRepeats(withoutPast(lines, from, began))
   const kept = trim(shown, began)
   return {
@@ -116,7 +116,7 @@ function lead(plan: Plan, s: number): number {
  * fault that is active then. It must be strictly earlier, because some events at the checkpoint's own time have already
  * run.
  */
-function earlyEnough(checkpoints: readonly Checkpoint[], from: number): Checkpoint {
+function earlyEnough(checkpoints: readonly TrialCheckpoint[], from: number): TrialCheckpoint {
   const { sources } = nearest(checkpoints, from - 1).snapshot.state
   const oldest = sources.filter(hasFault).reduce((time, { since }) => Math.min(time, since), from)
   return nearest(checkpoints, oldest - 1)
@@ -141,13 +141,13 @@ function withoutPast(lines: readonly TraceLine[], from: number, began: number): 
 
 /** Joins repeated lines of the same subject without others in between, and counts them. */
 function withoutRepeats(lines: readonly TraceLine[]): TraceLine[] {
-  const told: { line: TraceLine; times: number }[] = []
+  const runs: { line: TraceLine; times: number }[] = []
   for (const line of lines) {
-    const last = told.at(-1)
+    const last = runs.at(-1)
     if (last?.line.subject === line.subject && last.line.text === line.text) last.times++
-    else told.push({ line, times: 1 })
+    else runs.push({ line, times: 1 })
   }
-  return told.map(({ line, times }) => (times === 1 ? line : { ...line, text: `${line.text} (${times} times)` }))
+  return runs.map(({ line, times }) => (times === 1 ? line : { ...line, text: `${line.text} (${times} times)` }))
 }
 
 /** Tests whether a record concerns a service. Events of other services, and of nodes that it does not need, do not. */

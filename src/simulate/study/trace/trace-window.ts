@@ -17,7 +17,7 @@ import { NO_TRACE, Trace, type TraceRecord } from '../../kernel/index.js'
 import { summaryOf } from '../result/scenario-summary.js'
 import { vary } from '../run/variation.js'
 import { worldOfLeap } from './leapt-records.js'
-import { Moments } from './sequence-events.js'
+import { MomentReader } from './sequence-events.js'
 import { serviceIn } from './trace-outage.js'
 import type { TrialOptions } from './trace-trial.js'
 
@@ -92,7 +92,7 @@ class Window implements LeapWatcher {
   readonly #world: World
   readonly #records: TraceRecord[] = []
   #counted = 0
-  #told: number
+  #shownUntil: number
 
   constructor(plan: Plan, seed: string, trial: number, service: number, from: number, to: number) {
     this.#plan = plan
@@ -100,9 +100,9 @@ class Window implements LeapWatcher {
     this.#service = service
     this.#from = from
     this.#to = to
-    this.#told = to
+    this.#shownUntil = to
     this.#lead = Math.max(0, from - Math.max(leastLead, plan.settle[service]))
-    const trace = new Trace('detail', record => this.#hear(record))
+    const trace = new Trace('detail', record => this.#collect(record))
     this.#world = startWorld(plan, seed, trial, this.#lead > 0 ? NO_TRACE : trace)
     this.#world.tools.leapWatcher = this
     if (this.#lead > 0) this.#world.run(this.#lead - 1)
@@ -116,15 +116,15 @@ class Window implements LeapWatcher {
     this.#run(this.#world)
     const records = this.#records.sort((a, b) => a.time - b.time)
     const lanes = records.some(record => isOfClients(record, members)) ? [...members, clients] : members
-    const moments = new Moments(lanes, this.#round(), this.#from).of(records)
-    if (moments.length > mostMoments) this.#told = Math.min(this.#told, moments[mostMoments].at - 1)
-    const told = moments.filter(({ at }) => at <= this.#told)
-    const shifted = told.map(moment =>
+    const moments = new MomentReader(lanes, this.#round(), this.#from).of(records)
+    if (moments.length > mostMoments) this.#shownUntil = Math.min(this.#shownUntil, moments[mostMoments].at - 1)
+    const shown = moments.filter(({ at }) => at <= this.#shownUntil)
+    const shifted = shown.map(moment =>
       moment.kind === 'send' && moment.arrives !== null
         ? { ...moment, at: moment.at - from, arrives: moment.arrives - from }
         : { ...moment, at: moment.at - from },
     )
-    return { lanes, up, faults, moments: shifted, told: this.#told - from }
+    return { lanes, up, faults, moments: shifted, told: this.#shownUntil - from }
   }
 
   wants(g: number, until: number): boolean {
@@ -137,7 +137,9 @@ class Window implements LeapWatcher {
     const end = began + Math.max(...by)
     if (end <= lead) return
     const leap = { service: this.#service, began, before, by }
-    const beside = worldOfLeap(this.#plan, this.#seed, leap, { lead, from: this.#from }, record => this.#hear(record))
+    const beside = worldOfLeap(this.#plan, this.#seed, leap, { lead, from: this.#from }, record =>
+      this.#collect(record),
+    )
     this.#run(beside, end)
   }
 
@@ -146,12 +148,12 @@ class Window implements LeapWatcher {
     const end = Math.min(to, this.#to)
     while (world.run(end, stride) === 'events') {
       if (this.#counted <= mostMoments) continue
-      this.#told = Math.min(this.#told, world.now - 1)
+      this.#shownUntil = Math.min(this.#shownUntil, world.now - 1)
       return
     }
   }
 
-  #hear(record: TraceRecord): void {
+  #collect(record: TraceRecord): void {
     if (!this.#concerns(record)) return
     this.#records.push(record)
     if (record.time >= this.#from) this.#counted++
@@ -172,11 +174,11 @@ class Window implements LeapWatcher {
   #first(): Pick<SpaceTime, 'up' | 'faults'> & { readonly lanes: Lane[] } {
     const { state } = this.#world
     const { members } = this.#plan.scenario.services[this.#service]
-    const first = this.#plan.firstProcess[this.#service]
+    const firstProcess = this.#plan.firstProcess[this.#service]
     const lanes = members.map((n, m): Lane => {
-      const status = first < 0 || this.#from === 0 ? null : state.processes[first + m].status
-      const says = status === null ? null : { role: status.role, round: status.term, serving: status.serving }
-      return { id: this.#plan.scenario.nodes[n].id, kind: 'member', first: says }
+      const status = firstProcess < 0 || this.#from === 0 ? null : state.processes[firstProcess + m].status
+      const first = status === null ? null : { role: status.role, round: status.term, serving: status.serving }
+      return { id: this.#plan.scenario.nodes[n].id, kind: 'member', first }
     })
     const faults = this.#plan.sources.flatMap(({ label, services }, source) => {
       const one = state.sources[source]

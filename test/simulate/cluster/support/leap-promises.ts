@@ -10,8 +10,8 @@ import {
 } from '../../../../src/simulate/cluster/index.js'
 import { nextBoundary } from '../../../../src/simulate/cluster/leap/boundary.js'
 import { steadyMembers } from '../../../../src/simulate/cluster/leap/certificate.js'
-import type { Group } from '../../../../src/simulate/cluster/leap/group.js'
-import { bit } from '../../../../src/simulate/cluster/services/views.js'
+import type { LeapGroup } from '../../../../src/simulate/cluster/leap/group.js'
+import { hasBit } from '../../../../src/simulate/cluster/services/views.js'
 import { SeedTree } from '../../../support/seed-tree.js'
 import { randomSystem } from './random-systems.js'
 
@@ -21,7 +21,7 @@ const systemOf = (seed: string, certain = false): Scenario =>
   randomSystem(new SeedTree('systems').stream(seed), { certain })
 
 /** What members in the mask say of themselves and believe of each other, up and down with it. */
-function standing(world: World, group: Group, mask: number): string {
+function standing(world: World, group: LeapGroup, mask: number): string {
   const { plan, state } = world
   if (group.kind === 'watch') {
     const { pairs } = state.watches[group.index]
@@ -31,7 +31,7 @@ function standing(world: World, group: Group, mask: number): string {
   const { up, dualSince } = state.services[group.index]
   const members = plan.scenario.services[group.index].members.map((_, m) => {
     const { status, peers } = state.processes[first + m]
-    return bit(mask, m) ? [status, peers?.map(({ suspected }, other) => bit(mask, other) && suspected)] : null
+    return hasBit(mask, m) ? [status, peers?.map(({ suspected }, other) => hasBit(mask, other) && suspected)] : null
   })
   return JSON.stringify({ up, dual: dualSince >= 0, members })
 }
@@ -67,7 +67,7 @@ export function certificatesHold(seed: string): { certified: number; periods: nu
   return count
 }
 
-function holdsToBoundary(world: World, group: Group, mask: number, seed: string): number {
+function holdsToBoundary(world: World, group: LeapGroup, mask: number, seed: string): number {
   const before = standing(world, group, mask)
   const from = world.now
   const boundary = nextBoundary(world, group)

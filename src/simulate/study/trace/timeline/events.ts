@@ -1,9 +1,9 @@
 import type { LaneChange, LaneState, Moment, Stretch, Timeline, TimelineEvent } from '../../../../results/index.js'
 import { isKind, isNote, type Plan } from '../../../cluster/index.js'
-import { Moments } from '../sequence-events.js'
+import { MomentReader } from '../sequence-events.js'
 import { linesOfRecord } from '../trace-text.js'
 import type { Lanes } from './lanes.js'
-import type { Entry, Recording } from './recorder.js'
+import type { Recording, TimelineEntry } from './recorder.js'
 
 interface Setting {
   readonly plan: Plan
@@ -24,18 +24,18 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
   const named = lanes.all.map(({ name, kind }) =>
     kind === 'service' ? { id: ' ', kind: 'member' as const, first: null } : { id: name, kind, first: null },
   )
-  const reader = new Moments(named, round, 0)
+  const reader = new MomentReader(named, round, 0)
   // All are read first, because an arrival fills in the fate of its message.
   const moments = entries.map(entry => momentOf(entry, reader, plan))
   for (const i of flickersIn(entries)) moments[i] = null
   const events: TimelineEvent[] = []
   const states = new Map(first)
   const changes: LaneChange[] = [...first].map(([lane, state]) => ({ event: -1, lane, ...state }))
-  const places = new Map<Entry | null | undefined, number>()
+  const places = new Map<TimelineEntry | null | undefined, number>()
   const sent = new Map<number | null, number>()
   const inputs = new Map<number, number>()
   const stretchAt = (time: number): number => detailed.findIndex(([from, to]) => from <= time && time <= to)
-  const causeOf = (entry: Entry, moment: Moment, at: number): number | undefined => {
+  const causeOf = (entry: TimelineEntry, moment: Moment, at: number): number | undefined => {
     if ('from' in moment) {
       const send = sent.get(moment.message)
       return send !== undefined && stretchAt(events[send].at) === stretchAt(at) ? send : undefined
@@ -75,7 +75,7 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
 }
 
 /** Changes of a service that are undone in the same microsecond. The study does not count them either. */
-function flickersIn(entries: readonly Entry[]): number[] {
+function flickersIn(entries: readonly TimelineEntry[]): number[] {
   const latest = new Map<number, number>()
   return entries.flatMap(({ record, lane }, i) => {
     if (!isKind(record, 'up', 'down')) return []
@@ -87,7 +87,7 @@ function flickersIn(entries: readonly Entry[]): number[] {
   })
 }
 
-function momentOf({ record, lane }: Entry, reader: Moments, plan: Plan): Moment | null {
+function momentOf({ record, lane }: TimelineEntry, reader: MomentReader, plan: Plan): Moment | null {
   const { source, time: at } = record
   if (isKind(record, 'suspect', 'trust') && record.fields.service === undefined)
     return {
@@ -104,7 +104,11 @@ function momentOf({ record, lane }: Entry, reader: Moments, plan: Plan): Moment 
   return { kind: line.kind === 'suspect' || line.kind === 'trust' ? line.kind : 'note', at, lane, text: line.text }
 }
 
-function contentOf({ record }: Entry, moment: Moment, { lanes, votes }: Setting): Omit<TimelineEvent, 'at' | 'lane'> {
+function contentOf(
+  { record }: TimelineEntry,
+  moment: Moment,
+  { lanes, votes }: Setting,
+): Omit<TimelineEvent, 'at' | 'lane'> {
   const { kind, text } = moment
   if (moment.kind === 'send') return { kind, text, peer: moment.to, fate: moment.fate }
   if ('from' in moment) return { kind, text, peer: moment.from, ...(moment.why !== null && { fate: moment.why }) }

@@ -112,10 +112,10 @@ export class Lanes {
 }
 
 function mostTroubled(world: World, s: number): number[] {
-  const well = world.plan.scenario.services[s].members.map((_, m) => {
+  const health = world.plan.scenario.services[s].members.map((_, m) => {
     const { run, cutOff } = viewOfMember(world, s, m)
     return run === 'empty' ? 2 : Number(run === 'up' && !cutOff)
   })
-  const first = [...well.keys()].sort((a, b) => well[a] - well[b]).slice(0, MOST_MEMBERS)
+  const first = [...health.keys()].sort((a, b) => health[a] - health[b]).slice(0, MOST_MEMBERS)
   return first.sort((a, b) => a - b)
 }

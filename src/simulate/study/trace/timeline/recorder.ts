@@ -21,15 +21,15 @@ export interface Detail {
   left: number
 }
 
-export interface Entry {
+export interface TimelineEntry {
   readonly record: TraceRecord
   readonly lane: number
   /** Whether it is kept outside the detailed stretches too. */
   readonly isMajor: boolean
   /** The first entry of the same event of the simulation; null in a leap. */
-  readonly first: Entry | null
+  readonly first: TimelineEntry | null
   /** Of a sync: the entry whose step began the write. */
-  wrote?: Entry
+  wrote?: TimelineEntry
   /** The states of lanes after its event. */
   states?: ReadonlyMap<number, LaneState>
 }
@@ -37,7 +37,7 @@ export interface Entry {
 export interface Recording {
   readonly holds: Stretch
   readonly first: ReadonlyMap<number, LaneState>
-  readonly entries: readonly Entry[]
+  readonly entries: readonly TimelineEntry[]
 }
 
 /** Limits of what is recorded on either side of the focus. */
@@ -66,13 +66,13 @@ export class Recorder implements LeapWatcher {
   readonly #service: number
   readonly #lanes: Lanes
   readonly #details: readonly Detail[]
-  readonly #leapt: Entry[] = []
+  readonly #leapt: TimelineEntry[] = []
   /** For each lane, the entry that began each pending write. */
-  readonly #writes: Map<number, Entry | undefined>[]
+  readonly #writes: Map<number, TimelineEntry | undefined>[]
   /** Lanes whose status has changed since their last commit. */
   readonly #unsettled = new Set<number>()
-  #entries: Entry[] = []
-  #current: Entry[] = []
+  #entries: TimelineEntry[] = []
+  #current: TimelineEntry[] = []
   #major = 0
 
   constructor(plan: Plan, seed: string, trial: number, service: number, lanes: Lanes, details: readonly Detail[]) {
@@ -153,7 +153,7 @@ export class Recorder implements LeapWatcher {
     this.#current = []
   }
 
-  #read(lanes: Iterable<number>, first?: Entry, writer?: Entry): Map<number, LaneState> {
+  #read(lanes: Iterable<number>, first?: TimelineEntry, writer?: TimelineEntry): Map<number, LaneState> {
     const states = new Map<number, LaneState>()
     for (const lane of lanes) {
       const { state, unsynced } = this.#lanes.read(this.world, lane)
@@ -170,7 +170,7 @@ export class Recorder implements LeapWatcher {
     return states
   }
 
-  #admit(record: TraceRecord, first: Entry | null, into: Entry[]): void {
+  #admit(record: TraceRecord, first: TimelineEntry | null, into: TimelineEntry[]): void {
     const { what, time } = record
     const detail = this.#detailAt(time)
     const isCommit = !isNote(record) && isKind(record, 'commit')

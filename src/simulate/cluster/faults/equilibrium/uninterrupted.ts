@@ -1,6 +1,6 @@
 import { type Law, survival, survivalQuantile } from '../../../../base/laws/index.js'
 import { type Stream, sample, sampleEquilibrium } from '../../../../base/random/index.js'
-import type { Boots, Member, Spell, Standing } from './standing.js'
+import type { BootTimes, DownInterval, GroupMember, InitialState } from './initial-state.js'
 
 /**
  * Draws the equilibrium of a group that ages without interruption from outside. Its members age only while none of them
@@ -8,49 +8,54 @@ import type { Boots, Member, Spell, Standing } from './standing.js'
  * its mean lifetime. The probability of a repair step is proportional to its mean. The remaining time of a step or
  * lifetime follows the residual law (Cox, Renewal Theory, ch. 7).
  */
-export function drawAlone(members: readonly Member[], boot: Law | null): Standing {
+export function drawUninterrupted(members: readonly GroupMember[], boot: Law | null): InitialState {
   const downs = members.map(({ means }) => means.reduce((sum, length) => sum + length, 0))
-  const standing: Standing = { active: -1, step: 0, rest: 0, boot: 0, after: -1, left: [] }
+  const initial: InitialState = { active: -1, step: 0, rest: 0, boot: 0, after: -1, left: [] }
   let found = false
   for (const [m, { source, lifetime, steps, meanLife, means, stream }] of members.entries()) {
     const later = downs.reduce((sum, down, i) => (i > m ? sum + down / members[i].meanLife : sum), 0)
     const up = meanLife * (1 + later)
     let place = stream.unit() * (up + downs[m]) - up
     if (found || place < 0) {
-      standing.left.push(sampleEquilibrium(lifetime, stream))
+      initial.left.push(sampleEquilibrium(lifetime, stream))
       continue
     }
     found = true
     let step = 0
     while (place >= means[step] && step < means.length - 1) place -= means[step++]
     if (step < steps.length) {
-      Object.assign(standing, { active: m, step, rest: sampleEquilibrium(steps[step], stream) })
+      Object.assign(initial, { active: m, step, rest: sampleEquilibrium(steps[step], stream) })
       // The next lifetime is drawn when the repair ends.
-      standing.left.push(0)
+      initial.left.push(0)
     } else if (boot !== null) {
-      Object.assign(standing, { after: source, boot: sampleEquilibrium(boot, stream) })
-      standing.left.push(sample(lifetime, stream))
+      Object.assign(initial, { after: source, boot: sampleEquilibrium(boot, stream) })
+      initial.left.push(sample(lifetime, stream))
     }
   }
-  return standing
+  return initial
 }
 
-/** Returns the intervals in which members were down, from the moment of `standing` back to `since`, latest first. */
-export function pastAlone(members: readonly Member[], boot: Boots | null, standing: Standing, since: number): Spell[] {
-  const spells: Spell[] = []
-  const { active, step, rest, left } = standing
-  const last = active >= 0 ? active : standing.boot > 0 ? members.findIndex(m => m.source === standing.after) : -1
+/** Returns the intervals in which members were down, from the moment of `initial` back to `since`, latest first. */
+export function drawUninterruptedPast(
+  members: readonly GroupMember[],
+  boot: BootTimes | null,
+  initial: InitialState,
+  since: number,
+): DownInterval[] {
+  const intervals: DownInterval[] = []
+  const { active, step, rest, left } = initial
+  const last = active >= 0 ? active : initial.boot > 0 ? members.findIndex(m => m.source === initial.after) : -1
   const ages = members.map(({ lifetime, stream }, m) =>
     m === last ? sample(lifetime, stream) : age(lifetime, left[m], stream),
   )
-  const lengthOf = ({ steps, stream }: Member, until: number): number =>
+  const lengthOf = ({ steps, stream }: GroupMember, until: number): number =>
     steps.slice(0, until).reduce((sum, law) => sum + sample(law, stream), 0)
   let at = 0
   if (last >= 0) {
     const member = members[last]
     if (active >= 0) at -= age(member.steps[step], rest, member.stream) + lengthOf(member, step)
-    else if (boot !== null) at -= age(boot.law, standing.boot, boot.stream) + lengthOf(member, member.steps.length)
-    spells.push({ source: member.source, from: at, to: Infinity })
+    else if (boot !== null) at -= age(boot.law, initial.boot, boot.stream) + lengthOf(member, member.steps.length)
+    intervals.push({ source: member.source, from: at, to: Infinity })
   }
   while (at > since && members.length > 0) {
     const passed = Math.min(...ages)
@@ -59,10 +64,10 @@ export function pastAlone(members: readonly Member[], boot: Boots | null, standi
     const to = at - passed
     const { source, steps, lifetime, stream } = members[m]
     at = to - lengthOf(members[m], steps.length) - (boot === null ? 0 : sample(boot.law, boot.stream))
-    spells.push({ source, from: at, to })
+    intervals.push({ source, from: at, to })
     ages[m] = sample(lifetime, stream)
   }
-  return spells
+  return intervals
 }
 
 /**

@@ -4,16 +4,16 @@ import type { Plan } from '../../world/plan.js'
 import type { Source } from '../source.js'
 
 /** Fault sources that age together and stop ageing together. At most one of them is active at a time. */
-export interface Clocks {
-  readonly members: readonly Cycle[]
+export interface AgeingGroup {
+  readonly members: readonly FaultCycle[]
   /** Boot time of the node after a fault that stops it. Null for a domain, and for a boot that takes no time. */
   readonly boot: Law | null
   /** The node that boots, or -1. */
   readonly node: number
   /** Fault sources of earlier groups that stop the ageing of this group while they are active. */
-  readonly strikers: readonly number[]
-  /** For each of `strikers`, the index of its group. */
-  readonly strikerGroups: readonly number[]
+  readonly interrupters: readonly number[]
+  /** For each of `interrupters`, the index of its group. */
+  readonly interrupterGroups: readonly number[]
   /**
    * The earlier group of the node that this source belongs to, or -1. This group does not age while that node is down
    * for any reason.
@@ -30,7 +30,7 @@ export interface Clocks {
 const MEMORY = 10
 
 /** Lifetime and repair of a fault source, with their means. */
-export interface Cycle {
+export interface FaultCycle {
   readonly source: number
   readonly lifetime: Law
   readonly steps: readonly Law[]
@@ -39,39 +39,39 @@ export interface Cycle {
   readonly means: readonly number[]
 }
 
-type Draft = Omit<Clocks, 'window' | 'members' | 'strikerGroups'> & { readonly sources: readonly number[] }
+type Draft = Omit<AgeingGroup, 'window' | 'members' | 'interrupterGroups'> & { readonly sources: readonly number[] }
 
 /**
  * Puts every fault source that has an equilibrium into one group. A group comes after the groups that stop its ageing.
  */
-export function clocksOf(plan: Pick<Plan, 'scenario' | 'sources' | 'domainsOfDomain'>): Clocks[] {
+export function ageingGroupsOf(plan: Pick<Plan, 'scenario' | 'sources' | 'domainsOfDomain'>): AgeingGroup[] {
   const { scenario, sources, domainsOfDomain } = plan
   const steady = [...sources.keys()].filter(s => hasEquilibrium(sources[s]))
-  const still = steady.filter(s => sources[s].aging === 'while-up')
+  const whileUp = steady.filter(s => sources[s].aging === 'while-up')
   const groups: Draft[] = steady
     .filter(s => sources[s].aging === 'always')
-    .map(s => ({ sources: [s], boot: null, node: -1, strikers: [], host: -1 }))
+    .map(s => ({ sources: [s], boot: null, node: -1, interrupters: [], host: -1 }))
   for (const d of scenario.domains.keys()) {
-    const own = still.filter(s => sources[s].domain === d)
+    const own = whileUp.filter(s => sources[s].domain === d)
     if (own.length === 0) continue
-    const strikers = steady.filter(s => !own.includes(s) && takesDown(sources[s], d, domainsOfDomain[d]))
-    groups.push({ sources: own, boot: null, node: -1, strikers, host: -1 })
+    const interrupters = steady.filter(s => !own.includes(s) && takesDown(sources[s], d, domainsOfDomain[d]))
+    groups.push({ sources: own, boot: null, node: -1, interrupters, host: -1 })
   }
   const stopping = scenario.nodes.map((): number[] => [])
   for (const s of steady) if (stops(sources[s])) for (const n of sources[s].nodes) stopping[n].push(s)
   const onNode = scenario.nodes.map((): number[] => [])
-  for (const s of still) if (sources[s].node >= 0) onNode[sources[s].node].push(s)
+  for (const s of whileUp) if (sources[s].node >= 0) onNode[sources[s].node].push(s)
   for (const [node, { boot }] of scenario.nodes.entries()) {
     const crashes = onNode[node].filter(s => stops(sources[s]))
     const guests = onNode[node].filter(s => !stops(sources[s]))
-    const strikers = stopping[node].filter(s => !crashes.includes(s))
+    const interrupters = stopping[node].filter(s => !crashes.includes(s))
     const length = mean(boot)
     const booting = length > 0 && length < Infinity ? boot : null
     const host = groups.length
-    if (crashes.length > 0 || strikers.length > 0)
-      groups.push({ sources: crashes, boot: booting, node, strikers, host: -1 })
+    if (crashes.length > 0 || interrupters.length > 0)
+      groups.push({ sources: crashes, boot: booting, node, interrupters, host: -1 })
     const stoppable = groups.length > host ? host : -1
-    for (const s of guests) groups.push({ sources: [s], boot: null, node: -1, strikers: [], host: stoppable })
+    for (const s of guests) groups.push({ sources: [s], boot: null, node: -1, interrupters: [], host: stoppable })
   }
   return withWindows(groups, sources)
 }
@@ -88,27 +88,35 @@ function takesDown({ effect }: Source, domain: DomainIndex, around: readonly num
   return effect.kind === 'power' && (effect.domain === domain || around.includes(effect.domain))
 }
 
-function withWindows(groups: readonly Draft[], sources: readonly Source[]): Clocks[] {
+function withWindows(groups: readonly Draft[], sources: readonly Source[]): AgeingGroup[] {
   const groupOf = new Map(groups.flatMap((group, g) => group.sources.map(s => [s, g] as const)))
   const members = groups.map(({ sources: own, boot }) => own.map(s => cycleOf(s, sources[s], boot)))
-  const windows = groups.map(({ boot, strikers, host }, g) => {
-    if (strikers.length === 0 && host < 0) return 0
+  const windows = groups.map(({ boot, interrupters, host }, g) => {
+    if (interrupters.length === 0 && host < 0) return 0
     const downs = members[g].map(({ means }) => means.reduce((sum, length) => sum + length, 0))
     return MEMORY * Math.max(boot === null ? 0 : mean(boot), ...downs)
   })
-  const strikerGroups = groups.map(({ strikers }) => strikers.map(s => groupOf.get(s) as number))
+  const interrupterGroups = groups.map(({ interrupters }) => interrupters.map(s => groupOf.get(s) as number))
   for (let g = groups.length - 1; g >= 0; g--) {
     const { host } = groups[g]
-    for (const before of [...strikerGroups[g], ...(host < 0 ? [] : [host])]) {
+    for (const before of [...interrupterGroups[g], ...(host < 0 ? [] : [host])]) {
       windows[before] = Math.max(windows[before], windows[g])
     }
   }
-  return groups.map(({ boot, node, strikers, host }, g) => {
-    return { members: members[g], boot, node, strikers, strikerGroups: strikerGroups[g], host, window: windows[g] }
+  return groups.map(({ boot, node, interrupters, host }, g) => {
+    return {
+      members: members[g],
+      boot,
+      node,
+      interrupters,
+      interrupterGroups: interrupterGroups[g],
+      host,
+      window: windows[g],
+    }
   })
 }
 
-function cycleOf(source: SourceIndex, { id, lifetime, repair }: Source, boot: Law | null): Cycle {
+function cycleOf(source: SourceIndex, { id, lifetime, repair }: Source, boot: Law | null): FaultCycle {
   if (lifetime === null) throw new Error(`${id} has scheduled times and no lifetime`)
   const steps = repair.map(step => step.law)
   return {

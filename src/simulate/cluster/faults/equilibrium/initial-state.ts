@@ -1,12 +1,12 @@
 import type { Law } from '../../../../base/laws/index.js'
 import type { Stream } from '../../../../base/random/index.js'
-import type { Cycle } from './clocks.js'
+import type { FaultCycle } from './ageing-groups.js'
 
 /**
  * The state of a group of fault sources at one moment. Times are in microseconds. Members have the numbers they have in
  * the group.
  */
-export interface Standing {
+export interface InitialState {
   /** The active member or -1, its repair step, and the remaining time of that step. */
   active: number
   step: number
@@ -19,7 +19,7 @@ export interface Standing {
 }
 
 /** An interval before the start (time 0) in which a fault was active, or the node booted after it. */
-export interface Spell {
+export interface DownInterval {
   readonly source: number
   readonly from: number
   /** Infinity when the interval lasts beyond the start. */
@@ -27,12 +27,12 @@ export interface Spell {
 }
 
 /** A member of a group, with the random stream for this part of its past. */
-export interface Member extends Cycle {
+export interface GroupMember extends FaultCycle {
   readonly stream: Stream
 }
 
 /** The boot time of a node, with the random stream for this part of its past. */
-export interface Boots {
+export interface BootTimes {
   readonly law: Law
   readonly stream: Stream
 }
