@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
@@ -5,22 +6,22 @@ import { defineConfig, type Plugin } from 'vitest/config'
 /** These tests replace modules, which requires that vitest loads the source. */
 const mocking = ['test/simulate/study/traces.test.ts']
 
-/** These tests load protocols for the whole process, or are slowed by V8's optimisations for other code. */
-const isolated = [
-  'test/check/protocols/{command,library,truth}.test.ts',
-  'test/app/cli/{own-protocols,shipped}.test.ts',
-  'test/simulate/cluster/{raft-election,traffic,two-leaders}.test.ts',
-  'test/simulate/study/{forecasts,pace}.test.ts',
-  'test/house/{find-a-bug-page,library-page,own-protocol-page,pages}.test.ts',
+/** These tests load protocols for the whole process. */
+const loadingProtocols = [
   'test/algorithms/protocols/own-protocol.test.ts',
-  'test/algorithms/protocols/*-laws.test.ts',
+  'test/app/cli/{own-protocols,shipped}.test.ts',
+  'test/check/protocols/{command,library,truth}.test.ts',
+  'test/house/{find-a-bug-page,library-page,own-protocol-page,pages}.test.ts',
   'test/scenario/own-traits.test.ts',
-  'test/scenarios/*.test.ts',
+  'test/simulate/cluster/two-leaders.test.ts',
 ]
 
-/** Loading the modules takes longer than most tests do, so all other files share them. */
-export const apart = [...mocking, ...isolated]
-const long = 'test/long/**'
+/** At full size, these tests lose more to V8's optimisations for other code than it costs to load the modules again. */
+const computing = [
+  'test/algorithms/protocols/*-laws.test.ts',
+  'test/simulate/cluster/{raft-election,traffic}.test.ts',
+  'test/simulate/study/{forecasts,pace}.test.ts',
+]
 
 /**
  * Redirects imports of `src` to `dist`, which Node loads itself. In modules that vitest loads, every use of an import
@@ -36,28 +37,33 @@ const builtModules: Plugin = {
   },
 }
 
-// `npm test` builds first and uses the mode `built`. `npx vitest` runs the source, so its stack traces point into `src`.
+/** The test files that a mode does not run. */
+function excludedIn(mode: string): string[] {
+  const files = readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
+    .map(name => `test/${name.split(sep).join('/')}`)
+    .filter(path => path.endsWith('.test.ts'))
+  const isIn = (folder: string, path: string): boolean => path.startsWith(`test/${folder}/`)
+  const hasSizes = (path: string): boolean =>
+    readFileSync(join(import.meta.dirname, path), 'utf8').includes('support/effort.js')
+  return files.filter(path => {
+    if (mode === 'long' || mode === 'house') return !isIn(mode, path)
+    if (mode === 'full') return isIn('long', path) || !hasSizes(path)
+    return isIn('long', path) || (mode === 'built' && isIn('house', path))
+  })
+}
+
+// The npm scripts choose a mode, and run the build. `npx vitest` runs the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
-  if (mode === 'long')
-    return {
-      plugins: [builtModules],
-      test: {
-        include: ['test/long/**/*.test.ts'],
-        testTimeout: 30 * 60_000,
-        hookTimeout: 30 * 60_000,
-        setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
-        maxWorkers: Math.max(2, availableParallelism() - 1),
-        server: { deps: { external: [/\/dist\/.*\.js$/] } },
-      },
-    }
-  const plugins = mode === 'built' ? [builtModules] : []
-  // House tests check the source text and the pages, like a linter. `npm run test:house` runs them.
-  const house = mode === 'built' && process.env['NINES_FULL_SIZE'] !== '1' ? ['test/house/**'] : []
+  const plugins = ['built', 'full', 'house', 'long'].includes(mode) ? [builtModules] : []
+  const exclude = ['**/node_modules/**', ...excludedIn(mode)]
+  // Loading the modules takes longer than most tests do, so all other files share them.
+  const isolated = [...loadingProtocols, ...(mode === 'full' ? computing : []), 'test/long/*.test.ts']
+  const timeout = mode === 'long' ? 30 * 60_000 : mode === 'full' ? 600_000 : 60_000
   return {
     test: {
-      // Cases at full size share two cores with other long tests.
-      testTimeout: process.env['NINES_FULL_SIZE'] === '1' ? 600_000 : 60_000,
-      hookTimeout: 60_000,
+      env: mode === 'full' ? { NINES_FULL_SIZE: '1' } : {},
+      testTimeout: timeout,
+      hookTimeout: timeout,
       setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
       // By default, vitest leaves one of two cores idle.
       maxWorkers: Math.max(2, availableParallelism() - 1),
@@ -70,12 +76,17 @@ export default defineConfig(({ mode }) => {
       ],
       server: { deps: { external: [/\/dist\/.*\.js$/] } },
       projects: [
-        { extends: true, test: { name: 'mocking', include: mocking, isolate: true } },
-        { extends: true, plugins, test: { name: 'apart', include: isolated, exclude: house, isolate: true } },
+        { extends: true, test: { name: 'mocking', include: mocking, exclude, isolate: true } },
+        { extends: true, plugins, test: { name: 'isolated', include: isolated, exclude, isolate: true } },
         {
           extends: true,
           plugins,
-          test: { name: 'shared', include: ['test/**/*.test.ts'], exclude: [long, ...house, ...apart], isolate: false },
+          test: {
+            name: 'shared',
+            include: ['test/**/*.test.ts'],
+            exclude: [...exclude, ...mocking, ...isolated],
+            isolate: false,
+          },
         },
       ],
     },

@@ -1,10 +1,10 @@
 // Prints `N passed, N failed` from what vitest's JSON reporter wrote, for whoever reads the end of a log.
 //
-//   node scripts/test-summary.mjs FILE
+//   node scripts/test-summary.mjs FILE...
 
 import { readFileSync } from 'node:fs'
 
-const { testResults } = JSON.parse(readFileSync(process.argv[2], 'utf8'))
+const testResults = process.argv.slice(2).flatMap(file => JSON.parse(readFileSync(file, 'utf8')).testResults)
 let passed = 0
 let failed = 0
 for (const { status, assertionResults } of testResults) {

@@ -17,7 +17,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 beforeEach(({ skip }) => {
   if (existsSync(NODE_PATH)) return
   const message = `the Raft packages are not installed: npm ci --prefix ${PACKAGE}`
-  if (process.env['CI']) throw new Error(message)
+  if (FULL_SIZE) throw new Error(message)
   skip(message)
 })
 
