@@ -1,4 +1,4 @@
-import { sha256 } from '../base/numerics/index.js'
+import { byText, sha256 } from '../base/numerics/index.js'
 import type { Scenario } from './scenario.js'
 
 /**
@@ -20,6 +20,6 @@ function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
   const entries = Object.entries(value)
     .filter(([, v]) => v !== undefined)
-    .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
+    .sort(([a], [b]) => byText(a, b))
   return `{${entries.map(([key, v]) => `${JSON.stringify(key)}:${canonical(v)}`).join(',')}}`
 }

@@ -1,3 +1,4 @@
+/** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
 export { controllersOf, scalesWithLoad } from './assumptions/keys.js'
 export type { Call, Calls } from './calls.js'
 export { isAutoscaled, machinesOf } from './controllers.js'

@@ -1,3 +1,4 @@
+import { byText } from '../base/numerics/index.js'
 import { root } from './language/root.js'
 import type { JsonSchema } from './shape/shape.js'
 
@@ -10,6 +11,6 @@ export function scenarioJsonSchema(): JsonSchema {
     title: 'nines scenario',
     description: 'A cluster, its failures, and the promises to check.',
     ...schema,
-    definitions: Object.fromEntries([...definitions].sort(([a], [b]) => (a < b ? -1 : 1))),
+    definitions: Object.fromEntries([...definitions].sort(([a], [b]) => byText(a, b))),
   }
 }

@@ -2,7 +2,7 @@ import { hasErrors, makeSource, type Problem, type SourceText, sortProblems } fr
 import { Draft } from './draft.js'
 import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
-import { plausibility } from './lint/plausibility.js'
+import { warnOfImplausible } from './lint/plausibility.js'
 import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
 import type { ReadFile, Reading } from './shape/reading.js'
@@ -62,7 +62,7 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const tree = parsed === null ? null : extend(parsed, { problems, readFile, sources })
   const asked = tree === null ? null : override(tree, options)
   const tables = new Map<string, string>()
-  const readTable = remembering(readFile, tables)
+  const readTable = cachedReader(readFile, tables)
   const made = asked === null ? null : readTree(asked, readTable, problems)
   const other = hasErrors(problems) ? otherFormat(source) : null
   const found = {
@@ -102,12 +102,12 @@ export function readTree(
   const parsed = root.read(tree, reading)
   const scenario = resolve(parsed, reading)
   const expect = parsed.expect.filter(line => !isDifference(line))
-  if (!hasErrors(problems)) plausibility({ ...parsed, expect }, scenario, reading)
+  if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, reading)
   return { scenario: uncertain.length === 0 ? scenario : { ...scenario, uncertain }, parsed, tree }
 }
 
 /** Variants of a file name the same CSV files, which are read once. */
-function remembering(readFile: ReadFile, tables: Map<string, string>): ReadFile {
+function cachedReader(readFile: ReadFile, tables: Map<string, string>): ReadFile {
   const known = new Map<string, ReturnType<ReadFile>>()
   return (path, from) => {
     const key = JSON.stringify([path, from])

@@ -29,7 +29,7 @@ export function missingPeriod(scenario: Scenario, metric: string): Period | null
 const longEnough = { month: '31d', year: '366d' } as const
 
 /** Warns of expectations about periods that are longer than a trial. */
-export function shortTrials({ expect }: Root, scenario: Scenario, reading: Reading): void {
+export function warnOfShortTrials({ expect }: Root, scenario: Scenario, reading: Reading): void {
   for (const [i, { metric, subject }] of scenario.expectations.entries()) {
     const period = missingPeriod(scenario, metric)
     const line = expect[i].line

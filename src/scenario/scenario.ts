@@ -206,7 +206,7 @@ export type Redundancy =
   | { readonly [K in BuiltInKind]: BuiltInRedundancy<K> }[BuiltInKind]
   | OwnRedundancy
 
-/** A protocol that comes with the program, by its name in the list of room `protocols`. */
+/** A protocol that comes with the program, by its name in the list of `algorithms/protocols`. */
 export type BuiltInRedundancy<K extends BuiltInKind> = {
   readonly kind: K
   readonly config: BuiltInConfig<K>
@@ -227,7 +227,7 @@ export interface Monitor {
   readonly detector: DetectorConfig
 }
 
-/** A policy of room `balancers`: its name, its options, and the settings of a server for every member, in order. */
+/** A policy of `algorithms/balancers`: its name, its options, and the settings of a server for every member, in order. */
 export interface PolicyUse {
   readonly name: string
   readonly config: { readonly servers: readonly ServerConfig[]; readonly [option: string]: unknown }
@@ -243,7 +243,7 @@ export interface BalancerUse {
   readonly check?: CheckUse
 }
 
-/** A health check of room `balancers`: its name and its configuration. */
+/** A health check of `algorithms/balancers`: its name and its configuration. */
 export interface CheckUse {
   readonly name: string
   readonly config: { readonly [option: string]: unknown }

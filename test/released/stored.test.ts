@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { sealed } from '../../src/app/cli/stored-file.js'
+import { withChecksum } from '../../src/app/cli/stored-file.js'
 import { parseResult, runResultSchema, version, writeResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { digestsOfReleases } from '../../src/scenario/variants/index.js'
@@ -25,7 +25,7 @@ const SHOP = 'stored/shop-2.json stored/shop-1.json'
 /** A part or a baseline after a change, with its new checksum. */
 function rewritten(file: string, change: (document: ReturnType<typeof stored>) => unknown): string {
   const { checksum: _, ...document } = stored(file)
-  return sealed(change(document) as never)
+  return withChecksum(change(document) as never)
 }
 
 /** Counts by name. A report lists a name that it does not know with the others. */

@@ -1,3 +1,4 @@
+/** Balancing policies and health checks, from textbooks and from products. */
 export type { Cases, Fields, Kind, Option, Options, Unit } from '../../base/options/index.js'
 export { filled } from '../../base/options/index.js'
 export type { BalancerConfig, BalancerPolicy, BalancerState } from './balancer-for.js'

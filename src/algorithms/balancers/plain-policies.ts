@@ -52,21 +52,21 @@ function operate(backends: PlainBackend[], happening: Happening): void {
     const backend = backends[happening.server]
     const up = happening.kind === 'up'
     if (backend.standing === undefined) backend.eligible = up
-    else stand(backend, { ...backend.standing, up })
+    else setStanding(backend, { ...backend.standing, up })
   } else if (happening.kind === 'drain' || happening.kind === 'maintenance' || happening.kind === 'ready') {
     const backend = backends[happening.server]
-    stand(backend, { ...standingOf(backend), away: happening.kind !== 'ready' })
+    setStanding(backend, { ...standingOf(backend), away: happening.kind !== 'ready' })
   } else if (happening.kind === 'weight') {
     const backend = backends[happening.server]
     if (happening.weight > 0) backend.weight = happening.weight
-    stand(backend, { ...standingOf(backend), weightless: happening.weight === 0 })
+    setStanding(backend, { ...standingOf(backend), weightless: happening.weight === 0 })
   }
 }
 
 const standingOf = ({ eligible, standing }: PlainBackend): NonNullable<PlainBackend['standing']> =>
   standing ?? { up: eligible, away: false, weightless: false }
 
-function stand(backend: PlainBackend, standing: NonNullable<PlainBackend['standing']>): void {
+function setStanding(backend: PlainBackend, standing: NonNullable<PlainBackend['standing']>): void {
   backend.standing = standing
   backend.eligible = standing.up && !standing.away && !standing.weightless
 }

@@ -84,7 +84,7 @@ export function playPicks<C extends { readonly servers: readonly ServerConfig[] 
   let now = played[0]?.at ?? 0
   for (const one of played) {
     advance(one.at)
-    happen(one)
+    applyEvent(one)
     advance(now)
   }
   return picks
@@ -109,7 +109,7 @@ export function playPicks<C extends { readonly servers: readonly ServerConfig[] 
     now = Math.max(now, to)
   }
 
-  function happen(one: Played): void {
+  function applyEvent(one: Played): void {
     switch (one.kind) {
       case 'request': {
         const { id, key = null, source = '127.0.0.1', uri = '/' } = one

@@ -1,4 +1,4 @@
-import type { Backend } from './contract.js'
+import type { Backend, Balancer } from './contract.js'
 
 /**
  * Smooth weighted round robin. In each step every server gains its weight. The one with the highest sum is chosen, and
@@ -33,4 +33,17 @@ export function pickSmooth(
   }
   if (best !== -1) current[best] -= total
   return best
+}
+
+/** Round robin in proportion to the weights, the default of nginx. */
+export const roundRobin: Balancer<SmoothState> = {
+  name: 'round-robin',
+  init: initSmooth,
+  pick(state, backends) {
+    return pickSmooth(state, backends, isEligible)
+  },
+}
+
+function isEligible(backend: { readonly eligible: boolean }): boolean {
+  return backend.eligible
 }

@@ -16,7 +16,7 @@ export type DetectorDescription<N extends string> = { readonly options: { readon
 interface BesideMain<N> {
   readonly main: N
   /** What other tools call the key; for suggestions. */
-  readonly slips?: readonly string[]
+  readonly misspellings?: readonly string[]
 }
 
 /** All options stand in a map at the detector's key: `phi: { window: 100 }`. */

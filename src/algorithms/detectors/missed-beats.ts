@@ -29,7 +29,7 @@ export const missedBeats: Detector<MissedBeatsConfig, MissedBeatsState> = {
   name: 'missed',
   description: {
     main: 'beats',
-    slips: ['fall', 'misses'],
+    misspellings: ['fall', 'misses'],
     options: {
       beats: whole('1', [1, 1000], null, 'suspects after this many missed heartbeats', 'RFC 5798'),
       grace: whole('µs', [0, null], 0, 'time allowed beyond the due time of the last missed heartbeat', 'RFC 5798'),

@@ -11,7 +11,7 @@ export const workersOf = (environment: Environment, asked = environment.cpus): n
   Math.min(asked, MOST_WORKERS_PER_CPU * environment.cpus)
 
 /** Does work with the threads of this machine, a line of progress, and a handler for Ctrl-C. */
-export async function executing<T>(
+export async function execute<T>(
   environment: Environment,
   { workers, quiet }: { readonly workers?: number; readonly quiet?: boolean },
   work: (execution: Required<Omit<Execution, 'store' | 'versions'>>) => Promise<T>,

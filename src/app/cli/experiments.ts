@@ -11,7 +11,7 @@ import type {
 
 export type { Progress, StudyOptions, TraceOptions, TrafficMode, TrialOptions, WindowOptions }
 
-/** The functions of room `experiments` that commands use. Tests replace them by short ones. */
+/** The functions of `simulate/study` that commands use. Tests replace them by short ones. */
 export interface Experiments {
   runStudy(scenario: Scenario, options: StudyOptions): Promise<RunResult>
   forecast(scenario: Scenario, options: StudyOptions): Forecast | Promise<Forecast>

@@ -3,7 +3,7 @@ import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { readWhole } from '../library/files/index.js'
 import type { Files, Writer } from './environment.js'
-import { replacing } from './replace-file.js'
+import { openReplacement } from './replace-file.js'
 
 const CHUNK = 64 * 1024
 
@@ -41,9 +41,9 @@ export function realFiles(): Files {
     },
     readNow: (path, limit) => readWhole(path, limit, remember),
     async write(path, text) {
-      finish(replacing(path, await target(path)), text)
+      finish(openReplacement(path, await target(path)), text)
     },
-    rewrite: async (path, text) => finish(replacing(path, await stat(path)), text),
+    rewrite: async (path, text) => finish(openReplacement(path, await stat(path)), text),
     append: (path, text) => appendFileSync(path, text),
     async check(path) {
       const found = await target(path)
@@ -60,7 +60,7 @@ export function realFiles(): Files {
       return entries.filter(entry => !entry.isDirectory()).map(({ name }) => name)
     },
     async open(path) {
-      const writer = replacing(path, await target(path))
+      const writer = openReplacement(path, await target(path))
       let held = ''
       return {
         write(text) {

@@ -11,7 +11,7 @@ import { CliExit, EXIT } from './io.js'
 /** Reading one byte more than a scenario may have shows that it is too large. */
 const MOST_READ = mostBytes + 1
 
-export interface Loaded extends ComparedFile {
+export interface RunnableFile extends ComparedFile {
   readonly draft: LoadedScenario['draft']
 }
 
@@ -22,7 +22,7 @@ export interface UnusableFile {
 }
 
 export interface LoadedFiles {
-  readonly scenarios: readonly Loaded[]
+  readonly scenarios: readonly RunnableFile[]
   readonly refused: readonly UnusableFile[]
 }
 
@@ -46,10 +46,10 @@ export async function loadAll(
   files: readonly string[],
   color: ColorChoice,
 ): Promise<LoadedFiles> {
-  const loaded: (Loaded | UnusableFile)[] = []
+  const loaded: (RunnableFile | UnusableFile)[] = []
   for (const file of files) {
     try {
-      loaded.push(shown(environment, await readScenario(environment, file), color))
+      loaded.push(reportLoaded(environment, await readScenario(environment, file), color))
     } catch (error) {
       // The reason has been printed.
       if (!(error instanceof CliExit)) throw error
@@ -60,7 +60,11 @@ export async function loadAll(
 }
 
 /** A scenario that can run, or the reason why it cannot. Its problems are printed in both cases. */
-export function shown(environment: Environment, read: ScenarioFile, color: ColorChoice): Loaded | UnusableFile {
+export function reportLoaded(
+  environment: Environment,
+  read: ScenarioFile,
+  color: ColorChoice,
+): RunnableFile | UnusableFile {
   showProblems(environment, read, color)
   const { file, scenario, original, problems } = read
   if (scenario !== null && original !== undefined) return { ...read, scenario, original }
@@ -69,14 +73,14 @@ export function shown(environment: Environment, read: ScenarioFile, color: Color
 }
 
 /** Separates the scenarios that can run from the files that cannot. Ends the command when none can run. */
-export function withoutRefused(loaded: readonly (Loaded | UnusableFile)[]): LoadedFiles {
+export function withoutRefused(loaded: readonly (RunnableFile | UnusableFile)[]): LoadedFiles {
   const scenarios = loaded.filter(one => 'scenario' in one)
   if (scenarios.length === 0) throw new CliExit(EXIT.usage)
   return { scenarios, refused: loaded.filter(one => 'why' in one) }
 }
 
 /** Ends the command for a scenario with expectations about requests, which `--time-only` leaves out. */
-export function refuseRequests({ file, scenario }: Loaded, environment: Environment): void {
+export function refuseRequests({ file, scenario }: RunnableFile, environment: Environment): void {
   if (scalesWithLoad(scenario))
     throw usageError(environment, `${file} has an autoscaler, which needs requests`, 'leave out --time-only')
   const asked = requestExpectations(scenario).map(({ text }) => `\`${text}\``)
@@ -86,7 +90,7 @@ export function refuseRequests({ file, scenario }: Loaded, environment: Environm
 }
 
 /** Ends the command for a scenario that `--traffic sampled` does not support. */
-export function refuseUnsampled({ file, scenario }: Loaded, environment: Environment): void {
+export function refuseUnsampled({ file, scenario }: RunnableFile, environment: Environment): void {
   const [refused] = unsampled(scenario)
   if (refused === undefined) return
   throw usageError(

@@ -4,7 +4,7 @@ import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
 import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
 import type { OutputFormat } from './formats.js'
-import type { Loaded, UnusableFile } from './load.js'
+import type { RunnableFile, UnusableFile } from './load.js'
 
 export interface OutputOptions {
   readonly format: OutputFormat
@@ -18,7 +18,7 @@ export interface OutputOptions {
 export interface RunOutput {
   readonly results: readonly RunResult[]
   /** The scenario of each result. */
-  readonly files: readonly Loaded[]
+  readonly files: readonly RunnableFile[]
   readonly rows: readonly TrialRow[]
   /** Files that could not run; JUnit output has an error for each. */
   readonly refused: readonly UnusableFile[]

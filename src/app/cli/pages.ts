@@ -13,7 +13,7 @@ import type { Environment } from './environment.js'
 import type { UnusableFile } from './load.js'
 import { packageRoot } from './package-root.js'
 
-/** The bundles that `npm run build` made of room `studio`. */
+/** The bundles that `npm run build` made of `app/studio`. */
 export async function assetsOf(withSimulator: boolean): Promise<Assets> {
   const read = (name: string): Promise<string> => readFile(join(packageRoot(), 'dist', 'studio', name), 'utf8')
   const entry = withSimulator ? 'main' : 'light'

@@ -25,7 +25,7 @@ let made = 0
  *
  * @throws the error of the operating system
  */
-export function replacing(path: string, found: Stats | null): Writer {
+export function openReplacement(path: string, found: Stats | null): Writer {
   if (found !== null && (!found.isFile() || found.nlink > 1)) return inPlace(path)
   const target = linkedFrom(path)
   const partial = join(dirname(target), `.nines-${process.pid}-${++made}.partial`)

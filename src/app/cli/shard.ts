@@ -3,17 +3,17 @@ import { type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { BatchRunner, type TrialStore } from '../../simulate/study/index.js'
 import type { TrialSummary } from '../../simulate/tallies/index.js'
 import type { Environment } from './environment.js'
-import { executing } from './executing.js'
+import { execute } from './executing.js'
 import { limitReached, usageError } from './failure.js'
 import { EXIT } from './io.js'
-import type { Loaded } from './load.js'
+import type { RunnableFile } from './load.js'
 import { emit } from './output.js'
-import { MOST_STORED, sealed } from './stored-file.js'
+import { MOST_STORED, withChecksum } from './stored-file.js'
 
 export interface ShardOfStudy {
   readonly command: Part['study']['command']
   readonly shard: Part['shard']
-  readonly files: readonly Loaded[]
+  readonly files: readonly RunnableFile[]
   /** The scenarios as they are simulated. */
   readonly scenarios: readonly Scenario[]
   readonly seed: string
@@ -48,7 +48,7 @@ export async function writePart(share: ShardOfStudy, options: ShardOptions, envi
   const trials = done.flatMap((all, v) => all.map((trial): Part['trials'][number] => [digests[v], { ...trial }]))
   await emit(
     environment,
-    sealed({ format: 'nines.part/1', version: environment.version, shard, study, trials }),
+    withChecksum({ format: 'nines.part/1', version: environment.version, shard, study, trials }),
     options.output ?? null,
   )
   return EXIT.ok
@@ -63,7 +63,7 @@ function runShare(
   const [before, until] = [shard.index - 1, shard.index].map(index => Math.floor((options.trials * index) / shard.of))
   const done = scenarios.map((): TrialSummary[] => [])
   let bytes = 0
-  return executing(environment, options, async execution => {
+  return execute(environment, options, async execution => {
     const keep = (v: number, trials: readonly TrialSummary[]): void => {
       for (const trial of trials) done[v][trial.trial - before - 1] = trial
       bytes += JSON.stringify(trials).length

@@ -3,7 +3,7 @@ import { escapeControls, reasonOf, suggest } from '../../base/diagnostics/index.
 import type { Environment } from './environment.js'
 
 /** A scenario that comes with the package. */
-export interface Shipped {
+export interface ShippedScenario {
   readonly name: string
   readonly path: string
   /** Whether it needs a protocol module that lies beside it. Such a scenario runs only from a copy. */
@@ -13,7 +13,7 @@ export interface Shipped {
 const SCENARIO = /\.ya?ml$/
 
 /** All shipped scenarios, by name. */
-export async function shippedScenarios(environment: Environment): Promise<Shipped[]> {
+export async function shippedScenarios(environment: Environment): Promise<ShippedScenario[]> {
   const folders = [
     { folder: join(environment.home, 'scenarios'), ownProtocol: false },
     { folder: join(environment.home, 'scenarios', 'compare'), ownProtocol: false },
@@ -30,13 +30,13 @@ export async function shippedScenarios(environment: Environment): Promise<Shippe
 }
 
 /** What to use or suggest for a file that does not exist: a shipped scenario, or a hint, which may be empty. */
-export type InPlace = { readonly at: string } | { readonly help: string }
+export type MissingFileAdvice = { readonly at: string } | { readonly help: string }
 
 /**
  * What a missing file may stand for. Only a bare name leads to a shipped scenario. If adding an extension gives an
  * existing file, that file was probably meant.
  */
-export async function inPlaceOf(environment: Environment, file: string): Promise<InPlace> {
+export async function inPlaceOf(environment: Environment, file: string): Promise<MissingFileAdvice> {
   const beside = (await listed(environment, dirname(file))).filter(name => SCENARIO.test(name))
   const own = beside.find(name => join(dirname(file), name.replace(SCENARIO, '')) === join(file))
   if (own !== undefined) return { help: meant(join(dirname(file), own)) }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { commentInJson, decodeText } from '../../base/diagnostics/index.js'
+import { byText } from '../../base/numerics/index.js'
 import type { Baseline, Part } from '../../results/index.js'
 import type { Environment } from './environment.js'
 import { fileError, usageError } from './failure.js'
@@ -15,12 +16,12 @@ function sealOf(document: object): string {
   const sorted = (_: string, value: unknown): unknown =>
     typeof value !== 'object' || value === null || Array.isArray(value)
       ? value
-      : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : Object.fromEntries(Object.entries(value).sort(([a], [b]) => byText(a, b)))
   return checksumOf(JSON.stringify(document, sorted))
 }
 
 /** A document with a checksum, so that damage cannot pass for a result. */
-export const sealed = (document: Baseline | Part): string =>
+export const withChecksum = (document: Baseline | Part): string =>
   `${JSON.stringify({ ...document, checksum: sealOf(document) })}\n`
 
 interface Stored {

@@ -2,7 +2,7 @@ import { button, dataIn, download } from './elements.js'
 import { Viewer } from './viewer/viewer.js'
 
 /** Adds viewers to the timelines in a part of a page, and a button for its data. */
-export function enliven(root: HTMLElement, onViewer?: (viewer: Viewer) => void): void {
+export function attachViewers(root: HTMLElement, onViewer?: (viewer: Viewer) => void): void {
   for (const host of root.querySelectorAll<HTMLElement>('.timeline')) {
     const viewer = new Viewer(host, dataIn(host, 'timeline')!)
     onViewer?.(viewer)

@@ -1,5 +1,5 @@
 /** The entry of a report without the simulator. */
-import { enliven, prepareForPrint } from './article.js'
+import { attachViewers, prepareForPrint } from './article.js'
 
-for (const article of document.querySelectorAll('article')) enliven(article)
+for (const article of document.querySelectorAll('article')) attachViewers(article)
 prepareForPrint()

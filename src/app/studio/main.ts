@@ -3,7 +3,7 @@ import type { Carried } from '../../results/report/html/index.js'
 import { prepareForPrint } from './article.js'
 import { button, dataIn } from './elements.js'
 import { addProof } from './proof.js'
-import { enlivenWithReplay } from './what-if.js'
+import { attachViewersWithReplay } from './what-if.js'
 import { Workbench } from './workbench.js'
 
 const report = document.querySelector('main')!
@@ -11,7 +11,7 @@ const scenarios = dataIn<Carried[]>(document, 'scenarios')
 
 if (scenarios !== null) report.replaceWith(new Workbench(scenarios).root)
 for (const article of report.querySelectorAll('article')) {
-  enlivenWithReplay(article)
+  attachViewersWithReplay(article)
   const carried = dataIn<Carried>(article, 'scenario')
   if (carried === null) continue
   addProof(article, carried)

@@ -1,7 +1,7 @@
 import type { Carried } from '../../results/report/html/index.js'
 import { html } from '../../results/report/timeline/index.js'
 import type { PathSetting } from '../../scenario/variants/index.js'
-import { enliven } from './article.js'
+import { attachViewers } from './article.js'
 import { dataIn, element, fill, part } from './elements.js'
 import { reader, Simulator } from './simulator.js'
 import type { Viewer } from './viewer/viewer.js'
@@ -24,11 +24,11 @@ async function working(status: HTMLElement, job: () => Promise<void>): Promise<v
 }
 
 /** Like `enliven`. If the article carries its scenario, timelines can be recorded and replayed with a change. */
-export function enlivenWithReplay(article: HTMLElement): void {
+export function attachViewersWithReplay(article: HTMLElement): void {
   const carried = dataIn<Carried>(article, 'scenario')
-  if (carried === null) return enliven(article)
+  if (carried === null) return attachViewers(article)
   let settings: Promise<PathSetting[]> | undefined
-  enliven(article, viewer => {
+  attachViewers(article, viewer => {
     allowRecording(viewer, carried)
     settings ??= reader.ask('settings', carried).catch(() => [])
     settings.then(all => all.length > 0 && addForm(viewer, carried, all))
@@ -65,7 +65,7 @@ function addForm(viewer: Viewer, carried: Carried, all: readonly PathSetting[]):
     fill(output, null)
     working(status, async () => {
       output.innerHTML = await simulator.ask('replay', { carried, change, service, trial, origin, focus })
-      enliven(output, other =>
+      attachViewers(output, other =>
         allowRecording(other, carried, other.host.closest('[data-changed]') ? change : undefined),
       )
       root.scrollIntoView({ block: 'start' })

@@ -3,8 +3,8 @@ import { html, type Markup } from '../../results/report/timeline/index.js'
 import { Editor } from './editor/editor.js'
 import { button, download, element, fill, part } from './elements.js'
 import { reader, Simulator } from './simulator.js'
-import { enlivenWithReplay } from './what-if.js'
-import type { Marked } from './worker/reading.js'
+import { attachViewersWithReplay } from './what-if.js'
+import type { EditorProblem } from './worker/reading.js'
 
 const MODES = { run: 'Run', solve: 'Solve', compare: 'Compare' }
 type Mode = keyof typeof MODES
@@ -94,7 +94,7 @@ export class Workbench {
     this.#part('output').classList.add('stale')
   }
 
-  async #lint(): Promise<Marked[]> {
+  async #lint(): Promise<EditorProblem[]> {
     const { carried } = this.#draft
     const problems = await reader.ask('lint', carried)
     if (carried !== this.#draft.carried) return []
@@ -139,7 +139,7 @@ export class Workbench {
         ? this.#compare(carried, progress)
         : this.#simulator.ask(mode, carried, progress))
       output.classList.remove('stale')
-      enlivenWithReplay(output)
+      attachViewersWithReplay(output)
       this.#stop(`Done in ${((performance.now() - began) / 1000).toFixed(1)} s.`)
     } catch (error) {
       failure.textContent = (error as Error).message

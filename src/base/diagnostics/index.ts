@@ -1,3 +1,4 @@
+/** Problems in input files: their codes and places, and how they are printed. */
 export { explain, pages, renderPage } from './codes.js'
 export { operand, shellCommand } from './command.js'
 export { decodeText } from './decode-text.js'

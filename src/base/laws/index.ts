@@ -1,3 +1,4 @@
+/** Probability distributions as plain data, with their moments and quantiles. */
 export {
   constant,
   empirical,

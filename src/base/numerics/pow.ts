@@ -25,7 +25,7 @@ let log2High = 0
 let log2Low = 0
 
 /** log2(x) for |x - 1| <= 2^-20, by the series. It is accurate enough for exponents above 2^31. */
-function log2NearOne(x: number): void {
+function setLog2NearOne(x: number): void {
   const t = x - 1
   const w = t * t * (0.5 - t * (0.3333333333333333 - t * 0.25))
   const u = INVERSE_LN2 * t
@@ -36,7 +36,7 @@ function log2NearOne(x: number): void {
 }
 
 /** log2(x) for finite x > 0, with s = (x-c)/(x+c) for c = 1 or 1.5 and every product split. */
-function log2Split(x: number): void {
+function setLog2Split(x: number): void {
   let exponent = 0
   if (x < 2.2250738585072014e-308) {
     x *= TWO_53
@@ -108,9 +108,9 @@ function powerOfPositive(x: number, y: number): number {
   const nearOne = Math.abs(x - 1) <= 9.5367431640625e-7
   if (Math.abs(y) > 2147483648) {
     if (!nearOne || Math.abs(y) > TWO_64) return x > 1 === y > 0 ? Infinity : 0
-    log2NearOne(x)
+    setLog2NearOne(x)
   } else {
-    log2Split(x)
+    setLog2Split(x)
   }
   const yHigh = clearLowWord(y)
   const low = (y - yHigh) * log2High + y * log2Low

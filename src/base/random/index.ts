@@ -1,3 +1,4 @@
+/** Streams of random numbers that depend only on a seed and a name, and draws from distributions. */
 export { sample, sampleEquilibrium } from './sampling.js'
 export { SeedTree } from './seed-tree.js'
 export type { StreamState } from './stream.js'

@@ -107,3 +107,13 @@ export function printDecimal({ digits, exponent }: Decimal): string {
   const fraction = padded.slice(point).replace(/0+$/, '')
   return sign + padded.slice(0, point) + (fraction === '' ? '' : `.${fraction}`)
 }
+
+/** 12345 as `12,345`. */
+export function grouped(n: number | string): string {
+  const [whole, fraction] = String(n).split('.')
+  const groups = whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',')
+  return fraction === undefined ? groups : `${groups}.${fraction}`
+}
+
+/** A share in per cent, rounded to significant digits. The default removes only the error of the multiplication. */
+export const inPercent = (share: number, digits = 12): number => Number((100 * share).toPrecision(digits))

@@ -17,7 +17,7 @@ export {
   yearLength,
 } from './calendar.js'
 export { addMonths, type CivilDate, dayNumber, daysInMonth, isLeapYear, parseDate, printDate } from './civil.js'
-export { shareOf } from './decimal.js'
+export { grouped, inPercent, shareOf } from './decimal.js'
 export {
   LONGEST_DURATION,
   LONGEST_MEAN,

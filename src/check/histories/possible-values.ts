@@ -1,8 +1,8 @@
+import { byText } from '../../base/numerics/index.js'
 import type { UnexplainedReturn } from './locate.js'
 import { type Machine, REFUSED } from './machines/machine.js'
 import { Arrays } from './machines/numbering.js'
 import { type Effort, entriesOf, Search, type Work } from './search.js'
-import { byText } from './value.js'
 
 const MOST_VALUES = 20
 const MOST_STEPS = 30_000

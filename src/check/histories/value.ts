@@ -1,3 +1,5 @@
+import { byText } from '../../base/numerics/index.js'
+
 /** A value of EDN or JSON. Lists and vectors are both arrays. */
 export type Value = null | boolean | number | string | readonly Value[] | Atom | Collection
 
@@ -41,8 +43,6 @@ export function nameOf(value: Value): string {
   const text = typeof value === 'string' ? value : print(value)
   return text.startsWith(':') ? text.slice(1) : text
 }
-
-export const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** One line of EDN. Two values are equal exactly if their lines are. */
 export function print(value: Value): string {

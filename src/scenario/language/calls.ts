@@ -9,21 +9,23 @@ import { keys } from './keys.js'
 import { needs } from './needs.js'
 
 const fields = {
-  to: required(reference('the name of a service'), 'the service it calls', { slips: ['service-name', 'target'] }),
+  to: required(reference('the name of a service'), 'the service it calls', {
+    misspellings: ['service-name', 'target'],
+  }),
   count: maybe(
     located(count(1, 100_000)),
     'number of requests at once, each to the member that the balancer chooses; 1 by default',
     {
-      slips: ['fan-out', 'fanout', 'requests'],
+      misspellings: ['fan-out', 'fanout', 'requests'],
     },
   ),
   each: maybe(flag, 'whether every member gets a request, even one that the balancer marks as down'),
   needs: maybe(located(needs), 'how many answers are enough: `2`, `2 of 3`, `any`, `all`, `majority`; all by default', {
-    slips: ['quorum', 'require', 'requires', 'min'],
+    misspellings: ['quorum', 'require', 'requires', 'min'],
   }),
-  share: preset(share, '100%', 'share of requests that make this call', { slips: ['probability'] }),
-  optional: preset(flag, false, 'whether the answer is sent without it if it fails', { slips: ['soft'] }),
-  service: preset(time, '1ms', 'the work in one of its requests', { slips: ['service-time', 'work'] }),
+  share: preset(share, '100%', 'share of requests that make this call', { misspellings: ['probability'] }),
+  optional: preset(flag, false, 'whether the answer is sent without it if it fails', { misspellings: ['soft'] }),
+  service: preset(time, '1ms', 'the work in one of its requests', { misspellings: ['service-time', 'work'] }),
   keys: maybe(
     keys,
     'keys of its requests; by default that of the calling request, or with `count` a random key for each',

@@ -30,23 +30,27 @@ export const costs = object(
   {
     currency: preset(text, '', 'any text, printed beside amounts'),
     'per-node-month': preset(prices, 0, 'price of a node for a month: one for all, or one for each group', {
-      slips: ['node', 'nodes', 'per-node', 'node-month'],
+      misspellings: ['node', 'nodes', 'per-node', 'node-month'],
     }),
-    'per-gigabyte': maybe(amount, 'price of a gigabyte between zones', { slips: ['gigabyte', 'per-gb', 'egress'] }),
-    transfers: maybe(listOf(transfer), 'the data that nodes send to each other', { slips: ['traffic'] }),
+    'per-gigabyte': maybe(amount, 'price of a gigabyte between zones', {
+      misspellings: ['gigabyte', 'per-gb', 'egress'],
+    }),
+    transfers: maybe(listOf(transfer), 'the data that nodes send to each other', { misspellings: ['traffic'] }),
     'per-outage-hour': preset(
       prices,
       0,
       'price of an hour of downtime: by service, or one number for the first service in `expect`',
-      { slips: ['outage', 'outage-hour', 'downtime'] },
+      { misspellings: ['outage', 'outage-hour', 'downtime'] },
     ),
     'per-incident': preset(
       amount,
       0,
       'price of an on-call incident: a failure that stops or disconnects nodes, with or without an outage',
-      { slips: ['incident', 'on-call'] },
+      { misspellings: ['incident', 'on-call'] },
     ),
-    'per-month': preset(amount, 0, 'other costs in a month, such as a support contract', { slips: ['fixed', 'other'] }),
+    'per-month': preset(amount, 0, 'other costs in a month, such as a support contract', {
+      misspellings: ['fixed', 'other'],
+    }),
   },
   [needs('per-gigabyte', ['transfers']), needs('transfers', ['per-gigabyte'])],
 )

@@ -19,7 +19,7 @@ for (const { name, description } of detectors) {
   }
   for (const [option, kind] of Object.entries(description.options)) {
     if (option === description.main) {
-      fields[name] = maybe(located(shapeOf(kind)), kind.about, { slips: description.slips })
+      fields[name] = maybe(located(shapeOf(kind)), kind.about, { misspellings: description.misspellings })
     } else {
       fields[keyOf(option)] = maybe(shapeOf(kind), kind.about)
       rules.push(needs(keyOf(option), [name]))

@@ -8,7 +8,9 @@ const ownFields = {
   ...failureFields,
   effect: preset(effectsOf('domain'), 'power', 'whether its failure crashes the nodes inside or disconnects them'),
   failures: preset(domainFailures, {}, 'further ways to fail, by name'),
-  count: maybe(count(1, 100_000), 'number of such domains, named `r-1` to `r-4`', { slips: ['replicas', 'number'] }),
+  count: maybe(count(1, 100_000), 'number of such domains, named `r-1` to `r-4`', {
+    misspellings: ['replicas', 'number'],
+  }),
 } satisfies KeyFields
 
 /** The content of a region, zone, rack or domain of another kind. */

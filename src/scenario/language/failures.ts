@@ -29,10 +29,10 @@ const agingAbout = 'whether it ages only while it is powered and up, or all the 
 /** Keys that nodes, domains and additional failure modes have in common. */
 export const failureFields = {
   mtbf: maybe(lifetime, 'mean up time, or the law of up times', {
-    slips: ['lifetime', 'mttf', 'mean-time-between-failures'],
+    misspellings: ['lifetime', 'mttf', 'mean-time-between-failures'],
   }),
   mttr: maybe(located(lifetime), 'mean time to repair, or the law of repair times', {
-    slips: ['recovery', 'mean-time-to-repair'],
+    misspellings: ['recovery', 'mean-time-to-repair'],
   }),
   repair: maybe(located(repair), 'the phases of the repair, instead of `mttr`'),
   aging: preset(choice(['while-up', 'always']), 'while-up', agingAbout),

@@ -30,7 +30,7 @@ const effects = {
   'pause-leader': maybe(reference('a service with a protocol'), 'the current leader of this service is paused'),
   slow: maybe(endpoints, 'these nodes are `factor` times slower'),
   partition: maybe(groups, 'these groups cannot reach each other; a single group is separated from all others', {
-    slips: ['split'],
+    misspellings: ['split'],
   }),
   'one-way': maybe(
     object({ from: required(endpoints, 'messages from these'), to: required(endpoints, 'to these are lost') }),
@@ -55,11 +55,11 @@ const effects = {
   ),
   'disk-stall': maybe(endpoints, 'the disks of these nodes do not sync'),
   'kill-process': maybe(endpoints, 'the processes of these nodes die, and their kernel refuses connections', {
-    slips: ['kill'],
+    misspellings: ['kill'],
   }),
-  'stop-process': maybe(endpoints, 'the processes of these nodes are asked to end', { slips: ['stop'] }),
+  'stop-process': maybe(endpoints, 'the processes of these nodes are asked to end', { misspellings: ['stop'] }),
   'hang-process': maybe(endpoints, 'the processes of these nodes accept connections and do not answer', {
-    slips: ['hang'],
+    misspellings: ['hang'],
   }),
   'crash-loop': maybe(endpoints, 'the processes of these nodes die, and die again `after` each restart'),
   'kill-leader': maybe(reference('a service with a protocol'), 'the process of the current leader dies'),
@@ -70,10 +70,10 @@ const effects = {
 const timing = {
   at: maybe(oneOrMany(located(duration)), 'when it begins, counted from the start of measuring'),
   every: maybe(time, 'time from its end to the next occurrence; with `start: new` also the time to the first', {
-    slips: ['period', 'interval'],
+    misspellings: ['period', 'interval'],
   }),
   mtbf: maybe(lifetime, 'like `every`, but a bare duration is the mean of an exponential law'),
-  for: maybe(time, 'how long it lasts', { slips: ['duration', 'mttr', 'lasts'] }),
+  for: maybe(time, 'how long it lasts', { misspellings: ['duration', 'mttr', 'lasts'] }),
   factor: maybe(positiveNumber(), 'for `slow`: the slowdown factor'),
   after: maybe(duration, 'for `crash-loop`: how long the process serves after each restart; 0s by default'),
   meant: maybe(flag, 'whether a fault beyond the tolerance of a protocol is intended, which suppresses the warning'),

@@ -37,7 +37,7 @@ const products: KeyFields = Object.fromEntries(
 const ofProducts: KeyFields = {
   ...products,
   work: maybe(time, 'for checks of a product: the work of a member for an answer; none by default', {
-    slips: ['service-time', 'service'],
+    misspellings: ['service-time', 'service'],
   }),
 }
 

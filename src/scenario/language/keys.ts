@@ -10,12 +10,12 @@ import { tagged } from '../shape/tagged.js'
 const most = 1_000_000
 
 const zipf = object({
-  keys: required(count(1, most), 'number of keys', { slips: ['count', 'size'] }),
+  keys: required(count(1, most), 'number of keys', { misspellings: ['count', 'size'] }),
   exponent: preset(numberBetween(0, 10), 1, 'the frequency of a key is its rank to the power of minus this'),
 })
 
 const hot = object({
-  keys: required(count(2, 4_294_967_295), 'number of keys', { slips: ['count', 'size'] }),
+  keys: required(count(2, 4_294_967_295), 'number of keys', { misspellings: ['count', 'size'] }),
   hot: required(count(1, 4_294_967_294), 'number of hot keys'),
   share: required(share, 'share of requests with a hot key'),
 })

@@ -60,7 +60,7 @@ const failure = object(
 
 const pods = {
   on: required(oneOrMany(reference('a node or a group of nodes')), 'the nodes that may run its pods'),
-  replicas: preset(count(1, mostReplicas), 1, 'number of pods at first', { slips: ['count'] }),
+  replicas: preset(count(1, mostReplicas), 1, 'number of pods at first', { misspellings: ['count'] }),
   'anti-affinity': preset(flag, false, 'whether a node may run only one of its pods'),
   start: preset(time, '0s', 'time from the start of a container until it listens'),
   'pre-stop': preset(duration, '0s', 'time for which a deleted pod works on before SIGTERM'),
@@ -71,7 +71,7 @@ const pods = {
   'readiness-probe': maybe(readiness, 'decides whether a pod gets requests; without it, it does from its start'),
   'liveness-probe': maybe(object(probe), 'restarts a container that does not answer'),
   'disruption-budget': maybe(located(budget), 'the PodDisruptionBudget, which limits `drain-nodes`', {
-    slips: ['pdb'],
+    misspellings: ['pdb'],
   }),
   failures: preset(mapOf('failure', failure), {}, 'ways in which a container fails, by name'),
   meant: maybe(flag, 'whether its risky settings are intended, which suppresses their warnings'),
@@ -86,7 +86,7 @@ const autoscaler = object({
   'scale-down-window': preset(duration, '5m', 'the highest recommendation within this time counts'),
 })
 
-const scaling = { autoscaler: maybe(located(autoscaler), 'the HorizontalPodAutoscaler', { slips: ['hpa'] }) }
+const scaling = { autoscaler: maybe(located(autoscaler), 'the HorizontalPodAutoscaler', { misspellings: ['hpa'] }) }
 
 const updating = {
   strategy: preset(choice(['rolling-update', 'recreate']), 'rolling-update', 'how a rollout replaces pods'),

@@ -14,13 +14,13 @@ export interface MonitorBody {
 const heartbeatAbout = 'time between heartbeats'
 
 export const watchFields = {
-  heartbeat: preset(located(positiveDuration), '1s', heartbeatAbout, { slips: ['interval'] }),
+  heartbeat: preset(located(positiveDuration), '1s', heartbeatAbout, { misspellings: ['interval'] }),
   detector: preset(detector, { timeout: '5s' }, 'the rule by which it suspects'),
 } satisfies KeyFields
 
 /** The same with the detector's keys beside `heartbeat`. */
 export function flatWatch<F extends KeyFields>(more: F) {
-  const heartbeat = required(located(positiveDuration), heartbeatAbout, { slips: ['interval'] })
+  const heartbeat = required(located(positiveDuration), heartbeatAbout, { misspellings: ['interval'] })
   return refine(object({ ...more, heartbeat, ...(detectorFields as object) }, detectorRules), (body, tree) => {
     const watch: MonitorBody = { heartbeat: body.heartbeat as Located<number>, detector: detectorOf(body, tree) }
     return { ...body, watch }

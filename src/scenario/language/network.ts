@@ -8,7 +8,7 @@ import { located, type Shape } from '../shape/shape.js'
 import { type Entry, type MapTree, spanOf, type Tree, treeOf } from '../text/tree.js'
 
 const linkClass = object({
-  latency: preset(located(time), '500us', 'one way', { slips: ['delay', 'rtt'] }),
+  latency: preset(located(time), '500us', 'one way', { misspellings: ['delay', 'rtt'] }),
   loss: preset(share, 0, 'share of messages lost'),
   duplicate: preset(share, 0, 'share of messages delivered twice'),
   reorder: preset(share, 0, 'share of messages held back by a further latency, so that later ones overtake them'),

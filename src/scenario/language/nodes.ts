@@ -10,7 +10,10 @@ import { processSettings } from './processes.js'
 
 const disk = object(
   {
-    sync: preset(time, '1ms', 'time until a write is on the disk', { alias: 'fsync', slips: ['latency', 'write'] }),
+    sync: preset(time, '1ms', 'time until a write is on the disk', {
+      alias: 'fsync',
+      misspellings: ['latency', 'write'],
+    }),
     'stall-every': maybe(time, 'time between stalls, during which the disk does not sync'),
     stall: preset(time, '0s', 'length of a stall'),
   },
@@ -27,24 +30,24 @@ const node = object(
       located(count(1, 1_000_000)),
       'number of nodes, named `web-1` to `web-6`; by default there is one node `web`. A scenario has at most 100,000 nodes',
       {
-        slips: ['replicas', 'number', 'instances', 'size'],
+        misspellings: ['replicas', 'number', 'instances', 'size'],
       },
     ),
     spread: maybe(reference('a kind of domain such as `zones`'), 'round robin over all domains of a kind', {
-      slips: ['across', 'over'],
+      misspellings: ['across', 'over'],
     }),
     in: maybe(oneOrMany(reference('a domain such as `eu/a`')), 'the domain of the nodes; several are used in turn', {
-      slips: ['zone', 'rack', 'domain', 'region'],
+      misspellings: ['zone', 'rack', 'domain', 'region'],
     }),
     ...failureFields,
     failures: preset(nodeFailures, {}, 'further ways to fail, by name'),
     boot: preset(time, '0s', 'time from power on to serving, after a repair or when power returns'),
-    process: maybe(processSettings, 'how its processes start, end and are restarted', { slips: ['supervisor'] }),
+    process: maybe(processSettings, 'how its processes start, end and are restarted', { misspellings: ['supervisor'] }),
     speed: preset(positiveNumber(), 1, 'service times are divided by this'),
     disk: preset(disk, {}, 'the disk'),
     clock: preset(clock, {}, 'the clock'),
     'timer-slack': preset(time, '0s', 'delay of each time-out of protocols and detectors; heartbeats stay regular', {
-      slips: ['slack', 'timer-delay', 'jitter'],
+      misspellings: ['slack', 'timer-delay', 'jitter'],
     }),
   },
   [...failureRules, atMostOne(['spread', 'in'])],

@@ -39,28 +39,30 @@ const orders = {
   transfer: maybe(reference('a node'), 'the leader hands over to this member (Raft)'),
   members: maybe(someMembers, 'these members vote from then on'),
   snapshot: maybe(located(flag), 'the leader takes a snapshot'),
-  propose: maybe(text, 'the member named under `by` proposes this value (single-decree Paxos)', { slips: ['value'] }),
+  propose: maybe(text, 'the member named under `by` proposes this value (single-decree Paxos)', {
+    misspellings: ['value'],
+  }),
   drain: maybe(
     someMembers,
     'its balancer sends no further requests to these members; requests in flight are finished',
     {
-      slips: ['draining'],
+      misspellings: ['draining'],
     },
   ),
   maintenance: maybe(
     someMembers,
     'its balancer takes these members out of service; HAProxy does not check them meanwhile',
     {
-      slips: ['maint', 'disable', 'disabled'],
+      misspellings: ['maint', 'disable', 'disabled'],
     },
   ),
-  ready: maybe(someMembers, 'its balancer uses these members again', { slips: ['enable', 'undrain', 'resume'] }),
+  ready: maybe(someMembers, 'its balancer uses these members again', { misspellings: ['enable', 'undrain', 'resume'] }),
   weight: maybe(
     mapOf('server', located(count(0, heaviest))),
     'its balancer changes the weights of these nodes or groups; 0: no further requests',
-    { slips: ['weights'] },
+    { misspellings: ['weights'] },
   ),
-  restart: maybe(restart, 'a rolling restart of its processes', { slips: ['rolling-update', 'update'] }),
+  restart: maybe(restart, 'a rolling restart of its processes', { misspellings: ['rolling-update', 'update'] }),
 } satisfies KeyFields
 
 const operation = object(
@@ -69,7 +71,7 @@ const operation = object(
     service: maybe(reference('the name of a service'), 'the service that gets the order, unless Kubernetes does'),
     ...orders,
     ...toKubernetes,
-    by: maybe(reference('a node'), 'the member that proposes', { slips: ['at-member', 'member'] }),
+    by: maybe(reference('a node'), 'the member that proposes', { misspellings: ['at-member', 'member'] }),
   },
   [
     exactlyOne(Object.keys({ ...orders, ...toKubernetes })),

@@ -2,7 +2,7 @@ import { type OwnProtocol, ownProtocol, ownProtocolNames } from '../../algorithm
 import { listing, makeSource, type Problem, say, suggest, words } from '../../base/diagnostics/index.js'
 import { type KeyField, object, preset } from '../shape/object.js'
 import { type Reading, readingAside, report, within } from '../shape/reading.js'
-import { type JsonSchema, mismatch, type Shape } from '../shape/shape.js'
+import { type JsonSchema, reportMismatch, type Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf, withEntry } from '../text/tree.js'
 import { plainShapeOf } from './protocol-settings.js'
 
@@ -33,7 +33,7 @@ export const ownBody: Shape<OwnBody> = {
   expected,
   read(tree, reading) {
     for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : []) {
-      if (key !== 'name' && key !== 'settings') unknownKey(key, keyPlace, reading)
+      if (key !== 'name' && key !== 'settings') reportUnknownKey(key, keyPlace, reading)
     }
     const own = find(tree, reading)
     if (own === null || tree.kind !== 'map') return ownBody.fallback()
@@ -78,7 +78,7 @@ export function wrongDefault({ settings }: OwnProtocol): string | null {
 
 function find(tree: Tree, reading: Reading): OwnProtocol | null {
   if (tree.kind !== 'map') {
-    mismatch(expected, tree, reading)
+    reportMismatch(expected, tree, reading)
     return null
   }
   const entry = entryOf(tree, 'name')
@@ -87,7 +87,7 @@ function find(tree: Tree, reading: Reading): OwnProtocol | null {
     return null
   }
   if (entry.value.kind !== 'scalar') {
-    mismatch('the name of a protocol', entry.value, reading)
+    reportMismatch('the name of a protocol', entry.value, reading)
     return null
   }
   const { text, place } = entry.value
@@ -105,7 +105,7 @@ function find(tree: Tree, reading: Reading): OwnProtocol | null {
   return null
 }
 
-function unknownKey(key: string, place: Tree['place'], reading: Reading): void {
+function reportUnknownKey(key: string, place: Tree['place'], reading: Reading): void {
   report(reading, 'S101', place, say`unknown key ${key} in ${'own'}`, {
     help: [words('the keys here are `name` and `settings`')],
   })

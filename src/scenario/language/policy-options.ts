@@ -26,7 +26,7 @@ const most = 1_000_000_000
 /** The key of an option: `maxFails` becomes `max-fails`. */
 export const keyOf = (name: string): string => name.replace(/[A-Z]|\d+/g, part => `-${part.toLowerCase()}`)
 
-/** The options that a room describes, as keys of a map. */
+/** The options that a policy or a health check describes, as keys of a map. */
 export function fieldsOf(options: Options): KeyFields {
   const fields: { [key: string]: KeyField<unknown> } = {}
   for (const [name, option] of Object.entries(options)) {
@@ -35,7 +35,7 @@ export function fieldsOf(options: Options): KeyFields {
     fields[keyOf(name)] =
       byDefault === null
         ? maybe(shape, option.about)
-        : preset(shape, byDefault, option.about, { slips: misspellingsOf(name) })
+        : preset(shape, byDefault, option.about, { misspellings: misspellingsOf(name) })
   }
   return fields
 }
@@ -45,7 +45,7 @@ function misspellingsOf(name: string): string[] {
   return [name, name.toLowerCase(), keyOf(name).replaceAll('-', '_')].filter(spelling => spelling !== keyOf(name))
 }
 
-/** The values under the names that the room uses. Unset options are left out. */
+/** The values under the names that its configuration uses. Unset options are left out. */
 export function valuesOf(options: Options, read: { readonly [key: string]: unknown }): { [name: string]: unknown } {
   const values: { [name: string]: unknown } = {}
   for (const name of Object.keys(options)) {

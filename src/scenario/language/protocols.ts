@@ -26,14 +26,14 @@ function bodyOf(kind: BuiltInKind): Shape<BuiltInBody> {
   const body = object(fieldsOf(settings), [], why === undefined ? {} : noWitnesses(why))
   const withBrought: typeof body = {
     ...body,
-    read: (tree, reading) => body.read(broughtInto(tree, settings), reading),
-    complete: tree => body.complete(broughtInto(tree, settings)),
+    read: (tree, reading) => body.read(withImpliedDefaults(tree, settings), reading),
+    complete: tree => body.complete(withImpliedDefaults(tree, settings)),
   }
   return refine(withBrought, read => ({ kind, settings: read as ParsedSettings }))
 }
 
 /** The map with the defaults that some of its values set, such as `ways: etcd`. */
-function broughtInto(tree: Tree, settings: BuiltInSettings): Tree {
+function withImpliedDefaults(tree: Tree, settings: BuiltInSettings): Tree {
   if (tree.kind !== 'map') return tree
   let filled = tree
   for (const [key, { brings = {} }] of Object.entries(settings)) {

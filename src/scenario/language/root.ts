@@ -1,9 +1,10 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { byForm, isScalarTree, listOf, refine } from '../shape/collection.js'
+import { byForm, isScalarTree, listOf, mapOf, refine } from '../shape/collection.js'
 import { type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import { choice, count, date, duration, positiveDuration, share, text } from '../shape/scalar.js'
-import { located, type Shape } from '../shape/shape.js'
+import { defined, located, rejectType, type Shape } from '../shape/shape.js'
+import type { MapTree } from '../text/tree.js'
 import { costs } from './costs.js'
 import { nestedFields } from './domains.js'
 import { expectations } from './expectations.js'
@@ -15,8 +16,18 @@ import { operations } from './operations.js'
 import { traffic } from './sampled-traffic.js'
 import { schedule } from './schedule.js'
 import { services } from './services.js'
-import { variants } from './variants.js'
 import { detectors, workload } from './watchers.js'
+
+/** The keys of a patch are checked when it is applied, because they depend on the rest of the file. */
+const patch: Shape<MapTree | null> = {
+  expected: 'a map of changes such as `{ nodes.db.count: 5 }`, or `{}` for none',
+  read: (tree, reading) => (tree.kind === 'map' ? tree : rejectType(patch, tree, reading)),
+  fallback: () => null,
+  complete: tree => tree,
+  schema: schemas => defined('patch', { type: 'object' }, schemas),
+}
+
+const variants = mapOf('variant', patch)
 
 /** The version of the language that this program reads. */
 export const version = 1
@@ -57,16 +68,18 @@ const extend = byForm<readonly string[]>([
 export const fields = {
   version: required(versionShape, 'the version of the scenario language, 1'),
   extends: maybe(extend, 'files that this one extends; later ones override, and `null` removes a key'),
-  name: required(text, 'the name of the report', { slips: ['title'] }),
+  name: required(text, 'the name of the report', { misspellings: ['title'] }),
   description: preset(text, '', 'a description that reports contain'),
   seed: preset(text, '0', 'any text; the same seed gives the same result'),
-  horizon: required(located(positiveDuration), 'length of each trial', { slips: ['duration', 'time', 'length'] }),
+  horizon: required(located(positiveDuration), 'length of each trial', {
+    misspellings: ['duration', 'time', 'length'],
+  }),
   warmup: maybe(
     located(duration),
     'time before measuring and faults begin, in which protocols settle; by default ten times the longest election time-out or detector silence (or promotion, if that would not end in time), or 0s without any',
   ),
   trials: preset(count(1, 100_000_000), 100, 'number of independent runs', {
-    slips: ['runs', 'replications', 'iterations'],
+    misspellings: ['runs', 'replications', 'iterations'],
   }),
   precision: preset(
     share,
@@ -96,14 +109,18 @@ export const fields = {
   ...nestedFields,
   network: preset(network, {}, 'latency and loss by link class'),
   nodes: required(nodes, 'the machines'),
-  kubernetes: maybe(kubernetes, 'pods on the nodes, and their controllers', { slips: ['k8s'] }),
+  kubernetes: maybe(kubernetes, 'pods on the nodes, and their controllers', { misspellings: ['k8s'] }),
   services: preset(services, {}, 'the services whose availability is measured'),
   detectors: preset(detectors, {}, 'failure detectors that are measured'),
-  workload: preset(workload, {}, 'requests of clients', { slips: ['workloads', 'load'] }),
+  workload: preset(workload, {}, 'requests of clients', { misspellings: ['workloads', 'load'] }),
   faults: preset(faults, {}, 'scheduled and random faults, in addition to the failures of nodes and domains'),
   operations: preset(operations, {}, 'orders of operators to services, to balancers and to Kubernetes'),
-  expect: preset(expectations, [], 'promises to check', { slips: ['expects', 'expectations', 'objectives', 'slo'] }),
-  costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', { slips: ['cost', 'prices'] }),
+  expect: preset(expectations, [], 'promises to check', {
+    misspellings: ['expects', 'expectations', 'objectives', 'slo'],
+  }),
+  costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', {
+    misspellings: ['cost', 'prices'],
+  }),
   variants: preset(variants, {}, 'alternatives for `nines compare`; other commands use the file without them'),
   schedule: maybe(schedule, 'the steps of one run, which `nines check` writes and plays; other commands ignore them'),
   limits: preset(limits, {}, 'limits of a study'),

@@ -6,10 +6,24 @@ import { atMostOne, needs as goesWith } from '../shape/rule.js'
 import { choice, count, flag, numberBetween, positiveDuration } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf, withEntry } from '../text/tree.js'
-import { balancer } from './balancer.js'
 import { calling, calls } from './calls.js'
+import { healthCheck } from './health-check.js'
 import { needs } from './needs.js'
+import { policy } from './policies.js'
 import { protocol, standby } from './protocols.js'
+
+/** How requests find a member of a service. */
+const balancer = object({
+  policy: preset(policy, 'round-robin', 'how a member is chosen'),
+  'connect-timeout': maybe(
+    located(positiveDuration),
+    'time-out for connecting to a member; by default that of the whole attempt',
+  ),
+  'health-check': maybe(
+    healthCheck,
+    'heartbeats from the members, or the health checks of a product; without them the balancer never detects a failure',
+  ),
+})
 
 /** One line of `depends-on`. */
 export interface Dependency {
@@ -66,21 +80,21 @@ const replacement = object({
 
 const cache = object({
   entries: required(count(1, 1_000_000), 'maximum number of keys; the least recently used is replaced', {
-    slips: ['size', 'keys', 'capacity'],
+    misspellings: ['size', 'keys', 'capacity'],
   }),
-  miss: preset(time, '0s', 'additional work of a request whose key is not in the cache', { slips: ['cost'] }),
+  miss: preset(time, '0s', 'additional work of a request whose key is not in the cache', { misspellings: ['cost'] }),
 })
 
 const service = object(
   {
     on: required(oneOrMany(reference('a node or a group of nodes')), 'the nodes it runs on', {
-      slips: ['nodes', 'members', 'hosts'],
+      misspellings: ['nodes', 'members', 'hosts'],
     }),
     needs: maybe(
       located(needs),
       'number of members that must be up: `2`, `2 of 3`, `any` (the default), `all`, `majority`',
       {
-        slips: ['quorum', 'require', 'requires', 'min'],
+        misspellings: ['quorum', 'require', 'requires', 'min'],
       },
     ),
     standby: maybe(standby, 'one member serves, the others stand by'),
@@ -90,7 +104,7 @@ const service = object(
     ),
     replacement: maybe(located(replacement), 'replaces a lost voter by a member that has no vote yet'),
     'depends-on': preset(dependencies, [], 'services that this one needs; without them it is down, or degraded', {
-      slips: ['depends', 'uses'],
+      misspellings: ['depends', 'uses'],
     }),
     balancer: maybe(balancer, 'how requests find a member'),
     concurrency: preset(count(1, 1_000_000), 1, 'number of requests that a member handles at once'),

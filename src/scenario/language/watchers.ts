@@ -26,10 +26,10 @@ export const workload = mapOf(
   'workload',
   object({
     to: required(reference('the name of a service'), 'the service it calls', {
-      slips: ['service-name', 'target', 'on'],
+      misspellings: ['service-name', 'target', 'on'],
     }),
-    arrivals: required(arrivals, 'the arrival process', { slips: ['rate', 'load'] }),
-    service: preset(time, '1ms', 'the work of a request', { slips: ['service-time', 'work'] }),
+    arrivals: required(arrivals, 'the arrival process', { misspellings: ['rate', 'load'] }),
+    service: preset(time, '1ms', 'the work of a request', { misspellings: ['service-time', 'work'] }),
     classes: maybe(located(mapOf('class', requestClass)), 'classes of requests with separate figures'),
     keys: maybe(keys, 'keys of requests; by default a random key for each'),
     timeout: preset(positiveDuration, '1s', 'time after which an attempt is abandoned'),

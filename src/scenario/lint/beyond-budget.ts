@@ -26,7 +26,7 @@ interface TolerantService {
  * Warns of faults beyond those that a protocol declares to tolerate (`budget`): more members down at once, a larger
  * clock drift, or pauses that safety does not allow. Faults marked `meant` are ignored.
  */
-export function beyondBudget(root: Root, scenario: Scenario, reading: Reading): void {
+export function warnOfExceededBudget(root: Root, scenario: Scenario, reading: Reading): void {
   const tolerant = root.services.flatMap((entry, index): TolerantService[] => {
     const service = scenario.services[index]
     const budget = budgetOf(service)
@@ -40,7 +40,7 @@ export function beyondBudget(root: Root, scenario: Scenario, reading: Reading): 
     if (value.meant === true) return
     const losses = lossesOf(scenario, effect, inside)
     if (losses !== null) warnOfLostQuorum(say`fault ${name} takes`, namePlace, losses, tolerant, reading)
-    if (!stands(effect)) return
+    if (!stalls(effect)) return
     const struck = nodesStruck(scenario, effect, inside)
     for (const of of tolerant) warnOfPauses(say`fault ${name}`, namePlace, struck, of, reading)
   })
@@ -98,7 +98,7 @@ function warnOfLostQuorum(
     const leader = losses.leaders.has(of.index) ? 1 : 0
     const count = gone.length + leader
     const spared = leader === 0 && traitsFor(redundancy)?.quorums !== undefined && leavesQuorum(of.service, gone)
-    const led = leader === 0 && commitsStill(of.service, gone)
+    const led = leader === 0 && canCommit(of.service, gone)
     return count <= of.budget.down || spared || members.length < 2 ? [] : [{ of, count, led }]
   })
   if (exceeded.length === 0) return
@@ -150,7 +150,7 @@ function leavesQuorum(service: Service, gone: readonly number[]): boolean {
 }
 
 /** Whether the remaining members can commit, though they cannot elect a leader. */
-function commitsStill(service: Service, gone: readonly number[]): boolean {
+function canCommit(service: Service, gone: readonly number[]): boolean {
   const quorums = hasLeader(service) ? firstQuorums(service) : null
   return quorums !== null && isQuorum(quorums.commit, member => !gone.includes(member))
 }
@@ -160,7 +160,7 @@ function toleranceOf({ entry, budget, place }: TolerantService): Label {
   return { span: spanOf(place), text: say`${entry.name} tolerates ${budget.down} down at once${kept}` }
 }
 
-const stands = (effect: FaultEffect): boolean => natureOf(effect.kind) === 'pause' || natureOf(effect.kind) === 'slow'
+const stalls = (effect: FaultEffect): boolean => natureOf(effect.kind) === 'pause' || natureOf(effect.kind) === 'slow'
 
 function warnOfPauses(
   what: Phrase,

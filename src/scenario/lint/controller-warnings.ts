@@ -15,12 +15,13 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
   const { kubernetes, services, restarts = [] } = scenario
   for (const { id, service, preStop, endpointLag } of restarts) {
     const { namePlace } = root.operations.find(({ name }) => name === id)!
-    if (services[service].balancer !== null) hastyStop(services[service].id, namePlace, preStop, endpointLag, warn)
+    if (services[service].balancer !== null)
+      warnOfShortPreStop(services[service].id, namePlace, preStop, endpointLag, warn)
   }
-  lateOrders(root, scenario, warn)
+  warnOfLateOrders(root, scenario, warn)
   if (kubernetes === undefined) return
-  missedPods(root, scenario, kubernetes, warn)
-  hastySets(root, scenario, kubernetes, warn)
+  warnOfMissingPods(root, scenario, kubernetes, warn)
+  warnOfShortPreStops(root, scenario, kubernetes, warn)
   const hasPlan =
     kubernetes.deleteLostNode !== null || kubernetes.orders.some(({ order }) => order.kind === 'delete-node')
   for (const [i, { name, namePlace, value }] of setEntries(root).entries()) {
@@ -46,11 +47,11 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
         words('write `max-unavailable: 1`, or add a node'),
       ])
     }
-    impatientProbe(set, value.start, namePlace, warn)
+    warnOfShortProbe(set, value.start, namePlace, warn)
   }
 }
 
-function lateOrders(root: Root, { horizon, restarts = [], kubernetes }: Scenario, warn: Warn): void {
+function warnOfLateOrders(root: Root, { horizon, restarts = [], kubernetes }: Scenario, warn: Warn): void {
   const ids = new Set([...restarts, ...(kubernetes?.orders ?? [])].map(({ id }) => id))
   for (const { name, value } of root.operations) {
     const late = value.at.find(time => time.value >= horizon)
@@ -71,7 +72,7 @@ function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: 
   })
 }
 
-function impatientProbe({ id, liveness }: PodSet, start: Law, place: Place, warn: Warn): void {
+function warnOfShortProbe({ id, liveness }: PodSet, start: Law, place: Place, warn: Warn): void {
   if (liveness === null) return
   const patience = liveness.initialDelay + (liveness.failures - 1) * liveness.period
   const slow = slowTime(start)
@@ -81,7 +82,7 @@ function impatientProbe({ id, liveness }: PodSet, start: Law, place: Place, warn
 }
 
 /** A fault has no effect on a name that no pod has at its time. */
-function missedPods(root: Root, { faults }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+function warnOfMissingPods(root: Root, { faults }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
   const entries = setEntries(root)
   for (const [f, { id, when, effect }] of faults.entries()) {
     if (when.kind !== 'at' || !('nodes' in effect)) continue
@@ -99,7 +100,7 @@ function missedPods(root: Root, { faults }: Scenario, kubernetes: Kubernetes, wa
 }
 
 /** Gives one warning for all sets, because the default of `pre-stop` raises it. */
-function hastySets(root: Root, { services }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+function warnOfShortPreStops(root: Root, { services }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
   const { sets, endpointLag } = kubernetes
   const entries = setEntries(root)
   const [first, ...others] = [...sets.keys()]
@@ -107,7 +108,7 @@ function hastySets(root: Root, { services }: Scenario, kubernetes: Kubernetes, w
     .filter(i => services.some(({ pods, redundancy }) => pods?.set === i && redundancy.kind === 'k-of-n'))
   if (first === undefined) return
   const alike = others.map(i => sets[i].id)
-  hastyStop(sets[first].id, entries[first].namePlace, sets[first].preStop, endpointLag, warn, alike)
+  warnOfShortPreStop(sets[first].id, entries[first].namePlace, sets[first].preStop, endpointLag, warn, alike)
 }
 
 const slowTime = (law: Law): number => Math.min(LONGEST_DURATION, Math.round(quantile(law, 0.99)))
@@ -122,7 +123,14 @@ function endsPods({ sets, orders }: Kubernetes, i: number): boolean {
   )
 }
 
-function hastyStop(name: string, place: Place, preStop: number, lag: Law, warn: Warn, alike: string[] = []): void {
+function warnOfShortPreStop(
+  name: string,
+  place: Place,
+  preStop: number,
+  lag: Law,
+  warn: Warn,
+  alike: string[] = [],
+): void {
   const slow = slowTime(lag)
   if (preStop >= slow) return
   const message = say`${name} stops listening after ${formatDuration(preStop)}, but may get requests for ${formatDuration(slow)}`

@@ -10,7 +10,7 @@ import { repairOf } from '../language/failures.js'
 import type { MonitorBody } from '../language/monitor.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
-import { shortTrials } from '../periods.js'
+import { warnOfShortTrials } from '../periods.js'
 import type { Failing } from '../resolve/domains.js'
 import { horizonOf } from '../resolve/warmup.js'
 import type { FailureMode, Scenario, Service } from '../scenario.js'
@@ -19,7 +19,7 @@ import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import { type Place, spanOf } from '../text/tree.js'
 import { requestExpectations } from '../time-only.js'
-import { beyondBudget } from './beyond-budget.js'
+import { warnOfExceededBudget } from './beyond-budget.js'
 import { warnOfControllers } from './controller-warnings.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfProtocols } from './protocol-warnings.js'
@@ -28,33 +28,33 @@ import { warnOfProtocols } from './protocol-warnings.js'
 const enoughFailures = 30
 
 /** Warns of settings that can run but are probably mistaken. It is called only for scenarios without errors. */
-export function plausibility(root: Root, scenario: Scenario, reading: Reading): void {
+export function warnOfImplausible(root: Root, scenario: Scenario, reading: Reading): void {
   const warn = (code: string, place: Place, message: Phrase, help: Phrase[] = []) =>
     report(reading, code, place, message, { help }, 'warning')
-  latencies(root, warn)
+  warnOfLatencies(root, warn)
   linkClasses(root, scenario, reading)
-  repairs(root, warn)
+  warnOfRepairs(root, warn)
   root.services.forEach((entry, i) => {
-    quorums(entry, scenario.services[i], warn)
+    warnOfQuorums(entry, scenario.services[i], warn)
     warnOfProtocols(root, scenario, i, slowest(scenario, scenario.services[i].members), reading)
     const impatient = impatientChecks(scenario, scenario.services[i])
     if (impatient !== null) warn('S316', entry.namePlace, impatient.message, [impatient.help])
     const watch = watchOf(entry)
-    if (watch !== null) silences(watch, slowest(scenario, scenario.services[i].members), warn)
+    if (watch !== null) warnOfSilences(watch, slowest(scenario, scenario.services[i].members), warn)
   })
   root.detectors.forEach(({ value }, i) => {
-    silences(value.watch, slowest(scenario, scenario.detectors[i].members), warn)
+    warnOfSilences(value.watch, slowest(scenario, scenario.detectors[i].members), warn)
   })
-  beyondBudget(root, scenario, reading)
+  warnOfExceededBudget(root, scenario, reading)
   warnOfControllers(root, scenario, warn)
-  lateFaults(root, scenario, warn)
-  shortTrials(root, scenario, reading)
-  fewFailures(root, scenario, warn)
+  warnOfLateFaults(root, scenario, warn)
+  warnOfShortTrials(root, scenario, reading)
+  warnOfFewFailures(root, scenario, warn)
 }
 
 type Warn = (code: string, place: Place, message: Phrase, help?: Phrase[]) => void
 
-function latencies(root: Root, warn: Warn): void {
+function warnOfLatencies(root: Root, warn: Warn): void {
   for (const { name, value } of root.network) {
     const latency = mean(value.latency.value)
     if (latency < SECOND) continue
@@ -85,7 +85,7 @@ function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
   }
 }
 
-function repairs(root: Root, warn: Warn): void {
+function warnOfRepairs(root: Root, warn: Warn): void {
   const check = (what: Phrase, body: Failing) => {
     const place = body.mttr?.place ?? body.repair?.place
     if (body.mtbf === null || place === undefined) return
@@ -123,7 +123,7 @@ function repairs(root: Root, warn: Warn): void {
   checkAll('node', root.nodes)
 }
 
-function quorums({ name, namePlace, value }: ServiceEntry, service: Service, warn: Warn): void {
+function warnOfQuorums({ name, namePlace, value }: ServiceEntry, service: Service, warn: Warn): void {
   if (value.protocol !== null && presetOf({ ...service, pods: undefined }) !== null) return
   // A user's protocol without a leader, such as two-phase commit, may need no majority.
   if (service.redundancy.kind === 'own' && traitsFor(service.redundancy)?.hasLeader === false) return
@@ -150,7 +150,7 @@ function watchOf({ value }: ServiceEntry): MonitorBody | null {
   return check?.kind === 'heartbeats' ? check.watch : null
 }
 
-function silences({ heartbeat, detector }: MonitorBody, latency: Law, warn: Warn): void {
+function warnOfSilences({ heartbeat, detector }: MonitorBody, latency: Law, warn: Warn): void {
   if (detectorFor(detector.value).memory(detector.value) > 0) return
   const needed = 2 * heartbeat.value + quantile(latency, 0.99)
   const allowed = horizonOf({ heartbeat: heartbeat.value, detector: detector.value })
@@ -178,7 +178,7 @@ function classBetween(network: Scenario['network'], domains: Scenario['domains']
   return network.between
 }
 
-function lateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {
+function warnOfLateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {
   for (const { name, value } of root.faults) {
     for (const time of value.at ?? []) {
       if (time.value < horizon) continue
@@ -191,7 +191,7 @@ function lateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {
   }
 }
 
-function fewFailures(root: Root, scenario: Scenario, warn: Warn): void {
+function warnOfFewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   if (scenario.services.length === 0) return
   // A scenario that is only about requests may have no failures on purpose.
   const { expectations } = scenario

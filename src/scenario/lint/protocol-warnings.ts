@@ -19,8 +19,8 @@ export function warnOfProtocols(root: Root, scenario: Scenario, s: number, laten
   const protocol: AnyBuiltInProtocol = builtIn[body.kind]
   if (members.length > 1) {
     for (const [name, { means }] of Object.entries(protocol.settings)) {
-      if (means === 'silence') shortSilence(body, name, latency, reading)
-      if (means === 'attempt') shortAttempt(body.settings[name] as Located<number>, latency, reading)
+      if (means === 'silence') warnOfShortTimeout(body, name, latency, reading)
+      if (means === 'attempt') warnOfShortAttempt(body.settings[name] as Located<number>, latency, reading)
     }
   }
   const own = protocol.doubts?.(redundancy.config, groupOf(root, scenario, s)) ?? []
@@ -31,7 +31,7 @@ export function warnOfProtocols(root: Root, scenario: Scenario, s: number, laten
 }
 
 /** An election timeout that the network or the heartbeats are too slow for. */
-function shortSilence({ settings }: BuiltInBody, name: string, latency: Law, reading: Reading): void {
+function warnOfShortTimeout({ settings }: BuiltInBody, name: string, latency: Law, reading: Reading): void {
   const { value: law, place } = settings[name] as Located<Law>
   const heartbeat = settings['heartbeat']?.value as number
   const shortest = law.kind === 'uniform' ? law.low : quantile(law, 0.001)
@@ -48,7 +48,7 @@ function shortSilence({ settings }: BuiltInBody, name: string, latency: Law, rea
 }
 
 /** Warns of attempts that are abandoned within two round trips, the minimum time for a decision. */
-function shortAttempt({ value: patience, place }: Located<number>, latency: Law, reading: Reading): void {
+function warnOfShortAttempt({ value: patience, place }: Located<number>, latency: Law, reading: Reading): void {
   const roundTrips = 4 * mean(latency)
   if (patience > roundTrips) return
   const message = say`an attempt is abandoned after ${formatDuration(patience)}, but needs two round trips, ${formatDuration(roundTrips)}`

@@ -7,7 +7,7 @@ import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
-import { type NameIndex, unknownService } from './context.js'
+import { type NameIndex, reportUnknownService } from './context.js'
 import { findCycles } from './cycles.js'
 import { leastOf } from './services.js'
 import { ordersOf } from './workload.js'
@@ -49,7 +49,7 @@ export function resolveCalls(
       stage.flatMap((entry): Call[] => {
         const to = names.services.get(entry.to.value)
         if (to === undefined) {
-          unknownService(reading, names, entry.to)
+          reportUnknownService(reading, names, entry.to)
           return []
         }
         const call = callOf(entry, services[to], service, reading)
@@ -78,7 +78,7 @@ export function resolveCalls(
   }
   const graph = calling.map(({ calls }) => (calls?.stages ?? []).flat().map(call => workloads[call.workload].service))
   const cycles = findCycles(graph)
-  for (const cycle of cycles) tellCycle(entries, cycle, reading)
+  for (const cycle of cycles) reportCycle(entries, cycle, reading)
   if (cycles.length === 0) checkSizes(entries, calling, workloads, graph, reading)
   return { services: calling, workloads: cycles.length > 0 ? workloads : withRates(calling, workloads, graph) }
 }
@@ -127,7 +127,7 @@ function workloadOf(
   }
 }
 
-function tellCycle(entries: readonly ServiceEntry[], cycle: readonly number[], reading: Reading): void {
+function reportCycle(entries: readonly ServiceEntry[], cycle: readonly number[], reading: Reading): void {
   const [first, second] = cycle
   const entry = (entries[first].value.calls?.value ?? []).flat().find(({ to }) => to.value === entries[second].name)
   const place = entry?.to.place ?? entries[first].namePlace

@@ -40,7 +40,7 @@ const isReference = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}_./-]*$/
 
 export type NamedSection = 'nodes' | 'services' | 'domains'
 
-export function unknownName(reading: Reading, what: string, ref: Reference, known: readonly string[]): void {
+export function reportUnknownName(reading: Reading, what: string, ref: Reference, known: readonly string[]): void {
   // A value that is not in the file replaces a missing key, which was reported already.
   if (full(reading) || ref.place.byDefault) return
   // Names that are not valid were reported already, and are not suggested.
@@ -55,8 +55,8 @@ export function unknownName(reading: Reading, what: string, ref: Reference, know
   })
 }
 
-export function unknownService(reading: Reading, names: NameIndex, ref: Reference): void {
-  if (!names.unread.has('services')) unknownName(reading, 'service', ref, [...names.services.keys()])
+export function reportUnknownService(reading: Reading, names: NameIndex, ref: Reference): void {
+  if (!names.unread.has('services')) reportUnknownName(reading, 'service', ref, [...names.services.keys()])
 }
 
 /**
@@ -71,7 +71,9 @@ function nodesNamed(reading: Reading, names: NameIndex, ref: Reference): readonl
   if (names.unread.has('nodes')) return null
   const stem = /^(.+)-\d+$/.exec(ref.value)
   if (stem !== null && names.brokenGroups.has(stem[1])) return null
-  unknownName(reading, 'node or group of nodes', ref, [...new Set([...names.groups.keys(), ...names.nodes.keys()])])
+  reportUnknownName(reading, 'node or group of nodes', ref, [
+    ...new Set([...names.groups.keys(), ...names.nodes.keys()]),
+  ])
   return null
 }
 

@@ -4,7 +4,7 @@ import type { CostsEntry } from '../language/costs.js'
 import { leadService } from '../lead-service.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { membersOf, type NameIndex, unknownName, unknownService } from './context.js'
+import { membersOf, type NameIndex, reportUnknownName, reportUnknownService } from './context.js'
 
 /** Applies prices to the nodes and services of a scenario that has no errors. */
 export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameIndex, reading: Reading): Costs {
@@ -28,7 +28,7 @@ function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: Name
   const unpriced = [...names.groups.keys()].filter(group => !value.some(({ name }) => name === group))
   const unknown = value.filter(({ name }) => !names.groups.has(name))
   for (const { name, namePlace } of unknown)
-    unknownName(reading, 'group of nodes', { value: name, place: namePlace }, [...names.groups.keys()])
+    reportUnknownName(reading, 'group of nodes', { value: name, place: namePlace }, [...names.groups.keys()])
   if (unknown.length === 0 && unpriced.length > 0) {
     const help = [words('every group needs a price; write 0 for one that costs nothing')]
     report(reading, 'S102', place, say`missing price of ${listing(unpriced, 'and')}`, { help })
@@ -45,7 +45,7 @@ function outagePrices(
   const lead = leadService(scenario)
   if (typeof value === 'number') return scenario.services.map((_, s) => (s === lead ? value : 0))
   for (const { name, namePlace } of value)
-    if (!names.services.has(name)) unknownService(reading, names, { value: name, place: namePlace })
+    if (!names.services.has(name)) reportUnknownService(reading, names, { value: name, place: namePlace })
   return scenario.services.map(({ id }) => value.find(({ name }) => name === id)?.value ?? 0)
 }
 

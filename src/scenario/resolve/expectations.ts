@@ -6,7 +6,7 @@ import { COST, type Metric, metrics, type SubjectKind } from '../metrics.js'
 import { periodOf } from '../periods.js'
 import type { DifferenceExpectation, Expectation, Measure, Scenario, Service } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { refused } from '../shape/scalar.js'
+import { reportRefusal } from '../shape/scalar.js'
 import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
 
 /** Ids of all possible subjects of expectations. */
@@ -56,14 +56,14 @@ export function resolveExpectations(
   const objectives = new Set(found.filter(f => f.expectation.metric === 'availability').map(f => f.expectation.subject))
   for (const { expectation, tree } of found) {
     const { metric, subject } = expectation
-    const unfit = misfit(metric, byId.get(subject), objectives.has(subject))
+    const unfit = whyNoMetric(metric, byId.get(subject), objectives.has(subject))
     if (unfit !== null) report(reading, 'S209', tree.place, say`${`${metric}(${subject})`} ${words(unfit)}`)
   }
   return found.map(f => f.expectation)
 }
 
 /** Why a service of this kind does not have this metric, or null. */
-export function misfit(metric: string, service: Service | undefined, hasObjective: boolean): string | null {
+export function whyNoMetric(metric: string, service: Service | undefined, hasObjective: boolean): string | null {
   const redundancy = service?.redundancy
   if (service?.pods !== undefined && redundancy?.kind === 'k-of-n') {
     if (metric === 'failover') return null
@@ -232,7 +232,7 @@ function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): nu
     place: partOf(line.tree, piece.at, piece.text.length),
     offset: line.tree.offset === null ? null : 0,
   }
-  refused({ ...shifted, at: parsed.at ?? 0 }, part, `a value such as in \`${metric.example}\``, line.reading)
+  reportRefusal({ ...shifted, at: parsed.at ?? 0 }, part, `a value such as in \`${metric.example}\``, line.reading)
   return null
 }
 

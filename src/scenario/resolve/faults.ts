@@ -6,7 +6,7 @@ import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import type { NameIndex } from './context.js'
-import { unknownName, unknownService } from './context.js'
+import { reportUnknownName, reportUnknownService } from './context.js'
 import { clients } from './nodes.js'
 
 /** The data for resolving names in faults. */
@@ -20,7 +20,7 @@ export interface FaultContext {
 
 type Direction = NonNullable<FaultEntry['loss']>
 
-export function resolveFaults(entries: readonly Named<FaultEntry>[], world: FaultContext, reading: Reading): Fault[] {
+export function resolveFaults(entries: readonly Named<FaultEntry>[], context: FaultContext, reading: Reading): Fault[] {
   return entries.map(({ name, namePlace, value }): Fault => {
     const law = value.every ?? value.mtbf
     if (law !== null && !(mean(law) >= 1))
@@ -30,58 +30,59 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], world: Faul
       id: name,
       when: law === null ? { kind: 'at', times } : { kind: 'law', law },
       duration: value.for ?? constant(0),
-      effect: effectOf(value, world, reading),
+      effect: effectOf(value, context, reading),
     }
   })
 }
 
 /** Converts the value of each effect key, with names resolved. */
-const effects: { readonly [K in EffectKey]: (value: Written<K>, look: Looking, fault: FaultEntry) => FaultEffect } = {
-  crash: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
-  pause: (of, look) => ({ kind: 'pause', nodes: nodesNamed(of, look) }),
-  'crash-leader': (of, look) => ({ kind: 'crash', nodes: [], leaderOf: ledService(of, ...look) }),
-  'pause-leader': (of, look) => ({ kind: 'pause', nodes: [], leaderOf: ledService(of, ...look) }),
-  'kill-process': (of, look) => ({ kind: 'kill-process', nodes: nodesNamed(of, look) }),
-  'kill-leader': (of, look) => ({ kind: 'kill-process', nodes: [], leaderOf: ledService(of, ...look) }),
-  'stop-process': (of, look) => ({ kind: 'stop-process', nodes: nodesNamed(of, look) }),
-  'stop-leader': (of, look) => ({ kind: 'stop-process', nodes: [], leaderOf: ledService(of, ...look) }),
-  'hang-process': (of, look) => ({ kind: 'hang-process', nodes: nodesNamed(of, look) }),
-  'hang-leader': (of, look) => ({ kind: 'hang-process', nodes: [], leaderOf: ledService(of, ...look) }),
-  'crash-loop': (of, look, { after }) => ({ kind: 'crash-loop', nodes: nodesNamed(of, look), after: after ?? 0 }),
-  slow: (of, look, { factor }) => ({ kind: 'slow', nodes: nodesNamed(of, look), factor: factor ?? 1 }),
-  'disk-stall': (of, look) => ({ kind: 'disk-stall', nodes: nodesNamed(of, look) }),
-  power: (of, look) => ({ kind: 'power', domain: domainNamed(of, ...look) }),
-  network: (of, look) => ({ kind: 'network', domain: domainNamed(of, ...look) }),
-  'clock-step': ({ node, by }, look) => ({ kind: 'clock-step', nodes: nodesNamed(node, look), by }),
-  'one-way': ({ from, to }, look) => ({
-    kind: 'one-way',
-    from: endpoints(from, true, ...look),
-    to: endpoints(to, true, ...look),
-  }),
-  loss: (of, look) => ({ kind: 'loss', ...sides(of, ...look), loss: of.probability }),
-  delay: (of, look) => ({ kind: 'delay', ...sides(of, ...look), by: of.by }),
-  partition: (of, look) => ({ kind: 'partition', groups: partition(of, ...look) }),
-}
+const effects: { readonly [K in EffectKey]: (value: Written<K>, look: FaultLookup, fault: FaultEntry) => FaultEffect } =
+  {
+    crash: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
+    pause: (of, look) => ({ kind: 'pause', nodes: nodesNamed(of, look) }),
+    'crash-leader': (of, look) => ({ kind: 'crash', nodes: [], leaderOf: ledService(of, ...look) }),
+    'pause-leader': (of, look) => ({ kind: 'pause', nodes: [], leaderOf: ledService(of, ...look) }),
+    'kill-process': (of, look) => ({ kind: 'kill-process', nodes: nodesNamed(of, look) }),
+    'kill-leader': (of, look) => ({ kind: 'kill-process', nodes: [], leaderOf: ledService(of, ...look) }),
+    'stop-process': (of, look) => ({ kind: 'stop-process', nodes: nodesNamed(of, look) }),
+    'stop-leader': (of, look) => ({ kind: 'stop-process', nodes: [], leaderOf: ledService(of, ...look) }),
+    'hang-process': (of, look) => ({ kind: 'hang-process', nodes: nodesNamed(of, look) }),
+    'hang-leader': (of, look) => ({ kind: 'hang-process', nodes: [], leaderOf: ledService(of, ...look) }),
+    'crash-loop': (of, look, { after }) => ({ kind: 'crash-loop', nodes: nodesNamed(of, look), after: after ?? 0 }),
+    slow: (of, look, { factor }) => ({ kind: 'slow', nodes: nodesNamed(of, look), factor: factor ?? 1 }),
+    'disk-stall': (of, look) => ({ kind: 'disk-stall', nodes: nodesNamed(of, look) }),
+    power: (of, look) => ({ kind: 'power', domain: domainNamed(of, ...look) }),
+    network: (of, look) => ({ kind: 'network', domain: domainNamed(of, ...look) }),
+    'clock-step': ({ node, by }, look) => ({ kind: 'clock-step', nodes: nodesNamed(node, look), by }),
+    'one-way': ({ from, to }, look) => ({
+      kind: 'one-way',
+      from: endpoints(from, true, ...look),
+      to: endpoints(to, true, ...look),
+    }),
+    loss: (of, look) => ({ kind: 'loss', ...sides(of, ...look), loss: of.probability }),
+    delay: (of, look) => ({ kind: 'delay', ...sides(of, ...look), by: of.by }),
+    partition: (of, look) => ({ kind: 'partition', groups: partition(of, ...look) }),
+  }
 
 type Written<K extends EffectKey> = NonNullable<FaultEntry[K]>
-type Looking = readonly [world: FaultContext, reading: Reading]
+type FaultLookup = readonly [world: FaultContext, reading: Reading]
 
-const nodesNamed = (refs: readonly Reference[], look: Looking): number[] => endpoints(refs, false, ...look)
+const nodesNamed = (refs: readonly Reference[], look: FaultLookup): number[] => endpoints(refs, false, ...look)
 
 /** A fault without any effect was reported elsewhere. It becomes a partition of no groups. */
-function effectOf<K extends EffectKey>(fault: FaultEntry, world: FaultContext, reading: Reading): FaultEffect {
+function effectOf<K extends EffectKey>(fault: FaultEntry, context: FaultContext, reading: Reading): FaultEffect {
   const key = (effectNames.find(name => fault[name] !== null) ?? 'partition') as K
-  return effects[key]((fault[key] ?? []) as Written<K>, [world, reading], fault)
+  return effects[key]((fault[key] ?? []) as Written<K>, [context, reading], fault)
 }
 
-function sides(value: Omit<Direction, 'probability'>, world: FaultContext, reading: Reading) {
+function sides(value: Omit<Direction, 'probability'>, context: FaultContext, reading: Reading) {
   if (value.between === null) {
     return {
-      from: endpoints(value.from ?? [], true, world, reading),
-      to: endpoints(value.to ?? [], true, world, reading),
+      from: endpoints(value.from ?? [], true, context, reading),
+      to: endpoints(value.to ?? [], true, context, reading),
     }
   }
-  const groups = apart(value.between, world, reading)
+  const groups = apart(value.between, context, reading)
   if (groups.length !== 2) {
     const place = value.between[0]?.[0]?.place
     if (place !== undefined)
@@ -92,30 +93,30 @@ function sides(value: Omit<Direction, 'probability'>, world: FaultContext, readi
 
 function partition(
   written: readonly (readonly Reference[])[],
-  world: FaultContext,
+  context: FaultContext,
   reading: Reading,
 ): (readonly number[])[] {
-  const groups = apart(written, world, reading)
+  const groups = apart(written, context, reading)
   if (groups.length !== 1) return groups
   const cut = new Set(groups[0])
   const place = written[0][0]?.place
-  if (place === undefined || !world.names.memberships.take(world.nodeIds.length, place, reading)) return groups
-  const others = [-1, ...world.nodeIds.keys()].filter(node => !cut.has(node))
+  if (place === undefined || !context.names.memberships.take(context.nodeIds.length, place, reading)) return groups
+  const others = [-1, ...context.nodeIds.keys()].filter(node => !cut.has(node))
   return [groups[0], others]
 }
 
 /** Groups of endpoints. An endpoint must not be in two groups. */
 function apart(
   written: readonly (readonly Reference[])[],
-  world: FaultContext,
+  context: FaultContext,
   reading: Reading,
 ): (readonly number[])[] {
   const groupOf = new Map<number, number>()
   return written.map((refs, g) => {
-    const members = endpoints(refs, true, world, reading)
+    const members = endpoints(refs, true, context, reading)
     for (const member of members) {
       if ((groupOf.get(member) ?? g) !== g && refs.length > 0) {
-        const who = member < 0 ? clients : world.nodeIds[member]
+        const who = member < 0 ? clients : context.nodeIds[member]
         report(reading, 'S212', refs[0].place, say`${who} is on both sides`)
         break
       }
@@ -126,21 +127,26 @@ function apart(
 }
 
 /** Nodes (and -1 for the clients) of names that refer to nodes, groups, domains or the clients, ascending. */
-function endpoints(refs: readonly Reference[], withClients: boolean, world: FaultContext, reading: Reading): number[] {
+function endpoints(
+  refs: readonly Reference[],
+  withClients: boolean,
+  context: FaultContext,
+  reading: Reading,
+): number[] {
   const found = new Set<number>()
   for (const ref of refs) {
     if (withClients && ref.value === clients) found.add(-1)
     else {
-      const nodes = nodesOf(ref, withClients, world, reading)
-      if (!world.names.memberships.take(nodes.length, ref.place, reading)) return []
+      const nodes = nodesOf(ref, withClients, context, reading)
+      if (!context.names.memberships.take(nodes.length, ref.place, reading)) return []
       for (const node of nodes) found.add(node)
     }
   }
   return [...found].sort((a, b) => a - b)
 }
 
-function nodesOf(ref: Reference, withClients: boolean, world: FaultContext, reading: Reading): readonly number[] {
-  const { domains, nodes, groups, brokenGroups } = world.names
+function nodesOf(ref: Reference, withClients: boolean, context: FaultContext, reading: Reading): readonly number[] {
+  const { domains, nodes, groups, brokenGroups } = context.names
   const domain = domains.get(ref.value)
   const group = groups.get(ref.value)
   const node = nodes.get(ref.value)
@@ -149,25 +155,25 @@ function nodesOf(ref: Reference, withClients: boolean, world: FaultContext, read
   }
   if (group !== undefined) return group
   if (node !== undefined) return [node]
-  if (domain !== undefined) return world.nodesOfDomain(domain)
+  if (domain !== undefined) return context.nodesOfDomain(domain)
   if (brokenGroups.has(/^(.+)-\d+$/.exec(ref.value)?.[1] ?? '')) return []
-  if (world.names.unread.size > 0) return []
+  if (context.names.unread.size > 0) return []
   const known = [...groups.keys(), ...domains.keys(), ...nodes.keys(), ...(withClients ? [clients] : [])]
-  unknownName(reading, 'node, group or domain', ref, known)
+  reportUnknownName(reading, 'node, group or domain', ref, known)
   return []
 }
 
-function domainNamed(ref: Reference, world: FaultContext, reading: Reading): number {
-  const found = world.names.domains.get(ref.value)
-  if (found === undefined && !world.names.unread.has('domains'))
-    unknownName(reading, 'failure domain', ref, [...world.names.domains.keys()])
+function domainNamed(ref: Reference, context: FaultContext, reading: Reading): number {
+  const found = context.names.domains.get(ref.value)
+  if (found === undefined && !context.names.unread.has('domains'))
+    reportUnknownName(reading, 'failure domain', ref, [...context.names.domains.keys()])
   return found ?? 0
 }
 
-function ledService(ref: Reference, world: FaultContext, reading: Reading): number {
-  const found = world.names.services.get(ref.value)
-  if (found === undefined) unknownService(reading, world.names, ref)
-  else if (!world.hasLeader(found))
+function ledService(ref: Reference, context: FaultContext, reading: Reading): number {
+  const found = context.names.services.get(ref.value)
+  if (found === undefined) reportUnknownService(reading, context.names, ref)
+  else if (!context.hasLeader(found))
     report(
       reading,
       'S107',

@@ -6,7 +6,7 @@ import type { Root } from '../language/root.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
-import { membersOf, type NameIndex, unknownName } from './context.js'
+import { membersOf, type NameIndex, reportUnknownName } from './context.js'
 
 interface Known {
   readonly sets: readonly PodSet[]
@@ -63,7 +63,7 @@ function orderOf(entry: OperationEntry, known: Known, reading: Reading): Kuberne
 
 function setNamed(ref: Reference, { sets }: Known, reading: Reading): number {
   const ids = sets.map(({ id }) => id)
-  if (!ids.includes(ref.value)) unknownName(reading, 'set of pods', ref, ids)
+  if (!ids.includes(ref.value)) reportUnknownName(reading, 'set of pods', ref, ids)
   return ids.indexOf(ref.value)
 }
 

@@ -3,7 +3,7 @@ import type { NodeGroup } from '../language/nodes.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import { spanOf } from '../text/tree.js'
-import { type NamedSection, unknownName } from './context.js'
+import { type NamedSection, reportUnknownName } from './context.js'
 import { failuresOf, mostParts, numbered, type Placed, spreadOrder } from './domains.js'
 
 interface ResolvedNodes {
@@ -87,7 +87,7 @@ function placesOf(
   if (inside !== null) {
     return inside.flatMap(ref => {
       const found = index.get(ref.value)
-      if (found === undefined) unknownName(reading, 'failure domain', ref, [...index.keys()])
+      if (found === undefined) reportUnknownName(reading, 'failure domain', ref, [...index.keys()])
       return found ?? []
     })
   }

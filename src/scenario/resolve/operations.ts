@@ -6,7 +6,7 @@ import type { Operation, Service } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import { balancerOrderOf, isForBalancer } from './balancer-orders.js'
-import { type NameIndex, unknownService } from './context.js'
+import { type NameIndex, reportUnknownService } from './context.js'
 import { placesOf } from './members.js'
 
 export function resolveOperations(
@@ -19,7 +19,7 @@ export function resolveOperations(
     if (value.service === null || value.restart !== null) return []
     const s = names.services.get(value.service.value)
     if (s === undefined) {
-      unknownService(reading, names, value.service)
+      reportUnknownService(reading, names, value.service)
       return []
     }
     const service = services[s]
@@ -77,7 +77,7 @@ export function resolveRestarts(
     if (ref === null || restart === null) return []
     const s = names.services.get(ref.value)
     if (s === undefined) {
-      unknownService(reading, names, ref)
+      reportUnknownService(reading, names, ref)
       return []
     }
     const group = { name: ref.value, members: services[s].members, names, nodeIds, place: ref.place, reading }

@@ -40,7 +40,7 @@ export function quorumsOf(
     const most = Math.max(elect, commit)
     if (most > voters.length)
       return wrong(say`a quorum of ${most} is impossible: ${name} has ${voters.length} voting members`)
-    return meeting({ elect: count(voters, elect), commit: count(voters, commit) }, written, group)
+    return requireIntersection({ elect: count(voters, elect), commit: count(voters, commit) }, written, group)
   }
   if (size !== null) {
     const [rows, columns] = size
@@ -102,7 +102,7 @@ export function weightedBy(
 }
 
 /** Every quorum that elects a leader must intersect every one that commits (Howard, Malkhi & Spiegelman 2016). */
-function meeting(
+function requireIntersection(
   quorums: Quorums,
   written: Located<QuorumBody>,
   { reading, members, nodeIds }: GroupContext,

@@ -4,9 +4,10 @@ import { hasLeader } from '../keeps-log.js'
 import type { Nested } from '../language/domains.js'
 import { isDifference } from '../language/expectations.js'
 import type { Root } from '../language/root.js'
-import { sampledTraffic } from '../sampled-traffic.js'
+import { sampledTraffic, unsampled } from '../sampled-traffic.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
+import type { Located } from '../shape/shape.js'
 import { resolveCalls, servicesCalled } from './calls.js'
 import { countMemberships, membersOf, type NamedSection, type NameIndex } from './context.js'
 import { checkControllers } from './controller-limits.js'
@@ -21,7 +22,6 @@ import { resolveNetwork } from './network.js'
 import { resolveNodes } from './nodes.js'
 import { resolveOperations, resolveRestarts } from './operations.js'
 import { withPods } from './pods.js'
-import { refuseUnsampled } from './sampled-traffic.js'
 import { resolveSchedule } from './schedule.js'
 import { resolveServices } from './services.js'
 import { checkSupervision } from './supervision.js'
@@ -161,4 +161,13 @@ function unreadSections(root: Root, reading: Reading): Set<NamedSection> {
 
 function indexed(ids: readonly string[]): Map<string, number> {
   return new Map(ids.map((id, i) => [id, i]))
+}
+
+/** Reports what prevents sampled traffic in a scenario. */
+function refuseUnsampled(scenario: Scenario, written: Located<unknown>, reading: Reading): void {
+  const [first] = unsampled(scenario)
+  if (first === undefined) return
+  report(reading, 'S230', written.place, say`sampled traffic does not support ${first.of}: ${words(first.why)}`, {
+    help: [words('write `traffic: full` or leave out the key to simulate every request')],
+  })
 }

@@ -5,7 +5,7 @@ import type { Schedule, ScheduleStep } from '../schedule.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { spanOf } from '../text/tree.js'
-import { type NameIndex, unknownService } from './context.js'
+import { type NameIndex, reportUnknownService } from './context.js'
 
 const detailed = ['receive', 'timer', 'write', 'open-session', 'transfer', 'members', 'suspect', 'clock-step'] as const
 
@@ -19,7 +19,7 @@ export function resolveSchedule(
   if (hasErrors(reading.problems)) return null
   const service = names.services.get(parsed.service.value)
   if (service === undefined) {
-    unknownService(reading, names, parsed.service)
+    reportUnknownService(reading, names, parsed.service)
     return null
   }
   const { id, members } = services[service]

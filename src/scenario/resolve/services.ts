@@ -9,7 +9,7 @@ import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { balancerOf, type Machines, settingsByNode } from './balancer.js'
 import { builtInOf, consensusOf, withJoined } from './consensus.js'
-import { membersOf, type NameIndex, unknownService } from './context.js'
+import { membersOf, type NameIndex, reportUnknownService } from './context.js'
 import { findCycles } from './cycles.js'
 import { podsAmong } from './kubernetes.js'
 
@@ -76,11 +76,11 @@ function redundancyOf(
   const n = members?.length ?? 0
   if (value.protocol !== null) {
     const { value: body, place } = value.protocol
-    if (n > mostMembers) tooMany(name, n, place, reading)
+    if (n > mostMembers) reportTooManyMembers(name, n, place, reading)
     return consensusOf(body, { name, members: members ?? [], names, nodeIds, place, reading }, own)
   }
   if (value.standby !== null) {
-    if (n > mostMembers) tooMany(name, n, namePlace, reading)
+    if (n > mostMembers) reportTooManyMembers(name, n, namePlace, reading)
     if (members !== null && n < 2)
       report(reading, 'S205', namePlace, say`${name} needs at least two members for a standby`)
     return builtInOf(value.standby, { name, members: members ?? [], names, nodeIds, place: namePlace, reading })
@@ -100,7 +100,7 @@ function workOf(
   return members.map(n => told.get(n) ?? null)
 }
 
-function tooMany(name: string, members: number, place: Place, reading: Reading): void {
+function reportTooManyMembers(name: string, members: number, place: Place, reading: Reading): void {
   report(
     reading,
     'S207',
@@ -133,7 +133,7 @@ function dependenciesOf({ name, value }: ServiceEntry, names: NameIndex, reading
   const seen = new Set<number>()
   for (const { service, kind } of value['depends-on']) {
     const index = names.services.get(service.value)
-    if (index === undefined) unknownService(reading, names, service)
+    if (index === undefined) reportUnknownService(reading, names, service)
     else if (seen.has(index)) report(reading, 'S212', service.place, say`${name} names ${service.value} twice`)
     else {
       seen.add(index)

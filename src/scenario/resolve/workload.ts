@@ -4,7 +4,7 @@ import { keepsLog } from '../keeps-log.js'
 import type { WorkloadEntry } from '../language/watchers.js'
 import type { Arrivals, RequestClass, Service, Workload } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { type NameIndex, unknownService } from './context.js'
+import { type NameIndex, reportUnknownService } from './context.js'
 
 /** Default pause of a rejected client before its next request. */
 const defaultPause = 50 * MILLISECOND
@@ -73,7 +73,7 @@ export function resolveWorkloads(
 ): Workload[] {
   return entries.map(({ name, value }): Workload => {
     const service = names.services.get(value.to.value)
-    if (service === undefined) unknownService(reading, names, value.to)
+    if (service === undefined) reportUnknownService(reading, names, value.to)
     const { timeout, retries, keys } = value
     const classes = classesOf(value, reading)
     const arrivals = arrivalsOf(value, classes, reading)

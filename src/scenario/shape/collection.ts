@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { isNull, type Place, type Tree } from '../text/tree.js'
 import { failedSince, inWhere, named as namedReading, type Reading, readingAside, report } from './reading.js'
-import { mismatch, type Shape } from './shape.js'
+import { reportMismatch, type Shape } from './shape.js'
 
 /** A named value, in the order of the file. */
 export interface Named<T> {
@@ -31,7 +31,7 @@ export function mapOf<T>(noun: string, of: Shape<T>): Shape<readonly Named<T>[]>
     expected,
     read(tree, reading) {
       if (tree.kind !== 'map') {
-        mismatch(expected, tree, reading)
+        reportMismatch(expected, tree, reading)
         const nothing: readonly Named<T>[] = []
         reading.broken.add(nothing)
         return nothing
@@ -56,7 +56,7 @@ export function listOf<T>(of: Shape<T>, least = 0): Shape<readonly T[]> {
     expected,
     read(tree, reading) {
       if (tree.kind !== 'list') {
-        mismatch(expected, tree, reading)
+        reportMismatch(expected, tree, reading)
         return []
       }
       if (tree.items.length < least) {
@@ -92,7 +92,7 @@ export function byForm<T>(
     expected,
     read(tree, reading) {
       if (!isNull(tree) && forms.some(form => form.when(tree))) return pick(tree).read(tree, reading)
-      mismatch(expected, tree, reading)
+      reportMismatch(expected, tree, reading)
       return forms[0].shape.fallback()
     },
     fallback: () => forms[0].shape.fallback(),

@@ -9,7 +9,7 @@ import {
 import { say, words } from '../../base/diagnostics/index.js'
 import { formatDuration, HOUR } from '../../base/units/index.js'
 import { entryOf, type Place, type Tree } from '../text/tree.js'
-import { bad, columnOf, durationsOf, fetchTable, misfit, refused, warnOfEmpty } from './csv.js'
+import { columnOf, durationsOf, fetchTable, refused, reportBadFile, reportWrongFormat, warnOfEmpty } from './csv.js'
 import { type Reading, report } from './reading.js'
 
 interface ArrivalsFile {
@@ -52,12 +52,16 @@ export function readArrivals(file: ArrivalsFile, tree: Tree, reading: Reading): 
     file[key] === null ? -1 : columnOf(table, file[key], key, tree, reading),
   )
   if (at === null || worked === null || keyed === null || classed === null) return null
-  if (table.rows.length === 0) return bad(say`${table.file} has no values`, tree, reading)
+  if (table.rows.length === 0) return reportBadFile(say`${table.file} has no values`, tree, reading)
   const times = timesOf(table, at, file, tree, reading)
   if (times === null) return null
   const back = times.findIndex((time, i) => time < times[i - 1])
   if (back >= 0)
-    return bad(say`row ${table.lines[back]} of ${table.file} must not be earlier than the row above it`, tree, reading)
+    return reportBadFile(
+      say`row ${table.lines[back]} of ${table.file} must not be earlier than the row above it`,
+      tree,
+      reading,
+    )
   const work = worked < 0 ? null : workOf(table, worked, file, tree, reading)
   if (worked >= 0 && work === null) return null
   warnOfEmpty(
@@ -99,11 +103,11 @@ function timesOf(
   const cells = everyCell(table, column)
   const dates = holdsMoments(cells)
   if (format !== null && isOfDates(format) !== dates && (work === null || !dates)) {
-    return misfit(format, table, tree, reading)
+    return reportWrongFormat(format, table, tree, reading)
   }
   if (!dates) {
     const times = durationsOf({ table, column, cells }, tree, { unit, unitKey: 'unit', format }, reading)
-    if (times !== null) lateStart(table, times, tree, reading)
+    if (times !== null) warnOfLateStart(table, times, tree, reading)
     return times
   }
   const moments = readMoments(table, cells, format)
@@ -115,7 +119,7 @@ function timesOf(
  * Warns of times that are probably seconds since 1970 or day numbers of a spreadsheet: they begin late and cover little
  * time.
  */
-function lateStart({ file }: CsvTable, times: readonly number[], tree: Tree, reading: Reading): void {
+function warnOfLateStart({ file }: CsvTable, times: readonly number[], tree: Tree, reading: Reading): void {
   const [first] = times
   const span = times[times.length - 1] - first
   if (first < HOUR || first < 10 * span) return

@@ -76,14 +76,14 @@ export function refused(refusal: CsvRefusal, key: string, tree: Tree, reading: R
 }
 
 /** Refuses a format of dates for a file without dates, and vice versa. */
-export function misfit(format: CellFormat, { file }: CsvTable, tree: Tree, reading: Reading): null {
+export function reportWrongFormat(format: CellFormat, { file }: CsvTable, tree: Tree, reading: Reading): null {
   const [has, lacks] = isOfDates(format) ? ['durations', 'dates'] : ['dates', 'durations']
   const message = say`the format ${format} is for ${words(lacks)}, but the column of ${file} contains ${words(has)}`
   return refused({ refused: message, help: [words('leave out `format`')], misnamed: true }, 'csv', tree, reading)
 }
 
 /** Reports a mistake in the file itself. */
-export function bad(message: Phrase, tree: Tree, reading: Reading): null {
+export function reportBadFile(message: Phrase, tree: Tree, reading: Reading): null {
   return refused({ refused: message, help: [] }, 'csv', tree, reading)
 }
 
@@ -150,8 +150,8 @@ export function readSamples(samples: Samples, tree: Tree, reading: Reading): rea
   const column = table === null ? null : columnOf(table, samples.column, 'column', tree, reading)
   if (table === null || column === null) return null
   const cells = cellsOf(table, column)
-  if (cells.length === 0) return bad(say`${table.file} has no values`, tree, reading)
-  if (format !== null && isOfDates(format)) return misfit(format, table, tree, reading)
+  if (cells.length === 0) return reportBadFile(say`${table.file} has no values`, tree, reading)
+  if (format !== null && isOfDates(format)) return reportWrongFormat(format, table, tree, reading)
   const values = durationsOf({ table, column, cells }, tree, { unit, unitKey: 'unit', format }, reading)
   if (values !== null) warnOfEmpty({ table, column, key: 'column' }, LEFT_OUT, tree, reading)
   const total = values === null ? null : refuseTotal(table, cells, values)

@@ -9,8 +9,8 @@ import { csvFormat, readSamples } from './csv.js'
 import { maybe, object, preset, required } from './object.js'
 import { inWhere, type Reading, report } from './reading.js'
 import { exactlyOne, needs } from './rule.js'
-import { choice, count, lawDuration, positiveNumber, refused, replacing, share, text } from './scalar.js'
-import { defined, named, type Shape, wrongType } from './shape.js'
+import { choice, count, lawDuration, positiveNumber, replacing, reportRefusal, share, text } from './scalar.js'
+import { defined, named, rejectType, type Shape } from './shape.js'
 import { type TaggedCase, tagged } from './tagged.js'
 
 /** The law of a duration without further keys. */
@@ -32,7 +32,7 @@ function lawShape(bare: Bare): Shape<Law> {
     expected: `a law of time such as \`5m\`, \`1m..5m\` or \`{ weibull: { shape: 0.7, mean: 60d } }\``,
     read(tree, reading) {
       if (tree.kind === 'map') return longForm.read(tree, reading)
-      if (tree.kind === 'list' || isNull(tree)) return wrongType(shape, tree, reading)
+      if (tree.kind === 'list' || isNull(tree)) return rejectType(shape, tree, reading)
       const dots = tree.text.indexOf('..')
       if (dots >= 0) return readRange(tree, dots, reading)
       const range = rangeMeant(tree.text)
@@ -49,7 +49,7 @@ function lawShape(bare: Bare): Shape<Law> {
         return shape.fallback()
       }
       const value = lawDuration.read(tree, reading)
-      return made(tree, reading, () => (bare === 'exponential' ? laws.exponential(value) : laws.constant(value)))
+      return buildLaw(tree, reading, () => (bare === 'exponential' ? laws.exponential(value) : laws.constant(value)))
     },
     fallback: () => (bare === 'exponential' ? laws.exponential(1_000_000) : laws.constant(1_000_000)),
     complete(tree) {
@@ -74,7 +74,7 @@ function rangeMeant(text: string): string | null {
 function readRange(tree: ScalarTree, dots: number, reading: Reading): Law {
   const low = readEnd(tree, 0, dots, reading)
   const high = readEnd(tree, dots + 2, tree.text.length, reading)
-  return made(
+  return buildLaw(
     tree,
     reading,
     () => laws.uniform(low ?? 0, Math.max(low ?? 0, high ?? low ?? 0)),
@@ -96,7 +96,7 @@ function readEnd(tree: ScalarTree, from: number, to: number, reading: Reading): 
   const parsed = parseMeanDuration(part)
   if (parsed.ok) return parsed.value
   const place = partOf(tree, from, to - from)
-  refused(
+  reportRefusal(
     parsed,
     { ...tree, text: part, place, offset: tree.offset === null ? null : 0 },
     'a range such as `150ms..300ms`',
@@ -106,7 +106,7 @@ function readEnd(tree: ScalarTree, from: number, to: number, reading: Reading): 
 }
 
 /** Builds a law. If its constructor refuses a parameter, the problem is reported there. */
-function made(tree: Tree, reading: Reading, make: () => Law, before: () => void = () => {}): Law {
+function buildLaw(tree: Tree, reading: Reading, make: () => Law, before: () => void = () => {}): Law {
   before()
   try {
     return make()
@@ -125,7 +125,7 @@ function made(tree: Tree, reading: Reading, make: () => Law, before: () => void 
 }
 
 function body<T>(of: Shape<T>, make: (value: T) => Law): Shape<Law> {
-  return refine(of, (value, tree, reading) => made(tree, reading, () => make(value)))
+  return refine(of, (value, tree, reading) => buildLaw(tree, reading, () => make(value)))
 }
 
 /** Two exponentials with balanced means, each with half of the mean, after Whitt 1982, section 3. */
@@ -147,7 +147,7 @@ const range: Shape<Law> = {
   expected: 'a range such as `1m..5m`',
   read(tree, reading) {
     const dots = tree.kind === 'scalar' ? tree.text.indexOf('..') : -1
-    return tree.kind === 'scalar' && dots >= 0 ? readRange(tree, dots, reading) : wrongType(range, tree, reading)
+    return tree.kind === 'scalar' && dots >= 0 ? readRange(tree, dots, reading) : rejectType(range, tree, reading)
   },
   fallback: () => laws.constant(1_000_000),
   complete: tree => tree,
@@ -260,7 +260,7 @@ const cases: { readonly [name: string]: TaggedCase<Law> } = {
         when: isMapTree,
         shape: refine(samples, (value, tree, reading) => {
           const values = readSamples(value, tree, reading)
-          return values === null ? laws.constant(1_000_000) : made(tree, reading, () => laws.empirical(values))
+          return values === null ? laws.constant(1_000_000) : buildLaw(tree, reading, () => laws.empirical(values))
         }),
       },
     ]),

@@ -3,7 +3,7 @@ import { type Entry, type MapTree, type Place, type PlainYaml, spanOf, type Tree
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'
 import { atMostOne, exactlyOne, type KeyRule } from './rule.js'
-import { type JsonSchema, mismatch, type Schemas, type Shape } from './shape.js'
+import { type JsonSchema, reportMismatch, type Schemas, type Shape } from './shape.js'
 
 /** One key of a map with a fixed set of keys. */
 export interface KeyField<T> {
@@ -15,10 +15,10 @@ export interface KeyField<T> {
   /** Another name of the key. */
   readonly alias: string | null
   /** Names that other tools use, for suggestions only. */
-  readonly slips: readonly string[]
+  readonly misspellings: readonly string[]
 }
 
-type Extras = { readonly alias?: string; readonly slips?: readonly string[] }
+type Extras = { readonly alias?: string; readonly misspellings?: readonly string[] }
 
 function field<T>(
   shape: Shape<T>,
@@ -27,7 +27,7 @@ function field<T>(
   preset: PlainYaml | null,
   extras: Extras,
 ): KeyField<T> {
-  return { shape, about, required, preset, alias: extras.alias ?? null, slips: extras.slips ?? [] }
+  return { shape, about, required, preset, alias: extras.alias ?? null, misspellings: extras.misspellings ?? [] }
 }
 
 export function required<T>(shape: Shape<T>, about: string, extras: Extras = {}): KeyField<T> {
@@ -102,13 +102,13 @@ function read(
     }
     const missing = Object.keys(fields).filter(key => fields[key].required && !present.has(key))
     for (const key of missing) {
-      lacking(key, fields[key], tree, reading)
+      reportMissingKey(key, fields[key], tree, reading)
       const madeUp = value[key]
       if (typeof madeUp === 'object' && madeUp !== null) reading.broken.add(madeUp)
     }
     for (const rule of rules) rule.check(present, tree, reading)
   } else {
-    mismatch(object(fields).expected, tree, reading)
+    reportMismatch(object(fields).expected, tree, reading)
     for (const key of Object.keys(fields)) value[key] = absent(fields[key], tree.place)
   }
   if (failedSince(reading, before)) reading.broken.add(value)
@@ -138,8 +138,8 @@ function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Rea
   for (const entry of unknown) {
     const free = Object.keys(fields).filter(key => !present.has(key))
     const wanted = [...free.filter(key => fields[key].required), ...free.filter(key => !fields[key].required)]
-    const meant = free.find(key => fields[key].slips.includes(entry.key)) ?? suggest(entry.key, wanted)
-    unknownKey(entry, meant, fields, reading)
+    const meant = free.find(key => fields[key].misspellings.includes(entry.key)) ?? suggest(entry.key, wanted)
+    reportUnknownKey(entry, meant, fields, reading)
     if (meant !== null) present.set(meant, entry)
   }
   return present
@@ -154,7 +154,7 @@ function apart(entry: Entry, reading: Reading): Entry {
   return spaced
 }
 
-function unknownKey(entry: Entry, meant: string | null, fields: KeyFields, reading: Reading): void {
+function reportUnknownKey(entry: Entry, meant: string | null, fields: KeyFields, reading: Reading): void {
   const keys = Object.keys(fields)
   const text = meant === null ? null : say`did you mean ${meant}?`
   // A variant misspells a key that its file already has.
@@ -170,7 +170,7 @@ function keyList(keys: readonly string[]): Phrase {
   return [`the allowed keys are ${keys.map(key => `\`${key}\``).join(', ')}`]
 }
 
-function lacking(key: string, of: KeyField<unknown>, tree: MapTree, reading: Reading): void {
+function reportMissingKey(key: string, of: KeyField<unknown>, tree: MapTree, reading: Reading): void {
   report(reading, 'S102', tree.place, say`missing key ${key}${inWhere(reading)}`, {
     help: [[`\`${key}\`: ${of.about}`]],
   })

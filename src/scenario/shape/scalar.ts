@@ -22,7 +22,7 @@ import {
 } from '../../base/units/index.js'
 import { isNull, partOf, type ScalarTree, spanOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
-import { defined, type JsonSchema, type Shape, wrongType } from './shape.js'
+import { defined, type JsonSchema, rejectType, type Shape } from './shape.js'
 
 interface Scalar<T> {
   /** The name of its schema among the definitions, if many keys share it. */
@@ -38,10 +38,10 @@ export function scalar<T>(of: Scalar<T>): Shape<T> {
   const shape: Shape<T> = {
     expected: of.expected,
     read(tree, reading) {
-      if (tree.kind !== 'scalar' || isNull(tree)) return wrongType(shape, tree, reading)
+      if (tree.kind !== 'scalar' || isNull(tree)) return rejectType(shape, tree, reading)
       const parsed = parseCorrecting(tree.text, of.parse)
       if (parsed.ok) return parsed.value
-      refused(parsed, tree, of.expected, reading)
+      reportRefusal(parsed, tree, of.expected, reading)
       return of.fallback
     },
     fallback: () => of.fallback,
@@ -51,8 +51,8 @@ export function scalar<T>(of: Scalar<T>): Shape<T> {
   return shape
 }
 
-/** Reports a refusal of room `units` at the characters that it concerns. */
-export function refused(refusal: Refusal, tree: ScalarTree, expected: string, reading: Reading): void {
+/** Reports a refusal of `base/units` at the characters that it concerns. */
+export function reportRefusal(refusal: Refusal, tree: ScalarTree, expected: string, reading: Reading): void {
   const bare = /^[+-]?[\d._]+(e[+-]?\d+)?$/i.test(tree.text)
   const place = bare ? tree.place : partOf(tree, refusal.at ?? 0, Math.max(1, refusal.length ?? tree.text.length))
   const message = say`${words(refusal.reason)}: ${tree.text}${inWhere(reading)}`
@@ -287,7 +287,7 @@ function ranged(
     expected,
     read(tree: Tree, reading: Reading) {
       const numeric = tree.kind === 'scalar' && (tree.type === 'number' || /^[+-]?[\d.]/.test(tree.text))
-      if (!numeric) return wrongType(shape, tree, reading)
+      if (!numeric) return rejectType(shape, tree, reading)
       const value = Number(tree.text)
       if (form.test(tree.text) && fits(value)) return value
       const meant = [ungrouped(tree.text), String(value)].find(text => form.test(text) && fits(Number(text)))
@@ -319,7 +319,7 @@ export const flag: Shape<boolean> = {
   read(tree, reading) {
     if (tree.kind === 'scalar' && tree.type === 'boolean') return tree.text.toLowerCase() === 'true'
     const meant = tree.kind === 'scalar' ? FLAGS.findIndex(words => words.includes(tree.text.toLowerCase())) : -1
-    if (tree.kind !== 'scalar' || meant < 0) return wrongType(flag, tree, reading)
+    if (tree.kind !== 'scalar' || meant < 0) return rejectType(flag, tree, reading)
     const word = String(meant === 0)
     report(reading, 'S103', tree.place, say`expected ${words(flag.expected)}, found ${tree.text}${inWhere(reading)}`, {
       suggestion: replacing(tree, word, say`did you mean ${word}?`),
@@ -337,7 +337,7 @@ export function choice<const W extends string>(options: readonly W[]): Shape<W> 
   const shape: Shape<W> = {
     expected: `one of ${expected}`,
     read(tree, reading) {
-      if (tree.kind !== 'scalar' || isNull(tree)) return wrongType(shape, tree, reading)
+      if (tree.kind !== 'scalar' || isNull(tree)) return rejectType(shape, tree, reading)
       const found = options.find(word => word === tree.text)
       if (found !== undefined) return found
       const meant = suggest(tree.text, options)

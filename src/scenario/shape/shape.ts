@@ -67,12 +67,12 @@ export function defined(name: string, schema: JsonSchema, { definitions }: Schem
   return { $ref: `#/definitions/${name}` }
 }
 
-export function wrongType<T>(shape: Shape<T>, tree: Tree, reading: Reading): T {
-  mismatch(shape.expected, tree, reading)
+export function rejectType<T>(shape: Shape<T>, tree: Tree, reading: Reading): T {
+  reportMismatch(shape.expected, tree, reading)
   return shape.fallback()
 }
 
-export function mismatch(expected: string, tree: Tree, reading: Reading): void {
+export function reportMismatch(expected: string, tree: Tree, reading: Reading): void {
   if (isNull(tree)) {
     const help = [words(`expected ${expected}; leave out the key to use the default`)]
     report(reading, 'S103', tree.place, say`a value is missing here${inWhere(reading)}`, { help })

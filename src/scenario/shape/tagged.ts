@@ -3,7 +3,7 @@ import { spanOf, type Tree, treeOf } from '../text/tree.js'
 import { byForm, isMapTree, isScalarTree, refine } from './collection.js'
 import { inWhere, readingAside, report, within } from './reading.js'
 import { choice } from './scalar.js'
-import { type JsonSchema, mismatch, type Shape } from './shape.js'
+import { type JsonSchema, reportMismatch, type Shape } from './shape.js'
 
 /** One case of a choice: `raft` in `{ raft: {…} }`. */
 export interface TaggedCase<T> {
@@ -19,7 +19,7 @@ export function tagged<T>(noun: string, cases: { readonly [key: string]: TaggedC
     expected,
     read(tree, reading) {
       if (tree.kind !== 'map') {
-        mismatch(expected, tree, reading)
+        reportMismatch(expected, tree, reading)
         return shape.fallback()
       }
       if (tree.entries.length !== 1) {

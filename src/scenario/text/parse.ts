@@ -236,7 +236,7 @@ function mapTree(pairs: readonly Pair<Node, Node | null>[], place: Place, parsin
     const measured = value === null ? nothing(keyPlace) : toTree(value, parsing)
     if (measured === null) return null
     if (first !== undefined) {
-      duplicate(name, keyPlace, first, parsing)
+      reportDuplicate(name, keyPlace, first, parsing)
       continue
     }
     seen.set(name, keyPlace)
@@ -281,7 +281,7 @@ function nothing(keyPlace: Place): Measured {
   }
 }
 
-function duplicate(name: string, again: Place, first: Place, parsing: Parsing): void {
+function reportDuplicate(name: string, again: Place, first: Place, parsing: Parsing): void {
   if (full(parsing)) return
   parsing.problems.push(
     problem('S104', 'error', say`duplicate key ${name}`, {

@@ -1,6 +1,6 @@
 import { listing, type Problem, say, suggest, words } from '../../base/diagnostics/index.js'
 import { fields } from '../language/root.js'
-import { unknownName } from '../resolve/context.js'
+import { reportUnknownName } from '../resolve/context.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'
 import { merge } from '../text/extend.js'
 import { type Entry, entryOf, isNull, type MapTree, mapTree, type Place, type Tree, withoutKeys } from '../text/tree.js'
@@ -110,7 +110,7 @@ function replaced(tree: Tree, steps: readonly Step[], value: Tree, parent: strin
   const old = entryOf(map, key)
   const noun = NAMED.get(parent)
   if (old === undefined && noun !== undefined && (rest.length > 0 || value.kind !== 'map')) {
-    unknownName(reading, noun, { value: key, place }, keys)
+    reportUnknownName(reading, noun, { value: key, place }, keys)
     return tree
   }
   if (old !== undefined && rest.length === 0 && isNull(value)) return withoutKeys(map, [key])

@@ -2,7 +2,7 @@ import { type Problem, type SourceText, say, words } from '../../base/diagnostic
 import { differenceParts, measureParts } from '../language/expectations.js'
 import { COST, metricNamed } from '../metrics.js'
 import { missingPeriod } from '../periods.js'
-import { misfit, resolveDifference, resolveMeasure, subjectsOf } from '../resolve/expectations.js'
+import { resolveDifference, resolveMeasure, subjectsOf, whyNoMetric } from '../resolve/expectations.js'
 import type { DifferenceExpectation, Measure, Scenario } from '../scenario.js'
 import { readingAside, report } from '../shape/reading.js'
 import type { ScalarTree } from '../text/tree.js'
@@ -48,6 +48,6 @@ export function whyUnmeasured(scenario: Scenario, { metric, subject }: Measure):
   const service = scenario.services.find(({ id }) => id === subject)
   if (metric === 'imbalance' && service?.balancer === null) return 'the service has no balancer'
   const promised = scenario.expectations.some(e => e.metric === 'availability' && e.subject === subject)
-  const unfit = misfit(metric, service, promised)
+  const unfit = whyNoMetric(metric, service, promised)
   return unfit === null ? null : `the metric ${unfit}`
 }

@@ -1,3 +1,4 @@
+import { byText } from '../../base/numerics/index.js'
 import type { BalancerUse, Fault, Operation, Scenario, Service, Workload } from '../../scenario/index.js'
 
 /**
@@ -71,7 +72,7 @@ function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChose
 
 /** A list with an entry for each member must not make variants differ that only have more members. */
 const distinct = (values: readonly unknown[]): string[] =>
-  [...new Set(values.map(one => JSON.stringify(one)))].sort((a, b) => (a < b ? -1 : 1))
+  [...new Set(values.map(one => JSON.stringify(one)))].sort(byText)
 
 /** The services that the requests of a workload pass. */
 export const pathOf = (scenario: Scenario, { service }: Workload): Service[] =>

@@ -10,7 +10,7 @@ import { failuresOf, needsRequests } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import type { Execution } from './request.js'
 import { type ComparisonEnd, resultOf } from './result.js'
-import { deciding, selectionStateOf } from './selection-state.js'
+import { selectionStateOf, withDecidingMetric } from './selection-state.js'
 import { Tally } from './tally.js'
 
 export interface CompareExecution extends Execution {
@@ -49,10 +49,10 @@ export function unsolved({ runs, stored, earlier, by, checks }: ComparisonDesign
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
 export async function compare(design: ComparisonDesign, execution: CompareExecution): Promise<CompareResult> {
-  const run = new Run(design, execution)
+  const run = new ComparisonRunner(design, execution)
   try {
     const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
-    return resultOf(deciding(design), run.tallies, ending, execution.timelines === true)
+    return resultOf(withDecidingMetric(design), run.tallies, ending, execution.timelines === true)
   } finally {
     await run.batches.close()
   }
@@ -70,7 +70,7 @@ function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null)
   return value === null ? low : { ...value, low: (low ?? value).low, high: (high ?? value).high }
 }
 
-class Run {
+class ComparisonRunner {
   readonly batches: BatchRunner
   readonly tallies = new Map<number, Tally>()
   readonly #design: ComparisonDesign
@@ -109,7 +109,7 @@ class Run {
       trials = await this.#extend(wanted, until)
       const tallies = [...this.tallies.values()]
       most ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
-      const { open, unjudged, unseen } = selectionStateOf(deciding(design))
+      const { open, unjudged, unseen } = selectionStateOf(withDecidingMetric(design))
       // With a smallest difference the needs of the guard do not depend on the trials.
       const hopeless =
         maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > most

@@ -1,4 +1,4 @@
-import { monthLength } from '../../base/units/index.js'
+import { inPercent, monthLength } from '../../base/units/index.js'
 import type { ComparedMetric } from '../../results/index.js'
 import { keepsLog, type Measure, type Scenario, scalesWithLoad, timeOnly, unsampled } from '../../scenario/index.js'
 import { metricNamed, whyUnmeasured } from '../../scenario/variants/index.js'
@@ -21,7 +21,7 @@ export function failuresBeside({ metric, subject }: Measure, { services, workloa
 /** As in an expectation: `latency(users, p99)`. */
 export function textOf({ metric, subject, quantile }: Measure): string {
   if (subject === '') return metric
-  const argument = quantile === 0 ? '' : quantile === 1 ? ', max' : `, p${Number((100 * quantile).toPrecision(12))}`
+  const argument = quantile === 0 ? '' : quantile === 1 ? ', max' : `, p${inPercent(quantile)}`
   return `${metric}(${subject}${argument})`
 }
 

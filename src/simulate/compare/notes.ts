@@ -7,8 +7,8 @@ import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import type { SelectionState } from './selection-state.js'
-import { unfinishedOf } from './unfinished.js'
 import type { ComparedSide } from './variant-run.js'
+import { unfinishedOf } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })

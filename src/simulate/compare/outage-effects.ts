@@ -3,7 +3,7 @@ import type { TrialObservation } from '../../base/statistics/decisions/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
-import { exposureOf, isRare, type MetricExposure, type Missed, reachOf, weightOf } from '../study/index.js'
+import { exposureOf, isRare, type MetricExposure, type MissedCause, reachOf, weightOf } from '../study/index.js'
 
 /** A kind of outage or another fault, by the rates in the scenario. */
 export interface OutageEffect {
@@ -48,14 +48,14 @@ export function outageEffects(plan: Plan, measure: Measure, shown?: ObservedMetr
   })
 
   /** A cause that trials show often enough in part can at most have caused all that they measured. */
-  function limitOf(cause: Missed, { value, observations }: ObservedMetric): number {
+  function limitOf(cause: MissedCause, { value, observations }: ObservedMetric): number {
     if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
     if (measure.metric === 'nines') return log10(1 + cause.growth)
     return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
   }
 }
 
-function entryOf({ label, perTrial, exact, cutOff }: Missed, effect: number): OutageEffect[] {
+function entryOf({ label, perTrial, exact, cutOff }: MissedCause, effect: number): OutageEffect[] {
   if (!Number.isFinite(effect) || effect === 0 || !(cutOff || perTrial > 0)) return []
   return [{ label, perTrial, effect, ...(!exact && { atMost: true }), ...(cutOff && { cutOff }) }]
 }
@@ -63,7 +63,7 @@ function entryOf({ label, perTrial, exact, cutOff }: Missed, effect: number): Ou
 /** Without the only kind a logarithm or a mean would be infinite. */
 const rest = (part: number, all: number): number => Math.max(0.01, 1 - part / all)
 
-function amountOf({ form, target, missed }: MetricExposure, cause: Missed, inNines: boolean): number {
+function amountOf({ form, target, missed }: MetricExposure, cause: MissedCause, inNines: boolean): number {
   const { share, rate, events, exact } = cause
   const all = { share: sum(missed.map(one => one.share)), rate: sum(missed.map(one => one.rate * one.events)) }
   if (inNines) return log10(rest(share, all.share))

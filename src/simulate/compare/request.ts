@@ -36,7 +36,7 @@ export interface Execution extends Omit<BatchOptions, 'seed'> {
   readonly onProgress?: (describe: () => string) => void
 }
 
-/** A comparison that cannot be made. Its message is empty if the problems of the `Inquiry` explain it. */
+/** A comparison that cannot be made. Its message is empty if the problems of the `ComparisonInput` explain it. */
 export class CannotCompare extends Error {
   readonly help: string
   /** The number of variants, if there are too many. */

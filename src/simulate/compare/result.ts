@@ -19,7 +19,7 @@ import { notesOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { priceOf, type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
-import { unfinishedOf } from './unfinished.js'
+import { unfinishedOf } from './variant-run.js'
 
 export interface ComparisonEnd {
   readonly stopped: CompareResult['stopped']

@@ -31,7 +31,7 @@ export interface SelectionState {
  * The design with the metric that decides by the trials so far. A latency that was chosen by default gives way to the failed
  * requests if it is infinite in the fastest variants, or if one of the fastest is found to fail more of them than another.
  */
-export function deciding(design: ComparisonDesign): ComparisonDesign {
+export function withDecidingMetric(design: ComparisonDesign): ComparisonDesign {
   const { runs, by, otherwise, rules } = design
   if (otherwise === null) return design
   const [latencies, failures] = [by, otherwise].map(measure => runs.map(({ evidence }) => evidence(measure)))

@@ -1,6 +1,7 @@
 import type { RunningCost } from '../../results/index.js'
 import { type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { formulaFor, Model, runningCost } from '../../solve/model/index.js'
+import { unfinishedShare } from '../study/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
 import { failuresOf, textOf, toSimulate } from './measures.js'
@@ -47,4 +48,10 @@ export function variantRunOf(variant: Variant, wanted: readonly Measure[], reque
 /** A digest without the keys that describe the study. */
 function systemDigest(scenario: Scenario): string {
   return scenarioDigest({ ...scenario, name: '', seed: '', trials: 0, precision: 0, expectations: [], differences: [] })
+}
+
+/** The share of a variant's requests that still waited when the trials ended; 0 unless it is above the usual. */
+export function unfinishedOf({ scenario, evidence }: VariantRun, measure: Measure): number {
+  const finished = (): number[] => evidence(failuresOf(measure.subject)).observations.map(([, requests]) => requests)
+  return unfinishedShare(scenario, measure, finished)
 }

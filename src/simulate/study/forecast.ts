@@ -5,14 +5,13 @@ import type { OutageKind } from '../../solve/model/outage-kinds/index.js'
 import { compile, type Plan, startWorld, type World } from '../cluster/index.js'
 import type { OutageRecord } from '../tallies/index.js'
 import { watchedServices } from './estimates/objectives.js'
+import { commonLengths } from './metrics/rare.js'
+import { burstEvents, refuseWatching } from './run/event-budget.js'
 import { fidelityNotes, mayLeap } from './run/fidelity.js'
-import { burstEvents } from './run/pace.js'
 import { type Variation, vary } from './run/variation.js'
-import { refuseWatching } from './run/watching.js'
 import type { StudyOptions } from './study.js'
 import { enoughOutages, outageKindsOf } from './unseen/index.js'
 import { neverFails } from './verdicts/precision.js'
-import { commonLengths } from './verdicts/rare.js'
 
 export type ForecastOptions = Pick<StudyOptions, 'seed' | 'trials' | 'precision' | keyof Variation>
 

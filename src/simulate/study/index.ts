@@ -1,9 +1,9 @@
-/** Studies of a scenario: run and evaluate its trials, forecast them, and trace an outage. */
-
-export { type BugCostOptions, bugCost } from './bug-cost/index.js'
+/** Studies of a scenario: run and evaluate its trials, forecast them, trace them, and measure the cost of a bug. */
+export { type BugCostOptions, bugCost } from './bug-cost/bug-cost.js'
 export { objectiveOf } from './estimates/objectives.js'
 export { subjectOf } from './estimates/subject.js'
 export { forecast } from './forecast.js'
+export { measured } from './metrics/metric-values.js'
 export { addWindows, byPeriod } from './result/by-period.js'
 export { rowsOf } from './result/trial-rows.js'
 export { type BatchOptions, BatchRunner } from './run/batches.js'
@@ -28,9 +28,8 @@ export {
   exposureOf,
   isRare,
   type MetricExposure,
-  type Missed,
+  type MissedCause,
   reachOf,
   weightOf,
 } from './unseen/index.js'
-export { measured } from './verdicts/metric-values.js'
 export { unfinishedShare } from './verdicts/unfinished.js'

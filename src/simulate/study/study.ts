@@ -10,9 +10,10 @@ import { leadService, type Scenario } from '../../scenario/index.js'
 import type { Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import { watchedServices } from './estimates/objectives.js'
+import { unavailability } from './metrics/unavailability.js'
 import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
-import { beginStudy } from './run/pace.js'
+import { beginStudy } from './run/event-budget.js'
 import { PackedTrials } from './run/packed-trials.js'
 import { Plans } from './run/plans.js'
 import { secondPass } from './run/second-pass.js'
@@ -23,7 +24,6 @@ import { VersionCount } from './run/version-count.js'
 import { rangeSize, shortRanges, WorkerPool } from './run/worker-pool.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { isPrecise } from './verdicts/precision.js'
-import { unavailability } from './verdicts/unavailability.js'
 
 export interface StudyOptions extends Variation {
   /** By default that of the scenario, like the next two options. */
@@ -181,7 +181,7 @@ async function extend(
   let next = have.length
   // With a precision the number of further trials is unknown. It is assumed to equal the number so far.
   const ahead = Math.max(until - next, next)
-  pool.expect(ahead, ahead * eventsPerTrial)
+  pool.announce(ahead, ahead * eventsPerTrial)
   const left = (): number => shortRanges(until - next, eventsPerTrial)
   await pool.share(async runner => {
     if (next >= until || stop.requested || failures.length > 0) return false

@@ -1,5 +1,6 @@
+import { byText } from '../../base/numerics/index.js'
 import type { Draft, Scenario } from '../../scenario/index.js'
-import { byText, layoutOf } from '../model/index.js'
+import { layoutOf } from '../model/index.js'
 import type { Revision } from './design.js'
 
 /**

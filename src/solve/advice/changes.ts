@@ -1,5 +1,6 @@
+import { byText } from '../../base/numerics/index.js'
 import type { Draft, Scenario, Service } from '../../scenario/index.js'
-import { byText, type Model } from '../model/index.js'
+import type { Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import type { CandidateChange, Revision, TunedScenario } from './design.js'
 import { moreMembers } from './more-members.js'

@@ -1,6 +1,7 @@
+import { byText, nearly } from '../../base/numerics/index.js'
 import type { Change, NextNine } from '../../results/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { byText, leftOutOf, Model, nearly, runningCost } from '../model/index.js'
+import { leftOutOf, Model, runningCost } from '../model/index.js'
 import { candidatesFor } from './changes.js'
 import type { CandidateChange, TunedScenario } from './design.js'
 

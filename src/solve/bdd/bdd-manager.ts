@@ -1,10 +1,8 @@
-import { and, ite, xor } from './apply.js'
-import { atLeast } from './at-least.js'
+import { and, atLeast, isMonotone, ite, xor } from './apply.js'
 import { type BddOptions, BddStore } from './bdd-store.js'
 import { FALSE, isConstant, TRUE } from './edge.js'
 import { collectGarbage } from './garbage.js'
 import { type LinearDiagram, linearDiagram, nodesBelow } from './linear-diagram.js'
-import { isMonotone } from './monotone.js'
 import { edgeProbabilities, variableChances } from './probability.js'
 import { restrict } from './restrict.js'
 import { type SiftOptions, sift } from './sifting.js'
@@ -23,7 +21,7 @@ const CHEAP_NODES = 1 << 19
  * throw AnalysisLimitError ('nodes'); all edges are still valid after that.
  */
 export class BddManager {
-  /** The store on which the algorithms of this room work. */
+  /** The store on which the algorithms of this folder work. */
   readonly store: BddStore
   #nodesCollected = 0
   #nodesSifted = 0

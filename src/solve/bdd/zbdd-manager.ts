@@ -20,7 +20,7 @@ import { EMPTY, UNIT, type ZbddOptions, ZbddStore } from './zbdd-store.js'
  * AnalysisLimitError ('nodes'); all families are still valid after that.
  */
 export class ZbddManager {
-  /** The store on which the algorithms of this room work. */
+  /** The store on which the algorithms of this folder work. */
   readonly store: ZbddStore
   readonly #algebra: SetAlgebra
 

@@ -35,7 +35,7 @@ export function chancesOf(diagram: Diagram, probabilities?: ArrayLike<number>): 
       continue
     }
     edges[i] = new Float64Array(2 * module.linear.variable.length)
-    moduleProbability(module, events, yes, no, edges[i])
+    computeModule(module, events, yes, no, edges[i])
     const root = module.linear.roots[0]
     yes[events + i] = edges[i][root]
     no[events + i] = edges[i][root ^ 1]
@@ -54,7 +54,7 @@ export function leavesOf({ variables }: CompiledModule, events: number, { yes, n
  * Shannon's expansion from the constant up (Rauzy 1993, section 5). Each edge and its negation are sums without
  * subtraction.
  */
-function moduleProbability(
+function computeModule(
   { linear, variables }: DiagramModule,
   events: number,
   yes: Float64Array,

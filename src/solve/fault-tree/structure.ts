@@ -53,14 +53,14 @@ export function structureOf(tree: FaultTree): SimplifiedTree {
  */
 function reduce(gates: (Gate | null)[], order: readonly number[], events: number, top: number): number {
   // The value of each node: itself, another literal, or a constant.
-  const worth = Float64Array.from({ length: events + gates.length }, (_, node) => node + 1)
+  const equivalent = Float64Array.from({ length: events + gates.length }, (_, node) => node + 1)
   for (const node of order) {
     const gate = gates[node - events]!
-    const simple = simplify({ ...gate, args: gate.args.map(arg => resolved(worth, arg)) })
-    if (typeof simple === 'number') worth[node] = simple
+    const simple = simplify({ ...gate, args: gate.args.map(arg => resolved(equivalent, arg)) })
+    if (typeof simple === 'number') equivalent[node] = simple
     gates[node - events] = typeof simple === 'number' ? null : simple
   }
-  return resolved(worth, top)
+  return resolved(equivalent, top)
 }
 
 /** The gates of the order that the top still needs after constants were removed. */
@@ -84,9 +84,9 @@ function checkEvents({ events }: FaultTree): void {
   }
 }
 
-function resolved(worth: Float64Array, literal: number): number {
+function resolved(equivalent: Float64Array, literal: number): number {
   if (literal === TRUE || literal === FALSE) return literal
-  const value = worth[Math.abs(literal) - 1]
+  const value = equivalent[Math.abs(literal) - 1]
   return literal > 0 ? value : negated(value)
 }
 

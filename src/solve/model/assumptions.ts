@@ -1,4 +1,4 @@
-import { formatDuration } from '../../base/units/index.js'
+import { formatDuration, inPercent } from '../../base/units/index.js'
 import { type Note, notesOnComparing } from '../../results/index.js'
 import type { Model } from './model.js'
 import { unelectableTimeOf } from './unelectable.js'
@@ -42,7 +42,7 @@ function interruptedAgeing(model: Model): Note[] {
   return [
     note(
       'R422',
-      `parts do not age while something else keeps them down; if that is not random, or stops several of them together, the downtime of each is off by at most ${percent(1 / ageingShare - 1)}`,
+      `parts do not age while something else keeps them down; if that is not random, or stops several of them together, the downtime of each is off by at most ${inPercent(1 / ageingShare - 1, 2)} %`,
     ),
   ]
 }
@@ -50,8 +50,6 @@ function interruptedAgeing(model: Model): Note[] {
 /** The smallest share of time in which a part ages. */
 export const leastAgeingShare = ({ components }: Model): number =>
   components.reduce((least, c) => (c.rate > 0 ? Math.min(least, c.ageingShare) : least), 1)
-
-const percent = (share: number): string => `${Number((100 * share).toPrecision(2))} %`
 
 /** Nodes boot for different times after a common failure. This bounds the effect on the unavailability of service `s`, or of any. */
 export function bootError(model: Model, s?: number): number {
@@ -77,7 +75,7 @@ function boots(model: Model): Note[] {
   return [
     note(
       'R423',
-      `after a shared failure, nodes of ${groups} are assumed to boot equally long; the downtime of a service on several of them may differ by at most ${percent(most)} of the time`,
+      `after a shared failure, nodes of ${groups} are assumed to boot equally long; the downtime of a service on several of them may differ by at most ${inPercent(most, 2)} % of the time`,
     ),
   ]
 }
@@ -100,7 +98,7 @@ function unelectable(model: Model): Note[] {
   return model.scenario.services.flatMap(({ id }, s) => {
     const lost = unelectableTimeOf(model, s)
     if (lost === null) return []
-    const share = `about ${percent(lost.estimate)} of the time, and at most ${percent(lost.most)}`
+    const share = `about ${inPercent(lost.estimate, 2)} % of the time, and at most ${inPercent(lost.most, 2)} %`
     return [note('R426', `${id}: it has no leader, and too few members to elect one, for ${share}`)]
   })
 }
@@ -112,7 +110,7 @@ function failovers(model: Model): Note[] {
     const { terms, handBack, cutOff } = failover.estimate
     const length = terms.reduce((sum, term) => sum + term.mean, 0)
     const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
-    const alone = `${id}: its leader is cut off from the clients alone for ${percent(cutOff)} of the time; the other members still hear it, and none takes over`
+    const alone = `${id}: its leader is cut off from the clients alone for ${inPercent(cutOff, 2)} % of the time; the other members still hear it, and none takes over`
     const back = handBack === 0 ? '' : `, and ${formatDuration(Math.round(handBack))} when it hands back`
     const made = terms.map(term => `${term.what} ${formatDuration(Math.round(term.mean))}`).join(' + ')
     return [

@@ -4,14 +4,14 @@ import type { ModeCycle } from './cycles.js'
 
 /** The boots of one node, after its own repairs and after everything else that stops it. */
 export interface NodeBoots {
-  /** While no striker is active, the share of time in which the node has booted since the last one. */
+  /** While no interruption is active, the share of time in which the node has booted since the last one. */
   readonly booted: number
   /**
    * For every repair of the node itself, the time in the following boots, as a share of what `booted` leaves. Boots
-   * that a striker cuts short are included.
+   * that an interruption cuts short are included.
    */
   readonly own: number
-  /** One entry for each group of strikers that exclude each other. */
+  /** One entry for each group of interruptions that exclude each other. */
   readonly after: readonly BootsAfter[]
 }
 
@@ -22,8 +22,8 @@ export interface BootsAfter {
   readonly met: readonly number[]
 }
 
-/** Strikers that exclude each other, and those among them that cause a boot. */
-export interface Excluding {
+/** Interruptions that exclude each other, and those among them that cause a boot. */
+export interface ExclusiveGroup {
   readonly cycles: readonly ModeCycle[]
   readonly stops: readonly boolean[]
 }
@@ -32,11 +32,11 @@ export interface Excluding {
 const VALUES = 64
 
 /**
- * A node runs if the last striker ended longer ago than the boot takes. This time has the equilibrium law of each
- * striker's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the same for
+ * A node runs if the last interruption ended longer ago than the boot takes. This time has the equilibrium law of each
+ * interruption's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the same for
  * all.
  */
-export function bootsOf(boot: Law, groups: readonly Excluding[]): NodeBoots {
+export function bootsOf(boot: Law, groups: readonly ExclusiveGroup[]): NodeBoots {
   if (boot.kind === 'constant' && boot.value === 0) return noBoots(groups)
   const values = representatives(boot, VALUES)
   const overValues = (of: (boot: number, place: number) => number): number =>
@@ -44,7 +44,7 @@ export function bootsOf(boot: Law, groups: readonly Excluding[]): NodeBoots {
   const stopping = groups.flatMap(stopsOf)
   const all = overValues(since(stopping))
   const each = groups.map(({ cycles }) => overValues(since(cycles)))
-  // A boot that is long after one striker is also long after all others, so the product of their shares would be too
+  // A boot that is long after one interruption is also long after all others, so the product of their shares would be too
   // large.
   const together = groups.reduce((sum, group) => sum + log1p(-overValues(since(stopsOf(group)))), 0)
   const power = boot.kind === 'constant' || all === 1 || together === 0 ? 1 : Math.min(1, log1p(-all) / together)
@@ -77,7 +77,7 @@ function outliving({ meanUp, outlives, within }: ModeCycle, values: readonly num
   return (meanUp * (within(high) - within(low))) / (high - low)
 }
 
-const stopsOf = ({ cycles, stops }: Excluding): ModeCycle[] => cycles.filter((_, i) => stops[i])
+const stopsOf = ({ cycles, stops }: ExclusiveGroup): ModeCycle[] => cycles.filter((_, i) => stops[i])
 
 /** While none of them is active, the probability that one was active within t. */
 const since =
@@ -88,7 +88,7 @@ const since =
 const rateOf = (cycles: readonly ModeCycle[]): number =>
   cycles.reduce((sum, { meanUp }) => sum + (meanUp === Infinity ? 0 : 1 / meanUp), 0)
 
-const noBoots = (groups: readonly Excluding[]): NodeBoots => ({
+const noBoots = (groups: readonly ExclusiveGroup[]): NodeBoots => ({
   booted: 1,
   own: 0,
   after: groups.map(({ cycles }) => ({ share: 0, met: cycles.map(() => 1) })),

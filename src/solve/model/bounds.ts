@@ -1,12 +1,12 @@
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
 import { domainUnavailability } from './domains.js'
+import { earlyFactors } from './early-failures.js'
 import { type FailoverDowntime, TRUST } from './failover.js'
-import { earlyFactors } from './first-years.js'
 import { componentImportances } from './importance.js'
 import { isLeftOut, leftOutOf, omissionsOf } from './left-out.js'
 import type { Model } from './model.js'
-import type { CompiledTopEvent } from './question.js'
+import type { CompiledTopEvent } from './top-event.js'
 
 /** The estimate of a metric, with bounds for its true value; null for no bound. */
 export interface BoundedEstimate {

@@ -56,4 +56,4 @@ export interface Tuning {
   readonly failover: Readonly<Record<string, number>>
 }
 
-export const untouched: Tuning = { families: {}, failover: {} }
+export const noTuning: Tuning = { families: {}, failover: {} }

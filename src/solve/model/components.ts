@@ -6,7 +6,7 @@ import { chained, type ModeShare, suspended } from './cycles.js'
 import { type Interruption, interruptionOf, type ModeGroup, undisturbed, withBoot } from './interruptions.js'
 import type { Layout } from './layout.js'
 import { domainModes, faultModes, isStop, type Mode, nodeModes } from './modes.js'
-import { componentsOfGroup, type Loose } from './stages.js'
+import { componentsOfGroup, type UnassignedComponent } from './stages.js'
 
 /** Every component of a scenario that can take a node off the network, in the order of the simulator's causes. */
 export function componentsOf(scenario: Scenario, layout: Layout, tuning: Tuning): Component[] {
@@ -77,7 +77,7 @@ const allInactive = (interruptions: readonly Interruption[]): number =>
   interruptions.reduce((product, { inactiveShare }) => product * inactiveShare, 1)
 
 interface NodeGroups {
-  readonly sets: readonly Loose[][]
+  readonly sets: readonly UnassignedComponent[][]
   /** Its boots after each group that stops it. */
   readonly boots: ReadonlyMap<ModeGroup, BootsAfter>
 }
@@ -121,7 +121,7 @@ function groupsOfNode(
   const interruptions = [...power, ...struck, ...free]
   const found = sharesOf(node, interruptions, crashes.agesWhileUp, pauses.agesWhileUp)
   const boots = new Map(interruptions.map((group, i) => [group, found.boots[i]]))
-  const plain = (group: ModeGroup, ageingShare: number): Loose[] =>
+  const plain = (group: ModeGroup, ageingShare: number): UnassignedComponent[] =>
     componentsOfGroup(scenario, group, ageingShare, null)
   return {
     boots,
@@ -141,7 +141,7 @@ function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, first: number
   const { length } = nodes[first].id
   const { id } = nodes[n]
   const part = { kind: 'node', index: n } as const
-  const own = (component: Loose): Loose => ({
+  const own = (component: UnassignedComponent): UnassignedComponent => ({
     ...component,
     id: id + component.id.slice(length),
     label: id + component.label.slice(length),
@@ -153,11 +153,11 @@ function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, first: number
 
 /** The effect of a node's failures. */
 interface NodeShares {
-  /** Boots after each striker. */
+  /** Boots after each interruption. */
   readonly boots: readonly BootsAfter[]
   readonly crashes: readonly ModeShare[]
   readonly pauses: readonly (readonly ModeShare[])[]
-  /** Share of time in which no striker is active and no boot after one is under way. */
+  /** Share of time in which no interruption is active and no boot after one is under way. */
   readonly unstruck: number
   /** Share of the time in which the node runs. */
   readonly running: number

@@ -17,8 +17,8 @@ import type { Component, Tuning } from './component.js'
 import { protocolTerms } from './failover-terms.js'
 import { losesAll } from './fault-effect.js'
 import type { Layout } from './layout.js'
+import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
-import { type LeaderFault, strikesOn, strikesOnLeader } from './strikes.js'
 import { type Succession, successionOf } from './succession.js'
 
 /**
@@ -82,16 +82,16 @@ export function failoverOf(
   const rest = factor * prompt.slice(1).reduce((sum, term) => sum + term.mean, 0)
   const silence = silenceOf(service)
   const succession = faster(withRequests(successionOf(service), scenario, s), factor)
-  const strikes = [...strikesOn(service, succession.candidates, components), ...strikesOnLeader(scenario, s)]
+  const leaderFaults = [...faultsOnMembers(service, succession.candidates, components), ...faultsOnLeader(scenario, s)]
   const leadership = new Leadership(
     succession,
     { notice: whole - rest, rest, period: factor * silence.period },
-    strikes,
+    leaderFaults,
   )
-  const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, strikes), scenario.horizon)
+  const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, leaderFaults), scenario.horizon)
   const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
   const upset = TRUST * (whole + handBack)
-  const partial = strikes.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
+  const partial = leaderFaults.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
     // The leader may change when the cut begins, and again when it ends.
     return kind === 'partial' ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * upset }] : []
   })
@@ -131,10 +131,10 @@ function faster(succession: Succession, factor: number): Succession {
 }
 
 /** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
-function unknownLeader({ next, rejoin, ranks }: Succession, strikes: readonly LeaderFault[]): boolean {
+function unknownLeader({ next, rejoin, ranks }: Succession, leaderFaults: readonly LeaderFault[]): boolean {
   if (next === 'unknown') return true
   if (ranks.length > 1 && new Set(ranks).size === ranks.length) return false
-  return strikes.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
+  return leaderFaults.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
 }
 
 /** The losses in the long run, or those of the best leader if it is not known who leads. */
@@ -161,9 +161,9 @@ function weighed(
 /** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
 export function rateOfStops(components: readonly Component[], service: Service, horizon: number): number {
   const succession = successionOf(service)
-  const strikes = strikesOn(service, succession.candidates, components)
-  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, strikes)
-  return unknownLeader(succession, strikes)
+  const leaderFaults = faultsOnMembers(service, succession.candidates, components)
+  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, leaderFaults)
+  return unknownLeader(succession, leaderFaults)
     ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
     : leadership.over(horizon).rate
 }

@@ -1,6 +1,6 @@
 import type { Component } from './component.js'
 import { chained } from './cycles.js'
-import type { CompiledTopEvent } from './question.js'
+import type { CompiledTopEvent } from './top-event.js'
 
 /**
  * The importance of a component, or of several together. U(0) is the service's unavailability if they are never down,
@@ -27,7 +27,7 @@ export interface ModelImportance extends JointImportance {
   readonly rate: number
 }
 
-/** The importance of every component that the question depends on, in their order. */
+/** The importance of every component that the top event depends on, in their order. */
 export function componentImportances(
   topEvent: CompiledTopEvent,
   components: readonly Component[],

@@ -47,7 +47,7 @@ const STEPS = 80
 const SPAN = 8
 
 /**
- * Mean time of a repair in which none of the strikers is active, if all of them are inactive when it begins. A part
+ * Mean time of a repair in which none of the interruptions is active, if all of them are inactive when it begins. A part
  * that does not age while they are active fails only at such times.
  */
 export function undisturbed({ meanRepair, repairWithin }: ModeCycle, interruptions: readonly Interruption[]): number {
@@ -72,7 +72,7 @@ export function undisturbed({ meanRepair, repairWithin }: ModeCycle, interruptio
 }
 
 /**
- * P(inactive at time k × step) for a striker that is inactive at time 0 and has exponential lives. It is active if an
+ * P(inactive at time k × step) for an interruption that is inactive at time 0 and has exponential lives. It is active if an
  * earlier strike still lasts. This renewal equation is solved step by step.
  */
 function inactiveAfter({ within }: Interruption, step: number): Float64Array {

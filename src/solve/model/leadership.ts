@@ -3,7 +3,7 @@
  * It is of first order: one strike at a time.
  */
 import { stationaryDistribution } from '../../base/numerics/index.js'
-import type { LeaderFault } from './strikes.js'
+import type { LeaderFault } from './leader-faults.js'
 import type { Succession } from './succession.js'
 
 /** Mean times of a failover, in microseconds. */
@@ -42,20 +42,20 @@ export class Leadership {
   /** For each candidate, the share of time that it spends away after it has lost the lead. */
   readonly #away: number[]
 
-  constructor(succession: Succession, timing: FailoverTiming, strikes: readonly LeaderFault[]) {
+  constructor(succession: Succession, timing: FailoverTiming, faults: readonly LeaderFault[]) {
     const { candidates, catchUp } = succession
     this.#succession = succession
     this.#timing = timing
     this.#moves = candidates.map(() => candidates.map(() => 0))
     this.#away = candidates.map(() => 0)
     this.#unready = candidates.map(m => {
-      const own = strikes.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
+      const own = faults.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
       const ratio = own.reduce((sum, { rate, meanDown }) => sum + rate * (meanDown + catchUp), 0)
       return 1 - 1 / (1 + ratio)
     })
     const each = candidates.map((_, i) => {
       const sums = { rate: 0, failovers: 0, returns: 0, cutOff: 0 }
-      for (const strike of strikes) this.#add(strike, i, sums)
+      for (const fault of faults) this.#add(fault, i, sums)
       return sums
     })
     this.#addFailbacks(each)
@@ -72,14 +72,14 @@ export class Leadership {
     return { rate: mean('rate'), failovers: mean('failovers'), returns: mean('returns'), cutOff: mean('cutOff') }
   }
 
-  #add(strike: LeaderFault, i: number, sums: Sums): void {
-    const { kind, members, isFatal, share } = strike
+  #add(fault: LeaderFault, i: number, sums: Sums): void {
+    const { kind, members, isFatal, share } = fault
     const isLeader = members?.has(this.#succession.candidates[i]) ?? true
     if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
     else if (kind === 'partial') return
-    else if (isFatal) this.#addOutage(strike, i, isLeader, sums)
-    else if (isLeader) this.#addLoss(strike, i, sums)
-    else if (kind === 'isolate') this.#addRejoin(strike, i, sums)
+    else if (isFatal) this.#addOutage(fault, i, isLeader, sums)
+    else if (isLeader) this.#addLoss(fault, i, sums)
+    else if (kind === 'isolate') this.#addRejoin(fault, i, sums)
   }
 
   /** The structure function counts the strike itself. A leader that it stops has no advantage in the next election. */
@@ -93,24 +93,24 @@ export class Leadership {
     else if (restart === null) for (const j of candidates.keys()) this.#move(i, j, rate / candidates.length, 0)
   }
 
-  #addLoss(strike: LeaderFault, i: number, sums: Sums): void {
+  #addLoss(fault: LeaderFault, i: number, sums: Sums): void {
     const { restart } = this.#succession
     const { notice, rest } = this.#timing
-    const early = strike.kind === 'isolate' ? { downtime: 0, keepsLead: true } : restart
-    const noticed = early === null ? 1 : this.#noticed(strike)
-    const until = early === null ? notice : strike.within(notice)
-    sums.rate += strike.rate
-    sums.failovers += strike.rate * (until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0))
-    const rate = strike.rate * (early?.keepsLead ? noticed : 1)
-    for (const [j, chance] of this.#successors(strike, i).entries()) this.#move(i, j, rate * chance, strike.meanDown)
+    const early = fault.kind === 'isolate' ? { downtime: 0, keepsLead: true } : restart
+    const noticed = early === null ? 1 : this.#noticed(fault)
+    const until = early === null ? notice : fault.within(notice)
+    sums.rate += fault.rate
+    sums.failovers += fault.rate * (until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0))
+    const rate = fault.rate * (early?.keepsLead ? noticed : 1)
+    for (const [j, chance] of this.#successors(fault, i).entries()) this.#move(i, j, rate * chance, fault.meanDown)
   }
 
-  #addRejoin(strike: LeaderFault, i: number, sums: Sums): void {
+  #addRejoin(fault: LeaderFault, i: number, sums: Sums): void {
     const { candidates, rejoin } = this.#succession
     const { notice, period, rest } = this.#timing
-    const j = candidates.findIndex(m => strike.members?.has(m))
+    const j = candidates.findIndex(m => fault.members?.has(m))
     if (j < 0) return
-    const rate = strike.rate * this.#noticed(strike)
+    const rate = fault.rate * this.#noticed(fault)
     if (rejoin === 'election') {
       sums.returns += rate * (notice + rest)
       for (const to of candidates.keys()) this.#move(i, to, rate / candidates.length, 0)
@@ -119,7 +119,7 @@ export class Leadership {
       this.#move(i, j, rate, 0)
     } else if (rejoin === 'takes-over') {
       // Its promotion may still be under way.
-      sums.returns += Math.max(0, rate * rest - strike.rate * (strike.within(notice + rest) - strike.within(notice)))
+      sums.returns += Math.max(0, rate * rest - fault.rate * (fault.within(notice + rest) - fault.within(notice)))
       this.#move(i, j, rate, 0)
     }
   }

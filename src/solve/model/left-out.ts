@@ -4,7 +4,7 @@ import { type OmittedCause, TRUST } from './failover.js'
 import type { Model } from './model.js'
 import { NEAR } from './periodic.js'
 import { omittedBySettings } from './protocol-keys.js'
-import type { CompiledTopEvent } from './question.js'
+import type { CompiledTopEvent } from './top-event.js'
 
 /**
  * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are

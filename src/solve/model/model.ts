@@ -1,12 +1,12 @@
 import type { Scenario } from '../../scenario/index.js'
-import { type Component, type Tuning, untouched } from './component.js'
+import { type Component, noTuning, type Tuning } from './component.js'
 import { componentsOf } from './components.js'
 import { type FailoverEstimate, failoverOf } from './failover.js'
 import { type Layout, layoutOf } from './layout.js'
 import { neededBy } from './needed.js'
 import { type BoundedShare, mergeSimultaneous, periodicCauses, withPeriodic } from './periodic.js'
-import { CompiledTopEvent } from './question.js'
 import { Structure } from './structure.js'
+import { CompiledTopEvent } from './top-event.js'
 import { type UnelectableTime, unelectableTimeOf } from './unelectable.js'
 
 /** A scenario as structure functions over its components. It is immutable. */
@@ -23,7 +23,7 @@ export class Model {
   readonly #ranges = new WeakMap<CompiledTopEvent, BoundedShare>()
   readonly #failovers: (FailoverEstimate | null)[] = []
 
-  constructor(scenario: Scenario, tuning: Tuning = untouched) {
+  constructor(scenario: Scenario, tuning: Tuning = noTuning) {
     this.scenario = scenario
     this.tuning = tuning
     this.layout = layoutOf(scenario)

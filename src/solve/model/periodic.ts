@@ -2,7 +2,7 @@
 import { breaches } from '../../scenario/assumptions/index.js'
 import type { Scenario } from '../../scenario/index.js'
 import type { Component } from './component.js'
-import type { CompiledTopEvent } from './question.js'
+import type { CompiledTopEvent } from './top-event.js'
 
 /** A share of time, with bounds. */
 export interface BoundedShare {

@@ -6,7 +6,7 @@ import type { ModeGroup } from './interruptions.js'
 import { isStop } from './modes.js'
 
 /** A component before it is assigned to a set. */
-export type Loose = Omit<Component, 'set' | 'probability'>
+export type UnassignedComponent = Omit<Component, 'set' | 'probability'>
 
 /** Nodes with the same boot time after a group share a stage. The stages are cumulative. */
 interface Stage {
@@ -28,14 +28,14 @@ export function componentsOfGroup(
   { modes, shares, boot = 0 }: ModeGroup,
   ageingShare: number,
   bootsOf: ((n: number) => BootsAfter) | null,
-): Loose[] {
+): UnassignedComponent[] {
   const upShare = 1 - shares.reduce((sum, { down }) => sum + down, 0)
   const stops = modes.find(isStop)
   const stages =
     bootsOf === null || stops?.effect.kind !== 'stop' ? [] : stagesOf(scenario, stops.effect.nodes, bootsOf)
   const often = modes.reduce((sum, mode, i) => (isStop(mode) ? sum + shares[i].rate : sum), 0)
   const cuts = [...modes.keys()].filter(i => !isStop(modes[i]))
-  const parts = modes.map((mode, i): Loose[] => {
+  const parts = modes.map((mode, i): UnassignedComponent[] => {
     const { id, label, family, part, effect, cycle } = mode
     const { rate, down } = shares[i]
     const known = { family, part, meanUp: cycle.meanUp, ageingShare }
@@ -53,7 +53,7 @@ export function componentsOfGroup(
     if (!isStop(mode)) return [{ ...main, again: stages.length === 0 ? 0 : rate * (1 - stages[0].after.met[i]) }]
     if (stages.length === 0) return [{ ...main, again: 0 }]
     const own = often === 0 ? 0 : (upShare * rate) / often
-    return stages.map(({ nodes, length, after }, s): Loose => {
+    return stages.map(({ nodes, length, after }, s): UnassignedComponent => {
       const before = s === 0 ? { length: 0, after: { share: 0, met: modes.map(() => 1) } } : stages[s - 1]
       const booting = own * (after.share - before.after.share)
       const metIn = (m: number): number => shares[m].rate * (before.after.met[m] - after.met[m])

@@ -2,8 +2,8 @@ import { protocolFor } from '../../algorithms/protocols/index.js'
 import { moreThanHalf, type Quorum } from '../../algorithms/quorum/index.js'
 import { firstQuorums, presetOf, type Scenario, type Service } from '../../scenario/index.js'
 import { leadingNodes } from './failover.js'
-import type { CompiledTopEvent } from './question.js'
 import type { Structure } from './structure.js'
+import type { CompiledTopEvent } from './top-event.js'
 
 /** Shares of time without a leader, while enough members are up to commit and too few to elect one. */
 export interface UnelectableTime {

@@ -8,9 +8,14 @@ export function checkAttributes(element: XmlElement, known: readonly string[], f
     if (known.includes(name)) continue
     const close = suggest(name, known)
     const at = { source: place.source, start: place.source.text.lastIndexOf(name, place.start - 1), end: place.start }
-    findings.error('F605', { ...at, end: at.start + name.length }, say`unknown attribute ${name} of ${element.name}`, {
-      help: [close === null ? possible(known) : say`did you mean ${close}?`],
-    })
+    findings.addError(
+      'F605',
+      { ...at, end: at.start + name.length },
+      say`unknown attribute ${name} of ${element.name}`,
+      {
+        help: [close === null ? possible(known) : say`did you mean ${close}?`],
+      },
+    )
   }
 }
 
@@ -22,11 +27,11 @@ function possible(known: readonly string[]) {
 export function needed(element: XmlElement, name: string, findings: Findings): XmlAttribute | null {
   const attribute = element.attributes.find(a => a.name === name)
   if (attribute === undefined) {
-    findings.error('F606', element.place, say`${element.name} has no attribute ${name}`)
+    findings.addError('F606', element.place, say`${element.name} has no attribute ${name}`)
     return null
   }
   if (attribute.value.trim() === '') {
-    findings.error('F607', around(attribute.place), say`the attribute ${name} is empty`)
+    findings.addError('F607', around(attribute.place), say`the attribute ${name} is empty`)
     return null
   }
   return attribute
@@ -49,7 +54,7 @@ export function choice<T extends string>(
   const found = choices.find(word => word === attribute.value.trim())
   if (found !== undefined) return found
   const close = suggest(attribute.value, choices)
-  findings.error('F607', attribute.place, say`${name} is ${attribute.value}`, {
+  findings.addError('F607', attribute.place, say`${name} is ${attribute.value}`, {
     help: [close === null ? say`it must be ${listing(choices, 'or')}` : say`did you mean ${close}?`],
   })
   return null
@@ -60,7 +65,7 @@ export function wholeNumber(element: XmlElement, name: string, findings: Finding
   const attribute = needed(element, name, findings)
   if (attribute === null) return null
   if (/^\s*\+?\d{1,9}\s*$/.test(attribute.value)) return Number(attribute.value)
-  findings.error('F607', attribute.place, say`${name} is ${attribute.value}, not a whole number`)
+  findings.addError('F607', attribute.place, say`${name} is ${attribute.value}, not a whole number`)
   return null
 }
 

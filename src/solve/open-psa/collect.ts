@@ -73,7 +73,7 @@ const REFUSED: Readonly<Record<string, string>> = {
 /** Collects the definitions of a parsed file. */
 export function collect(root: XmlElement, into: Collected, findings: Findings): void {
   if (root.name !== 'opsa-mef') {
-    findings.error('F604', root.place, say`the root element is ${root.name}`, {
+    findings.addError('F604', root.place, say`the root element is ${root.name}`, {
       help: [words('the root of an Open-PSA model must be an `opsa-mef` element')],
     })
     return
@@ -81,51 +81,56 @@ export function collect(root: XmlElement, into: Collected, findings: Findings): 
   checkAttributes(root, ['name'], findings)
   const scope: DefinitionScope = { path: '', role: 'public' }
   for (const child of root.children) {
-    if (child.name === 'define-fault-tree') faultTree(child, scope, into, findings)
-    else if (child.name === 'define-CCF-group') group(child, scope, into, findings)
-    else if (child.name === 'model-data') modelData(child, scope, into, findings)
-    else other(child, TOP_LEVEL, root, findings)
+    if (child.name === 'define-fault-tree') collectFaultTree(child, scope, into, findings)
+    else if (child.name === 'define-CCF-group') collectGroup(child, scope, into, findings)
+    else if (child.name === 'model-data') collectModelData(child, scope, into, findings)
+    else collectOther(child, TOP_LEVEL, root, findings)
   }
 }
 
-function faultTree(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
+function collectFaultTree(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   checkAttributes(element, ['name'], findings)
   const name = needed(element, 'name', findings)
   if (name === null) return
   if (into.faultTrees.some(tree => tree.name === name.value)) {
-    findings.error('F611', name.place, say`the fault tree ${name.value} is defined twice`)
+    findings.addError('F611', name.place, say`the fault tree ${name.value} is defined twice`)
   } else into.faultTrees.push({ name: name.value, path: name.value })
-  contents(element, { path: pathOf(scope, name.value), role: 'public' }, into, findings)
+  collectContents(element, { path: pathOf(scope, name.value), role: 'public' }, into, findings)
 }
 
-function component(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
+function collectComponent(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   checkAttributes(element, ['name', 'role'], findings)
   const name = needed(element, 'name', findings)
   if (name !== null)
-    contents(element, { path: pathOf(scope, name.value), role: roleOf(element, scope, findings) }, into, findings)
+    collectContents(
+      element,
+      { path: pathOf(scope, name.value), role: roleOf(element, scope, findings) },
+      into,
+      findings,
+    )
 }
 
-function contents(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
+function collectContents(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   for (const child of element.children) {
-    if (child.name === 'define-component') component(child, scope, into, findings)
-    else if (child.name === 'define-CCF-group') group(child, scope, into, findings)
+    if (child.name === 'define-component') collectComponent(child, scope, into, findings)
+    else if (child.name === 'define-CCF-group') collectGroup(child, scope, into, findings)
     else if (CONTAINED.includes(child.name)) define(child, scope, into, findings)
-    else other(child, CONTAINED, element, findings)
+    else collectOther(child, CONTAINED, element, findings)
   }
 }
 
-function modelData(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
+function collectModelData(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   for (const child of element.children) {
     if (DATA.includes(child.name)) define(child, scope, into, findings)
-    else other(child, DATA, element, findings)
+    else collectOther(child, DATA, element, findings)
   }
 }
 
-function group(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
+function collectGroup(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   const name = needed(element, 'name', findings)
   if (name === null) return
   if (into.groups.some(other => other.name === name.value && other.scope.path === scope.path)) {
-    findings.error('F611', name.place, say`the group ${name.value} is defined twice`)
+    findings.addError('F611', name.place, say`the group ${name.value} is defined twice`)
   } else into.groups.push({ name: name.value, scope, element })
 }
 
@@ -180,36 +185,36 @@ export function partsOf(element: XmlElement): readonly XmlElement[] {
   return element.children.filter(child => !BESIDE.includes(child.name))
 }
 
-function other(element: XmlElement, known: readonly string[], parent: XmlElement, findings: Findings): void {
+function collectOther(element: XmlElement, known: readonly string[], parent: XmlElement, findings: Findings): void {
   if (BESIDE.includes(element.name)) return
   if (EVENT_TREES.includes(element.name)) {
-    findings.warning('F631', element.place, say`${element.name} is ignored: only fault trees are solved`)
+    findings.addWarning('F631', element.place, say`${element.name} is ignored: only fault trees are solved`)
     return
   }
   if (Object.hasOwn(REFUSED, element.name)) {
-    findings.error('F608', element.place, say`${element.name} is not supported`, {
+    findings.addError('F608', element.place, say`${element.name} is not supported`, {
       help: [words(REFUSED[element.name])],
     })
     return
   }
-  unknownElement(element, known, parent, findings)
+  reportUnknownElement(element, known, parent, findings)
 }
 
 /** Reports an element inside one that has only attributes, because it would be ignored. */
 export function checkEmpty(element: XmlElement, findings: Findings): void {
   const [child] = partsOf(element)
-  if (child !== undefined) findings.error('F604', child.place, say`${element.name} must not contain other elements`)
+  if (child !== undefined) findings.addError('F604', child.place, say`${element.name} must not contain other elements`)
 }
 
 /** Reports an element that is not allowed in its parent. */
-export function unknownElement(
+export function reportUnknownElement(
   element: XmlElement,
   known: readonly string[],
   parent: XmlElement,
   findings: Findings,
 ): void {
   const close = suggest(element.name, known)
-  findings.error('F604', element.place, say`unknown element ${element.name} in ${parent.name}`, {
+  findings.addError('F604', element.place, say`unknown element ${element.name} in ${parent.name}`, {
     help: [close === null ? say`allowed here: ${listing(known.slice(0, 12), 'or')}` : say`did you mean ${close}?`],
   })
 }

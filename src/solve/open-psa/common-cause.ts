@@ -1,6 +1,13 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { checkAttributes, choice, needed, wholeNumber } from './attributes.js'
-import { type Collected, checkEmpty, type Defined, type GroupElement, partsOf, unknownElement } from './collect.js'
+import {
+  type Collected,
+  checkEmpty,
+  type Defined,
+  type GroupElement,
+  partsOf,
+  reportUnknownElement,
+} from './collect.js'
 import { pathOf } from './definitions.js'
 import type { Expressions } from './expressions.js'
 import type { Findings, XmlPlace } from './findings.js'
@@ -40,7 +47,7 @@ export function declareMembers(group: GroupElement, collected: Collected, findin
   const members: Defined[] = []
   for (const child of element?.children ?? []) {
     if (child.name !== 'basic-event') {
-      unknownElement(child, ['basic-event'], element!, findings)
+      reportUnknownElement(child, ['basic-event'], element!, findings)
       continue
     }
     checkAttributes(child, ['name'], findings)
@@ -108,11 +115,11 @@ export class GroupReader {
     const factors = this.factors(group, model, members.length)
     for (const child of partsOf(element)) {
       if (!['members', 'distribution', 'factors', 'factor'].includes(child.name)) {
-        unknownElement(child, ['members', 'distribution', 'factors', 'factor'], element, this.findings)
+        reportUnknownElement(child, ['members', 'distribution', 'factors', 'factor'], element, this.findings)
       }
     }
     if (members.length < 2) {
-      this.findings.error('F619', element.place, say`the group ${group.name} needs at least 2 members`)
+      this.findings.addError('F619', element.place, say`the group ${group.name} needs at least 2 members`)
       return null
     }
     if (model === null || distribution === null || factors === null) return null
@@ -127,7 +134,7 @@ export class GroupReader {
     if (found.length === 1 && found[0].children.length === 1) {
       return this.reader.read(found[0].children[0], group.scope, group.name, found[0])
     }
-    this.findings.error(
+    this.findings.addError(
       'F619',
       (found[1] ?? found[0] ?? element).place,
       say`the group ${group.name} needs one distribution`,
@@ -142,7 +149,7 @@ export class GroupReader {
       child.name === 'factors' ? child.children : child.name === 'factor' ? [child] : [],
     )
     if (elements.length === 0) {
-      this.findings.error('F619', group.element.place, say`the group ${group.name} has no factors`)
+      this.findings.addError('F619', group.element.place, say`the group ${group.name} has no factors`)
       return null
     }
     const read = elements.map((element, i) => this.factor(element, group, first + i))
@@ -150,35 +157,37 @@ export class GroupReader {
     if (factors.length < read.length) return null
     const wrong = factors.findIndex(({ level }, i) => level !== first + i || level > members)
     if (wrong < 0) return factors
-    this.misplaced(factors[wrong], first + wrong, members, group)
+    this.reportMisplaced(factors[wrong], first + wrong, members, group)
     return null
   }
 
   /** @param next the level of a factor for which the file gives none */
   private factor(element: XmlElement, group: GroupElement, next: number): Factor | null {
     if (element.name !== 'factor') {
-      unknownElement(element, ['factor'], group.element, this.findings)
+      reportUnknownElement(element, ['factor'], group.element, this.findings)
       return null
     }
     checkAttributes(element, ['level'], this.findings)
     const given = element.attributes.some(a => a.name === 'level')
     const level = given ? wholeNumber(element, 'level', this.findings) : next
     if (element.children.length !== 1) {
-      this.findings.error('F614', element.place, words('a factor must have exactly one expression'))
+      this.findings.addError('F614', element.place, words('a factor must have exactly one expression'))
       return null
     }
     const expression = this.reader.read(element.children[0], group.scope, group.name, element)
     return level === null ? null : { level, expression, place: element.place }
   }
 
-  private misplaced({ level, place }: Factor, wanted: number, members: number, group: GroupElement): void {
+  private reportMisplaced({ level, place }: Factor, wanted: number, members: number, group: GroupElement): void {
     const why =
       wanted > members
         ? say`the group ${group.name} has no more levels`
         : level < wanted
           ? say`this level occurs twice, or the model begins at a higher one`
           : say`the factor of level ${String(wanted)} is missing`
-    this.findings.error('F619', place, say`the factor of level ${String(level)} is not allowed here`, { help: [why] })
+    this.findings.addError('F619', place, say`the factor of level ${String(level)} is not allowed here`, {
+      help: [why],
+    })
   }
 
   /** For each level in use, its size and the probability of one combination of that size. */
@@ -213,7 +222,7 @@ export class GroupReader {
   private combine(group: GroupElement, levels: readonly { size: number; expression: number }[], members: number) {
     const total = levels.reduce((sum, { size }) => sum + choose(members, size), 0)
     if (total > MOST_COMBINATIONS) {
-      this.findings.error(
+      this.findings.addError(
         'F621',
         group.element.place,
         say`the group ${group.name} has too many combinations of members`,

@@ -36,7 +36,7 @@ export class ModelNames<D extends Definition> {
     const path = pathOf(definition.scope, definition.name)
     const taken = this.byPath.get(path) ?? (definition.role === 'public' ? this.byName.get(definition.name) : undefined)
     if (taken !== undefined) {
-      findings.error(
+      findings.addError(
         'F611',
         definition.place,
         say`${words(called(definition.kind))} ${definition.name} is defined twice`,

@@ -28,11 +28,11 @@ const MOST = 1000
 export class Findings {
   readonly problems: Problem[] = []
 
-  error(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
+  addError(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
     this.add('error', code, place, message, details)
   }
 
-  warning(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
+  addWarning(code: string, place: XmlPlace | null, message: Phrase, details: FindingDetails = {}): void {
     this.add('warning', code, place, message, details)
   }
 

@@ -1,6 +1,6 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { checkAttributes, needed, truth } from './attributes.js'
-import { type Collected, checkEmpty, unitOf, unknownElement } from './collect.js'
+import { type Collected, checkEmpty, reportUnknownElement, unitOf } from './collect.js'
 import type { DefinitionScope } from './definitions.js'
 import type { Expressions } from './expressions.js'
 import type { Findings } from './findings.js'
@@ -39,7 +39,7 @@ export class ExpressionReader {
     const children = element.children.flatMap(child => this.pair(child, element))
     const { least, most } = OPERATIONS[name]
     if (children.length < least || children.length > most) {
-      this.findings.error('F614', element.place, say`${name} has ${String(children.length)} ${words('arguments')}`, {
+      this.findings.addError('F614', element.place, say`${name} has ${String(children.length)} ${words('arguments')}`, {
         help: [
           words(
             least === most
@@ -61,7 +61,7 @@ export class ExpressionReader {
     const wanted = parent.name === 'switch' ? 'case' : parent.name === 'histogram' ? 'bin' : null
     if (wanted === null || child.name !== wanted) return [child]
     if (child.children.length === 2) return child.children
-    this.findings.error(
+    this.findings.addError(
       'F614',
       child.place,
       say`${child.name} has ${String(child.children.length)} ${words('arguments')}`,
@@ -96,7 +96,7 @@ export class ExpressionReader {
     const shape = element.name === 'int' ? /^[+-]?\d+$/ : /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/
     const value = Number(text)
     if (shape.test(text) && Number.isFinite(value)) return this.expressions.constant(value, element.place)
-    this.findings.error(
+    this.findings.addError(
       'F607',
       attribute.place,
       say`${attribute.value} is not ${words(element.name === 'int' ? 'a whole number' : 'a number')}`,
@@ -111,7 +111,7 @@ export class ExpressionReader {
     const found = this.collected.parameters.find(attribute.value, scope)
     if (found === undefined) {
       const close = this.collected.parameters.closest(attribute.value)
-      this.findings.error('F612', attribute.place, say`the parameter ${attribute.value} is not defined`, {
+      this.findings.addError('F612', attribute.place, say`the parameter ${attribute.value} is not defined`, {
         help: close === null ? [] : [say`did you mean ${close}?`],
       })
       return this.broken()
@@ -126,7 +126,7 @@ export class ExpressionReader {
   private checkUnit(element: XmlElement, unit: string | null): void {
     const wanted = unitOf(element, this.findings)
     if (wanted === null || unit === null || wanted === unit) return
-    this.findings.error('F607', element.place, say`${element.name} is in ${unit}, not in ${wanted}`, UNCONVERTED)
+    this.findings.addError('F607', element.place, say`${element.name} is in ${unit}, not in ${wanted}`, UNCONVERTED)
   }
 
   /** Rates and times of built-in operations are in hours. */
@@ -136,7 +136,12 @@ export class ExpressionReader {
       if (name === undefined) continue
       const unit = this.collected.parameters.find(name, scope)?.unit
       if (unit === undefined || !NOT_HOURS.includes(unit)) continue
-      this.findings.error('F607', child.place, say`${element.name} needs hours, but ${name} is in ${unit}`, UNCONVERTED)
+      this.findings.addError(
+        'F607',
+        child.place,
+        say`${element.name} needs hours, but ${name} is in ${unit}`,
+        UNCONVERTED,
+      )
     }
   }
 
@@ -148,12 +153,12 @@ export class ExpressionReader {
 
   private unknown(element: XmlElement, parent: XmlElement): number {
     if (REFUSED.includes(element.name)) {
-      this.findings.error('F608', element.place, say`${element.name} is not supported`, {
+      this.findings.addError('F608', element.place, say`${element.name} is not supported`, {
         help: [
           words(element.name === 'extern-function' ? 'nines runs no foreign code' : 'only fault trees are solved'),
         ],
       })
-    } else unknownElement(element, KNOWN, parent, this.findings)
+    } else reportUnknownElement(element, KNOWN, parent, this.findings)
     return this.broken()
   }
 

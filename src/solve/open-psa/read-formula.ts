@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Gate, GateOp } from '../fault-tree/index.js'
 import { checkAttributes, choice, needed, truth, wholeNumber } from './attributes.js'
-import { type Collected, checkEmpty, type Defined, unknownElement } from './collect.js'
+import { type Collected, checkEmpty, type Defined, reportUnknownElement } from './collect.js'
 import { called, type EventKind } from './definitions.js'
 import type { Findings } from './findings.js'
 import type { XmlElement } from './xml.js'
@@ -42,7 +42,7 @@ export class FormulaReader {
     if (REFERENCES.includes(element.name)) return this.reference(element, owner)
     if (element.name === 'constant') return this.constant(element)
     if (!CONNECTIVES.includes(element.name)) {
-      unknownElement(element, KNOWN, parent, this.findings)
+      reportUnknownElement(element, KNOWN, parent, this.findings)
       return null
     }
     return this.connective(element, owner)
@@ -63,7 +63,7 @@ export class FormulaReader {
     const found = this.collected.events.find(name.value, owner.scope)
     if (found === undefined) {
       const close = this.collected.events.closest(name.value)
-      this.findings.error(
+      this.findings.addError(
         'F612',
         name.place,
         say`${words(kind === null ? 'the event' : called(kind))} ${name.value} is not defined`,
@@ -74,7 +74,7 @@ export class FormulaReader {
       return null
     }
     if (kind !== null && kind !== found.kind) {
-      this.findings.error('F613', name.place, say`${name.value} is not ${words(called(kind).replace('the', 'a'))}`, {
+      this.findings.addError('F613', name.place, say`${name.value} is not ${words(called(kind).replace('the', 'a'))}`, {
         also: [{ place: found.place, text: `it is ${called(found.kind).replace('the', 'a')}` }],
       })
       return null
@@ -105,7 +105,7 @@ export class FormulaReader {
     const wanted = name === 'not' ? 1 : name === 'imply' ? 2 : null
     if (wanted === null ? count > 0 : count === wanted) return true
     const is = count === 0 ? say`${name} is empty` : say`${name} has ${String(count)} arguments`
-    this.findings.error('F614', element.place, is, {
+    this.findings.addError('F614', element.place, is, {
       help: [words(wanted === null ? 'it needs one or more' : `it needs ${wanted}`)],
     })
     return false
@@ -123,7 +123,7 @@ export class FormulaReader {
       element.name === 'atleast'
         ? say`${String(min)} of ${String(count)}`
         : say`${String(min)} to ${String(max)} of ${String(count)}`
-    this.findings.error('F615', attribute.place, say`${range} is impossible`, {
+    this.findings.addError('F615', attribute.place, say`${range} is impossible`, {
       help: [words(`it has ${count} ${count === 1 ? 'argument' : 'arguments'}`)],
     })
     return null

@@ -75,7 +75,7 @@ class ModelReader {
     const evaluated = this.evaluate(groups.flatMap(group => group?.factors ?? []))
     if (collected.gates.length === 0 && findings.problems.every(p => p.severity !== 'error')) {
       const beside = findings.problems.length === 0 ? [] : [words('only fault trees are solved; pass their file too')]
-      findings.error('F622', null, words('the model defines no gates'), { help: beside })
+      findings.addError('F622', null, words('the model defines no gates'), { help: beside })
     }
     if (gates === null || evaluated === null) return null
     return this.model(gates, evaluated, literalOf)
@@ -126,10 +126,11 @@ class ModelReader {
     const parts = partsOf(event.element)
     if (parts.length === 1) return this.expressionReader.read(parts[0], event.scope, event.id, event.element)
     if (parts.length === 0) {
-      this.findings.error('F620', event.place, say`the basic event ${event.name} has no probability`, {
+      this.findings.addError('F620', event.place, say`the basic event ${event.name} has no probability`, {
         help: [words('the probabilities may be in a `model-data` element of another file; pass both files')],
       })
-    } else this.findings.error('F614', parts[1].place, say`the basic event ${event.name} has more than one expression`)
+    } else
+      this.findings.addError('F614', parts[1].place, say`the basic event ${event.name} has more than one expression`)
     return this.expressions.constant(Number.NaN)
   }
 
@@ -143,7 +144,7 @@ class ModelReader {
           this.expressionReader.read(parts[0], parameter.scope, parameter.id, parameter.element),
         )
       } else
-        this.findings.error(
+        this.findings.addError(
           'F614',
           (parts[1] ?? parameter).place,
           say`the parameter ${parameter.name} must have exactly one expression`,
@@ -161,7 +162,7 @@ class ModelReader {
       const parts = partsOf(gate.element)
       if (parts.length !== 1) {
         const what = parts.length === 0 ? 'is empty' : 'has more than one formula'
-        findings.error('F614', (parts[1] ?? gate).place, say`the gate ${gate.name} ${words(what)}`)
+        findings.addError('F614', (parts[1] ?? gate).place, say`the gate ${gate.name} ${words(what)}`)
         return
       }
       const before = reader.gates.length
@@ -181,20 +182,20 @@ class ModelReader {
             ? truth(parts[0], findings)
             : null
       if (parts.length > 0 && (parts.length > 1 || parts[0].name !== 'constant')) {
-        findings.error('F604', parts[0].place, say`the house event ${house.name} must have exactly one constant`)
+        findings.addError('F604', parts[0].place, say`the house event ${house.name} must have exactly one constant`)
       }
       reader.gates[collected.gates.length + i] = { id: house.id, op: value ? 'true' : 'or', k: 0, args: [] }
     })
     const circle = firstCircle(reader.gates, this.events.length)
     if (circle === null) return reader.gates
-    this.tellCircle(circle.flatMap(gate => collected.gates[gate] ?? []))
+    this.reportCycle(circle.flatMap(gate => collected.gates[gate] ?? []))
     return null
   }
 
-  private tellCircle(circle: readonly Defined[]): void {
+  private reportCycle(circle: readonly Defined[]): void {
     const names = [...circle, circle[0]].map(gate => gate.name)
     const shown = names.length > 8 ? [...names.slice(0, 6), '…', names[names.length - 1]] : names
-    this.findings.error(
+    this.findings.addError(
       'F616',
       circle[0].place,
       say`gates depend on each other in a circle: ${listing(shown, 'and')}`,
@@ -209,7 +210,7 @@ class ModelReader {
     const { order, circle } = expressions.sorted()
     if (circle.length > 0) {
       const names = [...circle, circle[0]].slice(0, 8).map(node => expressions.ownerOf(node))
-      findings.error(
+      findings.addError(
         'F616',
         expressions.placeOf(circle[0]),
         say`parameters depend on each other in a circle: ${listing(names, 'and')}`,
@@ -217,7 +218,7 @@ class ModelReader {
       return null
     }
     const values = expressions.values(order, ({ node, reason }) => {
-      findings.error(
+      findings.addError(
         'F618',
         expressions.placeOf(node),
         say`${expressions.elementOf(node)} ${words('cannot be computed:')} ${words(reason)}`,
@@ -225,7 +226,7 @@ class ModelReader {
     })
     const wrong = factors.filter(({ expression }) => values[expression] < 0 || values[expression] > 1)
     for (const { expression, level, place } of wrong) {
-      findings.error('F617', place, say`the factor of level ${String(level)} is ${String(values[expression])}`, {
+      findings.addError('F617', place, say`the factor of level ${String(level)} is ${String(values[expression])}`, {
         help: [words('factors must be between 0 and 1')],
       })
     }
@@ -234,7 +235,7 @@ class ModelReader {
       const value = values[event.expression]
       if (value >= 0 && value <= 1) continue
       if (Number.isNaN(value)) continue
-      findings.error(
+      findings.addError(
         'F617',
         expressions.placeOf(event.expression) ?? event.place,
         say`the probability of ${event.id} is ${String(value)}`,

@@ -67,13 +67,13 @@ class Reader {
 
   read(): XmlElement | null {
     const { parser } = this
-    parser.on('error', error => this.malformed(error.message))
-    parser.on('doctype', text => this.documentType(text))
+    parser.on('error', error => this.reportMalformed(error.message))
+    parser.on('doctype', text => this.readDocumentType(text))
     parser.on('opentagstart', () => {
       this.start = this.source.text.lastIndexOf('<', parser.position - 2)
       this.attributes = []
     })
-    parser.on('attribute', ({ name, value }) => this.attribute(name, value))
+    parser.on('attribute', ({ name, value }) => this.readAttribute(name, value))
     parser.on('opentag', ({ name }) => this.openTag(name))
     parser.on('closetag', () => this.closeTag())
     parser.on('text', text => this.addText(text))
@@ -82,29 +82,29 @@ class Reader {
     return this.root
   }
 
-  private once(code: string, start: number, end: number, message: Problem['message'], help: string[] = []): void {
+  private reportOnce(code: string, start: number, end: number, message: Problem['message'], help: string[] = []): void {
     if (this.told.has(code)) return
     this.told.add(code)
-    this.findings.error(code, { source: this.source, start, end }, message, { help: help.map(words) })
+    this.findings.addError(code, { source: this.source, start, end }, message, { help: help.map(words) })
   }
 
-  private malformed(message: string): void {
+  private reportMalformed(message: string): void {
     // An entity that was refused at its declaration is not reported again where it is used.
     if (this.told.has('F602')) return
     const at = Math.max(0, this.parser.position - 1)
     const text = message.replace(/^\d+:\d+: /, '').replace(/\.$/, '')
-    this.once('F601', at, at + 1, words(`not well-formed XML: ${text.charAt(0).toLowerCase()}${text.slice(1)}`))
+    this.reportOnce('F601', at, at + 1, words(`not well-formed XML: ${text.charAt(0).toLowerCase()}${text.slice(1)}`))
   }
 
-  private documentType(text: string): void {
+  private readDocumentType(text: string): void {
     if (!text.includes('[')) return
     const start = this.source.text.indexOf('<!DOCTYPE')
-    this.once('F602', start, start + '<!DOCTYPE'.length, words('the document type has declarations'), [
+    this.reportOnce('F602', start, start + '<!DOCTYPE'.length, words('the document type has declarations'), [
       'nines neither fetches nor expands entities; write out the text, and remove the declarations',
     ])
   }
 
-  private attribute(name: string, value: string): void {
+  private readAttribute(name: string, value: string): void {
     const { source } = this
     const end = this.parser.position - 1
     const start = source.text.lastIndexOf(source.text[end], end - 1) + 1
@@ -115,7 +115,7 @@ class Reader {
     const { source, start } = this
     if (this.open.length >= DEEPEST || this.ignored > 0) {
       this.ignored++
-      this.once('F603', start, start + 1 + name.length, words(`elements are nested more than ${DEEPEST} deep`), [
+      this.reportOnce('F603', start, start + 1 + name.length, words(`elements are nested more than ${DEEPEST} deep`), [
         'name parts of the formula with `define-gate` or `define-parameter`',
       ])
       return

@@ -1,3 +1,4 @@
+import { nearly } from '../../base/numerics/index.js'
 import { SeedTree } from '../../base/random/index.js'
 import type {
   EventImportance,
@@ -127,9 +128,6 @@ function importances(diagram: Diagram): EventImportance[] {
     }))
     .sort((a, b) => nearly(b.criticality) - nearly(a.criticality) || (a.id < b.id ? -1 : 1))
 }
-
-/** Equal events may differ in the last bit, which must not determine their order. */
-const nearly = (share: number): number => Number(share.toPrecision(9))
 
 function solvedCutSets(diagram: Diagram, { most, maxOrder }: CutSetsAsked, implicants: boolean): SolvedCutSets {
   const { tree } = diagram

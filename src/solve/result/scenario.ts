@@ -1,3 +1,4 @@
+import { byText, nearly } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import {
   type ComponentImportance,
@@ -12,7 +13,6 @@ import { type Draft, kindOf, type Scenario, scenarioDigest } from '../../scenari
 import { improvements } from '../advice/index.js'
 import {
   assumptionsOf,
-  byText,
   type CompiledTopEvent,
   type CutSetsAsked,
   componentImportances,
@@ -21,7 +21,6 @@ import {
   leftOutOf,
   Model,
   type ModelImportance,
-  nearly,
   outlastingService,
   overall,
 } from '../model/index.js'
@@ -168,7 +167,7 @@ function familiesOf({ components }: Model, topEvent: CompiledTopEvent): Groups {
   return found
 }
 
-/** Domains with components in the question: their own failures and those of everything inside. */
+/** Domains with components in the top event: their own failures and those of everything inside. */
 function domainsOf({ components, layout, scenario }: Model, topEvent: CompiledTopEvent): Groups {
   const found = new Map<string, number[]>()
   for (const [d, { kind, id }] of scenario.domains.entries()) {

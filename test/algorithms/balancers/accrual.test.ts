@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Accrual, hearEnding, newAccrual, wake } from '../../../src/algorithms/balancers/finagle/accrual.js'
+import { type Accrual, newAccrual, recordEnding, wake } from '../../../src/algorithms/balancers/finagle/accrual.js'
 import { indicesOf, sliceOf, twoOf, weightIn } from '../../../src/algorithms/balancers/finagle/aperture.js'
 import { countCall, newGrpcOutliers, passGrpcIntervals } from '../../../src/algorithms/balancers/grpc/outliers.js'
 import {
@@ -9,9 +9,9 @@ import {
   type Request,
 } from '../../../src/algorithms/balancers/index.js'
 import {
-  hearResponse,
   letThrough,
   openGate,
+  recordResponse,
   wake as wakeGate,
 } from '../../../src/algorithms/balancers/linkerd/breaker.js'
 import { SeedTree } from '../../../src/base/random/index.js'
@@ -24,7 +24,7 @@ const servers = Array.from({ length: 5 }, (_, i) => ({ name: `s${i}`, weight: 1 
 describe('Finagle', () => {
   const config: FinagleConfig = { servers, accrual: 'consecutive', failures: 3, leastDead: 5e6 }
   const hear = (accrual: Accrual, ending: typeof ok | typeof bad, now: number, luck = 0.5) =>
-    hearEnding(config, accrual, ending, now, luck)
+    recordEnding(config, accrual, ending, now, luck)
 
   // FailureAccrualPolicyTest.scala, "Consecutive failures policy": the nth failure, a success in between, the backoffs.
   it('marks dead by failures in a row, longer each time, and asks one request whether it is well', () => {
@@ -59,9 +59,9 @@ describe('Finagle', () => {
   it('marks dead by success rate once a window is full', () => {
     const byRate: FinagleConfig = { servers, accrual: 'success-rate', window: 30e6 }
     const accrual = newAccrual()
-    for (let second = 0; second < 30; second++) hearEnding(byRate, accrual, second % 2 ? bad : ok, second * 1e6, 0)
+    for (let second = 0; second < 30; second++) recordEnding(byRate, accrual, second % 2 ? bad : ok, second * 1e6, 0)
     expect(accrual.state).toBe('alive')
-    hearEnding(byRate, accrual, bad, 30e6, 0)
+    recordEnding(byRate, accrual, bad, 30e6, 0)
     expect(accrual.state).toBe('dead')
   })
 
@@ -71,10 +71,10 @@ describe('Finagle', () => {
     [5e6, 'dead'],
   ])('judges no success rate by fewer requests than the minimum: one every %d µs leaves a server %s', (every, then) => {
     const accrual = newAccrual()
-    for (let i = 0; i < 60; i++) hearEnding({ servers }, accrual, ok, i * every, 0)
+    for (let i = 0; i < 60; i++) recordEnding({ servers }, accrual, ok, i * every, 0)
     // Two failures: the moving average is 0.42 and 0.72.
-    hearEnding({ servers }, accrual, bad, 60 * every, 0)
-    hearEnding({ servers }, accrual, bad, 61 * every, 0)
+    recordEnding({ servers }, accrual, bad, 60 * every, 0)
+    recordEnding({ servers }, accrual, bad, 61 * every, 0)
     expect(accrual.state).toBe(then)
   })
 
@@ -83,9 +83,9 @@ describe('Finagle', () => {
     const byRate: FinagleConfig = { servers, accrual: 'success-rate', successRate: 1 }
     const accrual = newAccrual()
     accrual.since = 0
-    for (let i = 0; i < 4; i++) hearEnding(byRate, accrual, bad, 30e6, 0)
+    for (let i = 0; i < 4; i++) recordEnding(byRate, accrual, bad, 30e6, 0)
     expect(accrual.state).toBe('alive')
-    hearEnding(byRate, accrual, bad, 30e6, 0)
+    recordEnding(byRate, accrual, bad, 30e6, 0)
     expect([accrual.state, accrual.until]).toEqual(['dead', 35e6])
   })
 
@@ -94,7 +94,7 @@ describe('Finagle', () => {
     const accrual = newAccrual()
     accrual.since = 0
     accrual.marked = { rate: 0, failures: 3 }
-    for (let i = 0; i < 5; i++) hearEnding({ servers }, accrual, bad, 30e6, 0)
+    for (let i = 0; i < 5; i++) recordEnding({ servers }, accrual, bad, 30e6, 0)
     expect(accrual.until).toBe(50e6)
   })
 
@@ -199,7 +199,7 @@ describe('Finagle', () => {
 it('Linkerd shuts its gate and asks one request whether to open it', () => {
   const config = { failures: 2, least: 1e6, most: 100e6, jitter: 0 }
   const gate = openGate()
-  const hear = (ending: typeof ok | typeof bad, now: number) => hearResponse(config, gate, ending, now, 0)
+  const hear = (ending: typeof ok | typeof bad, now: number) => recordResponse(config, gate, ending, now, 0)
   const at = (now: number) => {
     wakeGate(gate, now)
     return gate.state

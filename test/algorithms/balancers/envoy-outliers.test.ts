@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
-  hearEnding,
   newOutliers,
   type OutlierState,
   passIntervals,
+  recordEnding,
 } from '../../../src/algorithms/balancers/envoy/outliers.js'
 import type { Ending, EnvoyOutlierConfig } from '../../../src/algorithms/balancers/index.js'
 
@@ -19,7 +19,7 @@ function detector(hosts: number, config: EnvoyOutlierConfig) {
   return {
     state,
     load(host: number, count: number, ending: Ending) {
-      for (let i = 0; i < count; i++) hearEnding(config, state, host, ending, now)
+      for (let i = 0; i < count; i++) recordEnding(config, state, host, ending, now)
     },
     at(time: number) {
       now = time * second

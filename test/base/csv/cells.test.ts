@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { readDuration } from '../../../src/base/csv/durations.js'
+import { readDuration, readNumber } from '../../../src/base/csv/durations.js'
 import { readMoment } from '../../../src/base/csv/moments.js'
-import { readNumber } from '../../../src/base/csv/numbers.js'
 import { DAY, HOUR, MILLISECOND, MINUTE, SECOND } from '../../../src/base/units/index.js'
 
 const meanings = (readings: readonly { readonly value: number; readonly as: string | null }[]) =>

@@ -7,7 +7,7 @@ import {
   looksLikeHistory,
   MOST_HISTORY_BYTES,
 } from '../../../src/app/cli/commands/check-histories.js'
-import type { Input } from '../../../src/app/cli/load.js'
+import type { InputFile } from '../../../src/app/cli/input.js'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { type HistoryEvent, judgeHistory } from '../../../src/check/histories/index.js'
 import { fake } from '../../app/cli/fake-environment.js'
@@ -29,7 +29,7 @@ const hard: HistoryEvent[] = [
   { process: 40, type: 'ok', f: 'read', key: 1, value: 801 },
 ]
 
-const input = (file: string, text: string): Input => ({ file, at: file, bytes: new TextEncoder().encode(text) })
+const input = (file: string, text: string): InputFile => ({ file, at: file, bytes: new TextEncoder().encode(text) })
 
 async function check(
   files: Readonly<Record<string, string>>,

@@ -6,7 +6,7 @@ import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { CheckUse, FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { compile, startWorld, summarise, type World } from '../../../src/simulate/cluster/index.js'
 import { CHECK_DUE } from '../../../src/simulate/cluster/world/events.js'
-import { unleapt } from '../../../src/simulate/study/run/fidelity.js'
+import { leapObstacles } from '../../../src/simulate/study/run/fidelity.js'
 import { ksOneSample, ksTwoSample } from '../../support/ks.js'
 import { constant, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -218,7 +218,7 @@ describe('checks that a balancer makes', () => {
   })
 
   it('are told to be made one by one, whatever is leapt over', () => {
-    const told = (fidelity: Scenario['fidelity']) => unleapt(compile(checked(uses[0], 2, { fidelity })))
+    const told = (fidelity: Scenario['fidelity']) => leapObstacles(compile(checked(uses[0], 2, { fidelity })))
     expect(told('leap')).toEqual(['health checks of s: simulated one by one, like requests'])
     expect(told('full')).toEqual([])
   })

@@ -4,7 +4,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { unavailabilities } from '../../../src/simulate/study/estimates/index.js'
-import { kindsOfDomains, kindsOfNodes } from '../../../src/simulate/study/verdicts/equivalent-nodes.js'
+import { kindsOfDomains, kindsOfNodes } from '../../../src/simulate/study/metrics/equivalent-nodes.js'
 import type { ComponentSummary } from '../../../src/simulate/tallies/index.js'
 import { outagesOf, unavailabilityOf } from '../../base/statistics/renewal.js'
 

@@ -6,7 +6,9 @@ import { FULL_SIZE } from '../../support/effort.js'
 // The built package runs faster than its source under vitest.
 const built = new URL('../../../dist/simulate/study/', import.meta.url)
 const { forecast, runStudy }: typeof import('../../../src/simulate/study/index.js') = await import(`${built}index.js`)
-const { beginStudy }: typeof import('../../../src/simulate/study/run/pace.js') = await import(`${built}run/pace.js`)
+const { beginStudy }: typeof import('../../../src/simulate/study/run/event-budget.js') = await import(
+  `${built}run/event-budget.js`
+)
 
 function scenarioOf(rest: string) {
   const text = `version: 1\nname: x\nhorizon: 1y\ntrials: 2\nnodes: { a: { mtbf: 30d, mttr: 1h }, db: { count: 3, mtbf: 60d, mttr: 1h } }\n${rest}`

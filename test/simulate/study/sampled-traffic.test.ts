@@ -6,11 +6,11 @@ import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { LoadProfile } from '../../../src/simulate/study/sampled/bands.js'
 import {
-  type Done,
   perform,
   type RunTasks,
   type SampledTask,
   sampleTraffic,
+  type TaskResult,
 } from '../../../src/simulate/study/sampled/index.js'
 import { walk } from '../../../src/simulate/study/sampled/paths.js'
 import { staged } from '../../../src/simulate/study/sampled/staged.js'
@@ -63,7 +63,7 @@ function asked(scenario: Scenario, count: number) {
   const work =
     (results: Map<string, string>, order: <T>(tasks: readonly T[]) => T[] | readonly T[]): RunTasks =>
     async <T extends SampledTask>(tasks: readonly T[]) => {
-      const found = new Map<T, Done<T>>()
+      const found = new Map<T, TaskResult<T>>()
       for (const task of order(tasks)) {
         const done = perform(ground, 'seed', task)
         results.set(JSON.stringify(task), JSON.stringify(done))

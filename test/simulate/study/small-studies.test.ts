@@ -4,7 +4,7 @@ import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { meanUp } from '../../../src/simulate/study/estimates/up-times.js'
 import { forecast, runStudy, traceOutage } from '../../../src/simulate/study/index.js'
-import { beginStudy } from '../../../src/simulate/study/run/pace.js'
+import { beginStudy } from '../../../src/simulate/study/run/event-budget.js'
 import { vary } from '../../../src/simulate/study/run/variation.js'
 import { bandKey } from '../../../src/simulate/study/sampled/bands.js'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
-import { refuseWatching } from '../../../src/simulate/study/run/watching.js'
+import { refuseWatching } from '../../../src/simulate/study/run/event-budget.js'
 
 const planOf = (nodes: number, horizon: string, more = '') => {
   const text = `version: 1\nname: w\nhorizon: ${horizon}\nnodes: { web: { count: ${nodes}, mtbf: 60d, mttr: 2d } }

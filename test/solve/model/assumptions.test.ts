@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { breaches } from '../../../src/scenario/assumptions/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
-import { kindsOfNodes } from '../../../src/simulate/study/verdicts/equivalent-nodes.js'
+import { kindsOfNodes } from '../../../src/simulate/study/metrics/equivalent-nodes.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { loaded, written } from '../../support/stories.js'
 

@@ -39,7 +39,7 @@ export function wait(pools: Pools, host: number, id: number): void {
 }
 
 /** Records an event. A free connection takes the next request of its queue. */
-export function noteConnections(breakers: EnvoyBreakers, pools: Pools, happening: Happening): readonly Release[] {
+export function countConnections(breakers: EnvoyBreakers, pools: Pools, happening: Happening): readonly Release[] {
   switch (happening.kind) {
     case 'sent':
       take(pools, happening.server)

@@ -12,12 +12,12 @@ import { newRoster, note } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { xxh64 } from '../hashes/xxh64.js'
 import { boundedLookup } from './bounded-load.js'
-import { connect, newPools, noteConnections, wait } from './breakers.js'
+import { connect, countConnections, newPools, wait } from './breakers.js'
 import type { EnvoyConfig } from './config.js'
 import { type HashHost, type Lookup, maglevLookup, ringLookup } from './hash-tables.js'
 import { type HostSet, hostSetFor, loadsOf, membersOf } from './host-sets.js'
 import { hashShares } from './localities.js'
-import { hearEnding, intervalOf, letIn, newOutliers, passIntervals } from './outliers.js'
+import { intervalOf, letIn, newOutliers, passIntervals, recordEnding } from './outliers.js'
 import type { PriorityLoads } from './priorities.js'
 import type { EnvoyState } from './state.js'
 import { pickWeighted } from './weighted-picks.js'
@@ -139,10 +139,10 @@ function tell(config: EnvoyConfig, state: EnvoyState, happening: Happening): rea
   if (happening.kind === 'ready') state.upSince[happening.server] = happening.now
   if (happening.kind === 'ended' && config.outliers !== undefined) {
     const { server, ending, now } = happening
-    if (hearEnding(config.outliers, state.outliers, server, ending, now)) state.roster.changes++
+    if (recordEnding(config.outliers, state.outliers, server, ending, now)) state.roster.changes++
   }
   if (state.roster.changes !== changes) state.changedAt = happening.now
-  return config.breakers === undefined ? noReleases : noteConnections(config.breakers, state.pools, happening)
+  return config.breakers === undefined ? noReleases : countConnections(config.breakers, state.pools, happening)
 }
 
 function pass(config: EnvoyConfig, state: EnvoyState, now: number): void {

@@ -1,3 +1,4 @@
+import { byText } from '../../../base/numerics/index.js'
 import type { EnvoyConfig } from './config.js'
 import { newSchedule, nextDue } from './deadlines.js'
 import type { HostsByHealth } from './host-sets.js'
@@ -41,7 +42,7 @@ export function weightedLocality(
 /** The client's zone first if there is one, then the others by name. */
 export function zonesInOrder({ zoneAware }: EnvoyConfig, zones: readonly string[]): string[] {
   const here = zoneAware?.here
-  const others = [...new Set(zones)].filter(zone => zone !== here).sort((a, b) => (a < b ? -1 : 1))
+  const others = [...new Set(zones)].filter(zone => zone !== here).sort(byText)
   return here === undefined ? others : [here, ...others]
 }
 

@@ -50,7 +50,7 @@ export function newOutliers(hosts: number): OutlierState {
  *
  * @returns whether a host was ejected.
  */
-export function hearEnding(
+export function recordEnding(
   config: EnvoyOutlierConfig,
   state: OutlierState,
   i: number,
@@ -154,8 +154,9 @@ function endInterval(config: EnvoyOutlierConfig, state: OutlierState, now: numbe
   }
   const { successRate = true, failurePercentage = false } = config
   const { localOriginSuccessRate = true, localOriginFailurePercentage = false } = config
-  changed = byRate(config, state, 'last', successRate, failurePercentage, now) || changed
-  changed = byRate(config, state, 'localLast', localOriginSuccessRate, localOriginFailurePercentage, now) || changed
+  changed = ejectByRate(config, state, 'last', successRate, failurePercentage, now) || changed
+  changed =
+    ejectByRate(config, state, 'localLast', localOriginSuccessRate, localOriginFailurePercentage, now) || changed
   for (const host of state.hosts) {
     const quiet = !host.ejected && host.returnedAt >= 0 && now - host.returnedAt >= interval
     if (quiet && host.backoff > 0) host.backoff--
@@ -164,7 +165,7 @@ function endInterval(config: EnvoyOutlierConfig, state: OutlierState, now: numbe
 }
 
 /** `processSuccessRateEjections`: ejects hosts far below the mean of all, and hosts below a fixed threshold. */
-function byRate(
+function ejectByRate(
   config: EnvoyOutlierConfig,
   state: OutlierState,
   which: 'last' | 'localLast',

@@ -42,7 +42,7 @@ export function priorityLoads(levels: readonly Level[], factor = 140, panicThres
     return { ...loads, panic: levels.map(() => false) }
   }
   const panic = levels.map(level => total !== 100 && isInPanic(level, panicThreshold))
-  if (panic.every(one => one)) byHosts(levels, loads)
+  if (panic.every(one => one)) loadByHosts(levels, loads)
   return { ...loads, panic }
 }
 
@@ -72,7 +72,7 @@ function isInPanic(level: Level, threshold: number): boolean {
   return percent < Math.min(100, threshold)
 }
 
-function byHosts(levels: readonly Level[], loads: Loads): void {
+function loadByHosts(levels: readonly Level[], loads: Loads): void {
   const sizes = levels.map(level => (level.counted ?? level).hosts)
   const all = sizes.reduce((sum, hosts) => sum + hosts, 0)
   let left = 100

@@ -41,7 +41,7 @@ export function beginProbe(accrual: Accrual): void {
  * Records the end of a request (`didSucceed`, `didFail`). A server is marked dead if its success rate over the window
  * is too low, or after too many failures in a row. `luck`, from 0 to 1, determines the jitter of the time.
  */
-export function hearEnding(config: FinagleConfig, accrual: Accrual, ending: Ending, now: number, luck: number): void {
+export function recordEnding(config: FinagleConfig, accrual: Accrual, ending: Ending, now: number, luck: number): void {
   const ok = ending.outcome === 'ok' && ending.status < 500
   if (accrual.since < 0) accrual.since = now
   if (ok) {

@@ -3,7 +3,7 @@ import { type Choice, type Happening, noReleases, type Policy, type Request, ref
 import { drawTwo } from '../generic/draws.js'
 import { newRoster, note, type Roster } from '../generic/roster.js'
 import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
-import { type Accrual, beginProbe, hearEnding, newAccrual, wake } from './accrual.js'
+import { type Accrual, beginProbe, newAccrual, recordEnding, wake } from './accrual.js'
 import {
   type Aperture,
   adjustLoad,
@@ -56,7 +56,7 @@ export const finagle: Policy<FinagleConfig, FinagleState> = {
   },
   tell(config, state, happening) {
     note(state.roster, happening)
-    hear(config, state, happening)
+    recordEvent(config, state, happening)
     return noReleases
   },
 }
@@ -138,7 +138,7 @@ function loadOf(config: FinagleConfig, { roster, costs }: FinagleState, i: numbe
   return costs.cost[i] === 0 && pending !== 0 ? penalty + pending : costs.cost[i] * (pending + 1)
 }
 
-function hear(config: FinagleConfig, state: FinagleState, happening: Happening): void {
+function recordEvent(config: FinagleConfig, state: FinagleState, happening: Happening): void {
   const { aperture } = config
   if (happening.kind === 'sent' || happening.kind === 'ended') {
     const delta = happening.kind === 'sent' ? 1 : -1
@@ -147,5 +147,5 @@ function hear(config: FinagleConfig, state: FinagleState, happening: Happening):
   if (happening.kind !== 'ended') return
   const { server, ending, now } = happening
   observe(state.costs, server, ending.latency, now, config.decay)
-  if (config.accrual !== 'none') hearEnding(config, state.accruals[server], ending, now, state.luck[server])
+  if (config.accrual !== 'none') recordEnding(config, state.accruals[server], ending, now, state.luck[server])
 }

@@ -27,7 +27,7 @@ export interface PickRule<C, X> {
   /** Returns one of the candidates. There is at least one. */
   choose(context: PickContext<C, X>): number
   /** Receives every event, after the roster was updated. */
-  hear?(config: C, own: X, happening: Happening, roster: Roster): void
+  observe?(config: C, own: X, happening: Happening, roster: Roster): void
 }
 
 export interface PickContext<C, X> {
@@ -57,7 +57,7 @@ export function genericPolicy<C extends GenericConfig, X>(rule: PickRule<C, X>):
     },
     tell(config, { roster, own }, happening) {
       note(roster, happening)
-      rule.hear?.(config, own, happening, roster)
+      rule.observe?.(config, own, happening, roster)
       return noReleases
     },
   }

@@ -1,7 +1,6 @@
 import { described } from '../description.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
-import { jumpHash } from './jump-hash.js'
 
 /**
  * Jump consistent hash (Lamping and Veach 2014) over all servers; a server has as many buckets as its configured
@@ -30,3 +29,18 @@ export const describedJump = described(jump, {
   options: hashOptions,
   server: {},
 })
+
+const MASK = 0xffffffffffffffffn
+
+/** Jump consistent hash (Lamping and Veach, arXiv 1406.2294, figure 1): the bucket of a 64-bit key among `buckets`. */
+export function jumpHash(key: bigint, buckets: number): number {
+  let word = key & MASK
+  let bucket = -1
+  let next = 0
+  while (next < buckets) {
+    bucket = next
+    word = (word * 2862933555777941757n + 1n) & MASK
+    next = Math.floor((bucket + 1) * (2147483648 / (Number(word >> 33n) + 1)))
+  }
+  return bucket
+}

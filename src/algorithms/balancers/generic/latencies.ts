@@ -28,7 +28,7 @@ function latencyPolicy(name: string, peak: boolean) {
       const [a, b] = drawTwo(context.candidates, context.stream)
       return cost(context, b) < cost(context, a) ? b : a
     },
-    hear({ decay = defaultDecay }, own, happening) {
+    observe({ decay = defaultDecay }, own, happening) {
       if (happening.kind !== 'ended') return
       moveAverage(own, happening.server, happening.ending.latency, happening.now, decay, peak)
     },

@@ -63,7 +63,7 @@ export const joinIdleQueue = genericPolicy<GenericConfig, { idle: number[] }>({
     own.idle = own.idle.filter(i => i !== chosen)
     return chosen
   },
-  hear(_config, own, happening, roster) {
+  observe(_config, own, happening, roster) {
     if (happening.kind !== 'ended' || roster.inFlight[happening.server] > 0) return
     if (!own.idle.includes(happening.server)) own.idle.push(happening.server)
   },

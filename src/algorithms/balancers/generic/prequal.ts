@@ -3,7 +3,7 @@ import type { Stream } from '../../../base/random/index.js'
 import { noReleases, type Policy, refused } from '../contract.js'
 import { described } from '../description.js'
 import type { GenericConfig } from './generic-policy.js'
-import { bestOf, hear, hotAbove, newPool, type ProbePool, removeOne, use, usesOf } from './probe-pool.js'
+import { bestOf, hotAbove, newPool, type ProbePool, recordProbe, removeOne, use, usesOf } from './probe-pool.js'
 import { isUsable, newRoster, note, type Roster, usable } from './roster.js'
 
 /**
@@ -75,7 +75,7 @@ export const prequal: Policy<PrequalConfig, PrequalState> = {
     note(roster, happening)
     const { now } = happening
     if (happening.kind === 'load')
-      hear(pool, happening.server, happening.report, now, reuse(config, roster), sizeOf(config))
+      recordProbe(pool, happening.server, happening.report, now, reuse(config, roster), sizeOf(config))
     else if (happening.kind === 'clock' && state.idleAt >= 0 && now >= state.idleAt) askProbes(config, state, now)
     return noReleases
   },

@@ -52,7 +52,7 @@ export function usesOf(
  * Adds an answer. It replaces an older one of the same server. This follows from the formula, in which a share m/n of
  * the answers adds none. If the pool is full, the oldest result leaves it.
  */
-export function hear(
+export function recordProbe(
   pool: ProbePool,
   server: number,
   report: LoadReport,

@@ -22,7 +22,7 @@ export const reportedLoad = genericPolicy<ReportedLoadConfig, { readonly current
       const weight = roster.weight.map((base, i) => base * (own.worth[i] > 0 ? own.worth[i] : mean))
       return smoothest(own.current, weight, candidates)
     },
-    hear({ errorPenalty = 1 }, own, happening) {
+    observe({ errorPenalty = 1 }, own, happening) {
       if (happening.kind !== 'load') return
       const { rate, errors, utilization } = happening.report
       const load = rate > 0 ? utilization + (errors / rate) * errorPenalty : 0

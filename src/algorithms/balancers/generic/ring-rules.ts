@@ -1,3 +1,4 @@
+import { lowerBound } from '../../../base/numerics/index.js'
 import { real, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
@@ -56,7 +57,7 @@ function along(
   will: (i: number) => boolean,
 ): number {
   const { points, owners } = ringOf(config, roster)
-  const start = atOrAfter(points, requestHash(config, request))
+  const start = lowerBound(points, requestHash(config, request))
   for (let step = 0; step < points.length; step++) {
     const owner = owners[(start + step) % points.length]
     if (will(owner)) return owner
@@ -80,16 +81,6 @@ function ringOf({ servers, points: each = 100 }: RingConfig, roster: Roster): Ri
   const ring = { changes: roster.changes, points: all.map(([point]) => point), owners: all.map(([, owner]) => owner) }
   rings.set(roster, ring)
   return ring
-}
-
-function atOrAfter(points: readonly number[], hash: number): number {
-  let [low, high] = [0, points.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (points[middle] < hash) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 const points = whole('points', [1, 10_000], 100, 'points on the ring for each unit of weight', 'Karger et al. 1997')

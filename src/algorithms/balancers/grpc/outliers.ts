@@ -78,8 +78,8 @@ function sweep(config: GrpcOutlierConfig, { endpoints }: GrpcOutliers, now: numb
     endpoint.now = { success: 0, failure: 0 }
   }
   const before = endpoints.map(({ ejectedAt }) => ejectedAt)
-  if (config.successRate) bySuccessRate(config, endpoints, now)
-  if (config.failurePercentage) byFailures(config, endpoints, now)
+  if (config.successRate) ejectBySuccessRate(config, endpoints, now)
+  if (config.failurePercentage) ejectByFailures(config, endpoints, now)
   const { baseEjection = 30e6, maxEjection = 300e6 } = config
   for (const endpoint of endpoints) {
     if (endpoint.ejectedAt < 0) {
@@ -95,7 +95,7 @@ function sweep(config: GrpcOutlierConfig, { endpoints }: GrpcOutliers, now: numb
 const volume = ({ last }: Endpoint) => last.success + last.failure
 
 /** `successRateAlgorithm`. */
-function bySuccessRate(config: GrpcOutlierConfig, endpoints: readonly Endpoint[], now: number): void {
+function ejectBySuccessRate(config: GrpcOutlierConfig, endpoints: readonly Endpoint[], now: number): void {
   const { successRateHosts = 5, successRateRequests = 100, successRateFactor = 1900 } = config
   const considered = endpoints.filter(endpoint => volume(endpoint) >= Math.max(1, successRateRequests))
   if (considered.length === 0 || considered.length < successRateHosts) return
@@ -110,7 +110,7 @@ function bySuccessRate(config: GrpcOutlierConfig, endpoints: readonly Endpoint[]
 }
 
 /** `failurePercentageAlgorithm`. */
-function byFailures(config: GrpcOutlierConfig, endpoints: readonly Endpoint[], now: number): void {
+function ejectByFailures(config: GrpcOutlierConfig, endpoints: readonly Endpoint[], now: number): void {
   const { failureHosts = 5, failureRequests = 50, failureThreshold = 85 } = config
   const considered = endpoints.filter(endpoint => volume(endpoint) >= Math.max(1, failureRequests))
   if (considered.length === 0 || considered.length < failureHosts) return

@@ -22,7 +22,7 @@ export interface Algorithm {
 }
 
 /** `*_set_server_status_down`. */
-export function statusDown(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
+export function setStatusDown(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
   const server = state.servers[i]
   if (!hasChanged(server)) return
   if (!isUsable(server.next)) {
@@ -56,7 +56,7 @@ function nextBackup(config: HaproxyConfig, state: HaproxyState, from: number): n
 }
 
 /** `*_set_server_status_up`. */
-export function statusUp(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
+export function setStatusUp(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
   const server = state.servers[i]
   if (!hasChanged(server)) return
   if (isUsable(server.next)) {
@@ -87,18 +87,18 @@ function countIn(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyStat
  * `*_update_server_weight`. The map has no such function, and receives the new state instead (`srv_update_status`,
  * server.c).
  */
-export function weightChanged(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
+export function applyWeight(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number): void {
   const server = state.servers[i]
   const { now, next } = server
   if (algorithm.recompute) {
-    if (isUsable(next)) statusUp(algorithm, config, state, i)
-    else statusDown(algorithm, config, state, i)
+    if (isUsable(next)) setStatusUp(algorithm, config, state, i)
+    else setStatusDown(algorithm, config, state, i)
     return
   }
   if (!hasChanged(server)) return
   if (!isUsable(now) && !isUsable(next)) commit(server)
-  else if (!isUsable(now)) statusUp(algorithm, config, state, i)
-  else if (!isUsable(next)) statusDown(algorithm, config, state, i)
+  else if (!isUsable(now)) setStatusUp(algorithm, config, state, i)
+  else if (!isUsable(next)) setStatusDown(algorithm, config, state, i)
   else {
     if (config.servers[i].backup) state.backupWeight += next.weight - now.weight
     else state.activeWeight += next.weight - now.weight

@@ -1,3 +1,4 @@
+import { lowerBound } from '../../../base/numerics/index.js'
 import { haproxyFullHash } from '../hashes/integer-mix.js'
 import { type Algorithm, inUse } from './algorithm.js'
 import { type HaproxyConfig, heaviest } from './config.js'
@@ -58,7 +59,7 @@ function skip(config: HaproxyConfig, state: HaproxyState, i: number, j: number):
   server.points = j + 1
   state.ring++
   const { keys } = ringOf(config, state, config.servers[i].backup ?? false)
-  const at = atOrAfter(keys, state.lastPoint)
+  const at = lowerBound(keys, state.lastPoint)
   const next = keys.length <= 1 ? -1 : keys[(at + 1) % keys.length]
   server.points = had
   state.ring++
@@ -102,17 +103,6 @@ function build(config: HaproxyConfig, state: HaproxyState, backups: boolean): Ri
   }
 }
 
-/** The index of the first point at or after `hash`; the number of points if there is none. */
-function atOrAfter(keys: Float64Array, hash: number): number {
-  let [low, high] = [0, keys.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (keys[middle] < hash) low = middle + 1
-    else high = middle
-  }
-  return low
-}
-
 /**
  * `chash_get_server_hash`: the nearest point on either side, or the one before if the distances are equal. From there
  * the request goes along the ring past the server to avoid. With a balance factor it also goes past servers that have
@@ -130,7 +120,7 @@ export function nearest(
   if ('lone' in use) return use.lone
   const { keys, owners } = ringOf(config, state, use.backups)
   if (keys.length === 0) return -1
-  let next = atOrAfter(keys, hash)
+  let next = lowerBound(keys, hash)
   if (next === keys.length) next = 0
   const previous = next === 0 ? keys.length - 1 : next - 1
   if ((hash - keys[previous]) >>> 0 <= (keys[next] - hash) >>> 0) next = previous
@@ -205,6 +195,6 @@ export function nextPoint(config: HaproxyConfig, state: HaproxyState, avoid: num
 }
 
 function indexOf({ keys }: Ring, point: number): number {
-  const at = atOrAfter(keys, point)
+  const at = lowerBound(keys, point)
   return keys[at] === point ? at : -1
 }

@@ -36,9 +36,9 @@ function recompute(config: HaproxyConfig, state: HaproxyState): void {
         break
       }
       score[i] += server.next.weight
-      const worth = Math.trunc((score[i] + total) / total)
-      if (best === -1 || worth > most) {
-        most = worth
+      const value = Math.trunc((score[i] + total) / total)
+      if (best === -1 || value > most) {
+        most = value
         best = i
       }
     }

@@ -1,5 +1,5 @@
 import type { Happening, Release } from '../contract.js'
-import { type Algorithm, statusDown, weightChanged } from './algorithm.js'
+import { type Algorithm, applyWeight, setStatusDown } from './algorithm.js'
 import { type HaproxyConfig, weightScale } from './config.js'
 import { grabCommon, redistribute } from './queues.js'
 import { commonDivisor } from './server-map.js'
@@ -57,7 +57,7 @@ function maintain(algorithm: Algorithm, config: HaproxyConfig, state: HaproxySta
 function stop(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState, i: number, now: number): Release[] {
   const server = state.servers[i]
   server.changed = Math.floor(now / 1e6)
-  statusDown(algorithm, config, state, i)
+  setStatusDown(algorithm, config, state, i)
   return redistribute(config, state, i)
 }
 
@@ -72,7 +72,7 @@ function start(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState,
   server.next.up = slowly ? 'starting' : 'running'
   if (slowly) server.warmup = server.warmup < 0 ? now + 1e6 : Math.min(server.warmup, now + 1e6)
   recalculate(algorithm, config, state, i, now)
-  weightChanged(algorithm, config, state, i)
+  applyWeight(algorithm, config, state, i)
   return grabCommon(algorithm, config, state, i, now)
 }
 
@@ -86,7 +86,7 @@ function drain(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyState,
     return start(algorithm, config, state, i, now)
   }
   server.changed = Math.floor(now / 1e6)
-  statusDown(algorithm, config, state, i)
+  setStatusDown(algorithm, config, state, i)
   return redistribute(config, state, i)
 }
 
@@ -95,7 +95,7 @@ function undrain(algorithm: Algorithm, config: HaproxyConfig, state: HaproxyStat
   server.next.drain = false
   server.changed = Math.floor(now / 1e6)
   recalculate(algorithm, config, state, i, now)
-  weightChanged(algorithm, config, state, i)
+  applyWeight(algorithm, config, state, i)
   // Requests in the common queue are not woken here. They continue when a request ends.
   return []
 }
@@ -115,11 +115,11 @@ function setWeight(
   const server = state.servers[i]
   if (!algorithm.dynamic && weight !== 0 && weight !== server.initialWeight) return []
   server.weight = weight
-  return weighAnew(algorithm, config, state, i, now)
+  return reweighServer(algorithm, config, state, i, now)
 }
 
 /** `server_recalc_eweight` and its effects in `srv_update_status`. The end of slow start wakes waiting requests. */
-function weighAnew(
+function reweighServer(
   algorithm: Algorithm,
   config: HaproxyConfig,
   state: HaproxyState,
@@ -130,11 +130,11 @@ function weighAnew(
   recalculate(algorithm, config, state, i, now)
   if (server.now.maintenance) return []
   if (server.now.up === server.next.up) {
-    if (server.now.weight !== server.next.weight) weightChanged(algorithm, config, state, i)
+    if (server.now.weight !== server.next.weight) applyWeight(algorithm, config, state, i)
     return []
   }
   server.changed = Math.floor(now / 1e6)
-  weightChanged(algorithm, config, state, i)
+  applyWeight(algorithm, config, state, i)
   return grabCommon(algorithm, config, state, i, now)
 }
 
@@ -165,7 +165,7 @@ export function warmUp(algorithm: Algorithm, config: HaproxyConfig, state: Hapro
       const at = server.warmup
       server.warmup = -1
       if (server.next.maintenance || server.next.up !== 'starting') break
-      released.push(...weighAnew(algorithm, config, state, i, at), ...grabCommon(algorithm, config, state, i, at))
+      released.push(...reweighServer(algorithm, config, state, i, at), ...grabCommon(algorithm, config, state, i, at))
       if (server.next.up === 'starting') server.warmup = at + 1e6
     }
   }

@@ -39,7 +39,7 @@ export function letThrough(gate: BreakerGate): void {
  * consecutive failures the gate is shut. Then one request decides whether it opens, or stays shut for twice as long.
  * Late responses to earlier requests are ignored while it is shut.
  */
-export function hearResponse(
+export function recordResponse(
   config: LinkerdBreakerConfig,
   gate: BreakerGate,
   { outcome, status }: Ending,

@@ -6,11 +6,11 @@ import { newRoster, note, type Roster, usable } from '../generic/roster.js'
 import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
 import {
   type BreakerGate,
-  hearResponse,
   isReady,
   type LinkerdBreakerConfig,
   letThrough,
   openGate,
+  recordResponse,
   wake,
 } from './breaker.js'
 
@@ -59,7 +59,7 @@ export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
       const { server, ending, now } = happening
       observe(state.own, server, ending.latency, now, config.decay)
       if (config.breaker !== undefined) {
-        hearResponse(config.breaker, state.gates[server], ending, now, state.luck[server])
+        recordResponse(config.breaker, state.gates[server], ending, now, state.luck[server])
       }
     }
     return noReleases

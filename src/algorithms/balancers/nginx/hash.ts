@@ -1,3 +1,4 @@
+import { lowerBound } from '../../../base/numerics/index.js'
 import type { Request } from '../contract.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { crc32, crc32Feed, crc32Start } from '../hashes/crc32.js'
@@ -78,7 +79,7 @@ export function byRing(
 ): number {
   const key = request.key ?? ''
   const { points, names } = ringOf(config)
-  if (open.rehash === 0) open.hash = atOrAfter(points, crc32(bytesOf(key)))
+  if (open.rehash === 0) open.hash = lowerBound(points, crc32(bytesOf(key)))
   open.rehash = 1
   while (!(open.misses > mostMisses || isSingle(config) || open.backups || key === '')) {
     const name = names[open.hash % points.length]
@@ -127,14 +128,4 @@ function hostAndPort(name: string): Uint8Array {
   if (/^unix:/i.test(name)) return bytesOf(`${name.slice(5)}\0`)
   const port = /:([0-9]*)$/.exec(name)
   return port === null ? bytesOf(`${name}\0`) : bytesOf(`${name.slice(0, port.index)}\0${port[1]}`)
-}
-
-function atOrAfter(points: Float64Array, hash: number): number {
-  let [low, high] = [0, points.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (points[middle] < hash) low = middle + 1
-    else high = middle
-  }
-  return low
 }

@@ -72,7 +72,7 @@ function tell(config: NginxConfig, state: NginxState, happening: Happening): typ
       state.peers[happening.server].conns++
       break
     case 'ended':
-      ended(config, state, happening)
+      endAttempt(config, state, happening)
       if (!happening.again) delete state.open[happening.id]
       break
     case 'gone':
@@ -101,7 +101,7 @@ function tell(config: NginxConfig, state: NginxState, happening: Happening): typ
  * `ngx_http_upstream_free_round_robin_peer`. A failure reduces the effective weight. An answer clears the failures
  * only of a peer that was being checked: one that was chosen in a later second than its last failure.
  */
-function ended(config: NginxConfig, state: NginxState, happening: Extract<Happening, { kind: 'ended' }>): void {
+function endAttempt(config: NginxConfig, state: NginxState, happening: Extract<Happening, { kind: 'ended' }>): void {
   const { id, server: i, now, ending, again } = happening
   const second = Math.floor(now / 1e6)
   const peer = state.peers[i]

@@ -88,7 +88,7 @@ export async function checkHistories(
     for (const input of inputs) {
       if (interrupted) break
       const history = historyOf(input, stated, color, environment)
-      all.push('error' in history ? history : await judged(history, options, environment, () => interrupted))
+      all.push('error' in history ? history : await judgeHistory(history, options, environment, () => interrupted))
       await setImmediate()
     }
   } finally {
@@ -144,7 +144,7 @@ function historyOf(
   return 'code' in history ? broken(history, source) : history
 }
 
-async function judged(
+async function judgeHistory(
   history: History,
   { time = DEFAULT_TIME, quiet }: HistoryOptions,
   environment: Environment,

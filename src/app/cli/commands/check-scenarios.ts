@@ -19,11 +19,11 @@ import {
 import { type CheckResult, exitCode, worst } from '../../../results/index.js'
 import { type Checked, renderChecks } from '../../../results/report/check/index.js'
 import type { Environment } from '../environment.js'
-import { executing } from '../executing.js'
+import { execute } from '../executing.js'
 import { usageError } from '../failure.js'
 import { type InputFile, showProblems } from '../input.js'
 import { EXIT } from '../io.js'
-import { type Loaded, scenarioFrom, shown, type UnusableFile, withoutRefused } from '../load.js'
+import { type RunnableFile, reportLoaded, scenarioFrom, type UnusableFile, withoutRefused } from '../load.js'
 import { checkOutput, emit, lookFor, renderPage } from '../output.js'
 import { type CheckCommandOptions, refuseUnused } from './check-options.js'
 import { refitted, saveStory } from './check-stories.js'
@@ -41,10 +41,10 @@ export async function checkScenarios(
 ): Promise<number> {
   const { output = null, format, color, time, quiet = false } = given
   // Reading a scenario calls `budget` and the traits of a module.
-  const read: ReturnType<typeof shown>[] = []
+  const read: ReturnType<typeof reportLoaded>[] = []
   for (const input of inputs)
     read.push(
-      shown(
+      reportLoaded(
         environment,
         await watched(`${input.file}: a function of the module`, () => scenarioFrom(environment, input)),
         color,
@@ -64,7 +64,7 @@ export async function checkScenarios(
   const results: Checked[] = []
   const refused: UnusableFile[] = [...files.refused]
   const errors: (() => void)[] = []
-  const interrupted = await executing(environment, options, async execution => {
+  const interrupted = await execute(environment, options, async execution => {
     const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
     try {
       for (const loaded of files.scenarios) {
@@ -104,7 +104,7 @@ interface Session {
   refuse(error: unknown): void
 }
 
-async function checkFile(loaded: Loaded, session: Session): Promise<void> {
+async function checkFile(loaded: RunnableFile, session: Session): Promise<void> {
   const { environment, pool, options, results, stop, refuse } = session
   const { file, scenario } = loaded
   const cases = casesOf(loaded, options)
@@ -181,7 +181,7 @@ async function costOf({ scenario, service, mutant }: Case): Promise<CheckResult[
 }
 
 function casesOf(
-  { file, scenario, original }: Loaded,
+  { file, scenario, original }: RunnableFile,
   { service: id, faults, properties, mutant }: CheckCommandOptions,
 ): Case[] {
   const { services, schedule } = scenario
@@ -209,7 +209,7 @@ function casesOf(
 
 function showError(
   environment: Environment,
-  { sources }: Loaded,
+  { sources }: RunnableFile,
   { message, help, span }: CheckError,
   { color }: CheckCommandOptions,
 ): void {

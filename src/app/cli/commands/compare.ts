@@ -21,14 +21,14 @@ import {
 } from '../../../simulate/compare/index.js'
 import { type TrialStore, VersionCount } from '../../../simulate/study/index.js'
 import type { Environment } from '../environment.js'
-import { executing, workersOf } from '../executing.js'
+import { execute, workersOf } from '../executing.js'
 import { usageError } from '../failure.js'
 import { showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { openJournal } from '../journal.js'
-import { type Loaded, loadAll } from '../load.js'
+import { loadAll, type RunnableFile } from '../load.js'
 import { checkOutput, emit, lookFor, renderPage, toFile } from '../output.js'
-import { readStored, sealed } from '../stored-file.js'
+import { readStored, withChecksum } from '../stored-file.js'
 import { forecastOf, paceOf } from './compare-forecast.js'
 import { type CompareOptions, checkOptions } from './compare-options.js'
 
@@ -45,7 +45,7 @@ export async function compareFiles(
 
 /** @param parts the trials of all shards */
 export async function compareLoaded(
-  files: readonly Loaded[],
+  files: readonly RunnableFile[],
   options: CompareOptions,
   environment: Environment,
   parts?: TrialStore,
@@ -63,7 +63,7 @@ export async function compareLoaded(
       file === undefined ? undefined : { file, baseline: await readStored(environment, file, 'nines.baseline/1') }
     const design = designOf(input, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
-    return await carryOut(design, files, options, environment, parts)
+    return await runComparison(design, files, options, environment, parts)
   } catch (error) {
     if (!(error instanceof CannotCompare)) throw error
     show()
@@ -93,9 +93,9 @@ async function openFiles(
 
 const asJson = (result: object): string => `${JSON.stringify(result, null, 2)}\n`
 
-async function carryOut(
+async function runComparison(
   design: ComparisonDesign,
-  files: readonly Loaded[],
+  files: readonly RunnableFile[],
   options: CompareOptions,
   environment: Environment,
   parts?: TrialStore,
@@ -122,7 +122,7 @@ async function carryOut(
     for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
   }
   const versions = new VersionCount()
-  const compared = await executing(environment, options, execution =>
+  const compared = await execute(environment, options, execution =>
     compare(design, {
       ...execution,
       store,
@@ -155,7 +155,7 @@ async function carryOut(
     if (isWhole && options.saveBaseline !== undefined) {
       // A later comparison needs to know whose random draws these are.
       const { version } = result.simulatedBy?.[0] ?? result
-      await emit(environment, sealed({ ...baselineOf(runs, seed), version }), options.saveBaseline)
+      await emit(environment, withChecksum({ ...baselineOf(runs, seed), version }), options.saveBaseline)
       if (!quiet) environment.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
     }
   }
@@ -166,7 +166,7 @@ async function influence(input: ComparisonInput, options: CompareOptions, enviro
   const { quiet, output = null, seed = input.files[0].scenario.seed } = options
   const store = await openFiles(input, seed, options, environment)
   const versions = new VersionCount()
-  const found = await executing(environment, options, execution =>
+  const found = await execute(environment, options, execution =>
     whatMatters(input, options.factor, { ...execution, store, versions }),
   )
   if (found === null) return EXIT.interrupted

@@ -3,7 +3,7 @@ import { decodeText, suggest, wrap } from '../../../base/diagnostics/index.js'
 import { loadScenario } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type Shipped, shippedScenarios } from '../shipped.js'
+import { type ShippedScenario, shippedScenarios } from '../shipped.js'
 
 /** Maximum size in bytes of a file that comes with the package. */
 export const MOST_SHIPPED = 64 * 1024 * 1024
@@ -76,7 +76,7 @@ export async function copyOfShipped(environment: Environment, name: string, file
 }
 
 /** Paths of the files that the reader of scenarios asks for, relative to the scenario. */
-function filesOf(environment: Environment, { path }: Shipped, text: string): string[] {
+function filesOf(environment: Environment, { path }: ShippedScenario, text: string): string[] {
   const asked = new Set<string>()
   loadScenario(text, basename(path), {
     readFile(wanted, from) {
@@ -89,7 +89,7 @@ function filesOf(environment: Environment, { path }: Shipped, text: string): str
 }
 
 /** A scenario names its own protocol by name alone. The module of that name lies beside the scenario. */
-function modulesOf({ ownProtocol }: Shipped, text: string): string[] {
+function modulesOf({ ownProtocol }: ShippedScenario, text: string): string[] {
   if (!ownProtocol) return []
   return [...new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => `${name}.mjs`))]
 }

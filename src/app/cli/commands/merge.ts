@@ -8,7 +8,7 @@ import { usageError } from '../failure.js'
 import type { OutputFormat } from '../formats.js'
 import { CliExit, EXIT } from '../io.js'
 import { KnownTrials } from '../known-trials.js'
-import { type Loaded, shown } from '../load.js'
+import { type RunnableFile, reportLoaded } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
 import { readStored } from '../stored-file.js'
 import { compareLoaded } from './compare.js'
@@ -82,12 +82,12 @@ function restored(
   { file, text, tables }: Part['study']['files'][number],
   color: ColorChoice,
   environment: Environment,
-): Loaded {
+): RunnableFile {
   const readFile: ReadFile = path => {
     const found = tables.find(([name]) => name === path)
     return found === undefined ? { reason: 'the part does not contain it' } : { file: path, text: found[1] }
   }
-  const loaded = shown(environment, { file, ...loadScenario(text, file, { readFile }) }, color)
+  const loaded = reportLoaded(environment, { file, ...loadScenario(text, file, { readFile }) }, color)
   if ('why' in loaded) throw new CliExit(EXIT.usage)
   return loaded
 }

@@ -11,7 +11,7 @@ import { fileError, limitReached, usageError } from '../failure.js'
 import type { OutputFormat } from '../formats.js'
 import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
-import { type Loaded, type LoadedFiles, loadAll, refuseRequests, refuseUnsampled } from '../load.js'
+import { type LoadedFiles, loadAll, type RunnableFile, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
 import { checkOutput, emit, lookFor, renderResults } from '../output.js'
 import { secondsFor } from '../probe.js'
@@ -108,7 +108,7 @@ export async function runLoaded(
   return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
 }
 
-function requireService({ file, scenario }: Loaded, service: string, environment: Environment): void {
+function requireService({ file, scenario }: RunnableFile, service: string, environment: Environment): void {
   const ids = scenario.services.map(({ id }) => id)
   if (ids.includes(service)) return
   const meant = suggest(service, ids)
@@ -119,14 +119,18 @@ function requireService({ file, scenario }: Loaded, service: string, environment
   )
 }
 
-async function journalOf(files: readonly Loaded[], { resume, seed, dryRun }: RunOptions, environment: Environment) {
+async function journalOf(
+  files: readonly RunnableFile[],
+  { resume, seed, dryRun }: RunOptions,
+  environment: Environment,
+) {
   if (resume === undefined || dryRun) return undefined
   const { openJournal } = await import('../journal.js')
   return openJournal(environment, resume, files, seed)
 }
 
 async function runShard(
-  loaded: Loaded,
+  loaded: RunnableFile,
   share: Pick<ShardOfStudy, 'shard' | 'store'>,
   options: RunOptions,
   environment: Environment,
@@ -150,7 +154,7 @@ async function runShard(
 const MOST_MEMORY = 0.6
 
 async function studies(
-  scenarios: readonly Loaded[],
+  scenarios: readonly RunnableFile[],
   options: RunOptions,
   environment: Environment,
   store?: TrialStore,
@@ -209,7 +213,11 @@ function study(options: RunOptions, environment: Environment, file: string): Stu
   return { seed, trials, precision, fidelity, traffic, timeOnly, workers, file }
 }
 
-async function dryRun(scenarios: readonly Loaded[], options: RunOptions, environment: Environment): Promise<void> {
+async function dryRun(
+  scenarios: readonly RunnableFile[],
+  options: RunOptions,
+  environment: Environment,
+): Promise<void> {
   const experiments = await environment.experiments()
   const started = environment.now() / 1000
   const look = lookFor(environment, options.color, options.output ?? null)

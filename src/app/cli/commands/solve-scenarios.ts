@@ -5,7 +5,7 @@ import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import type { InputFile } from '../input.js'
 import { EXIT } from '../io.js'
-import { type LoadedFiles, scenarioFrom, shown, withoutRefused } from '../load.js'
+import { type LoadedFiles, reportLoaded, scenarioFrom, withoutRefused } from '../load.js'
 import { emit, lookFor, renderPage } from '../output.js'
 import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-options.js'
 
@@ -19,7 +19,7 @@ export async function solveScenarios(
     const flag = name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
     throw usageError(environment, `--${flag} applies only to fault trees, and this is a scenario`, 'leave it out')
   }
-  const loaded = inputs.map(input => shown(environment, scenarioFrom(environment, input), options.color))
+  const loaded = inputs.map(input => reportLoaded(environment, scenarioFrom(environment, input), options.color))
   const cutSets = cutSetsAsked(options)
   const { scenarios, refused } = withoutRefused(loaded)
   const results = scenarios.map(({ scenario, draft, file }) =>

@@ -27,13 +27,17 @@ export async function studio(file: string, options: StudioOptions, environment: 
       '`nines run --format html` draws such a scenario',
     )
   const read = async (): Promise<Carried> =>
-    carry(await readInput(environment, file, mostBytes + 1), options, environment)
+    readWithNamedFiles(await readInput(environment, file, mostBytes + 1), options, environment)
   const first = await read()
   const examples: Carried[] = []
   for (const { name, path, ownProtocol } of await shippedScenarios(environment))
     if (!ownProtocol && name !== file && name !== 'mutants')
       examples.push(
-        carry({ file: name, at: path, bytes: await readBytes(environment, path, mostBytes) }, options, environment),
+        readWithNamedFiles(
+          { file: name, at: path, bytes: await readBytes(environment, path, mostBytes) },
+          options,
+          environment,
+        ),
       )
   const assets = await assetsOf(true)
   const server = await servePage(async () => {
@@ -60,7 +64,11 @@ export async function studio(file: string, options: StudioOptions, environment: 
 }
 
 /** A scenario as it is written, also with errors, and the files that it names. */
-function carry({ file, at, bytes }: InputFile, { color }: StudioOptions, environment: Environment): Carried {
+function readWithNamedFiles(
+  { file, at, bytes }: InputFile,
+  { color }: StudioOptions,
+  environment: Environment,
+): Carried {
   const decoded = decodeScenario(bytes, nameOf(at))
   if (!decoded.ok) {
     showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)

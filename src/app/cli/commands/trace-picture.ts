@@ -5,17 +5,17 @@ import { renderPerfetto, renderTimelineSvg } from '../../../results/report/timel
 import { leadService } from '../../../scenario/index.js'
 import { recordTimeline, runStudy, type TimelineOptions, vary } from '../../../simulate/study/index.js'
 import type { Environment } from '../environment.js'
-import { executing } from '../executing.js'
+import { execute } from '../executing.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
-import type { Loaded } from '../load.js'
+import type { RunnableFile } from '../load.js'
 import { emit } from '../output.js'
 import { assetsOf, carriedOf } from '../pages.js'
 import type { TraceCommandOptions } from './trace-window.js'
 
 /** Writes an outage or a stretch as a page, a picture, or a file for Perfetto. */
 export async function tracePicture(
-  loaded: Loaded,
+  loaded: RunnableFile,
   stretch: Pick<TimelineOptions, 'from' | 'to' | 'outage'>,
   options: TraceCommandOptions,
   environment: Environment,
@@ -37,13 +37,13 @@ export async function tracePicture(
 
 /** Runs the study to find its longest outage, and draws that. */
 export async function traceWorst(
-  loaded: Loaded,
+  loaded: RunnableFile,
   options: TraceCommandOptions,
   environment: Environment,
 ): Promise<number> {
   const { scenario, file } = loaded
   const { service = scenario.services[leadService(scenario)].id } = options
-  const { services, trials } = await executing(environment, {}, ({ onProgress, ...execution }) =>
+  const { services, trials } = await execute(environment, {}, ({ onProgress, ...execution }) =>
     runStudy(scenario, {
       ...{ ...options, ...execution, file },
       onProgress: ({ done, asked }) =>

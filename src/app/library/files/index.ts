@@ -1,5 +1,3 @@
-/** Reads scenario files. This room is apart from studies, so that a file can be read without loading the simulator. */
-export { loadFile } from './load-file.js'
-export { readWhole } from './read-whole.js'
-export { readBeside, scenarioIn } from './scenario-in.js'
-export { STDIN } from './stdin.js'
+/** Reads scenario files. This folder is apart from studies, so that reading a file loads no simulator. */
+export { loadFile, readWhole } from './load-file.js'
+export { readBeside, STDIN, scenarioIn } from './scenario-in.js'

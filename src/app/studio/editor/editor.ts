@@ -5,13 +5,13 @@ import { linter, lintKeymap } from '@codemirror/lint'
 import { EditorState, type Extension } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
-import type { Marked } from '../worker/reading.js'
+import type { EditorProblem } from '../worker/reading.js'
 import { assistance } from './assistance.js'
 
 interface Listener {
   changed(text: string): void
   /** Called when typing pauses. */
-  lint(): Promise<Marked[]>
+  lint(): Promise<EditorProblem[]>
   run(): void
 }
 
@@ -79,7 +79,7 @@ export class Editor {
     this.#view.focus()
   }
 
-  change({ changes }: NonNullable<Marked['fix']>): void {
+  change({ changes }: NonNullable<EditorProblem['fix']>): void {
     this.#view.dispatch({ changes })
     this.goTo(changes[0].from)
   }

@@ -8,7 +8,7 @@ interface Gestures {
 const LEAST_DRAG = 4
 
 /** Listens for the mouse, a finger or a pen. */
-export function onGestures(target: HTMLElement, { click, drag }: Gestures): void {
+export function listenForGestures(target: HTMLElement, { click, drag }: Gestures): void {
   target.onpointerdown = down => {
     if (down.button !== 0) return
     const { left, top } = target.getBoundingClientRect()

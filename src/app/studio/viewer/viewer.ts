@@ -16,7 +16,7 @@ import {
   sentenceOf,
 } from '../../../results/report/timeline/index.js'
 import { button, element, fill, part } from '../elements.js'
-import { onGestures } from './dragging.js'
+import { listenForGestures } from './dragging.js'
 import { EventList } from './event-list.js'
 import { HINT, LAYOUT, membersPanel, whyPanel } from './panels.js'
 import { ViewerState } from './player.js'
@@ -126,7 +126,7 @@ export class Viewer {
         player.playing = false
         player.scrub(this.#frame!.scale.invert(x))
       })
-    onGestures(stage, {
+    listenForGestures(stage, {
       drag: (_, x) => scrub(x),
       click: (x, y) => {
         const event = this.#frame!.eventNear(x, y)
@@ -152,7 +152,7 @@ export class Viewer {
       strip.addEventListener('pointerdown', () => {
         at = this.#overview(name).scale.clamp(true).invert
       })
-      onGestures(strip, {
+      listenForGestures(strip, {
         drag: (a, b) => this.#act(player => player.look([at(Math.min(a, b)), at(Math.max(a, b))])),
         click: x => this.#act(player => player.look([at(x) - player.span / 2, at(x) + player.span / 2])),
       })

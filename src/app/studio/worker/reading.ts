@@ -20,7 +20,7 @@ export function read(carried: Carried): LoadedScenario & ComparedFile {
 }
 
 /** A problem with offsets into the text of the editor. */
-export interface Marked {
+export interface EditorProblem {
   readonly from: number
   readonly to: number
   readonly severity: 'error' | 'warning'
@@ -30,7 +30,7 @@ export interface Marked {
   readonly fix: { readonly name: string; readonly changes: { from: number; to: number; insert: string }[] } | null
 }
 
-export function lint(carried: Carried): Marked[] {
+export function lint(carried: Carried): EditorProblem[] {
   const { problems, sources } = load(carried)
   return problems.map(problem => {
     const { span, severity, code, suggestion } = problem

@@ -1,11 +1,11 @@
 import { Buffer } from 'node:buffer'
 import { type Context, createContext, runInContext, Script } from 'node:vm'
-import { type Ambient, BIND, INSTALL, type Inside } from './globals.js'
+import { BIND, type ContextValues, type GlobalHooks, INSTALL } from './globals.js'
 import { PromiseWatch } from './promise-watch.js'
 import type { Timers } from './timers.js'
 
 /** The process on whose behalf the loop turns. */
-export interface LoopOwner extends Pick<Ambient, 'now' | 'random'> {
+export interface LoopOwner extends Pick<GlobalHooks, 'now' | 'random'> {
   readonly timers: Timers
   /** A promise was rejected and has no handler at the end of the turn. */
   rejected(reason: unknown): void
@@ -19,7 +19,7 @@ const MOST_CALLBACKS = 20_000
  */
 export class EventLoop {
   readonly context: Context = createContext({}, { microtaskMode: 'afterEvaluate' })
-  readonly inside: Inside
+  readonly inside: ContextValues
   /** Node empties the promise queue of the context after every script. */
   readonly #emptyScript = new Script('')
   readonly #ticks: (() => void)[] = []
@@ -30,7 +30,7 @@ export class EventLoop {
   #callbacks = 0
 
   constructor() {
-    const ambient: Ambient = {
+    const ambient: GlobalHooks = {
       now: () => this.#current().now(),
       random: () => this.#current().random(),
       setTimer: (...given) => this.#current().timers.set(...given),
@@ -41,7 +41,7 @@ export class EventLoop {
         return handle
       },
       clearImmediate: handle => void this.#immediates.delete(handle),
-      chained: promise => this.#promises.chained(promise),
+      trackPromise: promise => this.#promises.trackPromise(promise),
       nextTick: run => void this.#ticks.push(run),
     }
     this.inside = runInContext(INSTALL, this.context)(ambient, {

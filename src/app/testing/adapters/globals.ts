@@ -1,7 +1,7 @@
 import type { Callback, Timeout } from './timers.js'
 
 /** What the globals of a context call. Times are in milliseconds. */
-export interface Ambient {
+export interface GlobalHooks {
   now(): number
   random(): number
   setTimer(repeats: boolean, callback: Callback, delay: unknown, values: readonly unknown[]): Timeout
@@ -10,11 +10,11 @@ export interface Ambient {
   clearImmediate(handle: unknown): void
   nextTick(run: () => void): void
   /** Told of every result of `then`. */
-  chained(promise: object): void
+  trackPromise(promise: object): void
 }
 
 /** Values that must belong to the context. */
-export interface Inside {
+export interface ContextValues {
   readonly builtins: Readonly<Record<string, unknown>>
   promise(executor: (resolve: () => void) => void): Promise<void>
   onRejection(promise: object, handler: (reason: unknown) => void): void

@@ -33,7 +33,7 @@ export class PromiseWatch {
   }
 
   /** Tells that `then` made this promise. */
-  chained(promise: Watched): void {
+  trackPromise(promise: Watched): void {
     if (promise[FACTS]) promise[FACTS].parent = undefined
   }
 

@@ -1,5 +1,6 @@
+import { byText } from '../../../base/numerics/index.js'
 import { groupBy, type Operation } from '../operation.js'
-import { byText, print, type Value } from '../value.js'
+import { print, type Value } from '../value.js'
 import {
   byEnd,
   countWhile,

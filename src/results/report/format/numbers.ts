@@ -3,6 +3,7 @@ import {
   DAY,
   formatAvailability,
   formatDuration,
+  grouped,
   HOUR,
   MILLISECOND,
   MINUTE,
@@ -131,12 +132,7 @@ export function shareText(share: number): string {
   return share === 0 ? '0%' : `${(100 * share).toFixed(Math.min(MOST_DECIMALS, decimals))}%`
 }
 
-/** 12345 as `12,345`. */
-export function grouped(n: number | string): string {
-  const [whole, fraction] = String(n).split('.')
-  const groups = whole.replace(/\B(?=(\d{3})+(?!\d))/g, ',')
-  return fraction === undefined ? groups : `${groups}.${fraction}`
-}
+export { grouped }
 
 /** `1 outage`, `2,000 outages`. */
 export function counted(n: number, noun: string): string {

@@ -86,7 +86,7 @@ function linkProxy(system: System, service: JoinedService, homes: ReadonlyMap<Im
   )
   const proxies = new Set(candidates.flatMap(unit => homes.get(unit) ?? []))
   if (proxies.size !== 1) return system.omit(service.place, 'failures of the proxy itself are not modelled')
-  for (const proxy of proxies) depend(system, proxy, service, { host: '', place: service.place, declared: true })
+  for (const proxy of proxies) addDependency(system, proxy, service, { host: '', place: service.place, declared: true })
 }
 
 function linkCalls(
@@ -113,7 +113,7 @@ function linkCalls(
       const others = targets.filter(one => !covered.has(one)).flatMap(one => homes.get(one) ?? [])
       for (const target of others) {
         if (pass === 'mention') omit(`names \`${target.name}\`, but may not depend on it`)
-        else depend(system, service, target, call)
+        else addDependency(system, service, target, call)
       }
     }
   }
@@ -133,7 +133,12 @@ function targetsOf(
   return [largest]
 }
 
-function depend(system: System, from: JoinedService, to: JoinedService, { place, declared, soft }: ImportedCall): void {
+function addDependency(
+  system: System,
+  from: JoinedService,
+  to: JoinedService,
+  { place, declared, soft }: ImportedCall,
+): void {
   if (from.dependencies.has(to)) return
   const reached = new Set([to])
   for (const service of reached) for (const next of service.dependencies.keys()) reached.add(next)

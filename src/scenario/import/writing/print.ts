@@ -19,23 +19,23 @@ const COMMENT_COLUMN = 34
 /** The scenario as YAML with comments. */
 export function print(entries: readonly OutputEntry[], system: System, sources: readonly SourceText[]): Printed {
   const page = new Page(sources)
-  page.comment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
-  page.comment(
+  page.addComment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
+  page.addComment(
     'Values marked FILL IN are placeholders for what the files do not contain. Replace them before you rely on a result. Other comments name the file and line of a value, or a default of its product.',
   )
   for (const entry of entries) {
     if (typeof entry.value !== 'string') page.add('')
-    page.entry(entry, '', undefined)
+    page.addEntry(entry, '', undefined)
   }
   const omissions = listed(system.omissions, page)
   if (omissions.length > 0) {
     page.add('')
-    page.comment('Not taken over:')
-    for (const omission of omissions) page.comment(`- ${omission}`, '', 2)
+    page.addComment('Not taken over:')
+    for (const omission of omissions) page.addComment(`- ${omission}`, '', 2)
   }
   if (system.ignored.size > 0) {
     page.add('')
-    page.comment(`Ignored, because a scenario has no use for them: ${[...system.ignored].join(', ')}.`)
+    page.addComment(`Ignored, because a scenario has no use for them: ${[...system.ignored].join(', ')}.`)
   }
   return { text: `${page.lines.join('\n')}\n`, origins: page.origins, guesses: page.guesses, omissions }
 }
@@ -77,30 +77,31 @@ class Page {
     this.origins.push(origin)
   }
 
-  comment(text: string, indent = '', hanging = 0): void {
+  addComment(text: string, indent = '', hanging = 0): void {
     for (const line of wrap(text, WIDTH - indent.length - 2, hanging)) this.add(`${indent}# ${line}`)
   }
 
-  entry(entry: OutputEntry, outer: string, inherited: ImportPlace | undefined): void {
-    const { key, value, place = inherited } = entry
-    const indent = entry.off && !outer.includes('#') ? `${outer}# ` : outer
-    if (entry.guessed && !indent.includes('#')) this.guesses++
+  addEntry(addEntry: OutputEntry, outer: string, inherited: ImportPlace | undefined): void {
+    const { key, value, place = inherited } = addEntry
+    const indent = addEntry.off && !outer.includes('#') ? `${outer}# ` : outer
+    if (addEntry.guessed && !indent.includes('#')) this.guesses++
     const head = `${indent}${key === '-' ? key : `${quoted(key)}:`}`
-    const inline = typeof value === 'string' ? value : flow(value, entry.place, WIDTH - head.length - 1)
+    const inline = typeof value === 'string' ? value : flow(value, addEntry.place, WIDTH - head.length - 1)
     const line = inline === null ? head : `${head} ${inline}`
-    const comment = this.#commentOf(entry)
+    const comment = this.#commentOf(addEntry)
     const commented = [line.padEnd(COMMENT_COLUMN - 1), line]
       .map(one => `${one} # ${comment}`)
       .find(one => one.length <= WIDTH)
     if (comment !== '' && commented !== undefined) this.add(commented, place)
     else {
-      if (comment !== '') this.comment(comment, indent)
+      if (comment !== '') this.addComment(comment, indent)
       const parts = inline?.startsWith('[')
         ? wrap(line.slice(indent.length), WIDTH - indent.length, 2).map(part => indent + part)
         : [line]
       for (const part of parts) this.add(part, place)
     }
-    if (inline === null && typeof value !== 'string') for (const inner of value) this.entry(inner, `${indent}  `, place)
+    if (inline === null && typeof value !== 'string')
+      for (const inner of value) this.addEntry(inner, `${indent}  `, place)
   }
 
   #commentOf({ place, note, guessed }: OutputEntry): string {

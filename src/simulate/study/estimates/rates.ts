@@ -3,7 +3,7 @@ import type { Estimate } from '../../../results/index.js'
 import { manyTrials } from './trials.js'
 
 /** Events that occur in bursts. */
-export interface Together {
+export interface Bursts {
   /** Expected number of such events in all trials, by the rates in the scenario. */
   readonly expected: number
   /** Number of events in the largest burst. */
@@ -20,7 +20,7 @@ export function perYear(
   measured: number,
   year: number,
   level: number,
-  together: Together = { expected: 0, size: 1 },
+  together: Bursts = { expected: 0, size: 1 },
 ): Estimate {
   const exposure = (counts.length * measured) / year
   const total = counts.reduce((sum, count) => sum + count, 0)
@@ -33,7 +33,7 @@ export function perYear(
   return ratioInterval(shares, level) ?? poisson(total, exposure, level, together)
 }
 
-function poisson(total: number, exposure: number, level: number, { expected, size }: Together): Estimate {
+function poisson(total: number, exposure: number, level: number, { expected, size }: Bursts): Estimate {
   const bursts = Math.round(Math.min(total, expected) / size)
   if (size <= 1 || bursts === 0) return poissonRateInterval(total, exposure, level)
   const alone = poissonRateInterval(Math.max(0, Math.round(total - bursts * size)), exposure, level)

@@ -1,4 +1,5 @@
 import { histogramTable } from '../../../base/statistics/index.js'
+import { inPercent } from '../../../base/units/index.js'
 import {
   type ComponentResult,
   type DetectionResult,
@@ -15,16 +16,17 @@ import type { Plan } from '../../cluster/index.js'
 import { fingerprintOf } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
+import { domainUnavailabilities, nodeUnavailabilities } from '../metrics/unavailability.js'
 import { fidelityOf } from '../run/fidelity.js'
 import type { StudyTrials } from '../run/study-trials.js'
+import { total } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
 import { sampledResult, type TrafficSample } from '../sampled/index.js'
-import { callResult, workloadResult } from '../verdicts/traffic-result.js'
-import { domainUnavailabilities, nodeUnavailabilities } from '../verdicts/unavailability.js'
 import { verdictOn } from '../verdicts/verdicts.js'
 import { notesOf } from './notes.js'
 import { summaryOf } from './scenario-summary.js'
 import { serviceResult } from './service-result.js'
+import { callResult, workloadResult } from './traffic-result.js'
 
 /** The options of a study, and how it ended. */
 export interface StudyContext extends Omit<VariedScenario, 'scenario'> {
@@ -92,7 +94,7 @@ export function collect(
     notes: seen ? notesOf(study, level, { leftOut: context.leftOut, precision: missed, judged }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),
-    reproduce: reproduce(context, trials.length),
+    reproduce: reproductionCommand(context, trials.length),
   }
 }
 
@@ -116,25 +118,20 @@ function failuresOf(trials: readonly TrialSummary[], of: 'nodes' | 'domains'): n
 
 function detection({ plan, trials }: StudyTrials, d: number): DetectionResult {
   const summaries = trials.map(t => t.detectors[d])
-  const total = (pick: (s: (typeof summaries)[number]) => number): number =>
-    summaries.reduce((sum, s) => sum + pick(s), 0)
   return {
     id: plan.scenario.detectors[d].id,
     detection: histogramTable(estimates.mergedHistogram(summaries.map(s => s.detection))),
-    undetected: total(s => s.undetected),
-    falseSuspicions: total(s => s.falseSuspicions),
-    falseSuspicionTime: total(s => s.falseSuspicionTime),
+    undetected: total(summaries, s => s.undetected),
+    falseSuspicions: total(summaries, s => s.falseSuspicions),
+    falseSuspicionTime: total(summaries, s => s.falseSuspicionTime),
     pairs: summaries[0].pairs,
   }
 }
 
 /** The command that reproduces a study. For an interrupted study it asks for the number of completed trials. */
-function reproduce({ file, seed, asked, stopped, precision, options }: StudyContext, done: number): string {
+function reproductionCommand({ file, seed, asked, stopped, precision, options }: StudyContext, done: number): string {
   const trials = stopped === 'interrupted' && done > 0 ? done : asked
   const words = ['nines', 'run', operand(file), '--seed', seed, '--trials', String(trials)]
-  if (precision > 0 && stopped !== 'interrupted') words.push('--precision', `${percent(precision)}%`)
+  if (precision > 0 && stopped !== 'interrupted') words.push('--precision', `${inPercent(precision)}%`)
   return shellCommand([...words, ...options])
 }
-
-/** 0.05 as `5`, without the rounding error of 100 * 0.07. */
-const percent = (share: number): string => String(Number((share * 100).toPrecision(12)))

@@ -15,15 +15,15 @@ import { kindOf } from '../../../scenario/index.js'
 import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
+import { initialTransientOf } from '../metrics/initial-transient.js'
+import { degradedShare, unavailability } from '../metrics/unavailability.js'
 import { summariesOf } from '../run/packed-trials.js'
-import { joined, type StudyTrials } from '../run/study-trials.js'
-import { initialTransientOf } from '../verdicts/initial-transient.js'
-import { trafficOf } from '../verdicts/traffic-result.js'
-import { degradedShare, unavailability } from '../verdicts/unavailability.js'
+import { joined, type StudyTrials, total } from '../run/study-trials.js'
 import { addWindows, byPeriod } from './by-period.js'
 import { failoverFields } from './failover-result.js'
 import { healthOf } from './health-result.js'
 import { causesOfOutage, phasesOfOutage } from './outage.js'
+import { trafficOf } from './traffic-result.js'
 
 /** The figures of one service over all trials. */
 export function serviceResult(study: StudyTrials, s: number, level: number): ServiceResult {
@@ -68,9 +68,6 @@ function worstDualOf({ plan: { scenario }, trials }: StudyTrials, s: number): Pi
   const start = services[s].firstDual
   return start === undefined ? {} : { worstDual: { trial, start } }
 }
-
-const total = (summaries: readonly ServiceSummary[], pick: (s: ServiceSummary) => number): number =>
-  summaries.reduce((sum, s) => sum + pick(s), 0)
 
 function outagesOf(study: StudyTrials, s: number, summaries: readonly ServiceSummary[], level: number): OutageSummary {
   const transient = initialTransientOf(study.plan, s)

@@ -1,10 +1,9 @@
-import { DAY, formatDuration, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
+import { DAY, formatDuration, grouped, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import { controllersOf, type Scenario } from '../../../scenario/index.js'
-import { grouped } from '../run/event-limit.js'
+import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, type Missed } from '../unseen/index.js'
-import { measured } from '../verdicts/metric-values.js'
+import { exposureOf, type MissedCause } from '../unseen/index.js'
 import { type JudgedExpectation, largestOf } from '../verdicts/verdicts.js'
 
 /** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
@@ -26,7 +25,7 @@ const worse = 1.1
 /** One line for each fault, with the services that it takes down. */
 function worseInLongRun(study: StudyTrials, level: number, named: ReadonlySet<string>): Note[] {
   const { scenario } = study.plan
-  const found = new Map<string, { readonly cause: Missed; readonly services: string[] }>()
+  const found = new Map<string, { readonly cause: MissedCause; readonly services: string[] }>()
   for (const { id } of scenario.services) {
     const asked = { metric: 'availability', subject: id, quantile: 0, level }
     const exposure = exposureOf(study.plan, asked)
@@ -43,7 +42,7 @@ function worseInLongRun(study: StudyTrials, level: number, named: ReadonlySet<st
   )
 }
 
-function cutOff(scenario: Scenario, { label, growth }: Missed): string {
+function cutOff(scenario: Scenario, { label, growth }: MissedCause): string {
   const horizon = formatDuration(scenario.horizon)
   if (scenario.faults.some(({ id, when }) => id === label && when.kind === 'at'))
     return `${label} is not over when a trial of ${horizon} ends; use a longer horizon`
@@ -54,7 +53,7 @@ function cutOff(scenario: Scenario, { label, growth }: Missed): string {
 }
 
 /** `zone a: power (0.8 outages expected in these trials)`. */
-function expected({ trials }: StudyTrials, { label, perTrial, exact }: Missed): string {
+function expected({ trials }: StudyTrials, { label, perTrial, exact }: MissedCause): string {
   const count = perTrial * trials.length
   const many = count < 0.01 ? 'fewer than 0.01' : String(Number(count.toPrecision(2)))
   return `${label} (${many} ${exact ? 'outages ' : ''}expected in these trials)`

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../scenario/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { beginStudy } from './pace.js'
+import { beginStudy } from './event-budget.js'
 import { Plans } from './plans.js'
 import { secondPass } from './second-pass.js'
 import type { StudyTrials } from './study-trials.js'
@@ -24,11 +24,11 @@ const RANGES_IN_BATCH = 30
 type Range = Omit<TrialRange, 'seed'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
-/** Runs trials of several scenarios with one seed on one team of threads. */
+/** Runs trials of several scenarios with one seed on one pool of threads. */
 export class BatchRunner {
   readonly plans: Plans
   readonly #options: BatchOptions
-  readonly #team: WorkerPool
+  readonly #pool: WorkerPool
   #events: number | null = null
   #announced = 0
 
@@ -36,7 +36,7 @@ export class BatchRunner {
     this.plans = new Plans(scenarios)
     this.#options = options
     const here = localRunner({ plans: this.plans, stop: { requested: false }, onTurn: options.onTurn })
-    this.#team = new WorkerPool(here, scenarios, options.workers, options.store)
+    this.#pool = new WorkerPool(here, scenarios, options.workers, options.store)
   }
 
   /**
@@ -74,10 +74,10 @@ export class BatchRunner {
   /** Runs ranges with about this many trials in all. They reach the sink in any order. */
   async run(ranges: Iterator<Range>, trials: number, sink: Sink): Promise<void> {
     this.#announced += trials
-    this.#team.expect(this.#announced, this.#announced * this.eventsPerTrial(0))
+    this.#pool.announce(this.#announced, this.#announced * this.eventsPerTrial(0))
     let taken = 0
     const left = (): number => shortRanges(trials - taken, this.eventsPerTrial(0))
-    await this.#team.share(async runner => {
+    await this.#pool.share(async runner => {
       const { done, value: range } = ranges.next()
       if (done) return false
       taken += range.count
@@ -100,10 +100,10 @@ export class BatchRunner {
     trials: readonly TrialSummary[],
     stop: { readonly requested: boolean },
   ): Promise<StudyTrials | null> {
-    return secondPass({ pool: this.#team, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
+    return secondPass({ pool: this.#pool, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
   }
 
   close(): Promise<void> {
-    return this.#team.close()
+    return this.#pool.close()
   }
 }

@@ -44,12 +44,12 @@ export function fidelityNotes({ scenario, groups }: Plan, trials: number): Note[
   const rest = `false suspicions neglected, ${expected.toPrecision(1)} expected in all trials`
   return [
     ...(neglected.length === 0 ? [] : [note('R407', `${named(neglected)}: ${rest}`)]),
-    ...unleapt({ scenario, groups }).map(message => note('R408', message)),
+    ...leapObstacles({ scenario, groups }).map(message => note('R408', message)),
   ]
 }
 
 /** The groups that cannot be leapt over, joined by reason, and the health checks of balancers. */
-export function unleapt({ scenario, groups }: Pick<Plan, 'scenario' | 'groups'>): string[] {
+export function leapObstacles({ scenario, groups }: Pick<Plan, 'scenario' | 'groups'>): string[] {
   if (scenario.fidelity === 'full') return []
   const simulated = groups.filter(group => group.treatment === 'simulated')
   const reasons = [...new Set(simulated.map(group => group.why))]

@@ -70,7 +70,7 @@ export class Packer {
 
   /** Reserves bytes for an offset that is known later. */
   reserve(bytes: number): void {
-    this.room()
+    this.reserveNumber()
     this.end += bytes
   }
 
@@ -89,13 +89,13 @@ export class Packer {
   }
 
   write(value: JsonData): void {
-    this.room()
-    if (typeof value === 'number') this.number(value)
+    this.reserveNumber()
+    if (typeof value === 'number') this.writeNumber(value)
     else if (value === null) this.bytes[this.end++] = NULL
     else if (typeof value === 'boolean') this.bytes[this.end++] = value ? TRUE : FALSE
-    else if (typeof value === 'string') this.text(value)
-    else if (Array.isArray(value)) this.array(value)
-    else this.object(value as { readonly [key: string]: JsonData | undefined })
+    else if (typeof value === 'string') this.writeText(value)
+    else if (Array.isArray(value)) this.writeArray(value)
+    else this.writeObject(value as { readonly [key: string]: JsonData | undefined })
   }
 
   /** Reads the value that begins at an offset. */
@@ -117,14 +117,14 @@ export class Packer {
     return this.value(bytes)
   }
 
-  private number(value: number): void {
+  private writeNumber(value: number): void {
     if (Number.isSafeInteger(value) && value >= 0 && !Object.is(value, -0)) {
       if (value < SMALL) {
         this.bytes[this.end++] = value
         return
       }
       this.bytes[this.end++] = WHOLE
-      this.whole(value)
+      this.writeWhole(value)
       return
     }
     this.bytes[this.end++] = FLOAT
@@ -132,7 +132,7 @@ export class Packer {
     this.end += 8
   }
 
-  private text(value: string): void {
+  private writeText(value: string): void {
     let place = value.length > MOST_KNOWN_LENGTH ? undefined : this.placeOf.get(value)
     if (place === undefined && value.length <= MOST_KNOWN_LENGTH && this.texts.length < MOST_KNOWN) {
       place = this.texts.push(value) - 1
@@ -140,20 +140,20 @@ export class Packer {
     }
     if (place !== undefined) {
       this.bytes[this.end++] = KNOWN_TEXT
-      this.whole(place)
+      this.writeWhole(place)
       return
     }
     this.bytes[this.end++] = TEXT
-    this.whole(value.length)
+    this.writeWhole(value.length)
     for (let i = 0; i < value.length; i++) {
-      this.room()
-      this.whole(value.charCodeAt(i))
+      this.reserveNumber()
+      this.writeWhole(value.charCodeAt(i))
     }
   }
 
-  private array(values: readonly JsonData[]): void {
+  private writeArray(values: readonly JsonData[]): void {
     this.bytes[this.end++] = ARRAY
-    this.whole(values.length)
+    this.writeWhole(values.length)
     if (values.length === 0) return
     this.end += 2
     const start = this.end
@@ -161,10 +161,10 @@ export class Packer {
     this.view.setUint16(start - 2, Math.min(LONG, this.end - start))
   }
 
-  private object(value: { readonly [key: string]: JsonData | undefined }): void {
+  private writeObject(value: { readonly [key: string]: JsonData | undefined }): void {
     const keys = Object.keys(value).filter(key => value[key] !== undefined)
     this.bytes[this.end++] = OBJECT
-    this.whole(this.shapeWith(keys))
+    this.writeWhole(this.shapeWith(keys))
     for (const key of keys) this.write(value[key] as JsonData)
   }
 
@@ -179,7 +179,7 @@ export class Packer {
   }
 
   /** Writes a whole number in seven bits a byte, the lowest first. */
-  private whole(value: number): void {
+  private writeWhole(value: number): void {
     let rest = value
     while (rest >= 128) {
       this.bytes[this.end++] = (rest & 127) | 128
@@ -189,7 +189,7 @@ export class Packer {
   }
 
   /** Makes room for a number and the byte before it. */
-  private room(): void {
+  private reserveNumber(): void {
     if (this.end + 16 <= this.bytes.length) return
     const larger = new Uint8Array(2 * this.bytes.length)
     larger.set(this.bytes)

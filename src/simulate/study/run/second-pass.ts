@@ -1,5 +1,5 @@
 import type { TrialSummary } from '../../tallies/index.js'
-import { type Done, type RunTasks, sampleTraffic, weighTrials } from '../sampled/index.js'
+import { type RunTasks, sampleTraffic, type TaskResult, weighTrials } from '../sampled/index.js'
 import type { Plans } from './plans.js'
 import type { StudyTrials } from './study-trials.js'
 import type { WorkerPool } from './worker-pool.js'
@@ -7,7 +7,7 @@ import type { WorkerPool } from './worker-pool.js'
 /** A task of sampled traffic takes about as long as this many events. */
 const eventsInTask = 100_000
 
-interface Pass {
+interface PassContext {
   readonly pool: WorkerPool
   readonly plans: Plans
   readonly variant: number
@@ -19,7 +19,7 @@ class Stopped extends Error {}
 
 /** Adds sampled requests to trials that ran without them. Null if it was stopped: a part of a sample cannot be weighted. */
 export async function secondPass(
-  pass: Pass,
+  pass: PassContext,
   trials: readonly TrialSummary[],
 ): Promise<Required<Pick<StudyTrials, 'plan' | 'trials' | 'sample'>> | null> {
   const ground = pass.plans.of(pass.variant)
@@ -32,12 +32,12 @@ export async function secondPass(
   }
 }
 
-/** Runs tasks on the threads of a team. The results keep the order of the tasks. */
-function workOf({ pool, variant, seed, stop }: Pass): RunTasks {
+/** Runs tasks on the threads of a pool. The results keep the order of the tasks. */
+function workOf({ pool, variant, seed, stop }: PassContext): RunTasks {
   return async tasks => {
-    const done: Done<(typeof tasks)[number]>[] = []
+    const done: TaskResult<(typeof tasks)[number]>[] = []
     let next = 0
-    pool.expect(tasks.length, tasks.length * eventsInTask)
+    pool.announce(tasks.length, tasks.length * eventsInTask)
     const left = (): number => tasks.length - next
     await pool.share(async runner => {
       if (next >= tasks.length) return false

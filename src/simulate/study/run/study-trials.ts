@@ -22,3 +22,8 @@ export function joined<T>(trials: readonly T[], numbersOf: (trial: T) => readonl
   for (const trial of trials) for (const value of numbersOf(trial)) all.push(value)
   return all
 }
+
+/** The sum of one figure over trials, or over parts of them. It is not compensated, unlike `sum`. */
+export function total<T>(all: readonly T[], pick: (one: T) => number): number {
+  return all.reduce((sum, one) => sum + pick(one), 0)
+}

@@ -1,6 +1,6 @@
 import type { TrialSummary } from '../../tallies/index.js'
-import { type Done, perform, type SampledTask } from '../sampled/index.js'
-import { type FirstTrialProgress, stepsOf } from './pace.js'
+import { perform, type SampledTask, type TaskResult } from '../sampled/index.js'
+import { type FirstTrialProgress, stepsOf } from './event-budget.js'
 import type { Plans } from './plans.js'
 
 /** A range of trials. Numbers count from 1. */
@@ -18,7 +18,7 @@ export interface TrialRange {
 export interface TrialRunner {
   run(range: TrialRange): Promise<TrialSummary[]>
   /** Runs a task of sampled traffic. */
-  sample<T extends SampledTask>(variant: number, seed: string, task: T): Promise<Done<T>>
+  sample<T extends SampledTask>(variant: number, seed: string, task: T): Promise<TaskResult<T>>
 }
 
 export interface RunningStudy {

@@ -1,3 +1,4 @@
+import { byText } from '../../../base/numerics/index.js'
 import { type Note, type SimulatedBy, version } from '../../../results/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 
@@ -23,7 +24,7 @@ export class VersionCount {
   stated<R extends Noted>(result: R): R {
     if (this.#others.size === 0) return result
     // Trials arrive in any order.
-    const others = [...this.#others].sort(([a], [b]) => (a < b ? -1 : 1))
+    const others = [...this.#others].sort(([a], [b]) => byText(a, b))
     const counts = this.#own === 0 ? others : [...others, [version, this.#own] as const]
     const simulatedBy = counts.map(([by, trials]) => ({ version: by, trials }))
     const shares = counts.map(([by, trials]) => `nines ${by} simulated ${counts.length === 1 ? 'the trials' : trials}`)

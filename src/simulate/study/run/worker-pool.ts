@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../scenario/index.js'
-import { startPool, type ThreadPool } from './pool.js'
+import { startPool, type ThreadPool } from './thread-pool.js'
 import { storing, type TrialStore } from './trial-store.js'
 import type { TrialRunner } from './trials.js'
 
@@ -45,7 +45,7 @@ export class WorkerPool {
   }
 
   /** Announces further trials, or other tasks, with the total number of their events. */
-  expect(pieces: number, events: number): void {
+  announce(pieces: number, events: number): void {
     const others = Math.min(this.#others, pieces - 1)
     if (this.#pool !== null || others < 1 || pieces * eventsOfPiece + events < eventsForThreads) return
     this.#pool = startPool(this.#scenarios, others)

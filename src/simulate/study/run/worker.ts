@@ -3,8 +3,8 @@ import { adoptProtocol, readOwnProtocol } from '../../../algorithms/protocols/in
 import type { Scenario } from '../../../scenario/index.js'
 import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { type Done, perform, type SampledTask } from '../sampled/index.js'
-import { stepsOf } from './pace.js'
+import { perform, type SampledTask, type TaskResult } from '../sampled/index.js'
+import { stepsOf } from './event-budget.js'
 import { type PackedBatch, PackedTrials } from './packed-trials.js'
 import { Plans } from './plans.js'
 import type { TrialRange } from './trials.js'
@@ -54,6 +54,6 @@ export function ready(): void {
 }
 
 /** Runs a task of sampled traffic. */
-export function sample<T extends SampledTask>([variant, seed, task]: readonly [number, string, T]): Done<T> {
+export function sample<T extends SampledTask>([variant, seed, task]: readonly [number, string, T]): TaskResult<T> {
   return perform(plans.of(variant), seed, task)
 }

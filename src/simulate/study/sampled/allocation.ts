@@ -1,10 +1,10 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { TransientClass } from './classes.js'
 import type { ServiceTraffic } from './measures-of-traffic.js'
-import type { TransientOutcome, TransientTask, Usual } from './transient.js'
+import type { SettledBehaviour, TransientOutcome, TransientTask } from './transient.js'
 
 /** A class of changes with its simulations. */
-export class Sampled {
+export class SampledClass {
   readonly of: TransientClass
   readonly traffic: ServiceTraffic
   readonly outcomes: TransientOutcome[] = []
@@ -32,7 +32,7 @@ export class Sampled {
     })
   }
 
-  #usual(): Usual[] {
+  #usual(): SettledBehaviour[] {
     const { traffic } = this
     return [...traffic.bands.keys()].flatMap(band => {
       const measure = traffic.measureOf(this.last, band)
@@ -99,8 +99,11 @@ export interface PrecisionTarget {
  * σ / √cost (Neyman 1934; Cochran, Sampling Techniques, 1977, section 5.5). They at most double at a time, because a
  * few simulations say little about σ. Empty if the precision is reached.
  */
-export function allocate(classes: readonly Sampled[], targets: readonly PrecisionTarget[]): Map<Sampled, number> {
-  const wanted = new Map<Sampled, number>()
+export function allocate(
+  classes: readonly SampledClass[],
+  targets: readonly PrecisionTarget[],
+): Map<SampledClass, number> {
+  const wanted = new Map<SampledClass, number>()
   for (const { part, variance: target } of targets) {
     const spreads = classes.map(c => c.of.count * Math.sqrt(c.moments(part).variance))
     const variance = sum(classes.map((c, i) => (spreads[i] * spreads[i]) / c.outcomes.length))

@@ -1,7 +1,7 @@
 import type { Exposure, TrialSummary } from '../../tallies/index.js'
 import { bandKey, LoadProfile, type Rates } from './bands.js'
 import type { SettledMeasure, SettledTask } from './settled.js'
-import type { Ground } from './staged.js'
+import type { BaseScenario } from './staged.js'
 import { canonicalPath, kindsOfMembers } from './symmetry.js'
 import { type StateTiming, timingOf } from './timing.js'
 
@@ -17,7 +17,7 @@ export class ServiceTraffic {
   readonly #canonical = new Map<string, string>()
   readonly #settles = new Map<string, boolean>()
 
-  constructor({ scenario }: Ground, service: number) {
+  constructor({ scenario }: BaseScenario, service: number) {
     this.service = service
     this.load = new LoadProfile(scenario, service)
     this.kinds = kindsOfMembers(scenario, service)
@@ -45,7 +45,7 @@ export class ServiceTraffic {
   }
 
   /** Marks a configuration as not settled, because the behaviour after a change does not return to the measured one. */
-  distrust(configuration: string, band: string): void {
+  markUnsettled(configuration: string, band: string): void {
     const measure = this.measureOf(configuration, band)
     if (measure !== undefined) this.keep({ ...measure, unsettled: 'after a change it does not come back to it' })
   }

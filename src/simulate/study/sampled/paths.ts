@@ -5,7 +5,7 @@ import { bandKey, type LoadProfile } from './bands.js'
  * A time at which the conditions for requests change: another configuration, or a load under which the configuration
  * does not settle.
  */
-interface Turn {
+interface ConditionChange {
   readonly at: number
   readonly configuration: string
   /** Whether the configuration settles under the load from here on. */
@@ -26,13 +26,13 @@ export interface Occurrence {
   readonly length: number
 }
 
-export interface Walked {
+export interface WalkResult {
   readonly occurrences: readonly Occurrence[]
   /** Settled time by configuration and load, including the settled time at the end of occurrences. */
   readonly settled: readonly { readonly configuration: string; readonly band: string; readonly time: number }[]
 }
 
-export interface Ways {
+export interface WalkContext {
   readonly load: LoadProfile
   readonly horizon: number
   readonly quiet: number
@@ -46,7 +46,7 @@ export interface Ways {
  * Divides a trial into settled time and paths. A path ends when a configuration that settles has lasted for the quiet
  * length. A configuration that does not settle never ends a path.
  */
-export function walk(trial: number, exposure: Exposure, ways: Ways): Walked {
+export function walk(trial: number, exposure: Exposure, ways: WalkContext): WalkResult {
   const { load, horizon, quiet } = ways
   const turns = turnsOf(exposure, ways)
   const occurrences: Occurrence[] = []
@@ -90,9 +90,9 @@ export function walk(trial: number, exposure: Exposure, ways: Ways): Walked {
 }
 
 /** Changes of configuration. Changes of load are included if the configuration settles only under one of the loads. */
-function turnsOf({ configurations, times, places }: Exposure, ways: Ways): Turn[] {
+function turnsOf({ configurations, times, places }: Exposure, ways: WalkContext): ConditionChange[] {
   const { load, horizon, settles, alwaysSettles } = ways
-  const turns: Turn[] = []
+  const turns: ConditionChange[] = []
   for (const [i, at] of times.entries()) {
     const configuration = configurations[places[i]]
     const end = i + 1 < times.length ? times[i + 1] : horizon

@@ -1,21 +1,21 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { allocate, type PrecisionTarget, pilots, Sampled } from './allocation.js'
+import { allocate, type PrecisionTarget, pilots, SampledClass } from './allocation.js'
 import { Classes } from './classes.js'
 import { ServiceTraffic } from './measures-of-traffic.js'
 import { walk } from './paths.js'
 import { type SettledMeasure, sampling } from './settled.js'
-import type { Ground } from './staged.js'
-import type { Done, SampledTask } from './tasks.js'
+import type { BaseScenario } from './staged.js'
+import type { SampledTask, TaskResult } from './tasks.js'
 import type { TransientOutcome } from './transient.js'
 
 /** Runs tasks, several at a time, and returns their results in order. */
-export type RunTasks = <T extends SampledTask>(tasks: readonly T[]) => Promise<Done<T>[]>
+export type RunTasks = <T extends SampledTask>(tasks: readonly T[]) => Promise<TaskResult<T>[]>
 
 /** The measurements of requests, before they are weighted by the trials. */
 export interface TrafficSample {
   readonly services: readonly ServiceTraffic[]
-  readonly classes: readonly Sampled[]
+  readonly classes: readonly SampledClass[]
   /** Settled time by measurement, for each trial and each service in `services`. */
   readonly settled: readonly (readonly ReadonlyMap<SettledMeasure, number>[])[]
   /** Number of simulated requests. */
@@ -34,23 +34,23 @@ const budget = 20
  * the paths are computed again.
  */
 export async function sampleTraffic(
-  ground: Ground,
+  base: BaseScenario,
   seed: string,
   trials: readonly TrialSummary[],
   work: RunTasks,
 ): Promise<TrafficSample> {
-  const { scenario, plan } = ground
-  const services = plan.exposed.map(s => new ServiceTraffic(ground, s))
+  const { scenario, plan } = base
+  const services = plan.exposed.map(s => new ServiceTraffic(base, s))
   const tasks = services.flatMap(service => service.needed(trials, scenario.horizon))
   for (const measure of await work(tasks)) services.find(one => one.service === measure.service)?.keep(measure)
   const done = new Map<string, TransientOutcome>()
   for (let round = 0; ; round++) {
     const found = new Classes(plan, seed)
     const settled = trials.map(trial => services.map(service => timesOf(trial, service, scenario.horizon, found)))
-    const classes = found.sorted().map(of => new Sampled(of, services.find(one => one.service === of.service)!))
+    const classes = found.sorted().map(of => new SampledClass(of, services.find(one => one.service === of.service)!))
     await extend(new Map(classes.map(c => [c, pilots(c.of)])), work, done)
-    if (round < mostRounds && distrust(classes)) continue
-    const fine = await refine(ground, { services, classes, settled }, (wanted: ReadonlyMap<Sampled, number>) =>
+    if (round < mostRounds && markUnsettled(classes)) continue
+    const fine = await refine(base, { services, classes, settled }, (wanted: ReadonlyMap<SampledClass, number>) =>
       extend(wanted, work, done),
     )
     const measured = services.flatMap(({ measures }) => [...measures.values()].map(measure => measure.simulated))
@@ -60,10 +60,11 @@ export async function sampleTraffic(
 }
 
 /** Marks configurations to which changes do not return as not settled. Returns whether there were any. */
-function distrust(classes: readonly Sampled[]): boolean {
+function markUnsettled(classes: readonly SampledClass[]): boolean {
   const before = classes.map(({ traffic }) => traffic.trusted)
   for (const { traffic, outcomes, last } of classes)
-    for (const { stuck, settled } of outcomes) if (stuck) for (const { band } of settled) traffic.distrust(last, band)
+    for (const { stuck, settled } of outcomes)
+      if (stuck) for (const { band } of settled) traffic.markUnsettled(last, band)
   return classes.some(({ traffic }, i) => traffic.trusted < before[i])
 }
 
@@ -71,19 +72,19 @@ function distrust(classes: readonly Sampled[]): boolean {
  * Adds simulations where they help the most, until changes have the requested precision. Returns whether they reach it.
  */
 async function refine(
-  ground: Ground,
+  base: BaseScenario,
   { services, classes, settled }: Pick<TrafficSample, 'services' | 'classes' | 'settled'>,
-  more: (wanted: ReadonlyMap<Sampled, number>) => Promise<void>,
+  more: (wanted: ReadonlyMap<SampledClass, number>) => Promise<void>,
 ): Promise<boolean> {
   for (let round = 0; round < mostRounds; round++) {
-    const wanted = new Map<Sampled, number>()
+    const wanted = new Map<SampledClass, number>()
     for (const [place, service] of services.entries()) {
       const own = classes.filter(c => c.traffic === service)
-      for (const [c, n] of allocate(own, targetsOf(ground, service, own, settled, place))) wanted.set(c, n)
+      for (const [c, n] of allocate(own, targetsOf(base, service, own, settled, place))) wanted.set(c, n)
     }
     if (wanted.size === 0) return true
     const spent = sum(classes.map(c => c.cost * c.outcomes.length))
-    if (spent > budget * sampling(ground.scenario).requests) return false
+    if (spent > budget * sampling(base.scenario).requests) return false
     await more(wanted)
   }
   return false
@@ -116,7 +117,7 @@ function timesOf(
 
 /** Runs only tasks without a result, because tasks are pure functions. */
 async function extend(
-  wanted: ReadonlyMap<Sampled, number>,
+  wanted: ReadonlyMap<SampledClass, number>,
   work: RunTasks,
   done: Map<string, TransientOutcome>,
 ): Promise<void> {
@@ -132,9 +133,9 @@ async function extend(
 
 /** Changes may contribute half of the requested half-width, or of the smallest relevant one. */
 function targetsOf(
-  { scenario }: Ground,
+  { scenario }: BaseScenario,
   service: ServiceTraffic,
-  classes: readonly Sampled[],
+  classes: readonly SampledClass[],
   settled: TrafficSample['settled'],
   place: number,
 ): PrecisionTarget[] {

@@ -8,7 +8,7 @@ import type {
 import type { Scenario } from '../../../scenario/index.js'
 import { readConfiguration } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import type { Sampled } from './allocation.js'
+import type { SampledClass } from './allocation.js'
 import { sampledUnavailability } from './estimate.js'
 import type { ServiceTraffic } from './measures-of-traffic.js'
 import type { TrafficSample } from './sample-traffic.js'
@@ -63,7 +63,7 @@ function serviceOf(scenario: Scenario, service: ServiceTraffic, sample: TrafficS
     configurationResult(measure, times.get(measure) ?? 0, whole, label),
   )
   const transients = classes.map(c => transientResult(c, label))
-  const worth = (one: { readonly failed: number; readonly unsettled?: string }): number =>
+  const importance = (one: { readonly failed: number; readonly unsettled?: string }): number =>
     (one.unsettled ?? '') === '' ? one.failed : Number.POSITIVE_INFINITY
   return {
     id: scenario.services[service.service].id,
@@ -71,15 +71,15 @@ function serviceOf(scenario: Scenario, service: ServiceTraffic, sample: TrafficS
     measures: service.measures.size,
     classes: classes.length,
     changes: sum(classes.map(c => c.of.count)),
-    configurations: largest(configurations, worth),
-    transients: largest(transients, worth),
+    configurations: largest(configurations, importance),
+    transients: largest(transients, importance),
   }
 }
 
-function largest<T>(all: readonly T[], worth: (one: T) => number): T[] {
-  const byWorth = all.map((one, i) => ({ one, i, worth: worth(one) }))
-  byWorth.sort((a, b) => (a.worth === b.worth ? a.i - b.i : b.worth - a.worth))
-  return byWorth.slice(0, mostTold).map(({ one }) => one)
+function largest<T>(all: readonly T[], importance: (one: T) => number): T[] {
+  const ranked = all.map((one, i) => ({ one, i, worth: importance(one) }))
+  ranked.sort((a, b) => (a.worth === b.worth ? a.i - b.i : b.worth - a.worth))
+  return ranked.slice(0, mostTold).map(({ one }) => one)
 }
 
 type Labels = (configuration: string) => string
@@ -97,7 +97,7 @@ function configurationResult(
   return { label: label(configuration), rates, time: time / whole, share, failed, simulated, precise, unsettled }
 }
 
-function transientResult(c: Sampled, label: Labels): SampledTransient {
+function transientResult(c: SampledClass, label: Labels): SampledTransient {
   const each = sum(c.outcomes.flatMap(({ parts }) => parts.map(part => part.failed))) / c.outcomes.length
   return {
     label: c.of.configurations.map(label).join(', then '),

@@ -4,9 +4,9 @@ import { compile, startWorld, type World } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { WorkloadSummary } from '../../tallies/index.js'
 import { LoadProfile, type Rates } from './bands.js'
-import { BatchMeans, mostBatches } from './batches.js'
-import { type Ground, staged } from './staged.js'
-import { Blend, takeTally } from './tallies.js'
+import { BatchMeans, mostBatches } from './batch-means.js'
+import { type BaseScenario, staged } from './staged.js'
+import { takeTally, WeightedTally } from './tallies.js'
 import { timingOf } from './timing.js'
 
 /** A service in a configuration under a load, after both have lasted for some time. */
@@ -59,9 +59,9 @@ const leastInBatch = 250
  * requests, until balancers know their members. Then it continues with requests until the start has no influence. After
  * that it measures batch by batch until the failed share has the requested precision.
  */
-export function measureSettled(ground: Ground, seed: string, task: SettledTask): SettledMeasure {
+export function measureSettled(base: BaseScenario, seed: string, task: SettledTask): SettledMeasure {
   const { service: s, configuration, rates } = task
-  const { scenario } = ground
+  const { scenario } = base
   const { requests: most } = sampling(scenario)
   const timing = timingOf(scenario, s)
   const all = rates.reduce((sum, rate) => sum + rate, 0)
@@ -72,16 +72,16 @@ export function measureSettled(ground: Ground, seed: string, task: SettledTask):
   const workloads = new LoadProfile(scenario, s).workloads.map((w, i) =>
     stationary(scenario.workloads[w], rates[i], timing.detect),
   )
-  const plan = compile(staged(ground, s, [{ at: 0, configuration }], { workloads, horizon }))
+  const plan = compile(staged(base, s, [{ at: 0, configuration }], { workloads, horizon }))
   const name = JSON.stringify([seed, 'sampled', 'settled', scenario.services[s].id, configuration, rates])
-  const run = new Run(startWorld(plan, name, 1))
+  const run = new BatchedRun(startWorld(plan, name, 1))
   let precise = false
   let next = mostBatches
   let unsettled = ''
   try {
     run.begin(from)
     for (let b = 1; !precise && run.simulated < most && from + b * batch <= horizon; b++) {
-      run.batch(from + b * batch)
+      run.runBatch(from + b * batch)
       // The precision is tested rarely, each time after twice as many batches. Frequent tests would stop when the
       // variance is small by chance.
       if (b === next) {
@@ -114,7 +114,7 @@ export function stationary(workload: Workload, rate: number, from: number): Work
 }
 
 /** A run that is measured batch by batch. */
-class Run {
+class BatchedRun {
   simulated = 0
   readonly #world: World
   readonly #counts: Counts[]
@@ -130,7 +130,7 @@ class Run {
     for (const { tally } of this.#world.state.workloads) this.simulated += takeTally(tally).requests
   }
 
-  batch(until: number): void {
+  runBatch(until: number): void {
     this.#world.run(until)
     for (const [w, { tally, open }] of this.#world.state.workloads.entries()) {
       const taken = takeTally(tally)
@@ -158,7 +158,7 @@ class Run {
 /** The counts of one workload. */
 class Counts {
   readonly batches = new BatchMeans()
-  readonly #blend = new Blend()
+  readonly #blend = new WeightedTally()
   readonly #sections = Array.from({ length: sections }, emptyHistogram)
   #requests = 0
   #count = 0

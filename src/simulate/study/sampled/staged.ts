@@ -3,7 +3,7 @@ import type { ClusterNode, Fault, FaultEffect, Scenario, Service, Workload } fro
 import { type MemberCondition, type Plan, readConfiguration, type ServiceConfiguration } from '../../cluster/index.js'
 
 /** The scenario as written, and its plan without requests. */
-export interface Ground {
+export interface BaseScenario {
   readonly scenario: Scenario
   readonly plan: Plan
 }
@@ -21,15 +21,17 @@ const never: Law = { kind: 'constant', value: 0 }
  * Each dependency is a single node that is up or down. The balancer and the workloads of the service stay as they are.
  */
 export function staged(
-  { scenario, plan }: Ground,
+  { scenario, plan }: BaseScenario,
   s: number,
   stages: readonly Stage[],
   { workloads, horizon }: { readonly workloads: readonly Workload[]; readonly horizon: number },
 ): Scenario {
   const service = scenario.services[s]
   const needed = service.dependsOn.filter(d => d.kind === 'hard')
-  const members = service.members.map(n => still(scenario.nodes[n]))
-  const standIns = needed.map((_, d) => still({ ...scenario.nodes[service.members[0]], id: `needed ${d + 1}` }))
+  const members = service.members.map(n => withoutFailures(scenario.nodes[n]))
+  const standIns = needed.map((_, d) =>
+    withoutFailures({ ...scenario.nodes[service.members[0]], id: `needed ${d + 1}` }),
+  )
   const steps = stages.map(({ at, configuration }) => ({ at, ...readConfiguration(configuration) }))
   return {
     ...base(scenario, horizon),
@@ -74,7 +76,7 @@ function base(scenario: Scenario, horizon: number): Omit<Scenario, 'nodes' | 'se
   }
 }
 
-const still = (node: ClusterNode): ClusterNode => ({
+const withoutFailures = (node: ClusterNode): ClusterNode => ({
   ...node,
   domain: -1,
   failures: [],
@@ -120,9 +122,9 @@ function stretches(steps: readonly Step[], horizon: number, wordsOf: (step: Step
 }
 
 function faultsOf(m: number, steps: readonly Step[], horizon: number, plan: Plan): Fault[] {
-  const troubles = steps.map(({ members }) => troublesOf(members[m], m, plan))
-  const effects = new Map(troubles.flat())
-  const words = new Map(steps.map((step, i) => [step, troubles[i].map(([word]) => word)]))
+  const memberFaults = steps.map(({ members }) => memberFaultsOf(members[m], m, plan))
+  const effects = new Map(memberFaults.flat())
+  const words = new Map(steps.map((step, i) => [step, memberFaults[i].map(([word]) => word)]))
   return stretches(steps, horizon, step => words.get(step) as string[]).map(stretch =>
     fault(`${m + 1}`, stretch, effects.get(stretch.word) as FaultEffect),
   )
@@ -138,21 +140,21 @@ function fault(of: string, { word, from, to }: Stretch, effect: FaultEffect): Fa
 }
 
 /** A word for something that is wrong with a member, and the fault that brings it about. */
-type Trouble = readonly [word: string, effect: FaultEffect]
+type MemberFault = readonly [word: string, effect: FaultEffect]
 
-/** What is wrong with member `m`. One that does not run has no other trouble. */
-function troublesOf(member: MemberCondition, m: number, plan: Plan): readonly Trouble[] {
-  const parts = member.running ? (Object.keys(troubles) as (keyof MemberCondition)[]) : (['running'] as const)
-  return parts.flatMap(part => (troubles[part] as TroublesOf<unknown>)(member[part], m, plan))
+/** What is wrong with member `m`. One that does not run has no other fault. */
+function memberFaultsOf(member: MemberCondition, m: number, plan: Plan): readonly MemberFault[] {
+  const parts = member.running ? (Object.keys(memberFaults) as (keyof MemberCondition)[]) : (['running'] as const)
+  return parts.flatMap(part => (memberFaults[part] as MemberFaultsOf<unknown>)(member[part], m, plan))
 }
 
-type TroublesOf<V> = (value: V, m: number, plan: Plan) => readonly Trouble[]
+type MemberFaultsOf<V> = (value: V, m: number, plan: Plan) => readonly MemberFault[]
 
 const inward = (m: number) => ({ from: [-1], to: [m] })
 const outward = (m: number) => ({ from: [m], to: [-1] })
 
 /** For every part of a condition. */
-const troubles: { readonly [Part in keyof MemberCondition]: TroublesOf<MemberCondition[Part]> } = {
+const memberFaults: { readonly [Part in keyof MemberCondition]: MemberFaultsOf<MemberCondition[Part]> } = {
   running: (running, m) => (running ? [] : [['down', { kind: 'crash', nodes: [m] }]]),
   paused: (paused, m) => (paused ? [['paused', { kind: 'pause', nodes: [m] }]] : []),
   slow: (factor, m) => (factor === 1 ? [] : [[`slow=${factor}`, { kind: 'slow', nodes: [m], factor }]]),

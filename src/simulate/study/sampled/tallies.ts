@@ -1,3 +1,4 @@
+import { byText } from '../../../base/numerics/index.js'
 import { emptyHistogram, type Histogram } from '../../../base/statistics/index.js'
 import { type RequestTally, summariseRequests, type WorkloadSummary } from '../../tallies/index.js'
 
@@ -18,13 +19,13 @@ export const noRequests = (): WorkloadSummary => ({ requests: 0, failed: 0, erro
 
 /** Appends summaries in order. */
 export function joined(parts: readonly WorkloadSummary[]): WorkloadSummary {
-  const blend = new Blend()
+  const blend = new WeightedTally()
   for (const part of parts) blend.add(part, 1)
   return blend.summary(parts.reduce((sum, part) => sum + part.requests, 0))
 }
 
 /** A weighted sum of tallies. A count in a sample represents more than one request. */
-export class Blend {
+export class WeightedTally {
   failed = 0
   readonly #errors = new Map<string, number>()
   readonly #latency = new WeightedHistogram()
@@ -49,7 +50,7 @@ export class Blend {
    */
   summary(requests: number): WorkloadSummary {
     const failed = Math.min(requests, Math.max(0, this.failed))
-    const errors = [...this.#errors].sort(([a], [b]) => (a < b ? -1 : 1))
+    const errors = [...this.#errors].sort(([a], [b]) => byText(a, b))
     return {
       requests,
       failed,

@@ -30,7 +30,7 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
   const service = scenario.services[s]
   const { balancer, warmUp } = service
   const callers = scenario.workloads.filter(workload => workload.service === s)
-  const detect = balancer === null ? 0 : noticing(balancer)
+  const detect = balancer === null ? 0 : detectionTime(balancer)
   const attempts = greatest(callers.map(patience))
   const memory = balancer === null ? 0 : (balancer.connectTimeout ?? 0) + memoryOf(balancer)
   const traffic = Math.ceil(attempts + queueOf(service, callers) + memory + slack)
@@ -54,13 +54,13 @@ function queueOf({ queue, concurrency }: Service, callers: readonly Workload[]):
   return Number.isFinite(work) ? (work * (queue + concurrency)) / concurrency : 0
 }
 
-function noticing({ monitor, check }: BalancerUse): number {
+function detectionTime({ monitor, check }: BalancerUse): number {
   const beats = monitor === null ? 0 : horizonOf(monitor) + monitor.heartbeat
-  return beats + (check === undefined ? 0 : checking(check))
+  return beats + (check === undefined ? 0 : checkDuration(check))
 }
 
 /** The maximum duration of an active check: the sum of its times, multiplied by the number of checks in a row. */
-function checking({ name, config }: CheckUse): number {
+function checkDuration({ name, config }: CheckUse): number {
   const described = healthCheckNamed(name)
   if (described === null) return 0
   const { options } = described.description

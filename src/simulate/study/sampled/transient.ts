@@ -4,8 +4,8 @@ import { KernelLimitError } from '../../kernel/index.js'
 import type { WorkloadSummary } from '../../tallies/index.js'
 import { bandKey, type LoadBand, LoadProfile } from './bands.js'
 import { sampling, stationary } from './settled.js'
-import { type Ground, staged } from './staged.js'
-import { Blend, joined, noRequests, takeTally } from './tallies.js'
+import { type BaseScenario, staged } from './staged.js'
+import { joined, noRequests, takeTally, WeightedTally } from './tallies.js'
 import { timingOf } from './timing.js'
 
 /** A change as it happened in a trial, or several that followed each other before the service settled. */
@@ -24,13 +24,13 @@ export interface TransientTask {
   /** Length from the first change that must be simulated in any case: until the last change, or all. */
   readonly length: number
   /** The normal behaviour afterwards, by load. */
-  readonly usual: readonly Usual[]
+  readonly usual: readonly SettledBehaviour[]
   /** The name of its random streams. */
   readonly name: readonly (string | number)[]
 }
 
 /** The measured behaviour of a settled configuration under a load, by workload. */
-export interface Usual {
+export interface SettledBehaviour {
   readonly band: string
   readonly parts: readonly {
     readonly share: number
@@ -61,22 +61,22 @@ export interface TransientOutcome {
  * their times. It ends when the behaviour has been normal for the last configuration for a quiet length. If that never
  * happens, the whole time is simulated.
  */
-export function simulateTransient(ground: Ground, seed: string, task: TransientTask): TransientOutcome {
+export function simulateTransient(base: BaseScenario, seed: string, task: TransientTask): TransientOutcome {
   const { service: s, start, owned, length } = task
-  const { scenario } = ground
+  const { scenario } = base
   const load = new LoadProfile(scenario, s)
   const timing = timingOf(scenario, s)
   const before = timing.detect + timing.traffic
   const horizon = before + owned
   const workloads = load.workloads.map((w, i) =>
-    passing(scenario.workloads[w], load, i, { from: timing.detect, before, start, owned }),
+    loadAfterChange(scenario.workloads[w], load, i, { from: timing.detect, before, start, owned }),
   )
   const stages = task.configurations.map((configuration, i) => ({
     at: i === 0 ? 0 : before + task.offsets[i - 1],
     configuration,
   }))
-  const plan = compile(staged(ground, s, stages, { workloads, horizon }))
-  const watch = new Watching(
+  const plan = compile(staged(base, s, stages, { workloads, horizon }))
+  const watch = new TransientRun(
     startWorld(plan, JSON.stringify([seed, 'sampled', 'transient', ...task.name]), 1),
     task,
     load,
@@ -112,7 +112,7 @@ export function simulateTransient(ground: Ground, seed: string, task: TransientT
 const enoughLooks = 4
 
 /** A world with the counts of each part of its time. */
-class Watching {
+class TransientRun {
   simulated = 0
   readonly #world: World
   readonly #task: TransientTask
@@ -157,7 +157,7 @@ class Watching {
     })
   }
 
-  #usualAt(now: number): Usual | undefined {
+  #usualAt(now: number): SettledBehaviour | undefined {
     const key = bandKey(this.#load.at(now).rates)
     return this.#task.usual.find(({ band }) => band === key)
   }
@@ -171,7 +171,7 @@ class Watching {
       const all = joined(this.#stretches.map(stretch => stretch.parts[w]))
       if (!cut || last === undefined || reached >= owned) return all
       const times = (owned - reached) / (last.to - last.from)
-      const rest = new Blend()
+      const rest = new WeightedTally()
       rest.add(all, 1)
       rest.add(last.parts[w], times)
       return rest.summary(all.requests + times * last.parts[w].requests)
@@ -191,7 +191,7 @@ class Watching {
   }
 }
 
-interface Passing {
+interface LoadAfterChange {
   readonly from: number
   readonly before: number
   readonly start: number
@@ -202,7 +202,12 @@ interface Passing {
 const mostSteps = 10_000
 
 /** The load from the change on. Before the change it has the value at that time. */
-function passing(workload: Workload, load: LoadProfile, i: number, { from, before, start, owned }: Passing): Workload {
+function loadAfterChange(
+  workload: Workload,
+  load: LoadProfile,
+  i: number,
+  { from, before, start, owned }: LoadAfterChange,
+): Workload {
   const first: LoadBand = load.at(start)
   const steady = stationary(workload, first.rates[i], from)
   if (workload.arrivals?.kind !== 'profile' || first.until >= start + owned) return steady

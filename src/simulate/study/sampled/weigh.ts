@@ -1,11 +1,11 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { Histogram } from '../../../base/statistics/index.js'
 import type { TrialSummary, WorkloadSummary } from '../../tallies/index.js'
-import type { Sampled } from './allocation.js'
+import type { SampledClass } from './allocation.js'
 import type { TrafficSample } from './sample-traffic.js'
 import { type SettledMeasure, sections } from './settled.js'
-import type { Ground } from './staged.js'
-import { Blend, WeightedHistogram } from './tallies.js'
+import type { BaseScenario } from './staged.js'
+import { WeightedHistogram, WeightedTally } from './tallies.js'
 
 const SECOND = 1e6
 
@@ -29,7 +29,7 @@ export interface SampleSpread {
 
 /** The trials with the expected numbers of their requests. They are linear in the counts of the sample. */
 export function weighTrials(
-  { scenario }: Ground,
+  { scenario }: BaseScenario,
   trials: readonly TrialSummary[],
   sample: TrafficSample,
 ): TrialSummary[] {
@@ -40,7 +40,7 @@ export function weighTrials(
       const times = timesLeft(sample, settledMeans, trial.trial, sample.settled[t][place], place)
       const own = sample.classes.filter(c => c.traffic === service && c.of.counts.has(trial.trial))
       for (const [part, w] of service.load.workloads.entries()) {
-        const blend = new Blend()
+        const blend = new WeightedTally()
         for (const [measure, time] of times) blend.add(measure.parts[part].summary, weightOf(measure, part, time))
         for (const c of own) {
           const weight = (c.of.counts.get(trial.trial) ?? 0) / c.outcomes.length
@@ -67,7 +67,7 @@ function weightOf(measure: SettledMeasure, part: number, time: number): number {
 }
 
 /** Mean settled time that was simulated after a change of a class, by measurement. */
-function meanSettled(c: Sampled): Map<SettledMeasure, number> {
+function meanSettled(c: SampledClass): Map<SettledMeasure, number> {
   const means = new Map<SettledMeasure, number>()
   for (const { settled } of c.outcomes) {
     for (const { band, time } of settled) {
@@ -81,7 +81,7 @@ function meanSettled(c: Sampled): Map<SettledMeasure, number> {
 /** Settled time without the part that was simulated with the changes. */
 function timesLeft(
   { classes, services }: TrafficSample,
-  means: ReadonlyMap<Sampled, ReadonlyMap<SettledMeasure, number>>,
+  means: ReadonlyMap<SampledClass, ReadonlyMap<SettledMeasure, number>>,
   trial: number,
   times: ReadonlyMap<SettledMeasure, number>,
   place: number,

@@ -16,7 +16,7 @@ import { type Harms, harms } from './harms.js'
 import {
   enoughOutages,
   longRunKindsOf,
-  type Missed,
+  type MissedCause,
   missedOf,
   type OutageCause,
   outageKindsOf,
@@ -76,7 +76,7 @@ function timedOf(plan: Plan): Timed[] {
 const WHOLE = 0.9
 
 /** Outages by formula. */
-function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): Missed[] {
+function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   const { horizon } = plan.scenario
   const differs = timedOf(plan).some(
     ({ trials, longRun }) => trials.rate !== longRun.rate || trials.share !== longRun.share,
@@ -181,7 +181,7 @@ function causeOf({ scenario }: Plan, { timed, harm, sources }: Pool): OutageCaus
 }
 
 /** Faults that are each seen often may meet too seldom, and overload what is left only then. */
-function overlaps({ scenario }: Plan, pools: readonly Pool[]): Missed[] {
+function overlaps({ scenario }: Plan, pools: readonly Pool[]): MissedCause[] {
   const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
   if (atLeast(1, groups).share > 0.5) return []
   return ['two', 'three'].flatMap((word, i) => {
@@ -192,14 +192,15 @@ function overlaps({ scenario }: Plan, pools: readonly Pool[]): Missed[] {
   })
 }
 
-const lists = remembered<readonly Missed[]>()
+const lists = remembered<readonly MissedCause[]>()
 
 const listed =
-  (name: string, compute: (plan: Plan, place: number) => Missed[]) =>
-  (plan: Plan, place: number): readonly Missed[] =>
+  (name: string, compute: (plan: Plan, place: number) => MissedCause[]) =>
+  (plan: Plan, place: number): readonly MissedCause[] =>
     lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
 
-const bounded = (plan: Plan, pools: readonly Pool[]): Missed[] => pools.flatMap(pool => missedOf(causeOf(plan, pool)))
+const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
+  pools.flatMap(pool => missedOf(causeOf(plan, pool)))
 const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
 
 /** The causes behind each kind of subject, by its index. The largest share of time is first. */
@@ -217,7 +218,7 @@ export const causes = {
     ...bounded(plan, harming(plan, 'downtime', [s])),
   ]),
   /** Outages of the soft dependencies of a service. */
-  degrading: listed('degrading', (plan, s): Missed[] =>
+  degrading: listed('degrading', (plan, s): MissedCause[] =>
     plan.scenario.services[s].dependsOn.flatMap(one => (one.kind === 'soft' ? causes.outages(plan, one.service) : [])),
   ),
   /** Outages of all services that requests need, and faults that fail or delay them while those are up. */

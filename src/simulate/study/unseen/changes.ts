@@ -5,7 +5,7 @@ import type { Plan } from '../../cluster/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
 import { type MetricSubject, subjectOf } from '../estimates/subject.js'
 import { causes } from './causes.js'
-import type { Missed } from './missed.js'
+import type { MissedCause } from './missed.js'
 import { TIMEOUTS } from './of-requests.js'
 
 /** A metric with its subject. */
@@ -19,7 +19,7 @@ export type ChangeForm = Sum | Mean | Values
 /** It adds an amount, which may be negative. */
 export interface Sum {
   readonly kind: 'sum'
-  adds(cause: Missed, target: TargetMetric): number
+  adds(cause: MissedCause, target: TargetMetric): number
   /** The value of the metric without any fault; 0 by default. */
   ideal?(target: TargetMetric): number
   /** True if it may also take as much away. */
@@ -37,13 +37,13 @@ export interface Mean {
 /** It adds values to those of a quantile. A metric without a quantile is their maximum. */
 export interface Values {
   readonly kind: 'values'
-  largest(cause: Missed, target: TargetMetric): number
+  largest(cause: MissedCause, target: TargetMetric): number
   /** Their share of all values. If absent, there is one value for each event. */
-  share?(cause: Missed, target: TargetMetric): number
+  share?(cause: MissedCause, target: TargetMetric): number
 }
 
 interface Change {
-  causes(plan: Plan, subject: MetricSubject): readonly Missed[]
+  causes(plan: Plan, subject: MetricSubject): readonly MissedCause[]
   readonly form: ChangeForm
 }
 
@@ -75,19 +75,19 @@ const broken = (lengthOf: typeof monthLength): ChangeForm => ({
 })
 
 /** No answer takes longer than its client waits. */
-function longestWait(_: Missed, { scenario, place }: TargetMetric): number {
+function longestWait(_: MissedCause, { scenario, place }: TargetMetric): number {
   const { timeout, retries, deadline = Infinity, orders } = scenario.workloads[place]
   return Math.min(deadline, (retries + 1) * (timeout + (orders?.pause ?? 0)))
 }
 
 /** Requests in an outage fail, and have no latency. Only those around its end are answered late. */
-const answeredLate = (cause: Missed, target: TargetMetric): number =>
+const answeredLate = (cause: MissedCause, target: TargetMetric): number =>
   cause.exact ? Math.min(cause.share, cause.rate * TIMEOUTS * longestWait(cause, target)) : cause.share
 
 const offered = ({ scenario, place }: TargetMetric): number => scenario.workloads[place].rate
 
 /** In the time of a fault a member may be busy throughout, or do the work of all. */
-function unbalancing(cause: Missed, { scenario, place }: TargetMetric): number {
+function unbalancing(cause: MissedCause, { scenario, place }: TargetMetric): number {
   const { members, concurrency } = scenario.services[place]
   const asked = scenario.workloads.filter(({ service }) => service === place)
   const busy = asked.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
@@ -127,7 +127,7 @@ const changes: { readonly [M in MetricName]: Change } = {
 
 /** What trials may lack of a metric, whatever their number. */
 export interface MetricExposure {
-  readonly missed: readonly Missed[]
+  readonly missed: readonly MissedCause[]
   readonly form: ChangeForm
   readonly target: TargetMetric
   /** The quantile of a metric of values; 1 for the maximum. */

@@ -5,7 +5,7 @@ import type { Plan } from '../../cluster/index.js'
 export const enoughOutages = 10
 
 /** What trials may lack of one cause. Rates are per microsecond. */
-export interface Missed extends ShareAndRate {
+export interface MissedCause extends ShareAndRate {
   readonly label: string
   /**
    * False: all that trials have of the cause on average, which is missing while it is rare. True: what the long run has
@@ -28,16 +28,16 @@ export interface Missed extends ShareAndRate {
   readonly assumed: number
 }
 
-export const isRare = ({ perTrial }: Missed, trials: number): boolean => perTrial * trials < enoughOutages
+export const isRare = ({ perTrial }: MissedCause, trials: number): boolean => perTrial * trials < enoughOutages
 
 /** Whether this many trials cannot be trusted to contain it. */
-export const isLacking = (cause: Missed, trials: number): boolean => cause.cutOff || isRare(cause, trials)
+export const isLacking = (cause: MissedCause, trials: number): boolean => cause.cutOff || isRare(cause, trials)
 
 /** The number of trials in which a cause is not rare. */
-export const trialsToSee = ({ perTrial }: Missed): number => Math.ceil(enoughOutages / perTrial)
+export const trialsToSee = ({ perTrial }: MissedCause): number => Math.ceil(enoughOutages / perTrial)
 
 /** A cause, as trials have it and as the long run has it. */
-export interface OutageCause extends Pick<Missed, 'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed'> {
+export interface OutageCause extends Pick<MissedCause, 'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed'> {
   readonly trials: ShareAndRate
   readonly longRun: ShareAndRate
   /** Occurrences that begin in a trial, and those of them that also end in it. */
@@ -51,7 +51,7 @@ export const FOREVER = Number.MAX_SAFE_INTEGER
 /** Smaller differences between trials and the long run are errors of rounding and approximation. */
 const SAME = 1e-3
 
-export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): Missed[] {
+export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): MissedCause[] {
   const common = { ...cause, longest: Math.min(FOREVER, cause.longest), events: Math.min(FOREVER, cause.events) }
   const beyond = (long: number, short: number): number => (long - short > SAME * long ? long - short : 0)
   const rest = { rate: beyond(longRun.rate, trials.rate), share: beyond(longRun.share, trials.share) }

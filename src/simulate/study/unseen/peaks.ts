@@ -1,12 +1,12 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { type Missed, missedOf } from './missed.js'
+import { type MissedCause, missedOf } from './missed.js'
 
 /** One exponential length in twenty exceeds this many means. */
 const LONG = 3
 
 /** Phases of arrivals above the usual rate may overload these services. Trials may lack them as they lack a fault. */
-export function peaksOn({ workloads, horizon }: Scenario, services: readonly number[]): Missed[] {
+export function peaksOn({ workloads, horizon }: Scenario, services: readonly number[]): MissedCause[] {
   return workloads.flatMap(({ id, service, arrivals, rate: usual }) => {
     if (arrivals?.kind !== 'phases' || !services.includes(service)) return []
     const whole = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))

@@ -1,7 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
 import type { Mean, MetricExposure, Sum, Values } from './changes.js'
-import { isRare, type Missed } from './missed.js'
+import { isRare, type MissedCause } from './missed.js'
 
 export interface MetricRange {
   readonly low: number
@@ -26,7 +26,7 @@ export interface SeenMetric extends MetricRange {
  * A cause that the horizon cuts off in part has a second bound if trials show the rest of it often enough. At worst it
  * is behind everything that they measured, and that grows as the cause does. The tighter bound counts.
  */
-export function reachOf(exposure: MetricExposure, missed: readonly Missed[], seen: SeenMetric): MetricRange {
+export function reachOf(exposure: MetricExposure, missed: readonly MissedCause[], seen: SeenMetric): MetricRange {
   const known = missed.filter(cause => cause.cutOff && !isRare(cause, seen.trials))
   const byRates = reach(exposure, missed, 0, seen)
   if (known.length === 0) return byRates
@@ -36,7 +36,12 @@ export function reachOf(exposure: MetricExposure, missed: readonly Missed[], see
   return { low: Math.max(byRates.low, byGrowth.low), high: Math.min(byRates.high, byGrowth.high) }
 }
 
-function reach(exposure: MetricExposure, missed: readonly Missed[], growth: number, seen: SeenMetric): MetricRange {
+function reach(
+  exposure: MetricExposure,
+  missed: readonly MissedCause[],
+  growth: number,
+  seen: SeenMetric,
+): MetricRange {
   const { form } = exposure
   const { low, high } =
     form.kind === 'sum'
@@ -48,12 +53,12 @@ function reach(exposure: MetricExposure, missed: readonly Missed[], growth: numb
 }
 
 /** Outages by formula come one at a time, so an interval on their number allows for those that did not occur. */
-const isSingle = (cause: Missed, { counted }: SeenMetric): boolean => counted && cause.exact && !cause.cutOff
+const isSingle = (cause: MissedCause, { counted }: SeenMetric): boolean => counted && cause.exact && !cause.cutOff
 
 function ofSum(
   { target }: MetricExposure,
   form: Sum,
-  missed: readonly Missed[],
+  missed: readonly MissedCause[],
   growth: number,
   seen: SeenMetric,
 ): MetricRange {
@@ -75,12 +80,12 @@ function ofSum(
 function ofMean(
   { target }: MetricExposure,
   { of }: Mean,
-  missed: readonly Missed[],
+  missed: readonly MissedCause[],
   growth: number,
   seen: SeenMetric,
 ): MetricRange {
-  const total = (causes: readonly Missed[], pick: (cause: Missed) => number): number => sum(causes.map(pick))
-  const events = (cause: Missed): number => cause.rate * cause.events
+  const total = (causes: readonly MissedCause[], pick: (cause: MissedCause) => number): number => sum(causes.map(pick))
+  const events = (cause: MissedCause): number => cause.rate * cause.events
   if (of === 'up') {
     const single = total(missed, cause => (isSingle(cause, seen) ? cause.rate : 0))
     const rate = Math.max(1 / seen.low, 1 / seen.value + single) + total(missed, events) - single
@@ -100,23 +105,23 @@ function ofMean(
 /** Any outage occurs at some time. One that is rarer than this does not count for a maximum. */
 const NEVER = 1 / (10_000 * YEAR)
 
-const longestOf = ({ target }: MetricExposure, form: Values, cause: Missed): number =>
+const longestOf = ({ target }: MetricExposure, form: Values, cause: MissedCause): number =>
   Math.max(cause.rate, cause.share / cause.longest) >= NEVER ? form.largest(cause, target) : 0
 
 /** The number of values that a cause adds in a microsecond. One that is cut short adds the values that it completes. */
-const valuesOf = ({ rate, share, longest, events, cutOff }: Missed): number =>
+const valuesOf = ({ rate, share, longest, events, cutOff }: MissedCause): number =>
   events * (cutOff && longest > 0 ? Math.max(rate, share / longest) : rate)
 
 /** If a share w of all values may be anywhere, the p-quantile lies between those at (p − w) / (1 − w) and p / (1 − w). */
 function ofValues(
   exposure: MetricExposure,
   form: Values,
-  missed: readonly Missed[],
+  missed: readonly MissedCause[],
   growth: number,
   seen: SeenMetric,
 ): MetricRange {
   const { target, quantile: p } = exposure
-  const most = (pick: (cause: Missed) => number): number => missed.reduce((a, b) => Math.max(a, pick(b)), 0)
+  const most = (pick: (cause: MissedCause) => number): number => missed.reduce((a, b) => Math.max(a, pick(b)), 0)
   if (p === 1) return { low: seen.low, high: most(cause => longestOf(exposure, form, cause)) }
   const { share } = form
   // Ranks hold for any mixture of single lengths, whatever the rates of its parts.
@@ -140,7 +145,7 @@ function ofValues(
 }
 
 /** The size of a cause's effect on a metric, for comparison with other causes. */
-export function weightOf(exposure: MetricExposure, cause: Missed): number {
+export function weightOf(exposure: MetricExposure, cause: MissedCause): number {
   const { form, target, quantile } = exposure
   if (form.kind === 'sum') return Math.abs(form.adds(cause, target))
   if (form.kind === 'mean') return form.of === 'up' ? cause.rate * cause.events : cause.share

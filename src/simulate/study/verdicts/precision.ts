@@ -1,11 +1,12 @@
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
+import { inPercent } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { watchedServices } from '../estimates/objectives.js'
+import { unavailability } from '../metrics/unavailability.js'
 import { summariesOf } from '../run/packed-trials.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, outageKindsOf } from '../unseen/index.js'
-import { unavailability } from './unavailability.js'
 import { verdictOn } from './verdicts.js'
 
 /** With fewer outages the width of an interval is too uncertain for a decision to stop. */
@@ -49,11 +50,9 @@ export function precisionNotes(study: StudyTrials, precision: number): Note[] {
   if (precision === 0) return []
   const missed = imprecise(study, precision).map(({ s, width }) => {
     const { id } = study.plan.scenario.services[s]
-    return Number.isFinite(width) ? `${id} (± ${percent(width)})` : `${id} (no outage seen)`
+    return Number.isFinite(width) ? `${id} (± ${inPercent(width, 2)}%)` : `${id} (no outage seen)`
   })
   if (missed.length === 0) return []
-  const message = `the precision of ± ${percent(precision)} was not reached for ${missed.join(', ')}`
+  const message = `the precision of ± ${inPercent(precision, 2)}% was not reached for ${missed.join(', ')}`
   return [{ code: 'R414', severity: 'warning', message }]
 }
-
-const percent = (share: number): string => `${Number((100 * share).toPrecision(2))}%`

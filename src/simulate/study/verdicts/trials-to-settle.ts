@@ -5,11 +5,11 @@ import type { Estimate } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { exactly } from '../estimates/index.js'
 import { subjectOf } from '../estimates/subject.js'
+import { measured } from '../metrics/metric-values.js'
+import { type RareCauses, rareAmong } from '../metrics/rare.js'
+import { commonUnavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare } from '../unseen/index.js'
-import { measured } from './metric-values.js'
-import { type Rare, rareAmong } from './rare.js'
-import { commonUnavailability } from './unavailability.js'
 
 /** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
 const power = 0.8
@@ -35,7 +35,7 @@ export function trialsToSettle(study: StudyTrials, expectation: Expectation): nu
 }
 
 /** The unavailability from common outages alone, as observed; null if outages are not recorded by cause. */
-function commonOf(study: StudyTrials, expectation: Expectation, rare: Rare): Estimate | null {
+function commonOf(study: StudyTrials, expectation: Expectation, rare: RareCauses): Estimate | null {
   const { metric, level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service' && metric !== 'degraded') return commonUnavailability(study, place, rare, level)
@@ -46,7 +46,7 @@ interface Known {
   /** The estimate from all observed outages, including rare ones. */
   readonly seen: Estimate
   readonly common: Estimate
-  readonly rare: Rare
+  readonly rare: RareCauses
 }
 
 /** The unavailability, or degraded share of time, that corresponds to a threshold. */

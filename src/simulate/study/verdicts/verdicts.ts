@@ -1,16 +1,16 @@
 import { type Estimate, type ExpectationResult, judge } from '../../../results/index.js'
 import { type Expectation, metrics, missingPeriod } from '../../../scenario/index.js'
 import { subjectOf } from '../estimates/subject.js'
+import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, isRare, type MetricExposure, type Missed, trialsToSee, weightOf } from '../unseen/index.js'
-import { measured } from './metric-values.js'
+import { exposureOf, isRare, type MetricExposure, type MissedCause, trialsToSee, weightOf } from '../unseen/index.js'
 import { trialsToSettle } from './trials-to-settle.js'
 import { unfinishedShare } from './unfinished.js'
 
 export interface JudgedExpectation {
   readonly result: ExpectationResult
   /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
-  readonly open: Missed | null
+  readonly open: MissedCause | null
 }
 
 /** More trials than this are not practical. */
@@ -65,12 +65,12 @@ function staysOpen({ verdict, observed, threshold }: ExpectationResult, long: Es
   return value + long.low - low < threshold && threshold < value + long.high - high
 }
 
-export function largestOf(exposure: MetricExposure, causes: readonly Missed[]): Missed {
+export function largestOf(exposure: MetricExposure, causes: readonly MissedCause[]): MissedCause {
   return causes.reduce((most, cause) => (weightOf(exposure, cause) > weightOf(exposure, most) ? cause : most))
 }
 
 /** The further trials after which the faults that are still rare leave the verdict alone; null if too many. */
-function untilSeen(rare: readonly Missed[], done: number, isDecided: (trials: number) => boolean): number | null {
+function untilSeen(rare: readonly MissedCause[], done: number, isDecided: (trials: number) => boolean): number | null {
   const counts = rare.map(trialsToSee).filter(count => count <= mostTrials)
   counts.sort((a, b) => a - b)
   let [few, enough] = [-1, counts.length]

@@ -202,8 +202,8 @@ function plainTerm(state: State, name: string | null): Expression {
   }
   if (reader.at('mtbf', 'mttr')) {
     const value = readCycle(reader)
-    if ('meanUp' in value && value.meanUp === null) unknownIs(state, 'mtbf', token)
-    if ('meanDown' in value && value.meanDown === null) unknownIs(state, 'mttr', token)
+    if ('meanUp' in value && value.meanUp === null) setUnknown(state, 'mtbf', token)
+    if ('meanDown' in value && value.meanDown === null) setUnknown(state, 'mttr', token)
     return { kind: 'part', name, value, ...written(state, token) }
   }
   if (reader.at('failover')) return failover(state, name)
@@ -231,7 +231,7 @@ function renamed(state: State, inner: Expression, name: string): Expression {
 
 function unknownPart(state: State, name: string | null): Expression {
   const token = state.reader.next()
-  unknownIs(state, 'availability', token)
+  setUnknown(state, 'availability', token)
   return { kind: 'part', name, value: { unavailability: null }, ...written(state, token) }
 }
 
@@ -242,7 +242,7 @@ const MEANINGS = {
   takes: 'a time to fail over',
 }
 
-function unknownIs(state: State, unknown: Unknown, at: Token): void {
+function setUnknown(state: State, unknown: Unknown, at: Token): void {
   if (state.unknown !== null && state.unknown !== unknown) {
     const message = words(`\`?\` means ${MEANINGS[state.unknown]} before and ${MEANINGS[unknown]} here`)
     throw state.reader.refuse('E110', at, message, {
@@ -347,7 +347,7 @@ function failover(state: State, name: string | null): FailoverExpression {
     if (word === 'takes') found.takes = readDuration(reader)
     else if (word === 'fails') found.fails = readShare(reader)
     else found.every = everyOf(state)
-    if (word === 'takes' && found.takes === null) unknownIs(state, 'takes', option)
+    if (word === 'takes' && found.takes === null) setUnknown(state, 'takes', option)
   }
   close(state, open)
   const at = { start: start.start, end: reader.peek(-1).end }

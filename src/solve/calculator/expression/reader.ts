@@ -82,7 +82,7 @@ export class Reader {
     })
   }
 
-  /** Creates the error for a quantity that room `units` refused. Its text begins at `start`. */
+  /** Creates the error for a quantity that `base/units` refused. Its text begins at `start`. */
   unreadable(start: number, text: string, refusal: Refusal): ExpressionError {
     const from = start + Math.min(refusal.at ?? 0, text.length)
     const place = { start: from, end: from + (refusal.length ?? 1) }

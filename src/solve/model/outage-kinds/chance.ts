@@ -24,7 +24,7 @@ export const plus = (a: ShareAndRate, b: ShareAndRate, times = 1): ShareAndRate 
 })
 
 /** Parts with equal failures. */
-export interface Alike {
+export interface EqualParts {
   readonly chance: ShareAndRate
   readonly count: number
 }
@@ -36,7 +36,7 @@ const negligible = 1e-40
  * At least `needed` of the parts are down. Only the number of parts that are down is computed, and not which. The run
  * time is the number of parts times the width of that number's distribution.
  */
-export function atLeast(needed: number, groups: readonly Alike[]): ShareAndRate {
+export function atLeast(needed: number, groups: readonly EqualParts[]): ShareAndRate {
   if (needed <= 0) return always
   const shares = new Float64Array(needed)
   const rates = new Float64Array(needed)

@@ -1,7 +1,7 @@
 import { mean } from '../../../base/laws/index.js'
 import { meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import type { Component, Effect } from '../component.js'
-import type { Ageing } from './first-years.js'
+import type { Ageing } from './within-horizon.js'
 
 /** Components in which those that always fail together are one. */
 export interface JoinedComponents extends Ageing {

@@ -1,12 +1,18 @@
 import { longRepair } from '../../../base/laws/renewal/index.js'
 import { hasLeader, type Scenario } from '../../../scenario/index.js'
-import { type Component, untouched } from '../component.js'
+import { type Component, noTuning } from '../component.js'
 import { componentsOf } from '../components.js'
 import { type Layout, layoutOf } from '../layout.js'
 import { askedBy, neededBy } from '../needed.js'
 import type { ShareAndRate } from './chance.js'
 import { type CutKind, cutKinds } from './cut-kinds.js'
 import { failuresOf } from './failures.js'
+import { inStep, type JoinedComponents } from './in-step.js'
+import { leaderlessOf, strikesOnLeaders } from './leaders.js'
+import { type PartKinds, partKindsOf } from './part-kinds.js'
+import { scheduledOf } from './scheduled.js'
+import { Situations } from './situation.js'
+import { uncontrolled } from './uncontrolled.js'
 import {
   type Ageing,
   chancesWithin,
@@ -15,13 +21,7 @@ import {
   stretchesOf,
   type TimeView,
   withLateFaults,
-} from './first-years.js'
-import { inStep, type JoinedComponents } from './in-step.js'
-import { leaderlessOf, strikesOnLeaders } from './leaders.js'
-import { type PartKinds, partKindsOf } from './part-kinds.js'
-import { scheduledOf } from './scheduled.js'
-import { Situations } from './situation.js'
-import { uncontrolled } from './uncontrolled.js'
+} from './within-horizon.js'
 
 /** A way in which a service goes down, with equal parts grouped. */
 export interface OutageKind {
@@ -65,7 +65,7 @@ export class OutageKinds {
     const scenario = uncontrolled(view === 'trials' ? written : withLateFaults(written))
     this.#scenario = scenario
     this.#layout = layoutOf(scenario)
-    this.#failing = [...componentsOf(scenario, this.#layout, untouched), ...strikesOnLeaders(scenario)]
+    this.#failing = [...componentsOf(scenario, this.#layout, noTuning), ...strikesOnLeaders(scenario)]
     const ageing = { components: this.#failing, cycles: cyclesOf(scenario, this.#failing) }
     this.#chances = chancesWithin(scenario, ageing, view)
     const joined = scenario.start === 'new' ? inStep(ageing) : { ...ageing, joint: new Map() }

@@ -1,6 +1,6 @@
+import { byText } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { byText } from '../order.js'
-import { type Alike, always, atLeast, both, never, not, type ShareAndRate } from './chance.js'
+import { always, atLeast, both, type EqualParts, never, not, type ShareAndRate } from './chance.js'
 import type { Failure, Failures } from './failures.js'
 import { type Tolerance, toleranceOf } from './tolerance.js'
 
@@ -109,7 +109,7 @@ export class Situations {
     const known = this.#found.get(name)
     if (known !== undefined) return known
     const alike = [...groups.values()].map(
-      ({ failures, count }): Alike => ({ chance: anyFailed(failures, kinds), count }),
+      ({ failures, count }): EqualParts => ({ chance: anyFailed(failures, kinds), count }),
     )
     const found = atLeast(needed, alike)
     this.#found.set(name, found)

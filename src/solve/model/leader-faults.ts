@@ -26,7 +26,11 @@ export interface LeaderFault {
 }
 
 /** The components that stop members of a service or cut their links. Pauses are left out. */
-export function strikesOn(service: Service, candidates: readonly number[], all: readonly Component[]): LeaderFault[] {
+export function faultsOnMembers(
+  service: Service,
+  candidates: readonly number[],
+  all: readonly Component[],
+): LeaderFault[] {
   const quorums = firstQuorums(service)
   return all.flatMap(({ label, effect, rate, unavailability: share, meanDown, cycle }): LeaderFault[] => {
     const found = rate === 0 ? null : reachOf(service.members, effect)
@@ -39,7 +43,7 @@ export function strikesOn(service: Service, candidates: readonly number[], all: 
 }
 
 /** The faults in the file that stop the current leader of service `s`. */
-export function strikesOnLeader({ faults }: Scenario, s: number): LeaderFault[] {
+export function faultsOnLeader({ faults }: Scenario, s: number): LeaderFault[] {
   return faults.flatMap(({ id: label, when, effect, duration }): LeaderFault[] => {
     if (when.kind !== 'law' || natureOf(effect.kind) !== 'stop' || leaderStruck(effect) !== s) return []
     const [rate, meanDown] = [1 / (mean(when.law) + mean(duration)), mean(duration)]

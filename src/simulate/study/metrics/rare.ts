@@ -5,22 +5,22 @@ import type { OutageRecord, ServiceSummary } from '../../tallies/index.js'
 import { type DowntimeData, manyTrials } from '../estimates/index.js'
 import { summariesOf } from '../run/packed-trials.js'
 import { joined, type StudyTrials } from '../run/study-trials.js'
-import { isRare, type Missed, outageKindsOf } from '../unseen/index.js'
+import { isRare, type MissedCause, outageKindsOf } from '../unseen/index.js'
 
 /** The causes of a share of time or of requests that are too rare for this number of trials. */
-export interface Rare {
+export interface RareCauses {
   /** In order of their shares, largest first. */
-  readonly kinds: readonly Missed[]
+  readonly kinds: readonly MissedCause[]
   /** Share of all of them together. */
   readonly unavailability: number
   /** Causes that occur often enough in the study. */
-  readonly common: readonly Missed[]
+  readonly common: readonly MissedCause[]
 }
 
-type Parts = Pick<Missed, 'parts'>
+type Parts = Pick<MissedCause, 'parts'>
 
 /** @param s the service whose simulated failovers stand for those without a formula, if there is one */
-export function rareAmong(study: StudyTrials, missed: readonly Missed[], s = -1): Rare {
+export function rareAmong(study: StudyTrials, missed: readonly MissedCause[], s = -1): RareCauses {
   if (study.seenOnly === true) return { kinds: [], unavailability: 0, common: [] }
   const all = missed.filter(({ cutOff }) => !cutOff)
   const trials = study.asIf ?? study.trials.length
@@ -42,7 +42,7 @@ export function rareAmong(study: StudyTrials, missed: readonly Missed[], s = -1)
  * The trials without the downtime of rare kinds. An outage keeps the downtime that is charged to a common kind, if all
  * parts of that kind contributed to it. Outages without a record are short and many, and stay as they are.
  */
-export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { common }: Rare): DowntimeData[] {
+export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { common }: RareCauses): DowntimeData[] {
   const lengthOf = commonLengths(plan, common)
   const few = summaries.length < manyTrials
   return summaries.map(summary => {
@@ -89,7 +89,7 @@ function commonTime(
  *
  * @param rest the upper end without the downtime of rare kinds
  */
-export function withRare(estimate: Estimate, rest: number, { unavailability }: Rare): Estimate {
+export function withRare(estimate: Estimate, rest: number, { unavailability }: RareCauses): Estimate {
   const high = Math.min(1, rest + unavailability)
   if (unavailability === 0 || high <= estimate.high) return estimate
   return { ...estimate, high, method: `${estimate.method}; the upper end with faults too rare to be seen` }

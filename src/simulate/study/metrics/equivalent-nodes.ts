@@ -1,3 +1,4 @@
+import { byText } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import type { Plan } from '../../cluster/index.js'
 
@@ -32,7 +33,7 @@ const lawsOf = ({ lifetime, times, repair, effect, aging }: Plan['sources'][numb
 function kindsOf(marks: readonly string[][]): number[] {
   const kinds = new Map<string, number>()
   return marks.map((own, i) => {
-    const key = own.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).join('\n')
+    const key = own.sort(byText).join('\n')
     const kind = kinds.get(key) ?? i
     kinds.set(key, kind)
     return kind

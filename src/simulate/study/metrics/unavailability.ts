@@ -5,11 +5,11 @@ import { summariesOf } from '../run/packed-trials.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { causes } from '../unseen/index.js'
 import { kindsOfDomains, kindsOfNodes } from './equivalent-nodes.js'
-import { type Rare, rareAmong, withoutRare, withRare } from './rare.js'
+import { type RareCauses, rareAmong, withoutRare, withRare } from './rare.js'
 
-const rareOutages = (study: StudyTrials, s: number): Rare => rareAmong(study, causes.outages(study.plan, s), s)
-const rareOfNode = (study: StudyTrials, n: number): Rare => rareAmong(study, causes.node(study.plan, n))
-const rareOfDomain = (study: StudyTrials, d: number): Rare => rareAmong(study, causes.domain(study.plan, d))
+const rareOutages = (study: StudyTrials, s: number): RareCauses => rareAmong(study, causes.outages(study.plan, s), s)
+const rareOfNode = (study: StudyTrials, n: number): RareCauses => rareAmong(study, causes.node(study.plan, n))
+const rareOfDomain = (study: StudyTrials, d: number): RareCauses => rareAmong(study, causes.domain(study.plan, d))
 
 /** Time unavailability of a service, with the contribution of outages that are too rare for this number of trials. */
 export function unavailability(study: StudyTrials, s: number, level: number): Estimate {
@@ -20,7 +20,7 @@ export function unavailability(study: StudyTrials, s: number, level: number): Es
 }
 
 /** The same without rare outages. */
-export function commonUnavailability(study: StudyTrials, s: number, rare: Rare, level: number): Estimate {
+export function commonUnavailability(study: StudyTrials, s: number, rare: RareCauses, level: number): Estimate {
   const summaries = withoutRare(study.plan, summariesOf(study.trials, s), rare)
   const longest = rare.common.reduce((most, kind) => Math.max(most, kind.share / kind.rate), 0)
   const never = longest === 0 && summaries.every(({ downtime }) => downtime === 0)
@@ -63,4 +63,5 @@ export function degradedShare(study: StudyTrials, s: number, level: number): Est
 }
 
 /** Such time is not recorded by cause. If there are common failures, rare ones are added to the whole observed time. */
-const ofPart = (seen: Estimate, rare: Rare): Estimate => withRare(seen, rare.common.length === 0 ? 0 : seen.high, rare)
+const ofPart = (seen: Estimate, rare: RareCauses): Estimate =>
+  withRare(seen, rare.common.length === 0 ? 0 : seen.high, rare)

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/numerics/index.js'
 import { nines, yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { type Measure, type MetricName, metrics } from '../../../scenario/index.js'
@@ -6,15 +7,14 @@ import { objectiveOf } from '../estimates/objectives.js'
 import { subjectOf } from '../estimates/subject.js'
 import { summariesOf } from '../run/packed-trials.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, isLacking, reachOf } from '../unseen/index.js'
-import { falseSuspicions } from './false-suspicions.js'
+import { causes, exposureOf, isLacking, reachOf } from '../unseen/index.js'
 import { initialTransientOf } from './initial-transient.js'
-import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic-result.js'
+import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic.js'
 import { degradedShare, domainUnavailability, nodeUnavailability, unavailability } from './unavailability.js'
 
-type Asked = Measure & { readonly level: number }
+type MeasureAtLevel = Measure & { readonly level: number }
 
-type Evaluate = (study: StudyTrials, expectation: Asked, at: number) => Estimate | null
+type Evaluate = (study: StudyTrials, expectation: MeasureAtLevel, at: number) => Estimate | null
 
 /** One estimate for each metric. A metric without an entry does not compile. */
 const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
@@ -80,7 +80,7 @@ const knowsRare: ReadonlySet<string> = new Set<MetricName>([
  * The estimate for the metric of an expectation; null if there is too little data. Its interval allows for the faults
  * that the trials cannot have seen often enough.
  */
-export function measured(study: StudyTrials, expectation: Asked): Estimate | null {
+export function measured(study: StudyTrials, expectation: MeasureAtLevel): Estimate | null {
   const { plan, trials } = study
   const metric = expectation.metric as MetricName
   if (metric === 'nines') return inNines(measured(study, { ...expectation, metric: 'availability' })!)
@@ -112,7 +112,7 @@ function eventsOf(study: StudyTrials, metric: MetricName, s: number): number {
   return service(study, s).reduce((sum, t) => sum + (metric === 'failover' ? t.failovers.length : t.outages), 0)
 }
 
-function unavailabilityOfAny(study: StudyTrials, expectation: Asked): Estimate {
+function unavailabilityOfAny(study: StudyTrials, expectation: MeasureAtLevel): Estimate {
   const { level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service') return unavailability(study, place, level)
@@ -138,4 +138,16 @@ const mostNines = 99
 function inNines({ value, low, high, level, method }: Estimate): Estimate {
   const most = (u: number): number => Math.min(mostNines, nines(u))
   return { value: most(value), low: most(high), high: most(low), level, method }
+}
+
+/** False suspicions per year. A partition, or lost or late messages, cause many at once. */
+function falseSuspicions({ trials, plan, seenOnly }: StudyTrials, d: number, level: number): Estimate {
+  const { horizon, calendar } = plan.scenario
+  const bursts = seenOnly === true ? [] : causes.suspicions(plan, d).filter(({ cutOff }) => !cutOff)
+  const together = {
+    size: bursts.reduce((most, { events }) => Math.max(most, events), 1),
+    expected: sum(bursts.map(({ rate, events }) => rate * events)) * horizon * trials.length,
+  }
+  const counts = trials.map(t => t.detectors[d].falseSuspicions)
+  return estimates.perYear(counts, horizon, yearLength(calendar), level, together)
 }

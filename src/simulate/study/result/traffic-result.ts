@@ -1,29 +1,11 @@
-import {
-  clopperPearson,
-  type Histogram,
-  histogramTable,
-  peakInterval,
-  type QuantileTable,
-} from '../../../base/statistics/index.js'
-import type {
-  CallResult,
-  ClassResult,
-  Estimate,
-  MemberResult,
-  TrafficResult,
-  WorkloadResult,
-} from '../../../results/index.js'
+import { byText } from '../../../base/numerics/index.js'
+import { type Histogram, histogramTable, type QuantileTable } from '../../../base/statistics/index.js'
+import type { CallResult, ClassResult, MemberResult, TrafficResult, WorkloadResult } from '../../../results/index.js'
 import { causeOfRequest } from '../../cluster/index.js'
-import type { BalancerTally, ClassTally, MemberTally, WorkloadSummary } from '../../tallies/index.js'
+import type { ClassTally, MemberTally, WorkloadSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
-import { summariesOf } from '../run/packed-trials.js'
-import type { StudyTrials } from '../run/study-trials.js'
-import { sampledLatency, sampledUnavailability } from '../sampled/index.js'
-import { causes } from '../unseen/index.js'
-import { rareAmong, withRare } from './rare.js'
-import { unavailability } from './unavailability.js'
-
-const SECOND = 1_000_000
+import { failedShare, goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
+import { type StudyTrials, total } from '../run/study-trials.js'
 
 function keysOf(members: readonly MemberTally[]): Pick<MemberResult, 'keys'> {
   if (members.every(({ hits }) => hits === undefined)) return {}
@@ -46,7 +28,7 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
     failed: whole(total(summaries, s => s.failed)),
     unavailability: requestUnavailability(study, w, level) ?? estimates.exactly(0, level, 'no request'),
     latency: merged(summaries.map(s => s.latency)),
-    errors: [...errors].sort(([a], [b]) => (a < b ? -1 : 1)).map(([kind, count]) => ({ kind, count: whole(count) })),
+    errors: [...errors].sort(([a], [b]) => byText(a, b)).map(([kind, count]) => ({ kind, count: whole(count) })),
     ...((closely || study.sample !== undefined) && { goodput: goodput(study, w, level) }),
     ...((closely || study.sample !== undefined) &&
       classes !== undefined && { classes: classes.map((_, c) => classResult(study, w, c, level)) }),
@@ -60,65 +42,6 @@ export function callResult(study: StudyTrials, w: number, level: number): CallRe
   const caller = services[workloads[w].caller ?? 0].id
   const cancelled = total(study.trials, ({ workloads: all }) => all[w].cancelled ?? 0)
   return { ...workloadResult(study, w, level), caller, cancelled }
-}
-
-/** Share of requests of a workload that were not answered in time. */
-export function requestUnavailability(study: StudyTrials, w: number, level: number): Estimate | null {
-  const { trials, sample, plan } = study
-  const summaries = trials.map(t => t.workloads[w])
-  const { service } = plan.scenario.workloads[w]
-  const services = trials.map(t => t.services[service])
-  if (sample === undefined) return failedShare(study, service, summaries, level)
-  return failedTogether(study, service, sampledUnavailability(summaries, services, sample, w, level).estimate)
-}
-
-function failedShare(
-  study: StudyTrials,
-  s: number,
-  counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
-  level: number,
-): Estimate | null {
-  const services = summariesOf(study.trials, s)
-  const seen = estimates.requestUnavailability(counts, level, services)
-  return seen === null ? null : failedTogether(study, s, seen)
-}
-
-/**
- * Requests fail together, in outages. If none failed, a further outage might still fail some. The bound follows from
- * the number of outages without failures, and from faults that are too rare for the study.
- */
-function failedTogether(study: StudyTrials, s: number, seen: Estimate): Estimate {
-  const { level } = seen
-  const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
-  const harmless = seen.value === 0 && outages > 0
-  const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
-  const bounded =
-    inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
-  const rare = rareAmong(study, causes.requests(study.plan, s), s)
-  // A rare fault adds only the requests that would not have failed without it.
-  return withRare(bounded, bounded.high, { ...rare, unavailability: (1 - bounded.high) * rare.unavailability })
-}
-
-/** A quantile of the time from request to answer. */
-export function latencyQuantile({ trials, sample }: StudyTrials, w: number, p: number, level: number): Estimate | null {
-  const over = estimates.histogramEstimate(
-    trials.map(t => t.workloads[w].latency),
-    p,
-    level,
-  )
-  return over === null || sample === undefined ? over : sampledLatency(over, sample, w, p)
-}
-
-/** Requests answered in time per second. Its interval includes the uncertainty of the failed share. */
-export function goodput(study: StudyTrials, w: number, level: number): Estimate {
-  const { trials, plan } = study
-  const answered = trials.map(({ workloads }) => whole(workloads[w].requests - workloads[w].failed))
-  const seen = estimates.perYear(answered, plan.scenario.horizon, SECOND, level)
-  const failed = requestUnavailability(study, w, level)
-  if (failed === null || failed.value === 1) return seen
-  const offered = seen.value / (1 - failed.value)
-  const [low, high] = [offered * (1 - failed.high), offered * (1 - failed.low)]
-  return { ...seen, low: Math.min(seen.low, low), high: Math.max(seen.high, high) }
 }
 
 function classResult(study: StudyTrials, w: number, c: number, level: number): ClassResult {
@@ -181,25 +104,6 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
   }
 }
 
-/** Work of the busiest member divided by the mean of all; null if it was not measured, or for fewer than two trials. */
-export function imbalance({ trials }: StudyTrials, s: number, level: number): Estimate | null {
-  const tallies = talliesOf(trials, s)
-  const idle = tallies.every(({ members }) => members.every(({ busy }) => busy === 0))
-  if (tallies.length > 0 && idle) return estimates.exactly(1, level, 'no member did any work')
-  return imbalanceOfWork(tallies, level)
-}
-
-function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Estimate | null {
-  return peakInterval(
-    tallies.map(({ members }) => members.map(({ busy }) => busy)),
-    level,
-  )
-}
-
-function talliesOf(trials: StudyTrials['trials'], s: number): BalancerTally[] {
-  return summariesOf(trials, s).flatMap(t => t.attempts ?? [])
-}
-
 /** The maximum divided by the mean; 1 if all values are zero. */
 function peak(values: readonly number[]): number {
   const sum = values.reduce((all, value) => all + value, 0)
@@ -211,7 +115,3 @@ const whole = Math.round
 
 const merged = (histograms: readonly Histogram[]): QuantileTable | null =>
   histogramTable(estimates.mergedHistogram(histograms))
-
-function total<T>(all: readonly T[], pick: (one: T) => number): number {
-  return all.reduce((sum, one) => sum + pick(one), 0)
-}

@@ -1,2 +1,0 @@
-/** The name of standard input in diagnostics. */
-export const STDIN = '<stdin>'

@@ -1,1 +1,0 @@
-export { type BugCostOptions, bugCost } from './bug-cost.js'

@@ -1,0 +1,90 @@
+/** Estimates for the requests of a workload and for the balancer of a service. */
+import { clopperPearson, peakInterval } from '../../../base/statistics/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import type { Estimate } from '../../../results/index.js'
+import type { BalancerTally, WorkloadSummary } from '../../tallies/index.js'
+import * as estimates from '../estimates/index.js'
+import { summariesOf } from '../run/packed-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { sampledLatency, sampledUnavailability } from '../sampled/index.js'
+import { causes } from '../unseen/index.js'
+import { rareAmong, withRare } from './rare.js'
+import { unavailability } from './unavailability.js'
+
+/** Share of requests of a workload that were not answered in time. */
+export function requestUnavailability(study: StudyTrials, w: number, level: number): Estimate | null {
+  const { trials, sample, plan } = study
+  const summaries = trials.map(t => t.workloads[w])
+  const { service } = plan.scenario.workloads[w]
+  const services = trials.map(t => t.services[service])
+  if (sample === undefined) return failedShare(study, service, summaries, level)
+  return failedTogether(study, service, sampledUnavailability(summaries, services, sample, w, level).estimate)
+}
+
+export function failedShare(
+  study: StudyTrials,
+  s: number,
+  counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
+  level: number,
+): Estimate | null {
+  const services = summariesOf(study.trials, s)
+  const seen = estimates.requestUnavailability(counts, level, services)
+  return seen === null ? null : failedTogether(study, s, seen)
+}
+
+/**
+ * Requests fail together, in outages. If none failed, a further outage might still fail some. The bound follows from
+ * the number of outages without failures, and from faults that are too rare for the study.
+ */
+function failedTogether(study: StudyTrials, s: number, seen: Estimate): Estimate {
+  const { level } = seen
+  const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
+  const harmless = seen.value === 0 && outages > 0
+  const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
+  const bounded =
+    inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
+  const rare = rareAmong(study, causes.requests(study.plan, s), s)
+  // A rare fault adds only the requests that would not have failed without it.
+  return withRare(bounded, bounded.high, { ...rare, unavailability: (1 - bounded.high) * rare.unavailability })
+}
+
+/** A quantile of the time from request to answer. */
+export function latencyQuantile({ trials, sample }: StudyTrials, w: number, p: number, level: number): Estimate | null {
+  const over = estimates.histogramEstimate(
+    trials.map(t => t.workloads[w].latency),
+    p,
+    level,
+  )
+  return over === null || sample === undefined ? over : sampledLatency(over, sample, w, p)
+}
+
+/** Requests answered in time per second. Its interval includes the uncertainty of the failed share. */
+export function goodput(study: StudyTrials, w: number, level: number): Estimate {
+  const { trials, plan } = study
+  const answered = trials.map(({ workloads }) => Math.round(workloads[w].requests - workloads[w].failed))
+  const seen = estimates.perYear(answered, plan.scenario.horizon, SECOND, level)
+  const failed = requestUnavailability(study, w, level)
+  if (failed === null || failed.value === 1) return seen
+  const offered = seen.value / (1 - failed.value)
+  const [low, high] = [offered * (1 - failed.high), offered * (1 - failed.low)]
+  return { ...seen, low: Math.min(seen.low, low), high: Math.max(seen.high, high) }
+}
+
+/** Work of the busiest member divided by the mean of all; null if it was not measured, or for fewer than two trials. */
+export function imbalance({ trials }: StudyTrials, s: number, level: number): Estimate | null {
+  const tallies = talliesOf(trials, s)
+  const idle = tallies.every(({ members }) => members.every(({ busy }) => busy === 0))
+  if (tallies.length > 0 && idle) return estimates.exactly(1, level, 'no member did any work')
+  return imbalanceOfWork(tallies, level)
+}
+
+export function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Estimate | null {
+  return peakInterval(
+    tallies.map(({ members }) => members.map(({ busy }) => busy)),
+    level,
+  )
+}
+
+export function talliesOf(trials: StudyTrials['trials'], s: number): BalancerTally[] {
+  return summariesOf(trials, s).flatMap(t => t.attempts ?? [])
+}
