@@ -54,7 +54,7 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
   )
 })
 
-it.each(['run one.yaml', 'run one.yaml --shard 1/1', compare])(
+it.each(['run one.yaml', ...sized([], ['run one.yaml --shard 1/1', compare])])(
   'after Ctrl-C, `%s --resume` writes the bytes of an undisturbed command',
   async command => {
     const line = `${command} --trials 60 --format json --output new.json --resume trials`

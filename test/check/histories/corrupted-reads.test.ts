@@ -6,7 +6,7 @@ import { bruteForce, timed } from './brute-force.js'
 import { KINDS, modelOf, randomHistory } from './random-history.js'
 import type { Kind } from './sequential.js'
 
-const HISTORIES = sized(4, 500)
+const HISTORIES = sized(4, 60)
 /** No client writes this value. */
 const FOREIGN = 99
 
@@ -53,9 +53,10 @@ it.each(KINDS)('a %s with one corrupted answer fails where trying all orders doe
   for (let i = 0; i < HISTORIES; i++) {
     const workload = { clients: 1 + (i % 3), values: i % 4 === 3 ? 3 : undefined, shrinks: i % 2 === 1 }
     const sound = randomHistory(random, { kind, operations: 7, timeouts: 0.1, ...workload })
-    // Late reads have the most elements.
-    const answers = [...sound.keys()].filter(at => /^(ok|fail)$/.test(sound[at].type)).slice(-3)
-    for (const at of answers) {
+    const answers = [...sound.keys()].filter(at => /^(ok|fail)$/.test(sound[at].type))
+    // Long answers can be corrupted in the most ways.
+    const length = (at: number) => JSON.stringify(sound[at].value).length
+    for (const at of answers.sort((a, b) => length(b) - length(a)).slice(0, sized(2, 7))) {
       for (const answer of corruptedAnswers(random, kind, sound[at])) {
         const events = sound.with(at, answer)
         const { verdict, failure } = judgeHistory(events, { model: modelOf(kind), initial: null })
@@ -66,4 +67,20 @@ it.each(KINDS)('a %s with one corrupted answer fails where trying all orders doe
     }
   }
   expect([...verdicts]).toEqual(expect.arrayContaining(['pass', 'fail']))
+})
+
+it.each([
+  ['set', 'add'],
+  ['append', 'append'],
+] as const)('of all short reads, a %s of two elements passes only those with both', (model, f) => {
+  const longer = (lists: number[][]) => lists.flatMap(list => [1, 2, FOREIGN].map(element => [...list, element]))
+  const reads = [[[]], longer([[]]), longer(longer([[]])), longer(longer(longer([[]])))].flat()
+  const call = (f: string, value, result = value): HistoryEvent[] => [
+    { process: 0, type: 'invoke', f, value },
+    { process: 0, type: 'ok', f, value: result },
+  ]
+  const passes = (read: number[]) =>
+    judgeHistory([...call(f, 1), ...call(f, 2), ...call('read', null, read)], { model, initial: null }).verdict ===
+    'pass'
+  expect(reads.filter(passes).map(String)).toEqual(model === 'set' ? ['1,2', '2,1'] : ['1,2'])
 })

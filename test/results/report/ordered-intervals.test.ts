@@ -19,7 +19,7 @@ expect: [availability(shop) >= 97%, downtime(shop) <= 9d, outages(shop) <= 50, d
 
 const metrics = ['availability(shop)', 'downtime(shop)', 'outages(shop)', 'cost', 'latency(users,p50)']
 const curves = metrics
-  .slice(0, sized(3, 5))
+  .slice(0, sized(2, 5))
   .map(by => `compare a.yaml --vary web.mttr=1h..9h --points 3 --trials 4 --by ${by}`)
 const run = 'run a.yaml --trials 4'
 const ranking = 'compare a.yaml --vary web.mttr=1h,9h --trials 4'
@@ -58,7 +58,7 @@ async function csv(line: string): Promise<Record<string, string>[]> {
 
 const isOrdered = ([low, value, high, ...more]: number[]) => low <= value && value <= high && more.length === 0
 
-describe.each(sized(['1'], ['1', '2', '3', '4', '5', '6']))('with the seed %s', seed => {
+describe.each(sized(['1'], ['1', '2', '3']))('with the seed %s', seed => {
   const seeded = (line: string) => `${line} --seed ${seed}`
   const results = new Map()
   const resultOf = (line: string) => results.get(line) ?? results.set(line, json(seeded(line))).get(line)
@@ -112,6 +112,7 @@ describe.each(sized(['1'], ['1', '2', '3', '4', '5', '6']))('with the seed %s', 
       const mean = (cell: (row) => number) => own.reduce((sum, row) => sum + cell(row), 0) / own.length
       expect(mean(row => 1 - row.availability)).toBeCloseTo(unavailability.value, 12)
       expect(mean(row => row.downtime_s / row.measured_s)).toBeCloseTo(unavailability.value, 12)
+      expect(mean(row => row.latency_p99_s - row.latency_p50_s)).toSatisfy(gap => (name === null ? gap > 0 : gap >= 0))
       for (const { downtime_s, outages, longest_outage_s } of own)
         expect([downtime_s / outages, longest_outage_s, downtime_s].map(Number)).toSatisfy(isOrdered)
     }

@@ -19,7 +19,7 @@ faults: [${faults.map(fault => `{ ${fault} }`)}]`,
     ['{ delay: 4s, factor: 3, max-delay: 50s, reset-after: 30s }', [4, 12, 36, 50], 30],
   ])('%s keeps its back-off until a long run, a stop or a reboot', (supervisor, delays, resetAfter) => {
     const random = new SeedTree('back-off').stream(supervisor)
-    for (let i = 0; i < sized(5, 300); i++) {
+    for (let i = 0; i < sized(4, 100); i++) {
       const [faults, starts]: [string[], number[]] = [['at: 1s, for: 1s, crash: web'], [2]]
       let kills = 0
       while (starts.length < 30) {

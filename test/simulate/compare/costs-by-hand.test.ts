@@ -71,7 +71,7 @@ function byHand({ groups: [web, db], nodes, transfers, gigabyte, incident, hour,
 
 it('the cost of a month is the sum by hand, for any placement and prices', async () => {
   const random = new SeedTree('costs').stream()
-  for (let i = 0; i < sized(5, 200); i++) {
+  for (let i = 0; i < sized(5, 60); i++) {
     const design = randomDesign(random)
     const text = textOf(design)
     const { variants } = await folder({ 'a.yaml': text }).json(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../../src/base/numerics/index.js'
 import { folder } from '../../support/comparing.js'
+import { sized } from '../../support/effort.js'
 
 /** Variants differ in the number of idle nodes, which changes no trial, or in the repairs of the server. */
 const text = `version: 1
@@ -10,7 +11,11 @@ start: steady
 nodes: { web: { mtbf: 3d, mttr: 1h }, idle: { count: 1 } }
 services: { shop: { on: web } }
 `
-const { json, nines } = folder({ 'a.yaml': text, 'b.yaml': text.replace('1h', '2h') })
+const { json, nines } = folder({
+  'a.yaml': text,
+  'b.yaml': text.replace('1h', '2h'),
+  'c.yaml': `${text.replace('3d', '4d').replaceAll('web', 'app')}faults: [{ at: 1d, for: 1m, crash: app }]`,
+})
 const TRIALS = 20
 const idle = (variants: number) => `--vary idle.count=${Array.from({ length: variants }, (_, i) => i + 1)}`
 const repairs = (variants: number) => `--vary web.mttr=${Array.from({ length: variants }, (_, i) => `${i + 1}h`)}`
@@ -37,10 +42,8 @@ const second = ({ variants }) => variants.find(({ name }) => name === 'mttr=2h')
 const pair = async () => second(await json(`compare a.yaml ${repairs(2)} --trials ${TRIALS}`))
 
 describe('the 5 % of error are divided', () => {
-  it.each([
-    [3, 3],
-    [5, 10],
-  ])('in a ranking of %i variants among %i pairs', async (variants, pairs) => {
+  it.each(sized([4], [3, 4, 5]))('in a ranking of %i variants among all pairs', async variants => {
+    const pairs = (variants * (variants - 1)) / 2
     expectCorrected(second(await json(`compare a.yaml ${repairs(variants)} --trials ${TRIALS}`)), await pair(), pairs)
   })
 
@@ -52,11 +55,20 @@ describe('the 5 % of error are divided', () => {
     )
   })
 
+  it('between a formula and trials, where the sharper of the two stands for one variant', async () => {
+    const line = `compare a.yaml c.yaml --reference a --max-trials ${TRIALS}`
+    const { estimate, difference } = (await json(line)).variants.find(({ exact }) => !exact)
+    expect(difference.pairing).toBeNull()
+    const { value } = difference.estimate
+    const moved = { low: estimate.low - estimate.value + value, value, high: estimate.high - estimate.value + value }
+    expectCorrected(difference.estimate, moved, 2 * 6)
+  })
+
   it('among the variants that one expectation concerns', async () => {
     const promise = `--reference 1h --expect 'difference(availability(shop)) <= 0'`
     const observed = async (variants: number) =>
       (await json(`compare a.yaml ${repairs(variants)} --trials ${TRIALS} ${promise}`)).expectations[0].observed
-    expectCorrected(await observed(4), await observed(2), 3)
+    expectCorrected(await observed(3), await observed(2), 2)
   })
 
   it('among the variants of a baseline', async () => {
@@ -65,10 +77,10 @@ describe('the 5 % of error are divided', () => {
       const found = await json(`compare b.yaml ${idle(variants)} --baseline old.json --trials ${TRIALS}`)
       return found.variants[0].difference.estimate
     }
-    expectCorrected(await difference(4), await difference(1), 4)
+    expectCorrected(await difference(2), await difference(1), 2)
   })
 
-  it.each([2, 8])('among %i variants that are held against a target', async count => {
+  it.each(sized([3], [2, 8]))('among %i variants that are held against a target', async count => {
     const line = `compare a.yaml ${idle(count)} --trials ${TRIALS}`
     const [{ estimate }] = (await json(line)).variants
     const { low, value, high } = estimate

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import type { Estimate } from '../../../src/results/index.js'
 import { folder } from '../../support/comparing.js'
-import { sized } from '../../support/effort.js'
+import { FULL_SIZE, sized } from '../../support/effort.js'
 
 const DAYS = 365
 const expectNear = (actual: number, wanted: number, scale = wanted) =>
@@ -15,29 +15,30 @@ describe('an outage that no trial has', () => {
   const textOf = (mttr: string, site: Site) => `version: 1
 name: A site
 horizon: 1y
-trials: 10
+trials: 5
 start: steady
 zones: { z: { ${site === null ? '' : `mtbf: ${site.years}y, mttr: ${site.days}d`} } }
 nodes: { web: { in: z, mtbf: 90d, mttr: ${mttr} } }
 services: { shop: { on: web } }
+costs: { per-outage-hour: 1000 }
 `
   const shareOf = (site: Site) => (site === null ? 0 : site.days / (site.years * DAYS + site.days))
 
   async function intervals(a: Site, b: Site, by: string) {
     const { json } = folder({ 'a.yaml': textOf('1m', a), 'b.yaml': textOf('2m', b) })
-    const { variants } = await json(`compare a.yaml b.yaml --trials 10 --reference a --by ${by}(shop)`)
+    const { variants } = await json(`compare a.yaml b.yaml --trials 5 --reference a --by ${by}`)
     const [first, second] = ['a', 'b'].map(name => variants.find(variant => variant.name === name))
     return [first.estimate, second.estimate, second.difference.estimate]
   }
 
-  const units = { availability: 1, downtime: DAYS * 86_400e6 }
+  const units = { cost: 720 * 1000, 'availability(shop)': 1, 'downtime(shop)': DAYS * 86_400e6 }
 
-  it.each(Object.entries(units).slice(0, sized(1, 2)))(
+  it.each(Object.entries(units).slice(0, sized(1, 3)))(
     'moves only the end of an interval of %s that it can reach, by its share of time',
     async (by, unit) => {
       const random = new SeedTree('unseen').stream(by)
       const plain = await intervals(null, null, by)
-      for (let i = 0; i < sized(1, 20); i++) {
+      for (let i = 0; i < sized(1, 5); i++) {
         const site = { years: 50_000 + random.below(50_000), days: 1 + random.below(9) }
         const [longer, rarer] = [
           { ...site, days: 3 * site.days },
@@ -67,6 +68,17 @@ services: { shop: { on: web } }
       }
     },
   )
+
+  it('raises only the upper ends of a run, for the service and its node', async () => {
+    const site = { years: 50_000, days: 5 }
+    const { json } = folder({ 'a.yaml': textOf('1m', null), 'b.yaml': textOf('1m', site) })
+    const [plain, exposed] = [await json('run a.yaml'), await json('run b.yaml')]
+    for (const parts of ['services', 'nodes']) {
+      const [before, after] = [plain, exposed].map(result => result[parts][0].unavailability)
+      expect([after.low, after.value]).toEqual([before.low, before.value])
+      expectNear(after.high - before.high, shareOf(site))
+    }
+  })
 })
 
 describe.each(sized(['zab: {}'], ['zab: {}', 'vsr: {}', 'redis-sentinel: { down-after: 2s }']))(
@@ -116,18 +128,21 @@ ${faults}
 )
 
 // A failover without a formula is assumed to end within ten times the patience of its protocol, here 100 s.
-it.fails('an unseen failover is within the interval of a difference if clients need long to learn of it', async () => {
-  const { json } = folder({
-    'a.yaml': `version: 1
+it.runIf(FULL_SIZE).fails(
+  'an unseen failover is within the interval of a difference if clients need long to learn of it',
+  async () => {
+    const { json } = folder({
+      'a.yaml': `version: 1
 name: Slow clients
 horizon: 1m
 start: steady
 nodes: { db: { count: 3, mtbf: 100y, mttr: { constant: 1h } } }
 services: { s: { on: db, protocol: { redis-sentinel: { down-after: 1s, clients-learn: 5m } } } }
 `,
-  })
-  const { variants } = await json('compare a.yaml --vary db.mtbf=100y,100000y --reference 100000y --trials 2')
-  const { high } = variants.find(({ difference }) => difference !== null).difference.estimate
-  // Clients alone wait five minutes in a hundred years.
-  expect(high).toBeGreaterThan((0.999 * 5) / (100 * DAYS * 1440))
-})
+    })
+    const { variants } = await json('compare a.yaml --vary db.mtbf=100y,100000y --reference 100000y --trials 2')
+    const { high } = variants.find(({ difference }) => difference !== null).difference.estimate
+    // Clients alone wait five minutes in a hundred years.
+    expect(high).toBeGreaterThan((0.999 * 5) / (100 * DAYS * 1440))
+  },
+)

@@ -50,11 +50,13 @@ describe.each([
   ['Redis Cluster', cluster(), ''],
   ['Patroni', patroni(), startOnFirst],
 ])('%s', (_, protocol, rest) => {
-  it.each([
-    ['db-2', 'db-3', 'db-4'],
+  const orders = [
     ['db-3', 'db-4', 'db-2'],
+    ['db-2', 'db-3', 'db-4'],
     ['db-4', 'db-2', 'db-3'],
-  ])('promotes %s, which has more data than %s and %s', (most, less, least) => {
+  ]
+
+  it.each(orders.slice(0, sized(1, 3)))('promotes %s, which has more data than %s and %s', (most, less, least) => {
     const faults = [cut('db-1', least, 3), cut('db-1', less, 5), ...crash(['db-1'])]
     expect(outcome({ protocol, db: 4, aux: 3, faults, rest })).toEqual({ up: true, promoted: [most] })
   })
