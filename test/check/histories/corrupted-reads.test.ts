@@ -69,18 +69,26 @@ it.each(KINDS)('a %s with one corrupted answer fails where trying all orders doe
   expect([...verdicts]).toEqual(expect.arrayContaining(['pass', 'fail']))
 })
 
+const call = (f: string, value: unknown, result = value): HistoryEvent[] => [
+  { process: 0, type: 'invoke', f, value },
+  { process: 0, type: 'ok', f, value: result },
+]
+
+// The judge has a shortcut for elements that stay, which refuses some reads before it compares them.
 it.each([
-  ['set', 'add'],
-  ['append', 'append'],
-] as const)('of all short reads, a %s of two elements passes only those with both', (model, f) => {
-  const longer = (lists: number[][]) => lists.flatMap(list => [1, 2, FOREIGN].map(element => [...list, element]))
-  const reads = [[[]], longer([[]]), longer(longer([[]])), longer(longer(longer([[]])))].flat()
-  const call = (f: string, value, result = value): HistoryEvent[] => [
-    { process: 0, type: 'invoke', f, value },
-    { process: 0, type: 'ok', f, value: result },
-  ]
-  const passes = (read: number[]) =>
-    judgeHistory([...call(f, 1), ...call(f, 2), ...call('read', null, read)], { model, initial: null }).verdict ===
-    'pass'
-  expect(reads.filter(passes).map(String)).toEqual(model === 'set' ? ['1,2', '2,1'] : ['1,2'])
-})
+  ['set', 'stay', 'add', [], ['1,2', '2,1']],
+  ['set', 'are removed later', 'add', [...call('remove', 1), ...call('remove', 2)], ['1,2', '2,1']],
+  ['append', 'stay', 'append', [], ['1,2']],
+  ['append', 'are overwritten later', 'append', call('write', [3]), ['1,2']],
+] as const)(
+  'of all short reads, the model %s passes only those with its two elements, which %s',
+  (model, _, f, later, right) => {
+    const longer = (lists: number[][]) => lists.flatMap(list => [1, 2, FOREIGN].map(element => [...list, element]))
+    const reads = [[[]], longer([[]]), longer(longer([[]])), longer(longer(longer([[]])))].flat()
+    const passes = (read: number[]) => {
+      const events = [...call(f, 1), ...call(f, 2), ...call('read', null, read), ...later]
+      return judgeHistory(events, { model, initial: null }).verdict === 'pass'
+    }
+    expect(reads.filter(passes).map(String)).toEqual(right)
+  },
+)
