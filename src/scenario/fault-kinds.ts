@@ -22,7 +22,7 @@ export type FaultNature =
 interface FaultKind<E> {
   readonly nature: FaultNature
   /** The nodes that it affects, with repetitions. -1 represents the clients. */
-  nodes(effect: E, world: Surroundings): readonly number[]
+  nodes(effect: E, surroundings: Surroundings): readonly number[]
   /** Returns whether it affects messages from one endpoint to another; null if it affects none. */
   readonly messages: ((effect: E, nodesOfDomain: Surroundings['nodesOfDomain']) => Hits) | null
 }

@@ -227,7 +227,7 @@ export interface Monitor {
   readonly detector: DetectorConfig
 }
 
-/** A policy of `algorithms/balancers`: its name, its options, and the settings of a server for every member, in order. */
+/** A policy of `algorithms/balancers`: its name, its options, and server settings for every member, in order. */
 export interface PolicyUse {
   readonly name: string
   readonly config: { readonly servers: readonly ServerConfig[]; readonly [option: string]: unknown }

@@ -5,7 +5,7 @@ import { object, preset } from '../shape/object.js'
 import { inWhere, type Reading, report } from '../shape/reading.js'
 import { flag, share } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
-import { type Entry, type MapTree, spanOf, type Tree, treeOf } from '../text/tree.js'
+import { type MapEntry, type MapTree, spanOf, type Tree, treeOf } from '../text/tree.js'
 
 const linkClass = object({
   latency: preset(located(time), '500us', 'one way', { misspellings: ['delay', 'rtt'] }),
@@ -58,7 +58,7 @@ export const network: Shape<LinkClasses> = {
   }),
 }
 
-function checkedKey(entry: Entry, tree: MapTree, reading: Reading): string {
+function checkedKey(entry: MapEntry, tree: MapTree, reading: Reading): string {
   if (form.test(entry.key)) return entry.key
   const free = usual.filter(key => !tree.entries.some(e => e.key === key))
   const meant = suggest(entry.key, free)

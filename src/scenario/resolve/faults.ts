@@ -36,36 +36,37 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], context: Fa
 }
 
 /** Converts the value of each effect key, with names resolved. */
-const effects: { readonly [K in EffectKey]: (value: Written<K>, look: FaultLookup, fault: FaultEntry) => FaultEffect } =
-  {
-    crash: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
-    pause: (of, look) => ({ kind: 'pause', nodes: nodesNamed(of, look) }),
-    'crash-leader': (of, look) => ({ kind: 'crash', nodes: [], leaderOf: ledService(of, ...look) }),
-    'pause-leader': (of, look) => ({ kind: 'pause', nodes: [], leaderOf: ledService(of, ...look) }),
-    'kill-process': (of, look) => ({ kind: 'kill-process', nodes: nodesNamed(of, look) }),
-    'kill-leader': (of, look) => ({ kind: 'kill-process', nodes: [], leaderOf: ledService(of, ...look) }),
-    'stop-process': (of, look) => ({ kind: 'stop-process', nodes: nodesNamed(of, look) }),
-    'stop-leader': (of, look) => ({ kind: 'stop-process', nodes: [], leaderOf: ledService(of, ...look) }),
-    'hang-process': (of, look) => ({ kind: 'hang-process', nodes: nodesNamed(of, look) }),
-    'hang-leader': (of, look) => ({ kind: 'hang-process', nodes: [], leaderOf: ledService(of, ...look) }),
-    'crash-loop': (of, look, { after }) => ({ kind: 'crash-loop', nodes: nodesNamed(of, look), after: after ?? 0 }),
-    slow: (of, look, { factor }) => ({ kind: 'slow', nodes: nodesNamed(of, look), factor: factor ?? 1 }),
-    'disk-stall': (of, look) => ({ kind: 'disk-stall', nodes: nodesNamed(of, look) }),
-    power: (of, look) => ({ kind: 'power', domain: domainNamed(of, ...look) }),
-    network: (of, look) => ({ kind: 'network', domain: domainNamed(of, ...look) }),
-    'clock-step': ({ node, by }, look) => ({ kind: 'clock-step', nodes: nodesNamed(node, look), by }),
-    'one-way': ({ from, to }, look) => ({
-      kind: 'one-way',
-      from: endpoints(from, true, ...look),
-      to: endpoints(to, true, ...look),
-    }),
-    loss: (of, look) => ({ kind: 'loss', ...sides(of, ...look), loss: of.probability }),
-    delay: (of, look) => ({ kind: 'delay', ...sides(of, ...look), by: of.by }),
-    partition: (of, look) => ({ kind: 'partition', groups: partition(of, ...look) }),
-  }
+const effects: { readonly [K in EffectKey]: ResolveEffect<K> } = {
+  crash: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
+  pause: (of, look) => ({ kind: 'pause', nodes: nodesNamed(of, look) }),
+  'crash-leader': (of, look) => ({ kind: 'crash', nodes: [], leaderOf: ledService(of, ...look) }),
+  'pause-leader': (of, look) => ({ kind: 'pause', nodes: [], leaderOf: ledService(of, ...look) }),
+  'kill-process': (of, look) => ({ kind: 'kill-process', nodes: nodesNamed(of, look) }),
+  'kill-leader': (of, look) => ({ kind: 'kill-process', nodes: [], leaderOf: ledService(of, ...look) }),
+  'stop-process': (of, look) => ({ kind: 'stop-process', nodes: nodesNamed(of, look) }),
+  'stop-leader': (of, look) => ({ kind: 'stop-process', nodes: [], leaderOf: ledService(of, ...look) }),
+  'hang-process': (of, look) => ({ kind: 'hang-process', nodes: nodesNamed(of, look) }),
+  'hang-leader': (of, look) => ({ kind: 'hang-process', nodes: [], leaderOf: ledService(of, ...look) }),
+  'crash-loop': (of, look, { after }) => ({ kind: 'crash-loop', nodes: nodesNamed(of, look), after: after ?? 0 }),
+  slow: (of, look, { factor }) => ({ kind: 'slow', nodes: nodesNamed(of, look), factor: factor ?? 1 }),
+  'disk-stall': (of, look) => ({ kind: 'disk-stall', nodes: nodesNamed(of, look) }),
+  power: (of, look) => ({ kind: 'power', domain: domainNamed(of, ...look) }),
+  network: (of, look) => ({ kind: 'network', domain: domainNamed(of, ...look) }),
+  'clock-step': ({ node, by }, look) => ({ kind: 'clock-step', nodes: nodesNamed(node, look), by }),
+  'one-way': ({ from, to }, look) => ({
+    kind: 'one-way',
+    from: endpoints(from, true, ...look),
+    to: endpoints(to, true, ...look),
+  }),
+  loss: (of, look) => ({ kind: 'loss', ...sides(of, ...look), loss: of.probability }),
+  delay: (of, look) => ({ kind: 'delay', ...sides(of, ...look), by: of.by }),
+  partition: (of, look) => ({ kind: 'partition', groups: partition(of, ...look) }),
+}
 
 type Written<K extends EffectKey> = NonNullable<FaultEntry[K]>
-type FaultLookup = readonly [world: FaultContext, reading: Reading]
+type FaultLookup = readonly [context: FaultContext, reading: Reading]
+
+type ResolveEffect<K extends EffectKey> = (value: Written<K>, look: FaultLookup, fault: FaultEntry) => FaultEffect
 
 const nodesNamed = (refs: readonly Reference[], look: FaultLookup): number[] => endpoints(refs, false, ...look)
 

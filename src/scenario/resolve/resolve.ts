@@ -74,8 +74,8 @@ export function resolve(root: Root, reading: Reading): Scenario {
   )
   const led = (service: number) => hasLeader(services[service])
   const inside = nodesInside({ domains, nodes })
-  const world = { names, nodeIds, nodesOfDomain: (domain: number) => inside[domain] ?? [], hasLeader: led }
-  const faults = resolveFaults(root.faults, world, reading)
+  const context = { names, nodeIds, nodesOfDomain: (domain: number) => inside[domain] ?? [], hasLeader: led }
+  const faults = resolveFaults(root.faults, context, reading)
   const operations = resolveOperations(root.operations, services, { names, nodeIds }, reading)
   const restarts = resolveRestarts(root.operations, services, { names, nodeIds }, reading)
   const subjects = subjectsOf({ services, nodes: machines, domains, workloads, detectors })

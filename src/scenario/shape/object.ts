@@ -1,5 +1,5 @@
 import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
-import { type Entry, type MapTree, type Place, type PlainYaml, spanOf, type Tree, treeOf } from '../text/tree.js'
+import { type MapEntry, type MapTree, type Place, type PlainYaml, spanOf, type Tree, treeOf } from '../text/tree.js'
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'
 import { atMostOne, exactlyOne, type KeyRule } from './rule.js'
@@ -116,9 +116,9 @@ function read(
 }
 
 /** Finds the entry of each key. A misspelt key is reported once and then read as the intended one. */
-function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Reading): Map<string, Entry> {
-  const present = new Map<string, Entry>()
-  const unknown: Entry[] = []
+function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Reading): Map<string, MapEntry> {
+  const present = new Map<string, MapEntry>()
+  const unknown: MapEntry[] = []
   for (const written of tree.entries) {
     const entry = apart(written, reading)
     const key = Object.keys(fields).find(name => name === entry.key || fields[name].alias === entry.key)
@@ -146,7 +146,7 @@ function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Rea
 }
 
 /** Corrects an entry without a space after its colon. */
-function apart(entry: Entry, reading: Reading): Entry {
+function apart(entry: MapEntry, reading: Reading): MapEntry {
   const spaced = spacedEntry(entry)
   if (spaced === null) return entry
   const message = say`a space is missing after the colon in ${entry.key}${inWhere(reading)}`
@@ -154,7 +154,7 @@ function apart(entry: Entry, reading: Reading): Entry {
   return spaced
 }
 
-function reportUnknownKey(entry: Entry, meant: string | null, fields: KeyFields, reading: Reading): void {
+function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFields, reading: Reading): void {
   const keys = Object.keys(fields)
   const text = meant === null ? null : say`did you mean ${meant}?`
   // A variant misspells a key that its file already has.
@@ -178,7 +178,7 @@ function reportMissingKey(key: string, of: KeyField<unknown>, tree: MapTree, rea
 
 function complete(fields: KeyFields, tree: Tree): Tree {
   if (tree.kind !== 'map') return tree
-  const entries: Entry[] = []
+  const entries: MapEntry[] = []
   for (const key of Object.keys(fields)) {
     const { alias, preset, shape } = fields[key]
     const written = tree.entries.find(e => e.key === key || e.key === alias)

@@ -1,11 +1,11 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
-import { type Entry, type MapTree, spanOf } from '../text/tree.js'
+import { type MapEntry, type MapTree, spanOf } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 import type { JsonSchema } from './shape.js'
 
 /** A condition that connects keys of a map. */
 export interface KeyRule {
-  check(present: ReadonlyMap<string, Entry>, tree: MapTree, reading: Reading): void
+  check(present: ReadonlyMap<string, MapEntry>, tree: MapTree, reading: Reading): void
   readonly schema: JsonSchema
 }
 

@@ -1,7 +1,7 @@
 import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
-import { type Entry, entryOf, isNull, type MapTree, type ScalarTree, type Tree } from './tree.js'
+import { entryOf, isNull, type MapEntry, type MapTree, type ScalarTree, type Tree } from './tree.js'
 
 interface Extending {
   readonly problems: Problem[]
@@ -70,7 +70,7 @@ export function merge(
   prepare: (map: MapTree, keys: readonly string[]) => MapTree = map => map,
 ): MapTree {
   const upper = new Map(over.entries.map(entry => [entry.key, entry]))
-  const entries: Entry[] = []
+  const entries: MapEntry[] = []
   for (const entry of prepare(base, [...upper.keys()]).entries) {
     const top = upper.get(entry.key)
     upper.delete(entry.key)

@@ -24,7 +24,7 @@ import {
   words,
 } from '../../base/diagnostics/index.js'
 import { full } from '../shape/reading.js'
-import { type Entry, isNull, type MapTree, type Place, type ScalarTree, spanOf, type Tree } from './tree.js'
+import { isNull, type MapEntry, type MapTree, type Place, type ScalarTree, spanOf, type Tree } from './tree.js'
 import { unspacedPair } from './unspaced-colon.js'
 
 /** Limits that normal files never reach. They keep the cost of hostile files low. */
@@ -53,7 +53,7 @@ interface Measured {
 }
 
 /** An entry of a map, with its measured value. */
-type Member = readonly [Entry, Measured]
+type Member = readonly [MapEntry, Measured]
 
 /**
  * Parses YAML 1.2 (core schema, with merge keys) to a tree whose root is a map. Returns null if that fails; `problems` then has the

@@ -11,7 +11,7 @@ export interface Place {
 /** A YAML document without YAML syntax: anchors are resolved, keys are unique, and every part has a place. */
 export type Tree = MapTree | ListTree | ScalarTree
 
-export interface Entry {
+export interface MapEntry {
   readonly key: string
   readonly keyPlace: Place
   readonly value: Tree
@@ -20,7 +20,7 @@ export interface Entry {
 export interface MapTree {
   readonly kind: 'map'
   readonly place: Place
-  readonly entries: readonly Entry[]
+  readonly entries: readonly MapEntry[]
 }
 
 export interface ListTree {
@@ -55,7 +55,7 @@ export function partOf(tree: ScalarTree, at: number, length: number): Place {
   return { ...tree.place, start, end: Math.min(start + length, tree.place.end) }
 }
 
-export function entryOf(tree: Tree, key: string): Entry | undefined {
+export function entryOf(tree: Tree, key: string): MapEntry | undefined {
   return tree.kind === 'map' ? tree.entries.find(e => e.key === key) : undefined
 }
 

@@ -1,4 +1,4 @@
-import type { Entry } from './tree.js'
+import type { MapEntry } from './tree.js'
 
 export interface Pair {
   readonly key: string
@@ -13,7 +13,7 @@ export function unspacedPair(line: string): Pair | null {
 }
 
 /** The corrected form of an entry without a value whose key contains it: `{ mtbf:60d }`. */
-export function spacedEntry({ key, keyPlace, value }: Entry): Entry | null {
+export function spacedEntry({ key, keyPlace, value }: MapEntry): MapEntry | null {
   const pair = value.kind === 'scalar' && value.type === 'null' ? unspacedPair(key) : null
   if (pair === null) return null
   return {

@@ -1,7 +1,7 @@
 import { exp, log } from '../../base/numerics/index.js'
 import { LAW_NAMES } from '../shape/law.js'
 import { along, quantityOf, rangeOf, type ValueRange } from '../text/range.js'
-import { type Entry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
+import { type MapEntry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
 import { uncertainIn } from '../text/uncertain.js'
 
 /** A value of a scenario that is not known exactly. */
@@ -10,7 +10,7 @@ export interface UncertainInput {
   /** Its range, for reports. */
   readonly range: string
   /** The changes that set it to a quantile of its range. */
-  at(share: number): Entry[]
+  at(share: number): MapEntry[]
 }
 
 /** The values written as `{ uncertain: … }`, each uniform over its range. */

@@ -3,7 +3,16 @@ import { fields } from '../language/root.js'
 import { reportUnknownName } from '../resolve/context.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'
 import { merge } from '../text/extend.js'
-import { type Entry, entryOf, isNull, type MapTree, mapTree, type Place, type Tree, withoutKeys } from '../text/tree.js'
+import {
+  entryOf,
+  isNull,
+  type MapEntry,
+  type MapTree,
+  mapTree,
+  type Place,
+  type Tree,
+  withoutKeys,
+} from '../text/tree.js'
 
 /** Keys that all variants of a comparison share. */
 const SHARED = ['version', 'extends', 'seed', 'trials', 'precision', 'variants']
@@ -35,7 +44,7 @@ interface Step {
  * Applies changes to the tree of a file. A path such as `nodes.db.count` replaces one value. A top-level key is merged
  * as by `extends`.
  */
-export function patched(tree: MapTree, changes: readonly Entry[], problems: Problem[]): MapTree {
+export function patched(tree: MapTree, changes: readonly MapEntry[], problems: Problem[]): MapTree {
   const reading = readingAside(problems)
   return changes.reduce((whole, change) => {
     if (SHARED.includes(change.key)) {
@@ -48,7 +57,7 @@ export function patched(tree: MapTree, changes: readonly Entry[], problems: Prob
   }, tree)
 }
 
-function stepsOf({ key, keyPlace }: Entry): Step[] {
+function stepsOf({ key, keyPlace }: MapEntry): Step[] {
   const literal = keyPlace.end - keyPlace.start === key.length
   let end = keyPlace.start - 1
   return key.split('.').map(part => {
@@ -59,7 +68,7 @@ function stepsOf({ key, keyPlace }: Entry): Step[] {
 }
 
 /** Completes the end of a path, such as `db.count`, if only one value in the file has it. Null after a report. */
-function fromTop(tree: MapTree, change: Entry, reading: Reading): Step[] | null {
+function fromTop(tree: MapTree, change: MapEntry, reading: Reading): Step[] | null {
   const steps = stepsOf(change)
   if (Object.hasOwn(fields, steps[0].key)) return steps
   const paths: string[] = []

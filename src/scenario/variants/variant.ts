@@ -1,13 +1,13 @@
 import { hasErrors, type Problem, say } from '../../base/diagnostics/index.js'
 import { type Original, readTree } from '../load.js'
 import type { Scenario } from '../scenario.js'
-import { type Entry, entryOf, type MapTree, withoutKeys } from '../text/tree.js'
+import { entryOf, type MapEntry, type MapTree, withoutKeys } from '../text/tree.js'
 import { patched } from './patch.js'
 
 /** Changes to a file, with a name. */
 export interface Patch {
   readonly name: string
-  readonly changes: readonly Entry[]
+  readonly changes: readonly MapEntry[]
 }
 
 /** The entries of `variants:`. */

@@ -1,7 +1,7 @@
 import type { ComparedAxis } from '../../results/index.js'
 import {
   along,
-  type Entry,
+  type MapEntry,
   type Patch,
   quantityOf,
   readAxis,
@@ -47,7 +47,7 @@ export function axesOf(input: ComparisonInput): VariantAxis[] {
 /** One value for each of the paths that vary together. */
 interface Values {
   readonly texts: readonly string[]
-  readonly changes: Entry[]
+  readonly changes: MapEntry[]
 }
 
 function listed(together: readonly VariedPath[]): Values[] {
@@ -80,7 +80,7 @@ export function within(together: readonly VariedPath[], input: ComparisonInput):
   }
 }
 
-const changeTo = ({ key, keyPlace, values }: VariedPath, text: string): Entry => ({
+const changeTo = ({ key, keyPlace, values }: VariedPath, text: string): MapEntry => ({
   key,
   keyPlace,
   value: withText(values[0].tree, text),

@@ -33,8 +33,8 @@ const VALUES = 64
 
 /**
  * A node runs if the last interruption ended longer ago than the boot takes. This time has the equilibrium law of each
- * interruption's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the same for
- * all.
+ * interruption's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the
+ * same for all.
  */
 export function bootsOf(boot: Law, groups: readonly ExclusiveGroup[]): NodeBoots {
   if (boot.kind === 'constant' && boot.value === 0) return noBoots(groups)
@@ -44,8 +44,8 @@ export function bootsOf(boot: Law, groups: readonly ExclusiveGroup[]): NodeBoots
   const stopping = groups.flatMap(stopsOf)
   const all = overValues(since(stopping))
   const each = groups.map(({ cycles }) => overValues(since(cycles)))
-  // A boot that is long after one interruption is also long after all others, so the product of their shares would be too
-  // large.
+  // A boot that is long after one interruption is also long after all others, so the product of their shares would
+  // be too large.
   const together = groups.reduce((sum, group) => sum + log1p(-overValues(since(stopsOf(group)))), 0)
   const power = boot.kind === 'constant' || all === 1 || together === 0 ? 1 : Math.min(1, log1p(-all) / together)
   const shared = (share: number): number => (power === 1 ? share : -expm1(power * log1p(-share)))

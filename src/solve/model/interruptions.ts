@@ -47,8 +47,8 @@ const STEPS = 80
 const SPAN = 8
 
 /**
- * Mean time of a repair in which none of the interruptions is active, if all of them are inactive when it begins. A part
- * that does not age while they are active fails only at such times.
+ * Mean time of a repair in which none of the interruptions is active, if all of them are inactive when it begins.
+ * A part that does not age while they are active fails only at such times.
  */
 export function undisturbed({ meanRepair, repairWithin }: ModeCycle, interruptions: readonly Interruption[]): number {
   const recurring = interruptions.filter(({ rate }) => rate > 0)
@@ -72,8 +72,8 @@ export function undisturbed({ meanRepair, repairWithin }: ModeCycle, interruptio
 }
 
 /**
- * P(inactive at time k × step) for an interruption that is inactive at time 0 and has exponential lives. It is active if an
- * earlier strike still lasts. This renewal equation is solved step by step.
+ * P(inactive at time k × step) for an interruption that is inactive at time 0 and has exponential lives. It is
+ * active if an earlier strike still lasts. This renewal equation is solved step by step.
  */
 function inactiveAfter({ within }: Interruption, step: number): Float64Array {
   const inactive = new Float64Array(STEPS + 1).fill(1)

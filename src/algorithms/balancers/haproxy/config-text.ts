@@ -2,7 +2,7 @@ import { atLine } from '../at-line.js'
 import { type HaproxyBalance, type HaproxyConfig, type HaproxyHashing, type HaproxyRetryOn, hashes } from './config.js'
 import { type HaproxySection, inherited, sectionsOf } from './config-sections.js'
 import { microseconds, numberOf, type ServerOptions, serverOptions } from './config-servers.js'
-import { type Environment, known, linesOf } from './config-words.js'
+import { type HaproxyVariables, known, linesOf } from './config-words.js'
 
 /** The settings of a backend that were read so far. */
 interface Draft {
@@ -23,7 +23,7 @@ const notModelled = ['cookie', 'stick', 'use-server', 'dispatch']
  * servers are ignored. Settings with such an influence that are not supported are an error. `environment` holds the
  * variables that the file uses.
  */
-export function haproxyConfig(text: string, backend?: string, environment?: Environment): HaproxyConfig {
+export function haproxyConfig(text: string, backend?: string, environment?: HaproxyVariables): HaproxyConfig {
   const sections = sectionsOf(linesOf(text, environment))
   const section = sectionNamed(sections, backend)
   const draft: Draft = {

@@ -6,7 +6,7 @@ export interface Line {
   readonly words: readonly string[]
 }
 
-export interface Environment {
+export interface HaproxyVariables {
   readonly [name: string]: string
 }
 
@@ -17,7 +17,7 @@ const unknown = '\0'
  * Splits a configuration file into lines and words as HAProxy does (`parse_line`, tools.c): with quotes, escapes,
  * comments, and variables, which `global` may set. Empty lines are left out.
  */
-export function linesOf(text: string, environment: Environment = {}): Line[] {
+export function linesOf(text: string, environment: HaproxyVariables = {}): Line[] {
   const variables = new Map(Object.entries(environment))
   const lines: Line[] = []
   for (const [i, line] of text.split('\n').entries()) {

@@ -55,13 +55,13 @@ function saying(
       for (const [i, body] of bodies.entries()) unheard[first + i] = { number: unheard[first + i].number, body }
     }
     for (const { to, message } of sends) {
-      const parcel =
+      const pending =
         message.type === 'data' && state.leading !== null
           ? state.leading.learners[to]?.channel.unheard.find(({ number }) => number === message.number)
           : undefined
       out.send(
         to,
-        parcel === undefined ? message : { ...(message as Extract<Segment, { type: 'data' }>), body: parcel.body },
+        pending === undefined ? message : { ...(message as Extract<Segment, { type: 'data' }>), body: pending.body },
       )
     }
   }

@@ -144,8 +144,8 @@ class Table {
   #across(clock: () => string, moment: Moment): void {
     const style = styleOf(moment)
     for (const text of wrap(this.#page.safe(moment.text), COLUMNS - this.#width - 4)) {
-      const said = `${this.#page.glyphs.across} ${text}`
-      this.#page.line(`${clock()} ${style === null ? said : this.#page.paint[style](said)}`)
+      const ruled = `${this.#page.glyphs.across} ${text}`
+      this.#page.line(`${clock()} ${style === null ? ruled : this.#page.paint[style](ruled)}`)
     }
   }
 
@@ -153,8 +153,8 @@ class Table {
     const lines = cells.map(texts => texts.flatMap(cellText => this.#wrapped(cellText)))
     const height = Math.max(...lines.map(cell => cell.length))
     for (let row = 0; row < height; row++) {
-      const said = lines.map((cell, lane) => this.#rule(lane) + (cell[row] ?? ' '.repeat(this.#room)))
-      this.#page.line(`${row === 0 ? clock : ' '.repeat(this.#width)} ${said.join('')}`)
+      const rowCells = lines.map((cell, lane) => this.#rule(lane) + (cell[row] ?? ' '.repeat(this.#room)))
+      this.#page.line(`${row === 0 ? clock : ' '.repeat(this.#width)} ${rowCells.join('')}`)
     }
   }
 
@@ -223,8 +223,8 @@ function list(page: Page, told: SpaceTime, parts: readonly Part[], clock: (at: n
     let time = page.paint.faint(padStart(clock(at), width))
     const say = (name: string, { text, style }: CellText) => {
       hanging(page.safe(text), COLUMNS - indent).forEach((line, row) => {
-        const said = style === null ? line : page.paint[style](line)
-        page.line(`${time}  ${padEnd(row === 0 ? name : '', column)}  ${said}`)
+        const painted = style === null ? line : page.paint[style](line)
+        page.line(`${time}  ${padEnd(row === 0 ? name : '', column)}  ${painted}`)
         time = ' '.repeat(width)
       })
     }

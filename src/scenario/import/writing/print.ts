@@ -81,14 +81,14 @@ class Page {
     for (const line of wrap(text, WIDTH - indent.length - 2, hanging)) this.add(`${indent}# ${line}`)
   }
 
-  addEntry(addEntry: OutputEntry, outer: string, inherited: ImportPlace | undefined): void {
-    const { key, value, place = inherited } = addEntry
-    const indent = addEntry.off && !outer.includes('#') ? `${outer}# ` : outer
-    if (addEntry.guessed && !indent.includes('#')) this.guesses++
+  addEntry(entry: OutputEntry, outer: string, inherited: ImportPlace | undefined): void {
+    const { key, value, place = inherited } = entry
+    const indent = entry.off && !outer.includes('#') ? `${outer}# ` : outer
+    if (entry.guessed && !indent.includes('#')) this.guesses++
     const head = `${indent}${key === '-' ? key : `${quoted(key)}:`}`
-    const inline = typeof value === 'string' ? value : flow(value, addEntry.place, WIDTH - head.length - 1)
+    const inline = typeof value === 'string' ? value : flow(value, entry.place, WIDTH - head.length - 1)
     const line = inline === null ? head : `${head} ${inline}`
-    const comment = this.#commentOf(addEntry)
+    const comment = this.#commentOf(entry)
     const commented = [line.padEnd(COMMENT_COLUMN - 1), line]
       .map(one => `${one} # ${comment}`)
       .find(one => one.length <= WIDTH)

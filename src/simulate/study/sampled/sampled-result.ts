@@ -77,8 +77,8 @@ function serviceOf(scenario: Scenario, service: ServiceTraffic, sample: TrafficS
 }
 
 function largest<T>(all: readonly T[], importance: (one: T) => number): T[] {
-  const ranked = all.map((one, i) => ({ one, i, worth: importance(one) }))
-  ranked.sort((a, b) => (a.worth === b.worth ? a.i - b.i : b.worth - a.worth))
+  const ranked = all.map((one, i) => ({ one, i, rank: importance(one) }))
+  ranked.sort((a, b) => (a.rank === b.rank ? a.i - b.i : b.rank - a.rank))
   return ranked.slice(0, mostTold).map(({ one }) => one)
 }
 

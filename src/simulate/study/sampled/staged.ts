@@ -122,9 +122,9 @@ function stretches(steps: readonly Step[], horizon: number, wordsOf: (step: Step
 }
 
 function faultsOf(m: number, steps: readonly Step[], horizon: number, plan: Plan): Fault[] {
-  const memberFaults = steps.map(({ members }) => memberFaultsOf(members[m], m, plan))
-  const effects = new Map(memberFaults.flat())
-  const words = new Map(steps.map((step, i) => [step, memberFaults[i].map(([word]) => word)]))
+  const atSteps = steps.map(({ members }) => memberFaultsOf(members[m], m, plan))
+  const effects = new Map(atSteps.flat())
+  const words = new Map(steps.map((step, i) => [step, atSteps[i].map(([word]) => word)]))
   return stretches(steps, horizon, step => words.get(step) as string[]).map(stretch =>
     fault(`${m + 1}`, stretch, effects.get(stretch.word) as FaultEffect),
   )

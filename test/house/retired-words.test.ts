@@ -1,0 +1,71 @@
+import ts from 'typescript'
+import { describe, expect, it } from 'vitest'
+import { sourcesUnder } from '../support/sources.js'
+
+/** Words that a reader must decode, each with the term of the field. */
+const RETIRED = new Map(
+  Object.entries({
+    agenda: 'queue',
+    awake: 'ageing share',
+    circumstance: 'context',
+    complaint: 'error',
+    dice: 'random choices',
+    doubt: 'warning',
+    duel: 'pairwise test',
+    flaw: 'error',
+    foresee: 'schedule',
+    habit: 'behaviour',
+    inquiry: 'input',
+    parcel: 'batch',
+    said: 'parsed or text',
+    slip: 'misspelling',
+    striker: 'interruption',
+    team: 'pool',
+    unreplaced: 'unelectable',
+    youth: 'initial transient',
+  }),
+)
+
+/** Fields of public types, results and trace records. They keep their names, but nothing else takes them. */
+const PUBLIC_FIELDS = ['doubts', 'said', 'slips', 'unreplaced']
+
+/** A declaration of a field or a method, or a pattern that reads one. */
+const isField = (node: ts.Node): boolean =>
+  ts.isTypeElement(node) ||
+  ts.isObjectLiteralElement(node) ||
+  (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent) && node.propertyName === undefined)
+
+const wordsOf = (name: string): string[] =>
+  (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map(word => word.toLowerCase().replace(/s$/, ''))
+
+/** The names that a file declares with a retired word. `Doubt` is only the alias of an export. */
+function breachesIn(tree: ts.SourceFile): string[] {
+  const breaches: string[] = []
+  const visit = (node: ts.Node): void => {
+    ts.forEachChild(node, visit)
+    const { name } = node as ts.NamedDeclaration
+    if (name === undefined || !ts.isMemberName(name)) return
+    if (ts.isPropertyAccessExpression(node) || ts.isExportSpecifier(node)) return
+    if (isField(node) && PUBLIC_FIELDS.includes(name.text)) return
+    const word = wordsOf(name.text).find(word => RETIRED.has(word))
+    if (word !== undefined) breaches.push(`${name.text}: write ${RETIRED.get(word)}`)
+  }
+  visit(tree)
+  return breaches
+}
+
+describe('retired words', () => {
+  it('are in no name that the source declares', () => {
+    expect(sourcesUnder('src').flatMap(({ path, tree }) => breachesIn(tree).map(one => `${path} ${one}`))).toEqual([])
+  })
+
+  it.each([
+    ['function presetDoubts() {}', ['presetDoubts: write warning']],
+    ['class A { #team = MOST_DUELS; MOST_DUELS = 1 }', ['#team: write pool', 'MOST_DUELS: write pairwise test']],
+    ['const said = record.said', ['said: write parsed or text']],
+    ['const { said } = { said: 1 }', []],
+    ['const indices = inhabited', []],
+  ])('are found in `%s`: %j', (code, expected) => {
+    expect(breachesIn(ts.createSourceFile('a.ts', code, ts.ScriptTarget.Latest, true))).toEqual(expected)
+  })
+})
