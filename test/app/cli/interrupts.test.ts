@@ -65,8 +65,7 @@ it.each(['run one.yaml', ...sized([], ['run one.yaml --shard 1/1', compare])])(
   },
 )
 
-// The command counts as interrupted only if a study is incomplete. A study that never began is not.
-it.fails('exits with 130 if Ctrl-C lets one scenario finish and skips the next', async () => {
+it('exits with 130 if Ctrl-C lets one scenario finish and skips the next', async () => {
   const here = folder({ ...given, 'two.yaml': one })
   expect((await interruptMidway(here, 'run one.yaml two.yaml --trials 1')).code).toBe(130)
 })

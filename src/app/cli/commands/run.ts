@@ -203,7 +203,7 @@ async function studies(
   } finally {
     interruption.release()
   }
-  const incomplete = results.some(result => result.trials.incomplete)
+  const incomplete = results.length < scenarios.length || results.some(result => result.trials.incomplete)
   return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
 }
 
