@@ -56,7 +56,7 @@ export const INSTALL = `'use strict';
   const inside = handler => (typeof handler === 'function' ? value => handler(value) : handler)
   Promise.prototype.then = function (fulfilled, rejected) {
     const next = then.call(this, inside(fulfilled), inside(rejected))
-    ambient.chained(next)
+    ambient.trackPromise(next)
     return next
   }
   Math.random = ambient.random
