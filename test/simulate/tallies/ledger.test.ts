@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { OUTAGE_PHASES } from '../../../src/base/units/index.js'
 import {
   type Charge,
   type ChargeSets,
@@ -9,7 +10,6 @@ import {
   type LedgerSummary,
   observe,
   openLedger,
-  phases,
   type ServiceCondition,
   type ServiceLedger,
   summariseLedger,
@@ -20,7 +20,7 @@ const degraded: ServiceCondition = { up: true, degraded: true, sets: [] }
 const downBy = (...sets: Charge[][]): ServiceCondition => ({ up: false, degraded: false, sets })
 const repair = (cause: number): Charge => ({ cause, phase: 'repair' })
 
-const charge = fc.record({ cause: fc.nat(5), phase: fc.constantFrom(...phases) })
+const charge = fc.record({ cause: fc.nat(5), phase: fc.constantFrom(...OUTAGE_PHASES) })
 const chargeSet = fc.uniqueArray(charge, { minLength: 1, maxLength: 4, selector: c => `${c.cause}${c.phase}` })
 const condition: fc.Arbitrary<ServiceCondition> = fc.oneof(
   fc.constantFrom(up, degraded),

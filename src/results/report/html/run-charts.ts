@@ -1,4 +1,4 @@
-import { type Calendar, monthLength, printAvailability } from '../../../base/units/index.js'
+import { type Calendar, monthLength, OUTAGE_PHASES, printAvailability } from '../../../base/units/index.js'
 import type { Estimate, QuantileTable, RunResult, ServiceResult } from '../../index.js'
 import { valueText } from '../compare/numbers.js'
 import type { Content } from '../drawing/markup.js'
@@ -106,7 +106,7 @@ export function causeCharts(service: ServiceResult): Content {
   const { id, downtime, phases } = service
   const share = (label: string, value: number) => ({ label, value, text: percent(value, downtime) })
   const causes = mainCauses(service, 5).map(cause => share(cause.label, cause.downtime))
-  const waits = (Object.keys(PHASES) as (keyof typeof PHASES)[]).map(phase => share(PHASES[phase], phases[phase]))
+  const waits = OUTAGE_PHASES.map(phase => share(PHASES[phase], phases[phase]))
   const longest = waits.reduce((a, b) => (b.value > a.value ? b : a))
   return [
     causes.length > 0 &&

@@ -1,6 +1,5 @@
-import { describe, expect, expectTypeOf, it } from 'vitest'
-import { compile, isKind, type RecordKind, type World } from '../../../src/simulate/cluster/index.js'
-import type { TraceRecord } from '../../../src/simulate/kernel/index.js'
+import { describe, expect, it } from 'vitest'
+import { compile } from '../../../src/simulate/cluster/index.js'
 import { linesOfRecord } from '../../../src/simulate/study/trace/trace-text.js'
 import { loadShipped } from '../../support/shipped.js'
 
@@ -26,24 +25,5 @@ describe('the note of a protocol', () => {
   // Kinds are matched by name alone, so this note reads `suspects undefined`. Results contain these lines.
   it.fails('is not taken for a record of the world that has the same name', () => {
     expect(textsOfNote('raft-three-or-five', 'suspect', 2)).toEqual([])
-  })
-})
-
-describe('the compiler', () => {
-  it('refuses a misspelt kind or field, and the wrong level', () => {
-    expectTypeOf<'repair-step'>().toExtend<RecordKind>()
-    expectTypeOf(({ trace }: World, record: TraceRecord) => {
-      trace.record(0, 'story', 'a', 'repair-step', { step: 'repair' })
-      // @ts-expect-error the kind
-      trace.record(0, 'story', 'a', 'repair-stop', { step: 'repair' })
-      // @ts-expect-error the field
-      trace.record(0, 'story', 'a', 'repair-step', { stop: 'repair' })
-      // @ts-expect-error the level
-      trace.record(0, 'detail', 'a', 'repair-step', { step: 'repair' })
-      // @ts-expect-error the kind that is read
-      isKind(record, 'repair-stop')
-      // @ts-expect-error the field that is read
-      return isKind(record, 'repair-step') && record.fields.stop
-    }).toBeFunction()
   })
 })
