@@ -1,13 +1,13 @@
 import type { Sent } from '../../../results/index.js'
 
 /** A message from its sending on. Its fate is filled in later. */
-export type SentMessage = { -readonly [K in keyof Sent]: Sent[K] }
+export type MatchedMessage = { -readonly [K in keyof Sent]: Sent[K] }
 
 interface Way {
   /** Messages that may still arrive, the oldest first. */
-  readonly pending: { readonly entry: SentMessage; readonly due: number }[]
+  readonly pending: { readonly entry: MatchedMessage; readonly due: number }[]
   /** The latest arrivals, one of which a duplicate repeats. */
-  readonly done: SentMessage[]
+  readonly done: MatchedMessage[]
 }
 
 const remembered = 16
@@ -22,15 +22,15 @@ export class MessageMatcher {
    * that is shown gets a number.
    */
   send(
-    entry: Pick<SentMessage, 'at' | 'lane' | 'to' | 'text'>,
+    entry: Pick<MatchedMessage, 'at' | 'lane' | 'to' | 'text'>,
     due: number,
     lost: 'lost' | 'cut',
     isShown: boolean,
-  ): SentMessage {
+  ): MatchedMessage {
     const { at, lane, to, text } = entry
     const message = isShown ? ++this.#count : 0
     const fate = due < 0 ? lost : 'under way'
-    const sent: SentMessage = { kind: 'send', at, lane, to, message, text, fate, arrives: null }
+    const sent: MatchedMessage = { kind: 'send', at, lane, to, message, text, fate, arrives: null }
     if (due >= 0) this.#way(lane, to).pending.push({ entry: sent, due })
     return sent
   }
@@ -39,7 +39,7 @@ export class MessageMatcher {
    * Finds the message that arrives: the one expected now, otherwise the oldest with this text, which a pause or a leap
    * delayed. If there is none, it is a duplicate. Null if the message was sent before recording began.
    */
-  arrive(at: number, from: number, lane: number, text: string, fate: Sent['fate']): SentMessage | null {
+  arrive(at: number, from: number, lane: number, text: string, fate: Sent['fate']): MatchedMessage | null {
     const { pending, done } = this.#way(from, lane)
     const exact = pending.findIndex(({ entry, due }) => due === at && entry.text === text)
     const place = exact >= 0 ? exact : pending.findIndex(({ entry }) => entry.text === text)
