@@ -89,7 +89,7 @@ export interface Scope {
 
 /** A run that breaks a property. */
 export interface Counterexample {
-  /** The property; `contract` if the protocol threw or misused its host. */
+  /** The property; `contract` if the protocol threw or misused its host, `state-invariant` if a built-in one's state is inconsistent. */
   readonly property: string
   /** What went wrong. */
   readonly message: string

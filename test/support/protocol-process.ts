@@ -1,5 +1,6 @@
 import type { Effects, Input, Plain, Protocol, Status, Stored, Write } from '../../src/algorithms/protocols/index.js'
 import type { Law } from '../../src/base/laws/index.js'
+import { assertInvariants } from './state-invariants.js'
 
 /** What one step asked of its host. */
 export interface Asked<M> {
@@ -81,6 +82,7 @@ export class ProtocolProcess<C, S, M> {
   step(input: Input<M>): Asked<M> {
     const asked = nothingAsked<M>()
     this.protocol.step(this.config, this.state, frozen(input), recorder(asked, this.clock))
+    assertInvariants(this.protocol, this.config, this.state)
     this.unsynced.push(...asked.persisted)
     return asked
   }

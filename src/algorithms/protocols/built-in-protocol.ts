@@ -37,6 +37,11 @@ export interface BuiltInProtocol<C, S extends BuiltInSettings> {
   owners?(config: C): Owners
   /** Of a preset: the members of which a failover needs a majority. */
   voters?(config: C): readonly number[]
+  /**
+   * What is wrong with the state of one process between two steps; null if its invariants hold. Tests and `nines check`
+   * call it after every step, so its time must not grow with the log. Simulations never call it.
+   */
+  brokenInvariant?(config: C, state: unknown): string | null
   /** Errors: settings that cannot be used together. */
   conflicts?(config: C): readonly ConfigWarning[]
   /** Warnings about settings that can be used but rarely are what the author wants. */

@@ -32,3 +32,8 @@ export function traceTextsFor({ kind }: Redundancy): TraceTexts & { readonly not
   const notes = Object.assign({}, usualNotes, ...described.map(one => one?.trace?.notes))
   return { ...known[kind]?.trace, notes }
 }
+
+/** The test of the invariants of one process's state; null for a protocol that states none, such as a user's. */
+export function stateInvariantsFor({ kind }: Redundancy): NonNullable<AnyBuiltInProtocol['brokenInvariant']> | null {
+  return known[kind]?.brokenInvariant ?? null
+}

@@ -3,6 +3,7 @@ import {
   type FaultBudget,
   ownProtocol,
   protocolFor,
+  stateInvariantsFor,
   traitsFor,
   wrongForChecking,
 } from '../../algorithms/protocols/index.js'
@@ -68,6 +69,8 @@ export function prepare(target: Target): Prepared {
       ...subject,
       name: subject.protocol.name,
       protocol,
+      // A mutant must run on until it harms clients, because that harm is what is scored and priced.
+      brokenInvariant: target.mutant === undefined ? stateInvariantsFor(redundancy) : null,
       ...chooseProperties({ ...subject, invariants }, target, exclusive),
       ...chooseFaults(subject, target.faults),
     }

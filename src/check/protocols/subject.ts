@@ -48,6 +48,8 @@ export interface Subject {
   readonly faults: ReadonlySet<FaultKind>
   readonly properties: ReadonlySet<string>
   readonly invariants: readonly (readonly [name: string, holds: Invariant<unknown, unknown>])[]
+  /** The invariants of one member's state, which a built-in protocol states; null where none are asserted. */
+  readonly brokenInvariant: ((config: unknown, state: unknown) => string | null) | null
   readonly behaviour: FaultFreeBehaviour
   /** The order that opens a session; null for none. */
   readonly opensSession: Plain
@@ -85,6 +87,7 @@ export function plainSubject(
     faults: new Set(),
     properties: new Set(),
     invariants: [],
+    brokenInvariant: null,
     behaviour: {
       isStore: false,
       keepsValues: false,

@@ -70,7 +70,7 @@ describe('phase 1 for all instances at once (Lamport 2001, section 3)', () => {
   })
 
   it('"responds with more than a simple OK only if it has already received a phase 2 message": what it accepted', () => {
-    const process = member(1, diskWith(1, 134, [command(1, 'a'), noEntry, command(2, 'b')]))
+    const process = member(1, diskWith(2, 134, [command(1, 'a'), noEntry, command(2, 'b')]))
     const [first] = answers(process, 0, { type: 'prepare', ballot: 3, slot: 135 })
     const entries = [command(1, 'a'), noEntry, command(2, 'b')]
     expect(first).toEqual({ type: 'promise', ballot: 3, slot: 135, entries, chosen: 134, snapshot: null })

@@ -314,7 +314,7 @@ describe('phase 3, broadcast', () => {
 })
 
 describe('time', () => {
-  const heard = { type: 'pong', heard: 9, touched: [] } as const
+  const pong = { type: 'pong', touched: [] } as const
 
   it('a leader pings twice a tick (Leader.lead), and is answered', () => {
     const { process, leader } = follower(2)
@@ -351,7 +351,7 @@ describe('time', () => {
     for (let half = 0; half < 60; half++) {
       process.fire('ping')
       const { self, link, grant } = peers[0]
-      process.hear(self, { ...heard, link, grant })
+      process.hear(self, { ...pong, heard: process.state.leading?.learners[self]?.channel.sent ?? 0, link, grant })
     }
     expect(process.status.role).toBe('leading')
   })
@@ -362,7 +362,7 @@ describe('time', () => {
     const { self, link, grant } = peers[0]
     for (let half = 0; half < 11; half++) {
       process.fire('ping')
-      process.hear(self, { ...heard, link, grant })
+      process.hear(self, { ...pong, heard: process.state.leading?.learners[self]?.channel.sent ?? 0, link, grant })
     }
     expect(process.state.leading?.learners[0]).toBeNull()
   })

@@ -93,6 +93,7 @@ export const consulDescriptor: BuiltInProtocol<ConsulConfig, typeof settings> = 
   protocol: consul,
   settings,
   traits: raftDescriptor.traits,
+  brokenInvariant: raftDescriptor.brokenInvariant,
   title: 'consul',
   about: 'the servers of Consul, from its source and not recorded',
   preset: presets.consul,

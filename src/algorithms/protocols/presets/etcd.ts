@@ -89,6 +89,7 @@ export const etcdDescriptor: BuiltInProtocol<RaftConfig, typeof settings> = {
   protocol: etcd,
   settings,
   traits: raftDescriptor.traits,
+  brokenInvariant: raftDescriptor.brokenInvariant,
   trace: raftDescriptor.trace,
   title: 'etcd',
   about: 'etcd: Raft with its ticks, its defaults, and a hand-over before a stop',

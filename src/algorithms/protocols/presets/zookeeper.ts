@@ -80,6 +80,7 @@ export const zooKeeperDescriptor: BuiltInProtocol<ZooKeeperConfig, typeof settin
   protocol: zookeeper,
   settings,
   traits: zabDescriptor.traits,
+  brokenInvariant: zabDescriptor.brokenInvariant,
   title: 'zookeeper',
   about: 'ZooKeeper: ZAB with the keys of zoo.cfg, and connections that close with their process',
   preset: presets.zookeeper,

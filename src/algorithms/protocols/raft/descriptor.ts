@@ -5,6 +5,7 @@ import type { Plain, Traits } from '../contract.js'
 import { electionTimer } from '../failover.js'
 import { usualTraits } from '../traits.js'
 import { firstVoters, type RaftConfig } from './config.js'
+import { brokenInvariant } from './invariants.js'
 import { raft } from './raft.js'
 import { configure, settings } from './settings.js'
 import { symmetry } from './symmetry.js'
@@ -38,6 +39,7 @@ export const raftDescriptor: BuiltInProtocol<RaftConfig, typeof settings> = {
   about: 'Raft: leader election and log replication',
   noWitnesses: 'any voter of Raft may become the leader, and any majority commits',
   configure,
+  brokenInvariant,
   owners: ({ electionTimeout, heartbeat: period, members, preVote }) => ({
     detect: electionTimer('election-timeout', electionTimeout, {
       period,

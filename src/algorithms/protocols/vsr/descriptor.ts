@@ -5,6 +5,7 @@ import type { Traits } from '../contract.js'
 import { electionTimer } from '../failover.js'
 import { usualTraits } from '../traits.js'
 import { firstMembers, type VsrConfig } from './config.js'
+import { brokenInvariant } from './invariants.js'
 import { configure, settings } from './settings.js'
 import { vsr } from './vsr.js'
 
@@ -42,6 +43,7 @@ export const vsrDescriptor: BuiltInProtocol<VsrConfig, typeof settings> = {
   about: 'Viewstamped Replication: a replicated log that needs no disk',
   noWitnesses: 'every member becomes the primary when its turn comes',
   configure,
+  brokenInvariant,
   owners: ({ viewTimeout, heartbeat: period, members }) => ({
     detect: electionTimer('view-timeout', viewTimeout, { period, watchers: members - 1 }),
   }),

@@ -4,6 +4,7 @@ import type { Traits } from '../contract.js'
 import type { Owner } from '../failover.js'
 import { usualTraits } from '../traits.js'
 import { hasWeight, quorumOf, type ZabConfig } from './config.js'
+import { brokenInvariant } from './invariants.js'
 import { configure, ranges, settings } from './settings.js'
 import { zab } from './zab.js'
 
@@ -44,6 +45,7 @@ export const zabDescriptor: BuiltInProtocol<ZabConfig, typeof settings> = {
   about: 'ZAB, the protocol of Apache ZooKeeper',
   noWitnesses: 'a voting follower of ZAB may become the leader, and any quorum commits; `observers` have no vote',
   configure,
+  brokenInvariant,
   owners: config => ({
     detect: syncLimitOwner('sync-limit', config),
     agree: { setting: 'finalize-wait', value: config.finalizeWait ?? 0 },

@@ -11,6 +11,7 @@ import {
   mutantsFor,
   replayCommand,
   SearchPool,
+  STATE_INVARIANT,
   score,
   searchCommand,
   watched,
@@ -159,7 +160,11 @@ async function checkCase(
   )
   if (result.counterexample === null) return { ...result, reproduce }
   const story = await saveStory(environment, result, options.story, isFirst)
-  const isPriced = options.cost && !options.quiet && !stop.requested && result.counterexample.property !== CONTRACT
+  const isPriced =
+    options.cost &&
+    !options.quiet &&
+    !stop.requested &&
+    ![CONTRACT, STATE_INVARIANT].includes(result.counterexample.property)
   return {
     ...result,
     ...(isPriced && { cost: await costOf(of) }),

@@ -7,7 +7,7 @@ import { requireStatus, shown, thrown } from './contract.js'
 import { type EffectsHost, effectsOf } from './effects.js'
 import { activity, isTooSlow } from './guard.js'
 import { emptyMachine, type Member, newMember, type Timer, timerOf } from './member.js'
-import { CONTRACT, type Envelope, KEY, type Observation, type Step, type Violation } from './step.js'
+import { CONTRACT, type Envelope, KEY, type Observation, STATE_INVARIANT, type Step, type Violation } from './step.js'
 
 /** Decides when things happen. The host tells it what there is to decide. */
 export interface Scheduler {
@@ -39,6 +39,8 @@ interface ClientSession {
 
 /** More effects in one step mean an endless loop, which would fill the memory before a time limit ends it. */
 const MOST_EFFECTS = 100_000
+
+const OWN_BUG = 'this is a bug in the built-in protocol, and not in the scenario'
 
 /** Runs the members of a protocol step by step. It has no queue of events: every strategy and replay brings its own order. */
 export class Host implements EffectsHost {
@@ -213,6 +215,9 @@ export class Host implements EffectsHost {
       }
       activity.calls(': `status`')
       member.status = requireStatus(protocol.status(config, member.state), this.members.length)
+      const broken = subject.brokenInvariant?.(config, member.state) ?? null
+      if (broken !== null)
+        this.judge.violation ??= { property: STATE_INVARIANT, message: `${subject.names[m]}: ${broken}`, help: OWN_BUG }
     } catch (error) {
       if (isTooSlow(error)) throw error
       const known = error instanceof CheckError

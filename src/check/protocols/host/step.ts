@@ -83,6 +83,9 @@ export interface Violation {
 /** The property that a protocol breaks when it throws or misuses its host. It is always checked. */
 export const CONTRACT = 'contract'
 
+/** The property that a built-in protocol breaks when a member's state is inconsistent. Like `contract`, it cannot be deselected. */
+export const STATE_INVARIANT = 'state-invariant'
+
 const NO_FUNCTION = 'the binding has no function'
 
 /** The answer of an adapter to a kind of request that its binding does not take. */

@@ -1,5 +1,5 @@
 import { CheckError } from '../check-error.js'
-import { CONTRACT } from '../host/step.js'
+import { CONTRACT, STATE_INVARIANT } from '../host/step.js'
 import { decidesOnce, type Subject } from '../subject.js'
 
 /** The built-in properties, with what each requires. */
@@ -32,7 +32,8 @@ export function chooseProperties(
   if (taken !== undefined)
     throw new CheckError(`an invariant cannot be called \`${taken}\``, 'give it a name that no built-in property has')
   const all = [...builtInProperties.keys(), ...own]
-  const named = [...(asked ?? []), ...(also && also !== CONTRACT ? [also] : [])]
+  const isImplied = also === CONTRACT || (also === STATE_INVARIANT && subject.module === null)
+  const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
   const unknown = named.find(name => !all.includes(name))
   if (unknown !== undefined)
     throw new CheckError(`there is no property \`${unknown}\``, `use some of ${all.join(', ')}`)

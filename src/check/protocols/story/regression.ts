@@ -2,7 +2,6 @@ import type { Schedule } from '../../../scenario/index.js'
 import type { Answer } from '../answer.js'
 import { audit } from '../host/audit.js'
 import { guarded } from '../host/guard.js'
-import { CONTRACT } from '../host/step.js'
 import { type Prepared, prepare } from '../prepare.js'
 import { searchRandomly, shrinkStory } from '../sampling.js'
 import type { SearchOptions } from '../search/search.js'
@@ -46,7 +45,7 @@ export function* replaySchedule(given: Case, schedule: Schedule, options: Search
   if (finding !== null || breaks === '') return answer
 
   const faults = given.faults ?? faultsOf(schedule, subject)
-  const narrow = { ...of, faults, properties: breaks === CONTRACT ? of.properties : [breaks] }
+  const narrow = { ...of, faults, properties: subject.properties.has(breaks) ? [breaks] : of.properties }
   const alone = prepare(narrow)
   for (let n = 0, effort = EFFORT; n < VARIATIONS && effort > 0; n++) {
     if (n % 16 === 0 && (yield { describe: () => `playing variations of the story: ${n}` }).end === 'interrupt')

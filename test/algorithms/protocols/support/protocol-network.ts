@@ -11,6 +11,7 @@ import type { Law } from '../../../../src/base/laws/index.js'
 import type { Stream } from '../../../../src/base/random/stream.js'
 import { emptyDisk, frozen, written } from '../../../support/protocol-process.js'
 import { SeedTree } from '../../../support/seed-tree.js'
+import { assertInvariants } from '../../../support/state-invariants.js'
 import { DueQueue } from './due-queue.js'
 
 /** Read anew for every message and write, so that whoever holds the options may change the weather as a run goes. */
@@ -207,6 +208,7 @@ export class ProtocolNetwork<C, S, M> {
     this.steps += 1
     this.sentByStep = 0
     this.protocol.step(this.config, member.state, input, this.out)
+    assertInvariants(this.protocol, this.config, member.state)
     for (const observer of this.observers) observer.stepped?.(node, member.state, input)
   }
 

@@ -7,6 +7,7 @@ import { electionTimer } from '../../failover.js'
 import { usualTraits } from '../../traits.js'
 import { inBothPhases } from '../quorums.js'
 import { firstQuorums, isWitness, type MultiPaxosConfig } from './config.js'
+import { brokenInvariant } from './invariants.js'
 import { multiPaxos } from './multi-paxos.js'
 import { configure, settings } from './settings.js'
 
@@ -43,6 +44,7 @@ export const multiPaxosDescriptor: BuiltInProtocol<MultiPaxosConfig, typeof sett
   title: 'multi-paxos',
   about: 'Multi-Paxos: a replicated log, with quorums of any shape',
   configure,
+  brokenInvariant,
   owners: ({ electionTimeout, heartbeat: period, members }) => ({
     detect: electionTimer('election-timeout', electionTimeout, { period, watchers: members - 1 }),
   }),

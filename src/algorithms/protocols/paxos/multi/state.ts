@@ -53,7 +53,7 @@ export interface MultiPaxosState {
   leader: number
   /** Acceptor, persistent. The memory is ahead of the disk by the unsynced writes in `outbox`. */
   promised: number
-  /** True if `promised` differs from the last value written to disk; never between steps. */
+  /** True if `promised` differs from the last value written to disk. The next write or answer carries it. */
   dirty: boolean
   /** Accepted entries: `log[0]` is slot `base + 1`. Earlier ones are in the snapshot. */
   log: Entry[]
