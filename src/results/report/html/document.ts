@@ -5,7 +5,7 @@ import { hatch, inPage, paletteStyle } from '../drawing/palette.js'
 import { articleOf, nameOf, type Shown } from './articles.js'
 import { badge } from './blocks.js'
 
-/** The bundles of room `studio`. */
+/** The bundles of `app/studio`. */
 export interface Assets {
   readonly style: string
   readonly script: string

@@ -22,10 +22,10 @@ export async function secondPass(
   pass: PassContext,
   trials: readonly TrialSummary[],
 ): Promise<Required<Pick<StudyTrials, 'plan' | 'trials' | 'sample'>> | null> {
-  const ground = pass.plans.of(pass.variant)
+  const base = pass.plans.of(pass.variant)
   try {
-    const sample = await sampleTraffic(ground, pass.seed, trials, workOf(pass))
-    return { plan: ground.plan, trials: weighTrials(ground, trials, sample), sample }
+    const sample = await sampleTraffic(base, pass.seed, trials, workOf(pass))
+    return { plan: base.plan, trials: weighTrials(base, trials, sample), sample }
   } catch (error) {
     if (error instanceof Stopped) return null
     throw error
