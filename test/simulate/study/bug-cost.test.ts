@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { builtIn, raft } from '../../../src/algorithms/protocols/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { DAY, MINUTE, SECOND } from '../../../src/base/units/index.js'
-import { bugCostRows } from '../../../src/results/report/index.js'
+import { bugCostFacts } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { writeTimes } from '../../../src/simulate/study/bug-cost/write-times.js'
 import { bugCost } from '../../../src/simulate/study/index.js'
@@ -30,8 +30,8 @@ const crashing = 'mtbf: 1d, mttr: { constant: 10s }, disk: { sync: 50ms }'
 const workload = (rate: number, more = '') =>
   `workload: { users: { to: db, arrivals: { poisson: ${rate}/s }, service: 1ms${more} } }`
 const textOf = cost =>
-  bugCostRows(cost)
-    .map(([label, text]) => `${label.padEnd(12)} ${text}`)
+  bugCostFacts(cost)
+    .map(({ label, value }) => `${label.padEnd(12)} ${value}`)
     .join('\n')
 
 /** The estimate is within about three standard errors, and these are small. */

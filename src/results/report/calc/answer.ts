@@ -1,5 +1,6 @@
-import { wrap } from '../document/layout.js'
+import type { Fact, Table } from '../document/blocks.js'
 import { forMarkdown, forTerminal } from '../format/escape.js'
+import { wrap } from '../format/width.js'
 
 /** An answer of the calculator: facts, tables and remarks for people, and a document for programs. */
 export interface Answer {
@@ -12,23 +13,13 @@ export interface Answer {
   readonly document: { readonly [key: string]: unknown }
 }
 
-export type Fact = readonly [label: string, value: string]
-
-export interface Table {
-  readonly title: string
-  /** Printed as a header in text, unless the table is `bare`. */
-  readonly columns: readonly string[]
-  readonly rows: readonly (readonly string[])[]
-  readonly bare?: boolean
-}
-
 const LABEL = 16
 const WIDTH = 80
 
 /** For a terminal: at most 80 columns wide where possible, and readable without colour. */
 function renderAnswerText({ facts, figure = [], tables, notes }: Answer): string {
   const blocks = [
-    facts.map(([label, value]) => `${label.padEnd(LABEL)}${forTerminal(value)}`),
+    facts.map(({ label, value }) => `${label.padEnd(LABEL)}${forTerminal(value)}`),
     figure,
     ...tables.map(tableLines),
     notes.flatMap(note => wrap(note, WIDTH)),
@@ -39,24 +30,24 @@ function renderAnswerText({ facts, figure = [], tables, notes }: Answer): string
     .join('\n\n')}\n`
 }
 
-function tableLines({ title, columns, rows, bare = false }: Table): string[] {
-  const cells = (bare ? rows : [columns, ...rows]).map(row => row.map(forTerminal))
-  const widths = columns.map((_, i) => Math.max(...cells.map(row => row[i].length)))
+function tableLines({ title, titles, rows, bare = false }: Table): string[] {
+  const cells = (bare ? rows : [titles, ...rows]).map(row => row.map(forTerminal))
+  const widths = titles.map((_, i) => Math.max(...cells.map(row => row[i].length)))
   const lines = cells.map(row => `  ${row.map((cell, i) => cell.padEnd(widths[i])).join('  ')}`.trimEnd())
-  return [...(title === '' ? [] : [title]), ...lines]
+  return [...(title === undefined ? [] : [title]), ...lines]
 }
 
 function renderAnswerMarkdown({ facts, figure = [], tables, notes }: Answer): string {
-  const list = facts.map(([label, value]) => `- **${label}**: ${forMarkdown(value)}`)
+  const list = facts.map(({ label, value }) => `- **${label}**: ${forMarkdown(value)}`)
   const drawing = figure.length === 0 ? '' : ['```text', ...figure, '```'].join('\n')
   const blocks = [list.join('\n'), drawing, ...tables.flatMap(markdownTable), ...notes.map(forMarkdown)]
   return `${blocks.filter(block => block !== '').join('\n\n')}\n`
 }
 
-function markdownTable({ title, columns, rows }: Table): string[] {
+function markdownTable({ title, titles, rows }: Table): string[] {
   const row = (cells: readonly string[]) => `| ${cells.map(cell => forMarkdown(cell.trim())).join(' | ')} |`
-  const table = [row(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(row)].join('\n')
-  return title === '' ? [table] : [`${title}:`, table]
+  const table = [row(titles), `|${'---|'.repeat(titles.length)}`, ...rows.map(row)].join('\n')
+  return title === undefined ? [table] : [`${title}:`, table]
 }
 
 /** One document. Numbers that JSON cannot express become null. */

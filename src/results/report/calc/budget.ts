@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../base/units/index.js'
-import type { Answer, Fact, Table } from './answer.js'
+import type { Fact, Table } from '../document/blocks.js'
+import type { Answer } from './answer.js'
 import { bothForms } from './facts.js'
 import { availabilityFields, calculatedText, plainNumber, shareText, spanText, withNines } from './numbers.js'
 
@@ -22,12 +23,14 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
   const timed = (share: number) => (counted ? shareText(share) : `${bothForms(share * budget)}, ${shareText(share)}`)
   return {
     facts: [
-      ['promise', `${withNines(allowed)} over ${formatDuration(window)}`],
-      ['budget', counted ? `${shareText(allowed)} of the requests` : bothForms(budget)],
-      ['elapsed', `${formatDuration(elapsed)} of ${formatDuration(window)}`],
-      ['spent', timed(spent)],
-      remaining < 0 ? ['overspent', timed(-remaining)] : ['remaining', timed(remaining)],
-      ['burn rate', `${plainNumber(burn)} times what the promise allows`],
+      { label: 'promise', value: `${withNines(allowed)} over ${formatDuration(window)}` },
+      { label: 'budget', value: counted ? `${shareText(allowed)} of the requests` : bothForms(budget) },
+      { label: 'elapsed', value: `${formatDuration(elapsed)} of ${formatDuration(window)}` },
+      { label: 'spent', value: timed(spent) },
+      remaining < 0
+        ? { label: 'overspent', value: timed(-remaining) }
+        : { label: 'remaining', value: timed(remaining) },
+      { label: 'burn rate', value: `${plainNumber(burn)} times what the promise allows` },
       lasting(facts),
     ],
     tables: [],
@@ -47,11 +50,11 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
 }
 
 function lasting({ window, elapsed, spent, burn, exhaustion }: BudgetFacts): Fact {
-  if (spent >= 1) return ['lasts', 'exhausted']
-  if (elapsed + exhaustion < window) return ['lasts', `${bothForms(exhaustion)} more at this rate`]
+  if (spent >= 1) return { label: 'lasts', value: 'exhausted' }
+  if (elapsed + exhaustion < window) return { label: 'lasts', value: `${bothForms(exhaustion)} more at this rate` }
   const atEnd = 1 - spent - (burn * (window - elapsed)) / window
-  if (elapsed === window) return ['lasts', 'forever at this rate']
-  return ['lasts', `to the end of the window at this rate, with ${shareText(Math.max(0, atEnd))} left`]
+  if (elapsed === window) return { label: 'lasts', value: 'forever at this rate' }
+  return { label: 'lasts', value: `to the end of the window at this rate, with ${shareText(Math.max(0, atEnd))} left` }
 }
 
 /** Alerts for a budget. Times are in microseconds. */
@@ -91,14 +94,14 @@ export function alertAnswer(facts: AlertFacts): Answer {
   ])
   const main: Table = {
     title: 'alert while both windows burn faster than this',
-    columns: ['', 'burn', 'errors', 'windows', 'spent', 'total outage after'],
+    titles: ['', 'burn', 'errors', 'windows', 'spent', 'total outage after'],
     rows,
   }
   return {
     facts: [
-      ['promise', `${withNines(allowed)} over ${formatDuration(window)}`],
+      { label: 'promise', value: `${withNines(allowed)} over ${formatDuration(window)}` },
       ...(burn === null ? [] : [burnFact(facts, burn)]),
-      ...(facts.page === null ? [] : [['first page', spanText(facts.page)] as const]),
+      ...(facts.page === null ? [] : [{ label: 'first page', value: spanText(facts.page) }]),
     ],
     tables: [main, ...(burn === null ? [] : [incident(facts, burn)]), ...(requests === null ? [] : [traffic(facts)])],
     notes: alertNotes(facts),
@@ -125,13 +128,16 @@ export function alertAnswer(facts: AlertFacts): Answer {
 
 function burnFact({ allowed, window }: AlertFacts, burn: number): Fact {
   const errors = shareText(Math.min(1, burn * allowed))
-  return ['incident', `${plainNumber(burn)}x, errors ${errors}: the budget is gone after ${spanText(window / burn)}`]
+  return {
+    label: 'incident',
+    value: `${plainNumber(burn)}x, errors ${errors}: the budget is gone after ${spanText(window / burn)}`,
+  }
 }
 
 function incident({ alerts }: AlertFacts, burn: number): Table {
   return {
     title: `an incident that burns at ${plainNumber(burn)}x`,
-    columns: ['', 'burn', 'fires after', 'resets after its end'],
+    titles: ['', 'burn', 'fires after', 'resets after its end'],
     rows: alerts.map(({ severity, burn: threshold, fires, resets }) => [
       severity,
       `${plainNumber(threshold)}x`,
@@ -144,7 +150,7 @@ function incident({ alerts }: AlertFacts, burn: number): Table {
 function traffic({ alerts }: AlertFacts): Table {
   return {
     title: 'fires at more failed requests in the long window than',
-    columns: ['', 'burn', 'failures'],
+    titles: ['', 'burn', 'failures'],
     rows: alerts.map(({ severity, burn, failures }) => [severity, `${plainNumber(burn)}x`, plainNumber(failures)]),
   }
 }
@@ -185,14 +191,13 @@ export function creditAnswer(facts: CreditFacts): Answer {
   const { name, unavailability, credit, window, tiers, monthMatters } = facts
   return {
     facts: [
-      ['agreement', name],
-      ['availability', `${withNines(unavailability)} over ${formatDuration(window)}`],
-      ['credit', credit === 0 ? 'none' : `${shareText(credit)} of the bill`],
+      { label: 'agreement', value: name },
+      { label: 'availability', value: `${withNines(unavailability)} over ${formatDuration(window)}` },
+      { label: 'credit', value: credit === 0 ? 'none' : `${shareText(credit)} of the bill` },
     ],
     tables: [
       {
-        title: '',
-        columns: ['below', 'downtime above', 'credit', ''],
+        titles: ['below', 'downtime above', 'credit', ''],
         rows: tiers.map(tier => [
           calculatedText(tier.above),
           bothForms(tier.above * window),

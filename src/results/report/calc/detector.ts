@@ -2,10 +2,11 @@ import { DETECTED_SHARE, type LossyLink, MOST_BEATS, type TimeoutQuality } from 
 import { describe } from '../../../base/laws/index.js'
 import { exp, log } from '../../../base/numerics/index.js'
 import { DAY, MINUTE, printDuration, SECOND, YEAR } from '../../../base/units/index.js'
-import { plotLines } from '../compare/curve-text.js'
+import type { Fact, Table } from '../document/blocks.js'
 import type { Glyphs } from '../document/glyphs.js'
 import { Page } from '../document/page.js'
-import type { Answer, Fact, Table } from './answer.js'
+import { addPlot } from '../document/text-plot.js'
+import type { Answer } from './answer.js'
 import { inOneUnit } from './facts.js'
 import { plainNumber, shareText } from './numbers.js'
 
@@ -40,8 +41,8 @@ export function detectorAnswer(facts: DetectorFacts, glyphs: Glyphs): Answer {
   const latency = describe(link.latency)
   return {
     facts: [
-      ['latency', latency.length > VALUE_WIDTH ? `${latency.slice(0, VALUE_WIDTH - 3)}...` : latency],
-      ['loss', shareText(link.loss)],
+      { label: 'latency', value: latency.length > VALUE_WIDTH ? `${latency.slice(0, VALUE_WIDTH - 3)}...` : latency },
+      { label: 'loss', value: shareText(link.loss) },
       ...targetFacts(facts),
       ...(setting === null ? [] : settingFacts(setting, target?.met === false ? 'nearest' : 'setting')),
     ],
@@ -59,11 +60,11 @@ function targetFacts({ target, setting }: DetectorFacts): Fact[] {
   if (target === null) return []
   const { detectionWithin, betweenMistakes, met } = target
   const speed = detectionWithin === null ? '' : `detect within ${timeText(detectionWithin)}, `
-  const asked: Fact = ['target', `${speed}at most one mistake in ${timeText(betweenMistakes)}`]
+  const asked: Fact = { label: 'target', value: `${speed}at most one mistake in ${timeText(betweenMistakes)}` }
   if (met) return [asked]
   const why =
     setting === null ? 'the latency is too long' : `with any period down to 1/${MOST_BEATS} of the detection time`
-  return [asked, ['not reached', why]]
+  return [asked, { label: 'not reached', value: why }]
 }
 
 function settingFacts(setting: TimeoutQuality, label: string): Fact[] {
@@ -71,16 +72,16 @@ function settingFacts(setting: TimeoutQuality, label: string): Fact[] {
   const within = `${shareText(DETECTED_SHARE)} within ${timeText(detectionWithin)}`
   const monthly = betweenMistakes < RAREST ? `, ${plainNumber((30 * DAY) / betweenMistakes)} a month` : ''
   return [
-    [label, `send every ${settingText(heartbeat)}, wait ${settingText(timeout)}`],
-    ['detection', `mean ${timeText(meanDetection)}, ${within}`],
-    ['mistakes', `one in ${timeText(betweenMistakes, 3)}${monthly}`],
+    { label, value: `send every ${settingText(heartbeat)}, wait ${settingText(timeout)}` },
+    { label: 'detection', value: `mean ${timeText(meanDetection)}, ${within}` },
+    { label: 'mistakes', value: `one in ${timeText(betweenMistakes, 3)}${monthly}` },
   ]
 }
 
 function tableOf(curve: readonly TimeoutQuality[]): Table {
   return {
     title: `time-outs for a heartbeat every ${settingText(curve[0].heartbeat)}`,
-    columns: ['time-out', 'mean detection', `${shareText(DETECTED_SHARE)} within`, 'one mistake in'],
+    titles: ['time-out', 'mean detection', `${shareText(DETECTED_SHARE)} within`, 'one mistake in'],
     rows: curve.map(point => [
       settingText(point.timeout),
       timeText(point.meanDetection),
@@ -95,7 +96,7 @@ function figureOf(curve: readonly TimeoutQuality[], glyphs: Glyphs): string[] {
   const page = new Page({ glyphs })
   page.line('mean time between mistakes, on a logarithmic scale')
   const values = curve.map(point => log(Math.min(RAREST, point.betweenMistakes)))
-  plotLines(page, {
+  addPlot(page, {
     points: values.map((value, at) => ({ value, low: value, high: value, at })),
     axis: { name: 'detection within', labels: curve.map(point => timeText(point.detectionWithin, 3)) },
     lowestOnTop: false,

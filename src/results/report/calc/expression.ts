@@ -1,7 +1,8 @@
 import type { BudgetWindow, Calendar, CivilDate } from '../../../base/units/index.js'
 import { describeCalendar, formatDuration, printDate } from '../../../base/units/index.js'
-import { cut } from '../document/layout.js'
-import type { Answer, Fact } from './answer.js'
+import type { Fact } from '../document/blocks.js'
+import { cut } from '../format/width.js'
+import type { Answer } from './answer.js'
 import { bothForms, inOneUnit, shortNumber, windowText } from './facts.js'
 import { availabilityFields, calculatedText, shareText, withNines } from './numbers.js'
 
@@ -33,14 +34,14 @@ export function expressionAnswer(facts: ExpressionFacts): Answer {
   const cycle = cycleOf(facts)
   return {
     facts: [
-      ['availability', withNines(unavailability)],
-      ['unavailability', shortNumber(unavailability)],
+      { label: 'availability', value: withNines(unavailability) },
+      { label: 'unavailability', value: shortNumber(unavailability) },
       ...cycleFacts(cycle),
     ],
     tables: [
       {
         title: 'downtime expected',
-        columns: ['window', 'downtime', 'in one unit'],
+        titles: ['window', 'downtime', 'in one unit'],
         rows: budgets.map(b => [
           windowText(b).padEnd(28),
           formatDuration(b.downtime).padEnd(10),
@@ -50,7 +51,7 @@ export function expressionAnswer(facts: ExpressionFacts): Answer {
       },
       {
         title: 'what each part costs',
-        columns: ['part', 'availability', 'if it never failed', 'downtime saved'],
+        titles: ['part', 'availability', 'if it never failed', 'downtime saved'],
         rows: shown.map(part => [
           cut(part.label, LABEL, '…'),
           calculatedText(part.unavailability),
@@ -99,9 +100,9 @@ function cycleOf({ unavailability, frequency, budgets }: ExpressionFacts): Cycle
 function cycleFacts(cycle: CycleFacts | null): Fact[] {
   if (cycle === null) return []
   return [
-    ['mean up time', bothForms(cycle.meanUp)],
-    ['mean outage', bothForms(cycle.meanDown)],
-    ['outages', `${shortNumber(cycle.perYear)} a year`],
+    { label: 'mean up time', value: bothForms(cycle.meanUp) },
+    { label: 'mean outage', value: bothForms(cycle.meanDown) },
+    { label: 'outages', value: `${shortNumber(cycle.perYear)} a year` },
   ]
 }
 
@@ -119,13 +120,20 @@ export interface RequirementFacts {
 const MEANING = { availability: 'availability', mtbf: 'mean up time', mttr: 'mean outage', takes: 'time to fail over' }
 
 export function requirementAnswer({ expression, unknown, target, found }: RequirementFacts): Answer {
-  const facts: Fact[] = [['target', withNines(target)]]
-  if (found.kind === 'value') facts.push([`each ?`, `${valueText(unknown, found.value)} (${MEANING[unknown]})`])
+  const facts: Fact[] = [{ label: 'target', value: withNines(target) }]
+  if (found.kind === 'value')
+    facts.push({ label: 'each ?', value: `${valueText(unknown, found.value)} (${MEANING[unknown]})` })
   if (found.kind === 'impossible') {
-    facts.push(['each ?', 'no value is good enough'], ['at best', withNines(found.best)])
+    facts.push(
+      { label: 'each ?', value: 'no value is good enough' },
+      { label: 'at best', value: withNines(found.best) },
+    )
   }
   if (found.kind === 'anything')
-    facts.push(['each ?', 'any value is good enough'], ['at worst', withNines(found.worst)])
+    facts.push(
+      { label: 'each ?', value: 'any value is good enough' },
+      { label: 'at worst', value: withNines(found.worst) },
+    )
   const value = found.kind === 'value' ? found.value : null
   return {
     facts,

@@ -1,4 +1,5 @@
-import type { Answer, Fact } from './answer.js'
+import type { Fact } from '../document/blocks.js'
+import type { Answer } from './answer.js'
 import { bothForms } from './facts.js'
 import { plainNumber, shareText } from './numbers.js'
 
@@ -19,14 +20,16 @@ export function erlangAnswer({ form, servers, traffic, probability, target, arou
   const meaning = form === 'erlang-b' ? 'of the arrivals are lost' : 'of the arrivals have to wait'
   return {
     facts: [
-      ['servers', target === null ? String(servers) : `${servers}, the fewest for ${shareText(target)}`],
-      ['traffic', `${plainNumber(traffic)} erlangs, ${shareText(traffic / servers)} of the servers`],
-      [name, `${shareText(probability)} ${meaning}`],
+      {
+        label: 'servers',
+        value: target === null ? String(servers) : `${servers}, the fewest for ${shareText(target)}`,
+      },
+      { label: 'traffic', value: `${plainNumber(traffic)} erlangs, ${shareText(traffic / servers)} of the servers` },
+      { label: name, value: `${shareText(probability)} ${meaning}` },
     ],
     tables: [
       {
-        title: '',
-        columns: ['servers', name],
+        titles: ['servers', name],
         rows: around.map(row => [String(row.servers), shareText(row.probability)]),
       },
     ],
@@ -60,17 +63,20 @@ export interface QueueFacts {
 
 export function queueAnswer(facts: QueueFacts): Answer {
   const rows: Fact[] = [
-    ['model', facts.model],
-    [
-      'offered',
-      `${plainNumber(facts.offered)} erlangs to ${facts.servers} ${facts.servers === 1 ? 'server' : 'servers'}`,
-    ],
-    ['utilisation', shareText(facts.utilisation)],
-    ...(facts.lost === null ? [] : [['rejected', shareText(facts.lost)] as const]),
-    ...(facts.waiting === null ? [] : [['have to wait', shareText(facts.waiting)] as const]),
-    ['mean wait', bothForms(facts.meanWait)],
-    ['mean response', bothForms(facts.meanResponse)],
-    ['waiting', `${plainNumber(facts.meanQueue)} on average, ${plainNumber(facts.meanPresent)} with those in service`],
+    { label: 'model', value: facts.model },
+    {
+      label: 'offered',
+      value: `${plainNumber(facts.offered)} erlangs to ${facts.servers} ${facts.servers === 1 ? 'server' : 'servers'}`,
+    },
+    { label: 'utilisation', value: shareText(facts.utilisation) },
+    ...(facts.lost === null ? [] : [{ label: 'rejected', value: shareText(facts.lost) }]),
+    ...(facts.waiting === null ? [] : [{ label: 'have to wait', value: shareText(facts.waiting) }]),
+    { label: 'mean wait', value: bothForms(facts.meanWait) },
+    { label: 'mean response', value: bothForms(facts.meanResponse) },
+    {
+      label: 'waiting',
+      value: `${plainNumber(facts.meanQueue)} on average, ${plainNumber(facts.meanPresent)} with those in service`,
+    },
   ]
   const { quantiles } = facts
   return {
@@ -80,8 +86,7 @@ export function queueAnswer(facts: QueueFacts): Answer {
         ? []
         : [
             {
-              title: '',
-              columns: ['', 'wait', 'response'],
+              titles: ['', 'wait', 'response'],
               rows: quantiles.map(({ p, wait, response }) => [
                 `p${plainNumber(p * 100)}`,
                 bothForms(wait),
@@ -105,14 +110,14 @@ export function supermarketAnswer({ utilisation, choices, rows }: SupermarketFac
   const asked = rows.find(row => row.choices === choices)
   return {
     facts: [
-      ['utilisation', shareText(utilisation)],
-      ['choices', String(choices)],
-      ['mean response', `${plainNumber(asked?.response ?? Number.NaN)} mean service times`],
+      { label: 'utilisation', value: shareText(utilisation) },
+      { label: 'choices', value: String(choices) },
+      { label: 'mean response', value: `${plainNumber(asked?.response ?? Number.NaN)} mean service times` },
     ],
     tables: [
       {
         title: 'share of servers with at least this many requests',
-        columns: ['choices', 'response', '2', '3', '4', '5'],
+        titles: ['choices', 'response', '2', '3', '4', '5'],
         rows: rows.map(row => [String(row.choices), plainNumber(row.response), ...row.tail.map(shareText)]),
       },
     ],

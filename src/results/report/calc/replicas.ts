@@ -22,19 +22,21 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
   const need = facts.needed === 'majority' ? 'a majority is' : facts.needed === 1 ? 'one is' : `${facts.needed} are`
   return {
     facts: [
-      ['one replica', withNines(unavailability)],
-      ['needed', facts.needed === 'majority' ? 'a majority' : String(facts.needed)],
-      ...(beta === 0 ? [] : [['common cause', `${shareText(beta)} of its downtime takes all of them down`] as const]),
-      ...(beta === 0 ? [] : [['never above', withNines(common)] as const]),
-      ...(target === null ? [] : [['target', withNines(target)] as const]),
+      { label: 'one replica', value: withNines(unavailability) },
+      { label: 'needed', value: facts.needed === 'majority' ? 'a majority' : String(facts.needed) },
+      ...(beta === 0
+        ? []
+        : [{ label: 'common cause', value: `${shareText(beta)} of its downtime takes all of them down` }]),
+      ...(beta === 0 ? [] : [{ label: 'never above', value: withNines(common) }]),
+      ...(target === null ? [] : [{ label: 'target', value: withNines(target) }]),
       ...(target === null
         ? []
-        : [['it takes', enough === null ? 'impossible with replicas alone' : `${enough.n} replicas`] as const]),
+        : [{ label: 'it takes', value: enough === null ? 'impossible with replicas alone' : `${enough.n} replicas` }]),
     ],
     tables: [
       {
         title: `replicas, of which ${need} needed`,
-        columns: ['replicas', 'availability', 'nines', 'gained', 'downtime a year'],
+        titles: ['replicas', 'availability', 'nines', 'gained', 'downtime a year'],
         rows: rows.map((row, i) => [
           facts.needed === 1 ? String(row.n) : `${row.k} of ${row.n}`,
           calculatedText(row.unavailability),

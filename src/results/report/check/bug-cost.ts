@@ -1,23 +1,19 @@
 import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '../../index.js'
+import type { Fact } from '../document/blocks.js'
 import { counted, duration, durationInterval, grouped } from '../format/numbers.js'
 
-type Row = readonly [label: string, text: string]
-
-/**
- * The cost of a bug as labelled lines. An empty label continues the row above. Texts may quote a protocol's error or
- * a name from the scenario, so the caller must escape and wrap them.
- */
-export function bugCostRows(cost: BugCost): readonly Row[] {
-  if (cost.kind !== 'measured') return rows('cost', whyUnknown(cost))
+export function bugCostFacts(cost: BugCost): Fact[] {
+  if (cost.kind !== 'measured') return facts('cost', whyUnknown(cost))
   return [
-    ...rows('downtime', downtime(cost)),
-    ...rows('two at once', twoAtOnce(cost)),
-    ...rows('lost writes', lostWrites(cost)),
-    ...rows('based on', basis(cost)),
+    ...facts('downtime', downtime(cost)),
+    ...facts('two at once', twoAtOnce(cost)),
+    ...facts('lost writes', lostWrites(cost)),
+    ...facts('based on', basis(cost)),
   ]
 }
 
-const rows = (label: string, texts: readonly string[]): Row[] => texts.map((text, i) => [i === 0 ? label : '', text])
+const facts = (label: string, texts: readonly string[]): Fact[] =>
+  texts.map((value, i) => ({ label: i === 0 ? label : '', value }))
 const rounded = (x: number, digits = 2): string => grouped(Number(x.toPrecision(digits)))
 const amount = ({ low, value, high }: Estimate): string => `[${[low, value, high].map(x => rounded(x)).join(' ')}]`
 const signed = (us: number): string => `${us < 0 ? '-' : '+'}${duration(Math.abs(us), 2)}`

@@ -1,7 +1,7 @@
 import type { Counterexample, StoryRow } from '../../index.js'
 import { unicode } from '../document/glyphs.js'
-import { padEnd, padStart, wrap } from '../document/layout.js'
 import { COLUMNS, type Page } from '../document/page.js'
+import { padEnd, padStart, wrap } from '../format/width.js'
 
 /** A longer story shows only its end. The file has all steps. */
 const MOST_ROWS = 200

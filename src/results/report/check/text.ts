@@ -1,11 +1,11 @@
 import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
-import type { Fact } from '../document/fact.js'
-import { headline } from '../document/headline.js'
-import { padEnd } from '../document/layout.js'
+import type { Fact } from '../document/blocks.js'
+import { addHeadline } from '../document/headline.js'
 import { LABEL, Page, type TextOptions } from '../document/page.js'
-import { tableLines } from '../document/text-table.js'
+import { addTable } from '../document/text-table.js'
 import { counted, grouped } from '../format/numbers.js'
-import { bugCostRows } from './bug-cost.js'
+import { padEnd } from '../format/width.js'
+import { bugCostFacts } from './bug-cost.js'
 import { storyLanes } from './lanes.js'
 
 /** The result in one line. */
@@ -41,18 +41,18 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   const { strategy, counterexample, mutant } = result
   const how =
     strategy === 'replay' ? strategy : `${strategy} search${strategy === 'exhaustive' ? '' : ` · seed ${result.seed}`}`
-  headline(page, result.verdict, result.name, how)
+  addHeadline(page, { verdict: result.verdict, name: result.name, how })
   page.title(result.service, `${result.protocol} of ${result.members}${mutant === null ? '' : ` · mutant ${mutant}`}`)
   propertyLines(page, result)
   if (counterexample !== null) {
     if (counterexample.story.length > 0) storyLanes(page, counterexample)
     page.gap()
-    for (const { label, value } of storyFacts(counterexample)) page.field(label, value)
+    page.addFacts(storyFacts(counterexample))
   }
   page.gap()
-  for (const [label, text] of result.cost === undefined ? [] : bugCostRows(result.cost)) page.field(label, text)
+  if (result.cost !== undefined) page.addFacts(bugCostFacts(result.cost))
   page.gap()
-  for (const { label, value } of exploredFacts(result)) page.field(label, value)
+  page.addFacts(exploredFacts(result))
   for (const note of result.notes) page.field('note', note)
   if (result.replay !== undefined) page.command('replay', result.replay)
   if (result.reproduce !== undefined) page.command('reproduce', result.reproduce)
@@ -134,9 +134,13 @@ export function exploredFacts(result: CheckResult): Fact[] {
 export function renderMutantsText(result: MutantsResult, options: TextOptions): string {
   const page = new Page(options)
   const having = (wanted: string) => result.mutants.filter(({ outcome }) => outcome === wanted)
-  headline(page, result.verdict, `${result.name}: ${summaryOf(result)}`, `seed ${result.seed}`)
+  addHeadline(page, {
+    verdict: result.verdict,
+    name: `${result.name}: ${summaryOf(result)}`,
+    how: `seed ${result.seed}`,
+  })
   const rows = having('found').map(({ id, runs, steps, property }) => [id, grouped(runs), grouped(steps), property])
-  if (rows.length > 0) tableLines(page, { titles: ['found', 'runs', 'steps', 'breaks'], rows, endsInWords: true })
+  if (rows.length > 0) addTable(page, { titles: ['found', 'runs', 'steps', 'breaks'], rows, words: 'last' })
   const sections = [
     ['missed', 'missed', 'this search would not notice these bugs'],
     ['unused', 'without effect', 'no service uses the broken rule'],

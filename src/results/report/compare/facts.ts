@@ -1,11 +1,10 @@
 import type { ComparedVariant, CompareResult, Verdict } from '../../index.js'
-import type { Table } from '../document/text-table.js'
+import type { Fact, Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
 import { counted, grouped, shareText } from '../format/numbers.js'
-import type { Fact } from '../run/facts.js'
 import { amountText, differenceText, estimateText, periodOf, valueText } from './numbers.js'
 
-/** The sentences and tables of a comparison, for text and Markdown. */
+/** The sentences and tables of a comparison. */
 
 /** Null if nothing was promised and the question is answered. */
 export const shownVerdict = ({ verdict, expectations, target }: CompareResult): Verdict | null =>
@@ -70,7 +69,7 @@ function metricTable(result: CompareResult): Table {
       cost === null ? '' : `${money(cost.running)} ${cost.unbeaten ? '*' : ' '}`,
       name === best ? 'cheapest' : MEETS[meets ?? 'unknown'],
     ])
-    return { titles: ['variant', by.metric, variants[0].cost === null ? '' : 'cost  ', ''], rows, endsInWords: true }
+    return { titles: ['variant', by.metric, variants[0].cost === null ? '' : 'cost  ', ''], rows, words: 'last' }
   }
   if (question === 'curve' || reference === undefined)
     return {
@@ -89,7 +88,7 @@ function metricTable(result: CompareResult): Table {
     ]
   })
   const difference = (by.metric === 'availability' ? 'downtime' : 'difference') + periodOf(by)
-  return { titles: ['variant', by.metric.replace('request-', ''), difference, ''], rows, endsInWords: true }
+  return { titles: ['variant', by.metric.replace('request-', ''), difference, ''], rows, words: 'last' }
 }
 
 /** What `no difference found` excludes, for each variant with that finding. */
@@ -118,7 +117,7 @@ export function costTable({ variants, question }: CompareResult): Table | null {
       ...(total === null ? ['', ''] : [money(Math.max(0, total - running)), money(total)]),
       unbeaten ? '*' : '',
     ])
-  return { titles: ['cost a month', 'availability', 'running', 'outages', 'total', ''], rows, endsInWords: true }
+  return { titles: ['cost a month', 'availability', 'running', 'outages', 'total', ''], rows, words: 'last' }
 }
 
 /** How the answer was obtained. */

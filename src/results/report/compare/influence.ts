@@ -1,42 +1,33 @@
 import type { Estimate, InfluenceResult } from '../../index.js'
-import { headline } from '../document/headline.js'
-import { factTable, notesList, plainTable } from '../document/markdown-blocks.js'
-import { noteLines } from '../document/notes-text.js'
-import { Page, type TextOptions } from '../document/page.js'
-import { type Table, tableLines } from '../document/text-table.js'
-import { fenced, forMarkdown } from '../format/escape.js'
+import type { Fact, Report, ReportFormat, Table } from '../document/blocks.js'
+import type { TextOptions } from '../document/page.js'
+import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
+import { toText } from '../document/to-text.js'
 import { counted, percent } from '../format/numbers.js'
-import type { Fact } from '../run/facts.js'
-import { summary } from '../run/summary.js'
 import { amountText, valueText } from './numbers.js'
 
 export function renderInfluenceText(
   result: InfluenceResult,
   options: TextOptions & { readonly quiet?: boolean },
 ): string {
-  const page = new Page(options)
-  headline(page, null, influenceAnswer(result), '')
-  if (options.quiet) return page.toString()
-  page.text(result.name, 6, page.paint.faint)
-  tableLines(page, influenceTable(result))
-  noteLines(page, result.notes)
-  page.gap()
-  for (const { label, value } of influenceFacts(result)) page.field(label, value)
-  page.command('reproduce', result.reproduce)
-  return page.toString()
+  const answerAlone = { headline: { verdict: null, name: influenceAnswer(result) }, summary: [] }
+  return toText(options.quiet ? answerAlone : influenceReport(result, 'text'), options)
 }
 
 export function renderInfluenceMarkdown(result: InfluenceResult, quiet = false): string {
-  if (quiet) return summary(`${result.name}: ${influenceAnswer(result)}`, influenceTable(result), '')
-  const blocks = [
-    `# ${forMarkdown(result.name)}`,
-    `**${forMarkdown(influenceAnswer(result))}**`,
-    plainTable(influenceTable(result)),
-    notesList(result.notes),
-    factTable(influenceFacts(result)),
-    fenced(result.reproduce, 'sh'),
-  ]
-  return `${blocks.filter(block => block !== '').join('\n\n')}\n`
+  const report = influenceReport(result, 'markdown')
+  return quiet ? toShortMarkdown(report.headline, influenceTable(result), '') : toMarkdown(report)
+}
+
+export function influenceReport(result: InfluenceResult, format: ReportFormat): Report {
+  return {
+    headline: { verdict: null, name: result.name, answer: influenceAnswer(result) },
+    // HTML has this table below its chart.
+    summary: [format !== 'html' && { kind: 'table', ...influenceTable(result) }],
+    notes: result.notes,
+    method: influenceFacts(result),
+    reproduce: result.reproduce,
+  }
 }
 
 /** Inputs whose intervals overlap that of the first cannot be ranked against it. */
@@ -61,15 +52,8 @@ export function influenceTable({ inputs }: InfluenceResult): Table {
   return { titles: ['input', 'range', 'share of variance', 'alone'], rows }
 }
 
-export function influenceFacts({
-  by,
-  mean,
-  fromInputs,
-  fromTrials,
-  studyTrials,
-  trials,
-  points,
-}: InfluenceResult): Fact[] {
+function influenceFacts(result: InfluenceResult): Fact[] {
+  const { by, mean, fromInputs, fromTrials, studyTrials, trials, points } = result
   const spread = (size: number): string => `a standard deviation of ${amountText(size, by)}`
   const noise = `can reduce ${spread(fromTrials)}, which a study of ${counted(studyTrials, 'trial')} has`
   const method = trials === 0 ? 'by formula' : `${counted(trials, 'trial')} for each scenario`

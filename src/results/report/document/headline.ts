@@ -1,16 +1,23 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import type { Verdict } from '../../index.js'
-import { padStart, wrap } from './layout.js'
-import { COLUMNS, type Page } from './page.js'
+import { padStart, wrap } from '../format/width.js'
+import type { Headline } from './blocks.js'
+import { COLUMNS, Page, type TextOptions } from './page.js'
 
-const WORD: Readonly<Record<Verdict, string>> = { pass: 'PASS', fail: 'FAIL', unknown: 'UNKNOWN' }
+const wordOf = (verdict: Headline['verdict']): string => (verdict ?? 'done').toUpperCase()
 
-/** The first line of an answer: the verdict (`DONE` without expectations), the name, and the method. */
-export function headline(page: Page, verdict: Verdict | null, name: string, how: string): void {
-  const word = verdict === null ? 'DONE' : WORD[verdict]
-  const aside = page.safe(how)
-  const indent = displayWidth(word) + 2
-  const lines = wrap(page.safe(name), COLUMNS - indent)
+/** The verdict with the answer, or with the name if there is no answer. The method stands beside it if it fits. */
+export function addHeadline(page: Page, { verdict, figure, name, answer, how = '', lines = [] }: Headline): void {
+  if (figure === undefined) addVerdict(page, verdict, answer ?? name, page.safe(how))
+  else page.title(`${figure}  ${name}`, how)
+  if (answer !== undefined) page.text(name, wordOf(verdict).length + 2, page.paint.faint)
+  for (const { text, strong } of lines)
+    if (text !== '') page.text(text, 6, strong ? page.paint.strong : page.paint.faint)
+}
+
+function addVerdict(page: Page, verdict: Headline['verdict'], title: string, aside: string): void {
+  const word = wordOf(verdict)
+  const indent = word.length + 2
+  const lines = wrap(page.safe(title), COLUMNS - indent)
   const room = COLUMNS - indent - displayWidth(lines[lines.length - 1]) - 2
   const beside = aside !== '' && displayWidth(aside) <= room
   lines.forEach((line, i) => {
@@ -22,12 +29,14 @@ export function headline(page: Page, verdict: Verdict | null, name: string, how:
 }
 
 /** The colour of a verdict. */
-export function shade({ paint }: Page, verdict: Verdict | null): (text: string) => string {
+export function shade({ paint }: Page, verdict: Headline['verdict']): (text: string) => string {
   if (verdict === null) return paint.strong
-  return verdict === 'pass' ? paint.good : verdict === 'fail' ? paint.bad : paint.warn
+  return verdict === 'pass' ? paint.good : verdict === 'unknown' ? paint.warn : paint.bad
 }
 
 /** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
-export function verdictLine(page: Page, verdict: Verdict | null, text: string): void {
-  page.line(`${shade(page, verdict)(verdict === null ? 'DONE' : WORD[verdict])}  ${page.safe(text)}`)
+export function verdictLine(verdict: Headline['verdict'], text: string, options: TextOptions): string {
+  const page = new Page(options)
+  page.line(`${shade(page, verdict)(wordOf(verdict))}  ${page.safe(text)}`)
+  return page.toString()
 }

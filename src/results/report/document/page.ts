@@ -1,7 +1,8 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { forTerminal } from '../format/escape.js'
+import { padEnd, wrap, wrapCommand } from '../format/width.js'
+import type { Fact } from './blocks.js'
 import { type Glyphs, unicode } from './glyphs.js'
-import { padEnd, wrap, wrapCommand } from './layout.js'
 import { type Paint, plain } from './paint.js'
 
 /** Text output has this width on every terminal, so the same study gives the same bytes. */
@@ -57,10 +58,18 @@ export class Page {
 
   /** Adds a label and its value. A long value is wrapped within its column. */
   field(label: string, value: string, style: Style = asIs): void {
-    const head = `  ${padEnd(label, LABEL)} `
+    const head = `  ${padEnd(this.safe(label), LABEL)} `
     wrap(this.safe(value), COLUMNS - displayWidth(head)).forEach((line, i) => {
       this.line((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + style(line))
     })
+  }
+
+  addFacts(facts: readonly Fact[]): void {
+    for (const { label, value, aside, command } of facts) {
+      this.field(label, value)
+      if (aside !== undefined) this.field('', aside, this.paint.faint)
+      if (command !== undefined) this.command('', command)
+    }
   }
 
   /** Adds a command to copy, under a field's value or with a label. */

@@ -1,26 +1,88 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { padEnd, padStart } from './layout.js'
-import { COLUMNS, type Page } from './page.js'
+import { abridged, cut, padEnd, padStart, wrap } from '../format/width.js'
+import type { Ranking, Table } from './blocks.js'
+import { bar } from './glyphs.js'
+import { COLUMNS, LABEL, type Page } from './page.js'
 
-/** Cells of plain text. The first column has names. */
-export interface Table {
-  readonly titles: readonly string[]
-  readonly rows: readonly (readonly string[])[]
-  /** Whether the last column has words, which are aligned on the left. */
-  readonly endsInWords?: boolean
+const BAR_CELLS = 24
+/** The most columns of a name in a ranking. Beside a bar a longer name is cut, and otherwise it is wrapped. */
+const [CUT_AT, WRAP_AT] = [28, 40]
+
+const widthsOf = (rows: Table['rows']): number[] =>
+  rows[0].map((_, c) => Math.max(...rows.map(row => displayWidth(row[c]))))
+
+/** The width of columns with the two spaces before each. */
+const spanOf = (widths: readonly number[]): number => widths.reduce((sum, width) => sum + width + 2, 0)
+
+export function addTable(page: Page, { title, titles, rows, bare = false, words }: Table): void {
+  const cells = (bare ? rows : [titles, ...rows]).map(row => row.map(cell => page.safe(cell)))
+  if (!bare) page.gap()
+  if (title !== undefined) page.text(title, 2, page.paint.strong)
+  const lines = bare ? bareLines(page, cells) : words === 'all' ? wordLines(page, cells) : figureLines(cells, words)
+  for (const [r, line] of lines.entries()) page.line(r === 0 && !bare ? page.paint.faint(line.trimEnd()) : line)
 }
 
-/** Adds a table. A name that does not fit beside its figures gets a line of its own. */
-export function tableLines(page: Page, { titles, rows, endsInWords = false }: Table): void {
-  const all = [titles, ...rows].map(row => row.map(cell => page.safe(cell)))
-  const [longest, ...widths] = titles.map((_, c) => Math.max(...all.map(row => displayWidth(row[c]))))
-  const first = Math.max(0, Math.min(longest, COLUMNS - 2 - widths.reduce((sum, width) => sum + width + 2, 0)))
-  page.gap()
-  for (const [r, [name, ...cells]] of all.entries()) {
-    const fits = displayWidth(name) <= first
-    if (!fits && r > 0) page.text(name)
-    const padded = cells.map((cell, c) => (endsInWords && c === cells.length - 1 ? cell : padStart(cell, widths[c])))
-    const line = `  ${[padEnd(fits ? name : '', first), ...padded].join('  ')}`.trimEnd()
-    page.line(r === 0 ? page.paint.faint(line) : line)
+/** A name that does not fit beside its figures gets lines of its own. */
+function figureLines(rows: Table['rows'], words: Table['words']): string[] {
+  const [longest, ...widths] = widthsOf(rows)
+  const first = Math.max(0, Math.min(longest, COLUMNS - 2 - spanOf(widths)))
+  return rows
+    .flatMap(([name, ...cells], r) => {
+      const fits = displayWidth(name) <= first
+      const padded = cells.map((cell, c) =>
+        words === 'last' && c === cells.length - 1 ? cell : padStart(cell, widths[c]),
+      )
+      return [
+        ...(fits || r === 0 ? [] : wrap(name, COLUMNS - 2)),
+        [padEnd(fits ? name : '', first), ...padded].join('  '),
+      ]
+    })
+    .map(line => `  ${line}`)
+}
+
+/** The widest columns are narrowed until the table fits. */
+function wordLines({ glyphs: { ellipsis } }: Page, all: Table['rows']): string[] {
+  const rows = all.map(row => row.map(cell => abridged(cell, COLUMNS, ellipsis)))
+  const widths = widthsOf(rows)
+  while (spanOf(widths) > COLUMNS) widths[widths.indexOf(Math.max(...widths))]--
+  const fitted = (cell: string, c: number): string =>
+    padEnd(cut(abridged(cell, widths[c], ellipsis), widths[c], ellipsis), widths[c])
+  return rows.map(row => `  ${row.map(fitted).join('  ')}`)
+}
+
+/** Names stand where facts have their labels. */
+function bareLines({ glyphs }: Page, all: Table['rows']): string[] {
+  const rows = all.map(row => row.with(0, cut(row[0], 24, glyphs.ellipsis)))
+  const [first, ...widths] = widthsOf(rows)
+  return rows.flatMap(([name, ...cells]) => {
+    const rest = cells.map((cell, c) => padEnd(cell, widths[c])).join('  ')
+    return wrap(`${padEnd(name, Math.max(LABEL, first))} ${rest}`.trimEnd(), COLUMNS - 2).map(line => `  ${line}`)
+  })
+}
+
+export function addRanking(page: Page, ranking: Ranking): void {
+  const { titles, rows, bare = false, total = 0, textColumns, shares, asides = [], remarks = [] } = ranking
+  const { paint, glyphs } = page
+  const header = bare ? [] : [titles.with(0, total > rows.length ? `${rows.length} of ${total}` : '')]
+  const cells = [...header, ...rows].map(row => row.slice(0, textColumns).map(cell => page.safe(cell)))
+  const widths = widthsOf(cells).slice(1)
+  // A share has the width of `100%`, so that bars begin in the same column.
+  widths[widths.length - 1] = Math.max(4, widths[widths.length - 1])
+  const room = COLUMNS - LABEL - 3 - spanOf(widths)
+  const names = cells.map(([name]) =>
+    shares === undefined
+      ? wrap(name, Math.min(WRAP_AT, room - 2))
+      : [cut(name, Math.min(CUT_AT, room - 8), glyphs.ellipsis)],
+  )
+  const width = Math.max(...names.flat().map(displayWidth))
+  for (const [i, [, ...figures]] of cells.entries()) {
+    const r = i - header.length
+    const label = paint.faint(`  ${padEnd(i === 0 ? titles[0] : '', LABEL)} `)
+    const text = [padEnd(names[i][0], width), ...figures.map((cell, c) => padStart(cell, widths[c]))].join('  ')
+    const drawn = shares?.[r] === undefined ? '' : bar(shares[r], Math.min(BAR_CELLS, room - width - 2), glyphs)
+    page.line(`${label}${r < 0 ? paint.faint(text) : text}  ${drawn && paint.accent(drawn)}`)
+    for (const line of names[i].slice(1)) page.text(line, LABEL + 5)
+    if (asides[r]) page.text(asides[r], LABEL + 5, paint.faint)
   }
+  for (const remark of remarks) page.field('', remark, paint.faint)
 }

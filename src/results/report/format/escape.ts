@@ -37,8 +37,8 @@ export function forMarkdown(text: string): string {
 }
 
 /** A fenced code block, with a fence longer than any run of backticks inside. */
-export function fenced(text: string, language: string): string {
-  const safe = forTerminal(text)
+export function fenced(lines: readonly string[], language: string): string {
+  const safe = lines.map(forTerminal).join('\n')
   const longest = Math.max(2, ...(safe.match(/`+/g) ?? []).map(run => run.length))
   const fence = '`'.repeat(longest + 1)
   return `${fence}${language}\n${safe}\n${fence}`

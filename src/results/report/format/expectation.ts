@@ -1,4 +1,4 @@
-import type { Estimate, ExpectationResult } from '../../index.js'
+import type { Estimate, ExpectationResult, Verdict } from '../../index.js'
 import {
   atLeast,
   availabilityInterval,
@@ -55,4 +55,16 @@ function factor(ratio: number): string {
 /** Expectations in the order in which they decide the verdict: broken ones first, then inconclusive ones. */
 export function decisive(all: readonly ExpectationResult[]): ExpectationResult[] {
   return ['fail', 'unknown', 'pass'].flatMap(verdict => all.filter(e => e.verdict === verdict))
+}
+
+/** Null if nothing was expected. */
+export const verdictOf = (result: {
+  readonly verdict: Verdict
+  readonly expectations: readonly unknown[]
+}): Verdict | null => (result.expectations.length === 0 ? null : result.verdict)
+
+/** The limit of every verdict on a scenario. */
+export const ASSUMED = {
+  label: 'failures',
+  value: 'The result is as good as the rates in the scenario. Failures that it does not state do not happen.',
 }

@@ -139,6 +139,9 @@ export function counted(n: number, noun: string): string {
   return `${grouped(n)} ${noun}${n === 1 ? '' : 's'}`
 }
 
+/** At most three significant digits: `1.5`, `0.0123`. */
+export const threeDigits = (x: number): string => String(Number(x.toPrecision(3)))
+
 /** Three significant digits, for relative figures and for very small numbers. */
 export function scientific(x: number): string {
   return x.toPrecision(3).replace(/e([+-])/, (_, sign) => (sign === '-' ? 'e-' : 'e'))

@@ -1,7 +1,7 @@
 import type { HistoryFailure, HistoryOperation, HistoryResult } from '../../index.js'
-import type { Table } from '../document/text-table.js'
+import type { Fact, Table } from '../document/blocks.js'
 import { counted, grouped } from '../format/numbers.js'
-import type { Fact } from '../run/facts.js'
+import { abridged } from '../format/width.js'
 
 /** A file that could not be judged. */
 export interface BrokenHistory {
@@ -18,10 +18,6 @@ export interface BrokenHistory {
 
 export type Judged = HistoryResult | BrokenHistory
 
-export interface Section extends Table {
-  readonly title: string
-}
-
 const MOST_ROWS = 8
 const MOST_CHARACTERS = 180
 
@@ -32,12 +28,7 @@ const LIMITS = {
 }
 
 /** Leaves out the middle of a long value, because a list changes at its end. */
-export function abridged(text: string, most = MOST_CHARACTERS, mark = '…'): string {
-  const characters = [...text]
-  if (characters.length <= most) return text
-  const head = (most - mark.length) >> 1
-  return characters.slice(0, head).join('') + mark + characters.slice(head + mark.length - most).join('')
-}
+const shortened = (text: string): string => abridged(text, MOST_CHARACTERS, '…')
 
 /** The verdict in words. */
 export function conclusion(judged: Judged): string {
@@ -94,18 +85,18 @@ function failureFacts({ operation, keys, possible, complete, difference }: Histo
   const rest = values.length < possible.length ? ', and others' : complete ? '' : ', and perhaps others'
   const of = keys.length === 1 ? `key ${keys[0]}: ` : ''
   return [
-    { label: 'cannot place', value: `${abridged(text)} (${process === null ? '' : `process ${process}, `}${place})` },
-    { label: 'possible values', value: of + values.map(value => abridged(value)).join(', ') + rest },
-    ...(difference === null ? [] : [{ label: 'difference', value: `after the order below, ${abridged(difference)}` }]),
+    { label: 'cannot place', value: `${shortened(text)} (${process === null ? '' : `process ${process}, `}${place})` },
+    { label: 'possible values', value: of + values.map(value => shortened(value)).join(', ') + rest },
+    ...(difference === null ? [] : [{ label: 'difference', value: `after the order below, ${shortened(difference)}` }]),
   ]
 }
 
-export function sectionsOf({ linearization, concurrent, faults }: HistoryFailure): Section[] {
+export function tablesOf({ linearization, concurrent, faults }: HistoryFailure): Table[] {
   const titles = ['lines', 'process', 'operation']
   const row = (operation: HistoryOperation): string[] => [
     placeOf(operation),
     operation.process ?? '',
-    abridged(operation.text) + (operation.returnLine === null ? ' (no answer)' : ''),
+    shortened(operation.text) + (operation.returnLine === null ? ' (no answer)' : ''),
   ]
   const last = ({ length }: readonly unknown[]): string =>
     length > MOST_ROWS ? ` (last ${MOST_ROWS} of ${grouped(length)})` : ''
@@ -113,13 +104,13 @@ export function sectionsOf({ linearization, concurrent, faults }: HistoryFailure
     {
       title: `Longest linearization before it${last(linearization)}`,
       titles: [...titles, 'value after it'],
-      rows: linearization.slice(-MOST_ROWS).map(step => [...row(step), abridged(step.state ?? '')]),
+      rows: linearization.slice(-MOST_ROWS).map(step => [...row(step), shortened(step.state ?? '')]),
     },
     { title: `Concurrent operations${last(concurrent)}`, titles, rows: concurrent.slice(-MOST_ROWS).map(row) },
     {
       title: 'Faults around it',
       titles: ['line', 'when', 'nemesis'],
-      rows: faults.map(({ line, when, text }) => [String(line), when, abridged(text)]),
+      rows: faults.map(({ line, when, text }) => [String(line), when, shortened(text)]),
     },
-  ].filter(({ rows }) => rows.length > 0)
+  ]
 }

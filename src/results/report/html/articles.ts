@@ -8,10 +8,12 @@ import type {
   SolveResult,
   Timeline,
 } from '../../index.js'
+import { toHtml } from '../document/to-html.js'
 import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js'
 import type { Judged } from '../histories/facts.js'
+import { historyReport } from '../histories/report.js'
 import type { Carried } from './carried.js'
-import { checkSections, historySections, mutantsSections } from './check.js'
+import { checkSections, mutantsSections } from './check.js'
 import { compareSections, influenceSections } from './compare.js'
 import { runSections } from './run.js'
 import { faultTreeSections, solveSections } from './solve.js'
@@ -62,6 +64,6 @@ function sectionsOf(result: Drawable, timelines: readonly Timeline[]): Content {
     case 'nines.mutants/1':
       return mutantsSections(result)
     case 'nines.history/1':
-      return historySections(result)
+      return toHtml(historyReport(result, 'html'))
   }
 }

@@ -1,13 +1,12 @@
 import type { CheckResult, Counterexample, MutantsResult } from '../../index.js'
-import { bugCostRows } from '../check/bug-cost.js'
+import { bugCostFacts } from '../check/bug-cost.js'
 import { exploredFacts, storyFacts, summaryOf } from '../check/text.js'
+import { aside, badge, code, facts, figure, folded, header, method, section, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
+import { bars } from '../drawing/row-charts.js'
 import { offsetText } from '../drawing/time-ticks.js'
 import { counted, grouped } from '../format/numbers.js'
-import { conclusion, factsOf, type Judged, sectionsOf } from '../histories/facts.js'
 import { timelineOfStory } from '../timeline/of-story.js'
-import { aside, badge, code, facts, figure, folded, header, method, section, table } from './blocks.js'
-import { bars } from './row-charts.js'
 import { timelineFigure } from './timeline-figure.js'
 
 const OUTCOMES = { holds: 'pass', broken: 'fail', skipped: 'skipped' } as const
@@ -20,7 +19,7 @@ export function checkSections(result: CheckResult): Content {
     ({ name, outcome }) => counterexample === null || name !== 'progress' || outcome !== 'holds',
   )
   return [
-    header(result.verdict, result.name, summaryOf(result), about),
+    header(result.verdict, result.name, summaryOf(result), [about]),
     counterexample !== null && storySection(result, counterexample),
     section(
       'Properties',
@@ -29,8 +28,7 @@ export function checkSections(result: CheckResult): Content {
         rows: judged.map(({ outcome, name, text }) => [badge(OUTCOMES[outcome]), name, text]),
       }),
     ),
-    cost !== undefined &&
-      section('Cost of the bug', facts(bugCostRows(cost).map(([label, value]) => ({ label, value })))),
+    cost !== undefined && section('Cost of the bug', facts(bugCostFacts(cost))),
     method(
       result.reproduce,
       facts([{ label: 'strategy', value: strategy }, ...exploredFacts(result)]),
@@ -93,11 +91,4 @@ export function mutantsSections(result: MutantsResult): Content {
       ]),
     ),
   ]
-}
-
-export function historySections(judged: Judged): Content {
-  const top = header(judged.verdict, judged.file, conclusion(judged))
-  if (judged.verdict === 'error') return top
-  const parts = judged.failure === null ? [] : sectionsOf(judged.failure)
-  return [top, facts(factsOf(judged)), parts.map(part => section(part.title, table(part)))]
 }

@@ -1,42 +1,30 @@
 import type { ComparedMetric, CompareResult, Estimate, InfluenceResult } from '../../index.js'
-import { answerOf, boundsOf, costTable, methodFacts, shownVerdict, variantTable } from '../compare/facts.js'
-import { influenceAnswer, influenceFacts, influenceTable } from '../compare/influence.js'
-import { differenceText, estimateText, isBounded, observedDifference, valueText } from '../compare/numbers.js'
-import { cut } from '../document/layout.js'
-import { type Content, html } from '../drawing/markup.js'
+import { boundsOf, costTable, variantTable } from '../compare/facts.js'
+import { influenceAnswer, influenceReport, influenceTable } from '../compare/influence.js'
+import { differenceText, estimateText, isBounded, valueText } from '../compare/numbers.js'
+import { compareReport } from '../compare/report.js'
+import { aside, badge, figure, grid, section } from '../document/html-elements.js'
+import { toHtml } from '../document/to-html.js'
+import type { Content } from '../drawing/markup.js'
+import { curves } from '../drawing/plots.js'
+import { bars, intervals } from '../drawing/row-charts.js'
+import { durations, linear, ninesScale, type Scale, thinned } from '../drawing/scales.js'
 import { money } from '../format/money.js'
 import { percent, shareText } from '../format/numbers.js'
-import { aside, badge, facts, figure, grid, header, method, notes, section, table } from './blocks.js'
-import { curves } from './plots.js'
-import { bars, intervals } from './row-charts.js'
-import { ASSUMED } from './run.js'
+import { cut } from '../format/width.js'
 import { pointText } from './run-charts.js'
-import { durations, linear, ninesScale, type Scale, thinned } from './scales.js'
 
 export function compareSections(result: CompareResult): Content {
   const isCurve = result.question === 'curve'
-  return [
-    header(shownVerdict(result), result.name, isCurve && result.axes.length > 1 ? rangeOf(result) : answerOf(result)),
-    result.stopped === 'interrupted' &&
-      html`<p class="note warning"><b>Incomplete</b> The comparison was interrupted.</p>`,
-    table({
-      titles: ['', 'promise', 'variant', 'difference'],
-      rows: result.expectations.map(e => [
-        badge(e.verdict),
-        html`<code>${e.text}</code>`,
-        e.name,
-        observedDifference(e),
-      ]),
-    }),
-    notes(result.notes),
-    section(
+  return toHtml(compareReport(result, 'html'), {
+    answer: isCurve && result.axes.length > 1 ? rangeOf(result) : undefined,
+    charts: section(
       'Variants',
       isCurve && curveChart(result),
       grid(!isCurve && [valueChart(result), differenceChart(result)], costChart(result)),
       boundsOf(result).map(aside),
     ),
-    method(result.reproduce, facts([...methodFacts(result), ASSUMED])),
-  ]
+  })
 }
 
 function scaleFor(by: ComparedMetric, values: readonly number[]): Scale {
@@ -187,10 +175,5 @@ export function influenceSections(result: InfluenceResult): Content {
     { finding, key: 'Share of the variance, with its 95% interval.', ...influenceTable(result) },
     intervals(rows, values => linear([0, ...values], share => percent(share, 1))),
   )
-  return [
-    header(null, result.name, finding),
-    notes(result.notes),
-    section('Inputs', chart),
-    method(result.reproduce, facts(influenceFacts(result))),
-  ]
+  return toHtml(influenceReport(result, 'html'), { charts: section('Inputs', chart) })
 }

@@ -1,9 +1,9 @@
 import { sha256 } from '../../../base/numerics/index.js'
 import { version } from '../../index.js'
+import { badge } from '../document/html-elements.js'
 import { type Content, dataBlock, html, trusted } from '../drawing/markup.js'
 import { hatch, inPage, paletteStyle } from '../drawing/palette.js'
 import { articleOf, nameOf, type Shown } from './articles.js'
-import { badge } from './blocks.js'
 
 /** The bundles of `app/studio`. */
 export interface Assets {

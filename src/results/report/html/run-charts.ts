@@ -1,7 +1,11 @@
 import { type Calendar, monthLength, OUTAGE_PHASES, printAvailability } from '../../../base/units/index.js'
 import type { Estimate, QuantileTable, RunResult, ServiceResult } from '../../index.js'
 import { valueText } from '../compare/numbers.js'
+import { figure } from '../document/html-elements.js'
 import type { Content } from '../drawing/markup.js'
+import { columns } from '../drawing/plots.js'
+import { bars, hundred, intervals } from '../drawing/row-charts.js'
+import { logDurations, ninesScale } from '../drawing/scales.js'
 import {
   atLeast,
   availabilityInterval,
@@ -14,11 +18,8 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { mainCauses } from '../run/ranking.js'
+import { causeRanking, chargeRanking } from '../run/report.js'
 import { chargeRows } from '../run/traffic-facts.js'
-import { figure } from './blocks.js'
-import { columns } from './plots.js'
-import { bars, hundred, intervals } from './row-charts.js'
-import { logDurations, ninesScale } from './scales.js'
 
 export const availabilityText = (u: number): string => valueText(u, { metric: 'availability', unit: 'unavailability' })
 
@@ -113,12 +114,7 @@ export function causeCharts(service: ServiceResult): Content {
       figure(
         {
           finding: `“${causes[0].label}” causes ${causes[0].text} of the downtime of ${id}`,
-          titles: ['cause', 'share', 'outages'],
-          rows: mainCauses(service, 50).map(cause => [
-            cause.label,
-            percent(cause.downtime, downtime),
-            grouped(cause.outages),
-          ]),
+          ...causeRanking(service, 'html'),
         },
         bars(causes, downtime),
       ),
@@ -236,10 +232,7 @@ export function chargeChart(workload: RunResult['workloads'][number]): Content {
   }))
   if (rows.length < 2) return null
   const finding = `${rows[0].text} of the failed requests of ${workload.id} are charged to “${rows[0].label}”`
-  return figure(
-    { finding, titles: ['charged to', 'requests'], rows: rows.map(row => [row.label, grouped(row.value)]) },
-    bars(rows, workload.failed),
-  )
+  return figure({ finding, ...chargeRanking(workload, 'html') }, bars(rows, workload.failed))
 }
 
 export function longestChart(id: string, worst: ServiceResult['outages']['worst']): Content {

@@ -1,18 +1,15 @@
 import { operand, shellCommand } from '../../../base/diagnostics/index.js'
-import { type Calendar, describeCalendar, formatDuration, printAvailability } from '../../../base/units/index.js'
+import { printAvailability } from '../../../base/units/index.js'
 import type { ExpectationResult, RunResult, ServiceResult, Timeline, WorstOutage } from '../../index.js'
-import { type Content, html } from '../drawing/markup.js'
+import { aside, code, facts, figure, folded, grid, section } from '../document/html-elements.js'
+import { toHtml } from '../document/to-html.js'
+import type { Content } from '../drawing/markup.js'
 import { offsetText } from '../drawing/time-ticks.js'
-import { decisive, observed, shortfall } from '../format/expectation.js'
-import { availabilityInterval, counted, duration, grouped, percent } from '../format/numbers.js'
-import { availabilityFacts, detectorFacts, outageFacts, workloadFacts } from '../run/facts.js'
-import { failoverFacts, waitLines } from '../run/failover-facts.js'
-import { fidelityLine } from '../run/fidelity.js'
-import { healthFacts } from '../run/health-facts.js'
+import { decisive } from '../format/expectation.js'
+import { counted, duration, percent } from '../format/numbers.js'
+import { failoverFacts } from '../run/failover-facts.js'
 import { worstParts } from '../run/ranking.js'
-import { sampledFacts } from '../run/sampled-facts.js'
-import { callFacts, goodputFacts, memberRows, trafficFacts } from '../run/traffic-facts.js'
-import { aside, badge, code, facts, figure, folded, grid, header, method, notes, section, table } from './blocks.js'
+import { runReport } from '../run/report.js'
 import {
   availabilityChart,
   brokenChart,
@@ -30,7 +27,7 @@ import { timelineFigures } from './timeline-figure.js'
 const MOST_CHARTED = 12
 
 export function runSections(result: RunResult, timelines: readonly Timeline[]): Content {
-  const { scenario, trials, expectations, workloads } = result
+  const { trials, expectations, workloads } = result
   const services = byInterest(result.services, decisive(expectations))
   const failing = services.filter(({ downtime }) => downtime > 0).slice(0, MOST_CHARTED)
   const each = (charts: (service: ServiceResult) => Content): Content =>
@@ -51,22 +48,7 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
     busy.length > 0 && (failing.length === 0 || /request|latency|goodput/.test(expectations[0]?.metric ?? ''))
   const nothing = trials.done === 0 ? 'No trial has finished' : 'The scenario has no service'
   const main = isAboutRequests ? inTime : services.length > 0 ? availabilitySentence(services[0]) : nothing
-  return [
-    header(
-      expectations.length === 0 ? null : result.verdict,
-      scenario.name,
-      `${promisesText(expectations)} ${main}.${isAboutRequests ? '' : riskOf(services[0])}`,
-      scenario.description,
-    ),
-    trials.incomplete &&
-      html`<p class="note warning"><b>Incomplete</b> The study was interrupted after ${grouped(trials.done)} of ${counted(trials.asked, 'trial')}.</p>`,
-    waitLines(result).map(aside),
-    watching.links,
-    table({
-      titles: ['', 'promise', 'observed [low estimate high]', ''],
-      rows: decisive(expectations).map(e => [badge(e.verdict), promiseText(e), observed(e), shortfall(e)]),
-    }),
-    notes(result.notes.filter(({ severity }) => severity === 'warning')),
+  const charts = [
     services.length > 0 &&
       section(
         'Availability',
@@ -113,17 +95,17 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
       ),
     ),
     section('Variants', variantsHint(result)),
-    section('All figures', allFigures(result)),
-    method(result.reproduce, methodOf(result)),
   ]
+  return toHtml(runReport(result, 'html'), {
+    answer: `${promisesText(expectations)} ${main}.${isAboutRequests ? '' : riskOf(services[0])}`,
+    links: watching.links,
+    charts,
+    isFolded: true,
+    appendix: folded('The scenario', code(result.text)),
+  })
 }
 
-type Promised = Pick<ExpectationResult, 'subject' | 'metric' | 'op' | 'threshold' | 'name' | 'text'> & {
-  readonly verdict: string
-}
-
-export const promiseText = ({ name, text }: Promised): Content =>
-  html`${name !== '' && name !== text && `${name}: `}<code>${text}</code>`
+type Promised = Pick<ExpectationResult, 'subject' | 'metric' | 'op' | 'threshold'> & { readonly verdict: string }
 
 /** The subjects of promises come first, in the order of the promises. */
 export function byInterest<T extends { readonly id: string }>(all: readonly T[], promises: readonly Promised[]): T[] {
@@ -193,82 +175,4 @@ function variantsHint({ text = '', scenario }: RunResult): Content {
       code(command),
     ]
   )
-}
-
-function allFigures(result: RunResult): Content {
-  const parts = (title: string, all: RunResult['nodes']): Content =>
-    folded(
-      title,
-      table({
-        titles: ['', 'availability', 'failures'],
-        rows: worstParts(all, 20).map(part => [
-          part.id,
-          availabilityInterval(part.unavailability),
-          grouped(part.failures),
-        ]),
-      }),
-    )
-  return [
-    result.services.map(service =>
-      folded(
-        `Service ${service.id}: ${service.kind}`,
-        facts([
-          ...availabilityFacts(service, result.scenario),
-          ...outageFacts(service, result),
-          ...trafficFacts(service),
-          ...healthFacts(service),
-        ]),
-        table({
-          titles: ['longest outages', 'trial', 'after', 'charged to'],
-          rows: service.outages.worst.map(({ length, censored, trial, start, causes }) => [
-            duration(length) + (censored ? ', still open' : ''),
-            `${trial}`,
-            formatDuration(start),
-            causes
-              .slice(0, 5)
-              .map(({ label }) => label)
-              .join(' · ') + (causes.length > 5 ? ' · …' : ''),
-          ]),
-        }),
-        table({ titles: ['member', 'attempts', 'failed', 'busy', 'p50', 'p99'], rows: memberRows(service) }),
-      ),
-    ),
-    result.workloads.map(w => folded(`Workload ${w.id}`, facts([...workloadFacts(w), ...goodputFacts(w)]))),
-    (result.calls ?? []).map(c =>
-      folded(`Calls ${c.id}`, facts([...workloadFacts(c), ...callFacts(c), ...goodputFacts(c)])),
-    ),
-    result.detectors.map(d => folded(`Detector ${d.id}`, facts(detectorFacts(d)))),
-    parts('Worst nodes', result.nodes),
-    parts('Worst domains', result.domains),
-  ]
-}
-
-export const ASSUMED = {
-  label: 'failures',
-  value: 'The result is as good as the rates in the scenario. Failures that it does not state do not happen.',
-}
-
-function methodOf(result: RunResult): Content {
-  const { scenario, trials } = result
-  const all = [
-    {
-      label: 'simulation',
-      value: `${counted(trials.done, 'trial')} of ${formatDuration(scenario.horizon)} with seed ${scenario.seed}; ${counted(result.events, 'event')}`,
-    },
-    { label: 'quiet time', value: fidelityLine(result) },
-    ASSUMED,
-    {
-      label: 'start',
-      value:
-        scenario.start === 'new' ? 'All parts are new at the start.' : 'Parts have the ages of a system in operation.',
-    },
-    { label: 'calendar', value: describeCalendar(scenario.calendar as Calendar) },
-    ...(result.sampled === undefined ? [] : sampledFacts(result)),
-    { label: 'fingerprint', value: `${result.fingerprint}, nines ${result.version}` },
-  ]
-  return [
-    facts(all.filter(({ value }) => value !== '')),
-    notes(result.notes.filter(({ severity }) => severity === 'note')),
-    folded('The scenario', code(result.text)),
-  ]
 }

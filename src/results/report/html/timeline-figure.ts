@@ -1,6 +1,6 @@
 import type { Timeline } from '../../index.js'
+import { aside, code, table } from '../document/html-elements.js'
 import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js'
-
 import { Axis } from '../timeline/axis.js'
 import { chaptersOf } from '../timeline/chapters.js'
 import { Frame } from '../timeline/frame.js'
@@ -8,7 +8,6 @@ import { Course } from '../timeline/layout.js'
 import { legendOf } from '../timeline/marks.js'
 import { picture } from '../timeline/picture.js'
 import { holdings, recordCommand, timeText } from '../timeline/sentences.js'
-import { aside, code, table } from './blocks.js'
 
 /** A still picture with its table, for paper and for readers without scripts. The viewer takes its place on screen. */
 export function timelineFigure(timeline: Timeline): Markup {

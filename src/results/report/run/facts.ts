@@ -4,7 +4,6 @@ import {
   describeCalendar,
   formatDuration,
   formatNines,
-  OUTAGE_PHASES,
   printAvailability,
   yearLength,
 } from '../../../base/units/index.js'
@@ -16,7 +15,8 @@ import type {
   ServiceResult,
   WorkloadResult,
 } from '../../index.js'
-import type { Fact } from '../document/fact.js'
+import type { Fact } from '../document/blocks.js'
+import { phasesText, quantileText } from '../format/durations.js'
 import {
   atLeast,
   availabilityInterval,
@@ -30,11 +30,8 @@ import {
   shareText,
   simulatedTime,
 } from '../format/numbers.js'
-import { quantileText } from '../format/quantiles.js'
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
-
-export type { Fact }
 
 /** Shorter trials usually play faults at given times, so their downtime cannot be scaled to a year. */
 const fitForYears = 30 * DAY
@@ -98,10 +95,8 @@ function brokenFacts(period: 'month' | 'year', found: PeriodsBroken | null | und
 }
 
 function phaseFacts({ phases, downtime }: ServiceResult): Fact[] {
-  const parts = OUTAGE_PHASES.filter(phase => phases[phase] > 0).map(
-    phase => `${phase} ${percent(phases[phase], downtime)}`,
-  )
-  return parts.length === 0 ? [] : [{ label: 'waiting to', value: parts.join(' · ') }]
+  const value = phasesText(phases, time => percent(time, downtime))
+  return value === '' ? [] : [{ label: 'waiting to', value }]
 }
 
 function countFacts({ outages, measured }: ServiceResult, scenario: ScenarioSummary): Fact[] {

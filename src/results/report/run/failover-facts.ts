@@ -8,7 +8,7 @@ import type {
   StepOwner,
   StepResult,
 } from '../../index.js'
-import type { Fact } from '../document/fact.js'
+import type { Fact } from '../document/blocks.js'
 import { counted, duration, grouped } from '../format/numbers.js'
 
 const labels: Readonly<Record<StepResult['step'], string>> = {

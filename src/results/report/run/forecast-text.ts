@@ -1,7 +1,7 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { Forecast } from '../../index.js'
-import { noteLines } from '../document/notes-text.js'
 import { Page, type TextOptions } from '../document/page.js'
+import { addNotes } from '../document/to-text.js'
 import { counted, grouped, scientific } from '../format/numbers.js'
 import { leaptShare } from './fidelity.js'
 
@@ -29,7 +29,7 @@ export function renderForecast(forecast: Forecast, context: ForecastContext, opt
     page.field('time', `about ${seconds(context.seconds)} with ${counted(context.workers, 'worker')}`)
   }
   page.text(forecast.method, 2, page.paint.faint)
-  noteLines(page, forecast.notes)
+  addNotes(page, forecast.notes)
   return page.toString()
 }
 

@@ -1,7 +1,7 @@
 import type { ServiceResult } from '../../index.js'
+import type { Fact } from '../document/blocks.js'
+import { quantileText } from '../format/durations.js'
 import { counted, duration } from '../format/numbers.js'
-import { quantileText } from '../format/quantiles.js'
-import type { Fact } from './facts.js'
 
 /** How the health checks of a balancer reacted to failures of its members. */
 export function healthFacts({ health }: ServiceResult): Fact[] {

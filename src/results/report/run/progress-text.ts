@@ -2,9 +2,9 @@ import { displayWidth } from '../../../base/diagnostics/index.js'
 import { formatDuration, YEAR } from '../../../base/units/index.js'
 import type { Estimate } from '../../index.js'
 import { type Glyphs, unicode } from '../document/glyphs.js'
-import { cut } from '../document/layout.js'
 import { forTerminal } from '../format/escape.js'
 import { atLeast, availabilityInterval, grouped } from '../format/numbers.js'
+import { cut } from '../format/width.js'
 
 export interface ProgressFacts {
   readonly done: number

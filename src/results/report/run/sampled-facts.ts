@@ -1,12 +1,10 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { RunResult, SampledService, SampledTrafficResult } from '../../index.js'
-import { counted, grouped, percent } from '../format/numbers.js'
-import type { Fact } from './facts.js'
+import type { Fact } from '../document/blocks.js'
+import { counted, grouped, percent, threeDigits } from '../format/numbers.js'
 
 /** Number of configurations and changes printed in text. The JSON has all of them. */
 const fewest = 4
-
-const figures = (value: number): string => String(Number(value.toPrecision(3)))
 
 /** How request figures were obtained, where not all requests were simulated. */
 export function sampledFacts({ sampled }: RunResult): Fact[] {
@@ -20,7 +18,7 @@ function obtained({ simulated, represented, fine }: SampledTrafficResult): Fact 
 }
 
 function variance({ id, settled, changes, variance: of }: SampledTrafficResult['workloads'][number]): Fact {
-  const failed = `${figures(settled)} failed in settled configurations, ${figures(changes)} with changes`
+  const failed = `${threeDigits(settled)} failed in settled configurations, ${threeDigits(changes)} with changes`
   const shares = `variance: trials ${percent(of.trials, 1)}, configurations ${percent(of.settled, 1)}, changes ${percent(of.changes, 1)}`
   return { label: id, value: failed, aside: shares }
 }
@@ -37,10 +35,10 @@ function parts({ id, quiet, measures, classes, changes, configurations, transien
     ...transients.slice(0, fewest).map(({ label, rates, changes: many, simulations, each, stayed, cut }): Fact => {
       const odd = [...(stayed > 0 ? [`${stayed} did not settle again`] : []), ...(cut > 0 ? [`${cut} cut short`] : [])]
       const told = odd.length === 0 ? '' : ` (${odd.join(', ')})`
-      const value = `${label} at ${load(rates)}, ${grouped(many)} times: ${figures(each)} fail in each, from ${simulations} simulated${told}`
+      const value = `${label} at ${load(rates)}, ${grouped(many)} times: ${threeDigits(each)} fail in each, from ${simulations} simulated${told}`
       return { label: 'change', value }
     }),
   ]
 }
 
-const load = (rates: readonly number[]): string => rates.map(rate => `${figures(rate)}/s`).join(' and ')
+const load = (rates: readonly number[]): string => rates.map(rate => `${threeDigits(rate)}/s`).join(' and ')

@@ -1,9 +1,14 @@
+import { formatDuration } from '../../../base/units/index.js'
 import type { RunResult } from '../../index.js'
+import { verdictLine } from '../document/headline.js'
+import type { RefusedFile } from '../document/junit.js'
 import type { TextOptions } from '../document/page.js'
-import { type RefusedFile, renderJunit } from './junit.js'
-import { renderMarkdown } from './markdown.js'
-import { renderSummary } from './summary.js'
-import { renderText, renderVerdict } from './text.js'
+import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
+import { toText } from '../document/to-text.js'
+import { decisive, observed, verdictOf } from '../format/expectation.js'
+import { availabilityInterval, counted } from '../format/numbers.js'
+import { renderJunit } from './junit.js'
+import { runReport } from './report.js'
 
 export interface StudiesOptions extends TextOptions {
   /** Print only the verdict line of each, or in Markdown its summary. */
@@ -27,4 +32,35 @@ export function renderStudies(
       if (quiet) return results.map(result => renderVerdict(result, look)).join('')
       return results.map(result => renderText(result, look)).join('\n\n')
   }
+}
+
+export const renderText = (result: RunResult, options: TextOptions = {}): string =>
+  toText(runReport(result, 'text'), options)
+
+export const renderMarkdown = (result: RunResult): string => toMarkdown(runReport(result, 'markdown'))
+
+/** Only the verdict with the figure that decides it, for `--quiet`. */
+export function renderVerdict(result: RunResult, options: TextOptions = {}): string {
+  const [[promise], [service]] = [decisive(result.expectations), result.services]
+  const figure =
+    promise === undefined
+      ? service && `availability(${service.id}) ${availabilityInterval(service.unavailability)}`
+      : `${promise.text.replace(/\).*/s, ')')} ${observed(promise)}`
+  return verdictLine(verdictOf(result), `${result.scenario.name}  ${figure ?? ''}`, options)
+}
+
+/** The promises of a study, broken ones first. Without promises, its services. */
+function renderSummary(result: RunResult): string {
+  const { scenario, trials, expectations, services, notes } = result
+  const warnings = notes.filter(({ severity }) => severity === 'warning').map(({ code }) => code)
+  const study = `${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}${trials.incomplete ? ', interrupted' : ''}`
+  const remark = `Seed ${scenario.seed}, ${study}.${warnings.length === 0 ? '' : ` Warnings: ${[...new Set(warnings)].join(', ')}.`}`
+  const table =
+    expectations.length === 0
+      ? { titles: ['service', 'availability'], rows: services.map(s => [s.id, availabilityInterval(s.unavailability)]) }
+      : {
+          titles: ['verdict', 'expectation', 'observed'],
+          rows: decisive(expectations).map(e => [e.verdict, e.text, observed(e)]),
+        }
+  return toShortMarkdown({ verdict: verdictOf(result), name: scenario.name }, table, remark)
 }

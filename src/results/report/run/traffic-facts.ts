@@ -1,19 +1,17 @@
 import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
-import { availabilityInterval, counted, duration, grouped, percent } from '../format/numbers.js'
-import { quantileText } from '../format/quantiles.js'
-import type { Fact } from './facts.js'
+import type { Fact, Table } from '../document/blocks.js'
+import { quantileText } from '../format/durations.js'
+import { availabilityInterval, counted, duration, grouped, percent, threeDigits } from '../format/numbers.js'
 
-/** Number of members printed in text. Markdown and JSON have all of them. */
+/** Number of members printed in text. The other formats have all of them. */
 const fewest = 3
-
-const figures = (value: number): string => String(Number(value.toPrecision(3)))
 
 /** Goodput, and the share of each class of requests that was answered in time. */
 export function goodputFacts({ goodput, classes }: WorkloadResult): Fact[] {
   const facts: Fact[] = []
   if (goodput !== undefined) {
     const { value, low, high } = goodput
-    facts.push({ label: 'goodput', value: `${figures(value)}/s  [${figures(low)} … ${figures(high)}]` })
+    facts.push({ label: 'goodput', value: `${threeDigits(value)}/s  [${threeDigits(low)} … ${threeDigits(high)}]` })
   }
   for (const { id, requests, failed, unavailability: u, latency } of classes ?? []) {
     const share = u.value === 0 ? 'all in time' : `${availabilityInterval(u)} in time`
@@ -49,7 +47,8 @@ export function chargeRows({ charges = [], failed }: WorkloadResult, shown: numb
 }
 
 /** The attempts, waits and imbalance of a service's balancer. */
-export function trafficFacts({ traffic, preset }: ServiceResult): Fact[] {
+export function trafficFacts(service: ServiceResult): Fact[] {
+  const { traffic } = service
   if (traffic === undefined || traffic.attempts === 0) return []
   const { attempts, refused, repeated, waits, latency, members } = traffic
   const failed = members.reduce((all, member) => all + member.failed, 0)
@@ -62,29 +61,31 @@ export function trafficFacts({ traffic, preset }: ServiceResult): Fact[] {
   const facts: Fact[] = [{ label: 'balancer', value: parts.join(' · ') }]
   if (latency !== undefined && latency !== null) facts.push({ label: 'answered in', value: quantileText(latency) })
   if (waits !== null) facts.push({ label: 'waited for', value: quantileText(waits) })
-  // Pods come and go, so their shares of the whole time cannot be compared.
-  if (preset?.name === 'kubernetes') return [...facts, ...keyFacts(traffic)]
-  if (members.length > 1) facts.push(...imbalanceFacts(traffic))
-  facts.push(...keyFacts(traffic))
-  for (const member of slowest(traffic)) {
-    const { id, utilization, latency } = member
+  if (members.length > 1 && areComparable(service)) facts.push(...imbalanceFacts(traffic))
+  return [...facts, ...keyFacts(traffic)]
+}
+
+/** Pods come and go, so their shares of the whole time cannot be compared. */
+const areComparable = ({ preset }: ServiceResult): boolean => preset?.name !== 'kubernetes'
+
+export function slowestFacts(service: ServiceResult): Fact[] {
+  const { traffic } = service
+  if (traffic === undefined || traffic.attempts === 0 || !areComparable(service)) return []
+  return slowest(traffic).map(({ id, attempts, utilization, latency }) => {
     const quantiles = latency === null ? 'no answer' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
-    facts.push({
-      label: 'slowest',
-      value: `${id}: ${percent(member.attempts, attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`,
-    })
-  }
-  return facts
+    const value = `${id}: ${percent(attempts, traffic.attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`
+    return { label: 'slowest', value }
+  })
 }
 
 function imbalanceFacts({ imbalance, members }: TrafficResult): Fact[] {
   const { attempts, work, interval } = imbalance
-  const range = interval === undefined ? '' : `  [${figures(interval.low)} … ${figures(interval.high)}]`
+  const range = interval === undefined ? '' : `  [${threeDigits(interval.low)} … ${threeDigits(interval.high)}]`
   const busiest = foremost(members, ({ utilization }) => utilization)
   const asked = foremost(members, member => member.attempts)
   return [
-    { label: 'imbalance', value: `${busiest} works ${figures(work)} times the mean${range}` },
-    { label: 'most attempts', value: `${asked} gets ${figures(attempts)} times the mean` },
+    { label: 'imbalance', value: `${busiest} works ${threeDigits(work)} times the mean${range}` },
+    { label: 'most attempts', value: `${asked} gets ${threeDigits(attempts)} times the mean` },
   ]
 }
 
@@ -108,10 +109,10 @@ function slowest({ members }: TrafficResult): TrafficResult['members'] {
   return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, fewest)
 }
 
-/** Rows of a table of members: name, share of attempts, share of failures, utilisation, quantiles. */
-export function memberRows({ traffic }: ServiceResult): string[][] {
-  if (traffic === undefined || traffic.attempts === 0) return []
-  return traffic.members.map(({ id, attempts, failed, utilization, latency }) => [
+export function memberTable({ traffic }: ServiceResult): Table {
+  const titles = ['member', 'attempts', 'failed', 'busy', 'p50', 'p99']
+  if (traffic === undefined || traffic.attempts === 0) return { titles, rows: [] }
+  const rows = traffic.members.map(({ id, attempts, failed, utilization, latency }) => [
     id,
     percent(attempts, traffic.attempts),
     percent(failed, Math.max(1, attempts)),
@@ -119,4 +120,5 @@ export function memberRows({ traffic }: ServiceResult): string[][] {
     latency === null ? '' : duration(latency.p50),
     latency === null ? '' : duration(latency.p99),
   ])
+  return { titles, rows }
 }

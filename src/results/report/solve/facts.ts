@@ -6,17 +6,15 @@ import {
   nines,
   yearLength,
 } from '../../../base/units/index.js'
-import type { GroupImportance, SolvedExpectation, SolvedService, SolveResult } from '../../index.js'
+import type { Estimate, GroupImportance, SolvedExpectation, SolvedService, SolveResult } from '../../index.js'
+import type { Fact } from '../document/blocks.js'
 import { availabilityInterval, counted, duration, grouped, numberInterval, shareInterval } from '../format/numbers.js'
-import type { Fact } from '../run/facts.js'
-
-/** Figures of formulas. Text and Markdown show the same. */
 
 /** An exact figure as an estimate with an interval of zero width. */
-const exactly = (value: number) => ({ value, low: value, high: value, level: 1, method: 'exact' })
+export const exactly = (value: number): Estimate => ({ value, low: value, high: value, level: 1, method: 'exact' })
 
 /** `99.9634%  3.44 nines`. An exact figure gets more digits of its unavailability. */
-export function availabilityOf(unavailability: number, exact = false): string {
+function availabilityOf(unavailability: number, exact = false): string {
   if (unavailability === 0) return '100%'
   if (nines(unavailability) > mostNines) return manyNines(unavailability)
   const text = exact ? inFull(unavailability) : availabilityInterval(exactly(unavailability))
@@ -86,7 +84,7 @@ function availabilityFacts({ unavailability, total, leftOut, components }: Solve
 }
 
 /** `3.03 a year`, `one in 97 years`. */
-export function often(perYear: number): string {
+function often(perYear: number): string {
   if (perYear >= 1) return `${grouped(perYear >= 1000 ? Math.round(perYear) : perYear.toPrecision(3))} a year`
   const years = 1 / perYear
   return `one in ${years >= 1e6 ? years.toExponential(1) : grouped(years < 10 ? years.toFixed(1) : Math.round(years))} years`
@@ -113,7 +111,8 @@ export function groupName({ id, components }: GroupImportance): string {
 
 /** The solved value of an expectation, in its unit. */
 export function solvedText(e: SolvedExpectation): string {
-  if (e.verdict === 'not-solved' || e.observed === null) return 'not solved'
+  if (e.verdict === 'not-solved') return ''
+  if (e.observed === null) return 'not solved'
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
     if (e.verdict !== 'unknown' || e.low === null || e.high === null) return inUnit(e.observed, e)

@@ -1,7 +1,7 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { cut } from '../document/layout.js'
 import { html, type Markup } from '../drawing/markup.js'
 import type { Palette } from '../drawing/palette.js'
+import { cut } from '../format/width.js'
 import { type Frame, LETTER } from './frame.js'
 
 type Colour = Parameters<Palette>[0]

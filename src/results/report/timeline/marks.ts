@@ -1,7 +1,7 @@
 import type { Timeline, TimelineEvent } from '../../index.js'
-import { cut } from '../document/layout.js'
 import { html, type Markup, trusted } from '../drawing/markup.js'
 import type { Palette, Tone } from '../drawing/palette.js'
+import { cut } from '../format/width.js'
 import { BAND, type Frame, LETTER } from './frame.js'
 import { type Labels, shortened } from './labels.js'
 import type { Arrow } from './layout.js'

@@ -1,9 +1,9 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { printDuration, SECOND } from '../../../base/units/index.js'
 import type { Lane, Moment, SpaceTime } from '../../index.js'
-import { cut, padEnd, padStart, wrap } from '../document/layout.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
 import { grouped } from '../format/numbers.js'
+import { cut, padEnd, padStart, wrap } from '../format/width.js'
 import { folded, instantsOf, type Part } from './space-time-folds.js'
 import { type CellText, cellTextsOf, type Style, styleOf } from './space-time-words.js'
 

@@ -1,9 +1,10 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { formatDuration, OUTAGE_PHASES } from '../../../base/units/index.js'
+import { formatDuration } from '../../../base/units/index.js'
 import type { OutageStory, TraceLine } from '../../index.js'
-import { cut, padEnd, padStart, wrap } from '../document/layout.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
+import { phasesText } from '../format/durations.js'
 import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { cut, padEnd, padStart, wrap } from '../format/width.js'
 
 const CLOCK = 13
 const KIND = 8
@@ -25,10 +26,8 @@ export function renderStory(story: OutageStory, options: TextOptions = {}): stri
     story.causes.length === 1 ? c.label : `${c.label} ${percent(c.downtime, story.length)}`,
   )
   if (causes.length > 0) page.field('charged to', causes.join(' · '))
-  const phases = OUTAGE_PHASES.filter(phase => story.phases[phase] > 0).map(
-    phase => `${phase} ${duration(story.phases[phase])}`,
-  )
-  if (phases.length > 0) page.field('waiting to', phases.join(' · '))
+  const phases = phasesText(story.phases, duration)
+  if (phases !== '') page.field('waiting to', phases)
   page.gap()
   timeline(page, story)
   if (story.omitted > 0) page.text(`${counted(story.omitted, 'more line')} left out`, CLOCK + 4, page.paint.faint)

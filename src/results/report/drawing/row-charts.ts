@@ -1,8 +1,7 @@
 import { scaleLinear } from 'd3-scale'
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { cut } from '../document/layout.js'
-import { type Content, html } from '../drawing/markup.js'
-import type { Drawing } from './blocks.js'
+import { cut } from '../format/width.js'
+import { type Content, html } from './markup.js'
 import type { Scale } from './scales.js'
 
 /** Further rows are only in the table. */
@@ -10,6 +9,14 @@ export const MOST_ROWS = 16
 /** Characters that fit into a row on a phone. */
 const LETTERS = 48
 const LINE = 16
+
+/** Positions in a drawing are percentages of its width, so that text keeps its size on any screen without a script. */
+export interface Drawing {
+  readonly height: number
+  readonly shapes: Content
+  /** Whether labels stand to the left of it. */
+  readonly indented?: boolean
+}
 
 interface Row {
   readonly label: string

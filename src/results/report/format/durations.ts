@@ -1,4 +1,5 @@
-import type { QuantileTable } from '../../index.js'
+import { OUTAGE_PHASES } from '../../../base/units/index.js'
+import type { PhaseTimes, QuantileTable } from '../../index.js'
 import { duration, grouped } from './numbers.js'
 
 /** With more observations than this, their number is not printed: quantiles are precise enough. */
@@ -10,4 +11,11 @@ export function quantileText(table: QuantileTable): string {
   if (count === 1) return `${duration(max)} (once)`
   const all = count > MANY ? '' : ` (${grouped(count)})`
   return `p50 ${duration(p50)} · p90 ${duration(p90)} · p99 ${duration(p99)} · max ${duration(max)}${all}`
+}
+
+/** The phases of outages that took any time: `detect 3s · repair 5m`. */
+export function phasesText(phases: PhaseTimes, print: (time: number) => string): string {
+  return OUTAGE_PHASES.filter(phase => phases[phase] > 0)
+    .map(phase => `${phase} ${print(phases[phase])}`)
+    .join(' · ')
 }

@@ -1,8 +1,8 @@
 import { scaleLinear } from 'd3-scale'
 import { log10 } from '../../../base/numerics/index.js'
 import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
-import { timeTicks } from '../drawing/time-ticks.js'
 import { counted, duration } from '../format/numbers.js'
+import { timeTicks } from './time-ticks.js'
 
 /** Maps values to percentages. Logarithms are our own, because a report must have the same bytes on every machine. */
 export interface Scale {

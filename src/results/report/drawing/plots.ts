@@ -1,9 +1,8 @@
 import { scaleBand } from 'd3-scale'
 import { area, line } from 'd3-shape'
-import { cut } from '../document/layout.js'
-import { type Content, html } from '../drawing/markup.js'
-import type { Drawing } from './blocks.js'
-import { tickLabels } from './row-charts.js'
+import { cut } from '../format/width.js'
+import { type Content, html } from './markup.js'
+import { type Drawing, tickLabels } from './row-charts.js'
 import { durations, type Scale, thinned } from './scales.js'
 
 const TOP = 10

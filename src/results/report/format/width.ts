@@ -15,6 +15,14 @@ export function cut(text: string, columns: number, mark: string): string {
   return kept + mark
 }
 
+/** Leaves out the middle of a text of more than `most` characters. */
+export function abridged(text: string, most: number, mark: string): string {
+  const characters = [...text]
+  if (characters.length <= most) return text
+  const head = (most - mark.length) >> 1
+  return characters.slice(0, head).join('') + mark + characters.slice(head + mark.length - most).join('')
+}
+
 /** Pads on the right to `columns` columns. Longer texts stay as they are. */
 export function padEnd(text: string, columns: number): string {
   return text + ' '.repeat(Math.max(0, columns - displayWidth(text)))

@@ -1,6 +1,7 @@
-import type { Note, Verdict } from '../../index.js'
-import type { Fact } from '../document/fact.js'
+import type { Note } from '../../index.js'
 import { type Content, html, type Markup, trusted } from '../drawing/markup.js'
+import type { Drawing } from '../drawing/row-charts.js'
+import type { Fact, Headline, Table } from './blocks.js'
 
 const BADGES = {
   pass: '✓ Pass',
@@ -15,8 +16,13 @@ export const badge = (verdict: keyof typeof BADGES): Markup =>
   html`<span class="badge ${verdict}">${BADGES[verdict]}</span>`
 
 /** The top of a report. `answer` is the sentence that a reader came for. */
-export const header = (verdict: Verdict | 'error' | null, name: string, answer: string, description = ''): Markup =>
-  html`<header><h1>${verdict !== null && badge(verdict)} ${name}</h1><p class="answer">${answer}</p>${aside(description)}</header>`
+export const header = (
+  verdict: Headline['verdict'],
+  name: string,
+  answer: string,
+  asides: readonly string[] = [],
+): Markup =>
+  html`<header><h1>${verdict !== null && badge(verdict)} ${name}</h1><p class="answer">${answer}</p>${asides.map(aside)}</header>`
 
 export const aside = (text: string): Content => text !== '' && html`<p class="aside">${text}</p>`
 
@@ -31,13 +37,8 @@ export function folded(summary: Content, ...content: readonly Content[]): Conten
   return inner.text !== '' && html`<details><summary>${summary}</summary>${inner}</details>`
 }
 
-export interface Cells {
-  readonly titles: readonly string[]
-  readonly rows: readonly (readonly Content[])[]
-}
-
 /** Empty columns are left out. On a phone, the rows of a table with many columns become cards. */
-export function table({ titles, rows }: Cells): Content {
+export function table({ titles, rows }: Table<Content>): Content {
   const used = [...titles.keys()].filter(c => rows.some(row => row[c] !== ''))
   const head = used.map(c => (titles[c] === '' ? html`<td></td>` : html`<th scope="col">${titles[c]}</th>`))
   const body = rows.map(row => html`<tr>${used.map(c => html`<td data-title="${titles[c]}">${row[c]}</td>`)}</tr>`)
@@ -82,19 +83,11 @@ export function grid(...figures: readonly Content[]): Content {
   return inner.text !== '' && html`<div class="grid">${inner}</div>`
 }
 
-export interface Figure extends Cells {
+export interface Figure extends Table<Content> {
   /** A sentence that states the finding. */
   readonly finding: string
   /** How to read the chart. */
   readonly key?: string
-}
-
-/** Positions in a drawing are percentages of its width, so that text keeps its size on any screen without a script. */
-export interface Drawing {
-  readonly height: number
-  readonly shapes: Content
-  /** Whether labels stand to the left of it. */
-  readonly indented?: boolean
 }
 
 /** A chart with its table behind it. Without a drawing the table takes its place. */

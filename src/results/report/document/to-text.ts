@@ -1,0 +1,77 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
+import type { Note } from '../../index.js'
+import { padEnd, wrap } from '../format/width.js'
+import { type Block, type ExpectationRow, hasContent, type Report } from './blocks.js'
+import { addHeadline, shade } from './headline.js'
+import { COLUMNS, Page, type TextOptions } from './page.js'
+import { addRanking, addTable } from './text-table.js'
+
+/** A report for a terminal. */
+export function toText(report: Report, options: TextOptions = {}): string {
+  const { headline, summary, details = [], notes = [], method = [], reproduce } = report
+  const page = new Page(options)
+  addHeadline(page, headline)
+  for (const block of summary.filter(hasContent)) addBlock(page, block)
+  for (const { title = '', name = title, aside, blocks } of details) {
+    if (blocks.some(hasContent)) page.title(name, aside)
+    for (const block of blocks.filter(hasContent)) addBlock(page, block)
+  }
+  addNotes(page, notes)
+  page.gap()
+  page.addFacts(method)
+  if (reproduce !== undefined) page.command('reproduce', reproduce)
+  return page.toString()
+}
+
+function addBlock(page: Page, block: Block): void {
+  switch (block.kind) {
+    case 'facts':
+      return page.addFacts(block.facts)
+    case 'table':
+      return addTable(page, block)
+    case 'ranking':
+      return addRanking(page, block)
+    case 'expectations':
+      return addExpectations(page, block.rows)
+    case 'plot':
+      return block.draw(page)
+    case 'list':
+      page.gap()
+      for (const item of block.items) page.text(item)
+      return
+    case 'incomplete':
+      page.gap()
+      return page.text(`INCOMPLETE: ${block.text}`, 2, page.paint.warn)
+    default:
+      block satisfies never
+  }
+}
+
+function addExpectations(page: Page, rows: readonly ExpectationRow[]): void {
+  page.gap()
+  const width = Math.min(40, Math.max(...rows.map(row => displayWidth(page.safe(row.text)))))
+  for (const { verdict, name, why, ...row } of rows) {
+    const isOpen = verdict === 'not-solved'
+    const style = isOpen ? page.paint.faint : shade(page, verdict)
+    const mark = style(isOpen ? page.glyphs.dot : page.glyphs.verdict[verdict])
+    const text = page.safe(row.text)
+    const value = page.safe(isOpen ? `not solved: ${why}` : row.value)
+    if (displayWidth(text) <= width && 4 + width + 2 + displayWidth(value) <= COLUMNS) {
+      page.line(`  ${mark} ${padEnd(text, width)}  ${value}`)
+    } else {
+      for (const [i, line] of wrap(text, COLUMNS - 4).entries()) page.line(`  ${i === 0 ? mark : ' '} ${line}`)
+      page.text(value, 6)
+    }
+    if (name !== '' && name !== row.text) page.text(name, 6, page.paint.faint)
+    if (why !== '' && !isOpen) page.text(why, 6, style)
+  }
+}
+
+export function addNotes(page: Page, notes: readonly Note[]): void {
+  page.gap()
+  for (const { code, severity, message } of notes) {
+    const style = severity === 'warning' ? page.paint.warn : page.paint.faint
+    const lines = wrap(page.safe(`${severity}${code === '' ? '' : `[${code}]`}: ${message}`), COLUMNS - 4)
+    for (const [i, line] of lines.entries()) page.line(style(`${i === 0 ? '  ' : '    '}${line}`))
+  }
+}
