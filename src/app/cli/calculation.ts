@@ -1,11 +1,5 @@
 import { isAllowance, isNines, parseAllowance, parseMeanDuration, parseNines } from '../../base/units/index.js'
-import {
-  type Calculation,
-  renderAnswer,
-  renderCalcJson,
-  renderCalcMarkdown,
-  renderCalcText,
-} from '../../results/report/index.js'
+import { type Calculation, renderCalcJson, renderCalcMarkdown, renderCalcText } from '../../results/report/index.js'
 import {
   type Cycle,
   cycleUnavailability,
@@ -25,6 +19,7 @@ export async function calc(promise: string | undefined, options: CalcOptions, io
   const start = readStart(options, io)
   if (promise !== undefined && !isQuantity(promise) && isExpression(promise)) {
     const { calcExpression } = await import('./calc/expression.js')
+    const { renderAnswer } = await import('../../results/report/calc/index.js')
     io.stdout.write(renderAnswer(calcExpression(promise, options, start, io), options.format))
     return
   }

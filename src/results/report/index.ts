@@ -1,4 +1,4 @@
-export { type Answer, renderAnswer } from './calc/answer.js'
+export type { Answer } from './calc/answer.js'
 export {
   alertAnswer,
   budgetAnswer,

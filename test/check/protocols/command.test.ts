@@ -169,7 +169,7 @@ describe('nines check', () => {
     const { out } = await check(`lock.yaml --protocol wrong.mjs --format ${format}`)
     expect(out).toContain('serve at the same time')
     expect(out).not.toContain('\u001b')
-    expect(out).toMatch({ text: /<b>/, junit: /name="&lt;b&gt;.*<failure/s, markdown: /````text/ }[format])
+    expect(out).toMatch({ text: /<b>/, junit: /name="&lt;b&gt;.*<failure/s, markdown: /````text\nFAIL .*\n\n/ }[format])
   })
 
   it.each([

@@ -46,10 +46,10 @@ describe('the line on what was leapt over', () => {
     expect(fidelityLine(result(0, 0))).toBe('')
   })
 
-  it('stands below the headline, and in Markdown beside the trials', () => {
+  it('stands below the headline', () => {
     const line = fidelityLine(webShop)
     expect(renderText(webShop).split('\n')[1]).toBe(`      ${line}`)
-    expect(renderMarkdown(webShop)).toContain(`200 trials × 1y. ${line}.\n`)
+    expect(renderMarkdown(webShop)).toContain(`200 trials × 1y.\n\n${line}\n`)
   })
 })
 

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander'
-import { type Answer, renderAnswer } from '../../../results/report/index.js'
+import type { Answer } from '../../../results/report/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { AlertOptions, BudgetOptions } from '../calc/budgets.js'
 import type { CreditOptions } from '../calc/credit.js'
@@ -52,6 +52,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
     command.addOption(formatOption()).action(async () => {
       const options = optionsOf(calc, command)
       const made = await answer(command.args, options as never)
+      const { renderAnswer } = await import('../../../results/report/calc/index.js')
       environment.stdout.write(renderAnswer(made, options.format))
     })
   }
