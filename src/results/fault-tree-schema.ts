@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { FaultTreeResult } from './fault-tree.js'
+import type { SameKeys } from './schema-keys.js'
 
 const share = z.number().min(0).max(1)
 const rate = z.number().nonnegative()
@@ -48,8 +49,7 @@ const uncertainty = z.strictObject({
   clamped: count,
 })
 
-/** The schema of `nines.fault-tree/1`. Its keys have the order of the JSON output. */
-export const faultTreeResultSchema: z.ZodType<FaultTreeResult> = z.strictObject({
+const faultTreeResult = z.strictObject({
   format: z.literal('nines.fault-tree/1'),
   version: z.string(),
   files: z.array(z.string()),
@@ -70,6 +70,12 @@ export const faultTreeResultSchema: z.ZodType<FaultTreeResult> = z.strictObject(
   ),
   reproduce: z.string(),
 })
+
+/** The schema of `nines.fault-tree/1`. Its keys have the order of the JSON output. */
+export const faultTreeResultSchema: z.ZodType<FaultTreeResult> = faultTreeResult satisfies SameKeys<
+  typeof faultTreeResult,
+  FaultTreeResult
+>
 
 /**
  * The result as one JSON document, in the style of `writeResult`.

@@ -5,6 +5,7 @@ import { failoverFields } from './failover-schema.js'
 import { withLaterFields } from './later-fields.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
+import type { SameKeys } from './schema-keys.js'
 import { version } from './version.js'
 
 const number = z.number()
@@ -211,8 +212,7 @@ const worstOutage = z.strictObject({
   omitted: count,
 })
 
-/** The schema of `nines.run/1`. Its keys have the order of the JSON output. */
-export const runResultSchema: z.ZodType<RunResult> = z.strictObject({
+const runResult = z.strictObject({
   format: z.literal('nines.run/1'),
   version: z.string(),
   simulatedBy: z.array(z.strictObject({ version: z.string(), trials: count })).optional(),
@@ -240,6 +240,9 @@ export const runResultSchema: z.ZodType<RunResult> = z.strictObject({
   fingerprint: z.string(),
   reproduce: z.string(),
 })
+
+/** The schema of `nines.run/1`. Its keys have the order of the JSON output. */
+export const runResultSchema: z.ZodType<RunResult> = runResult satisfies SameKeys<typeof runResult, RunResult>
 
 export type ParsedResult =
   | { readonly ok: true; readonly value: RunResult }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { cutSetsListed } from './fault-tree-schema.js'
 import { asWrittenSchema } from './schema.js'
+import type { SameKeys } from './schema-keys.js'
 import type { SolveResult } from './solve.js'
 
 const number = z.number()
@@ -71,8 +72,7 @@ const service = z.strictObject({
   diagramNodes: z.int().nonnegative(),
 })
 
-/** The schema of `nines.solve/1`. Its keys have the order of the JSON output. */
-export const solveResultSchema: z.ZodType<SolveResult> = z.strictObject({
+const solveResult = z.strictObject({
   format: z.literal('nines.solve/1'),
   version: z.string(),
   scenario: z.strictObject({
@@ -88,6 +88,9 @@ export const solveResultSchema: z.ZodType<SolveResult> = z.strictObject({
   notes: z.array(z.strictObject({ code: z.string(), severity: z.enum(['note', 'warning']), message: z.string() })),
   reproduce: z.string(),
 })
+
+/** The schema of `nines.solve/1`. Its keys have the order of the JSON output. */
+export const solveResultSchema: z.ZodType<SolveResult> = solveResult satisfies SameKeys<typeof solveResult, SolveResult>
 
 /**
  * The results as one JSON document, in the style of `writeResult`: a single result as an object, several as a list.

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { scenarioSchema } from './schema.js'
+import type { SameKeys } from './schema-keys.js'
 import { happenings, type SpaceTime } from './space-time.js'
 
 const time = z.int()
@@ -31,8 +32,7 @@ const arrived = z.strictObject({
 
 const happened = z.strictObject({ kind: z.enum(happenings), at: time, lane: z.int().min(-1), text })
 
-/** The schema of `nines.space-time/1`. Its keys have the order of the JSON output. */
-export const spaceTimeSchema: z.ZodType<SpaceTime> = z.strictObject({
+const spaceTime = z.strictObject({
   format: z.literal('nines.space-time/1'),
   version: z.string(),
   scenario: scenarioSchema,
@@ -50,11 +50,14 @@ export const spaceTimeSchema: z.ZodType<SpaceTime> = z.strictObject({
   reproduce: z.string(),
 })
 
+/** The schema of `nines.space-time/1`. Its keys have the order of the JSON output. */
+export const spaceTimeSchema: z.ZodType<SpaceTime> = spaceTime satisfies SameKeys<typeof spaceTime, SpaceTime>
+
 /**
  * The result as one JSON document, in the style of `writeResult`.
  *
  * @throws ZodError when the result does not match its schema
  */
-export function writeSpaceTime(told: SpaceTime): string {
-  return `${JSON.stringify(spaceTimeSchema.parse(told), null, 2)}\n`
+export function writeSpaceTime(result: SpaceTime): string {
+  return `${JSON.stringify(spaceTimeSchema.parse(result), null, 2)}\n`
 }
