@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type Assets,
-  type Carried,
-  type Drawable,
+  type EmbeddedScenario,
+  type PageEntry,
+  type PageResult,
   reportOf,
-  type Shown,
   studyOf,
 } from '../../results/report/html/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
@@ -26,7 +26,7 @@ export function carriedOf(
   { file, scenario, original }: ComparedFile,
   light: boolean | undefined,
   environment: Environment,
-): Carried | undefined {
+): EmbeddedScenario | undefined {
   if (light) return undefined
   if (scenario.services.some(({ redundancy }) => redundancy.kind === 'own')) {
     environment.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
@@ -48,10 +48,10 @@ interface PageOptions {
 /** Results as one HTML file. */
 export async function renderPage(
   environment: Environment,
-  results: readonly Drawable[],
+  results: readonly PageResult[],
   { files = [], light, refused }: PageOptions = {},
 ): Promise<string> {
-  const all: Shown[] = []
+  const all: PageEntry[] = []
   for (const [i, given] of results.entries()) {
     const [result, file] = [await inOrder(given), files[i]]
     const carried = file && carriedOf(file, light, environment)
@@ -75,7 +75,7 @@ export async function renderPage(
  *
  * @throws ZodError if the result does not match its schema
  */
-export async function inOrder(result: Drawable): Promise<Drawable> {
+export async function inOrder(result: PageResult): Promise<PageResult> {
   const { runResultSchema, solveResultSchema, faultTreeResultSchema, withLaterFields } = await import(
     '../../results/index.js'
   )

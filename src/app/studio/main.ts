@@ -1,5 +1,5 @@
 /** The entry of `nines studio`, and of a report that carries the simulator. */
-import type { Carried } from '../../results/report/html/index.js'
+import type { EmbeddedScenario } from '../../results/report/html/index.js'
 import { prepareForPrint } from './article.js'
 import { button, dataIn } from './elements.js'
 import { addProof } from './proof.js'
@@ -7,12 +7,12 @@ import { attachViewersWithReplay } from './what-if.js'
 import { Workbench } from './workbench.js'
 
 const report = document.querySelector('main')!
-const scenarios = dataIn<Carried[]>(document, 'scenarios')
+const scenarios = dataIn<EmbeddedScenario[]>(document, 'scenarios')
 
 if (scenarios !== null) report.replaceWith(new Workbench(scenarios).root)
 for (const article of report.querySelectorAll('article')) {
   attachViewersWithReplay(article)
-  const carried = dataIn<Carried>(article, 'scenario')
+  const carried = dataIn<EmbeddedScenario>(article, 'scenario')
   if (carried === null) continue
   addProof(article, carried)
   let bench: Workbench | undefined

@@ -1,5 +1,5 @@
 import type { RunResult } from '../../results/index.js'
-import type { Carried } from '../../results/report/html/index.js'
+import type { EmbeddedScenario } from '../../results/report/html/index.js'
 import { html } from '../../results/report/timeline/index.js'
 import { button, dataIn, element } from './elements.js'
 import { Simulator } from './simulator.js'
@@ -10,7 +10,7 @@ const MOST_UNASKED = 500_000
 const simulator = new Simulator()
 
 /** Repeats the study of a report, and compares the fingerprints. */
-export function addProof(article: HTMLElement, carried: Carried): void {
+export function addProof(article: HTMLElement, carried: EmbeddedScenario): void {
   const end = article.querySelector('[data-name="end"]')
   if (end === null || carried.study === undefined) return
   const study = dataIn<RunResult>(article, 'result')!

@@ -1,4 +1,4 @@
-import type { Carried } from '../../results/report/html/index.js'
+import type { EmbeddedScenario } from '../../results/report/html/index.js'
 import { html } from '../../results/report/timeline/index.js'
 import type { PathSetting } from '../../scenario/variants/index.js'
 import { attachViewers } from './article.js'
@@ -25,7 +25,7 @@ async function working(status: HTMLElement, job: () => Promise<void>): Promise<v
 
 /** Like `enliven`. If the article carries its scenario, timelines can be recorded and replayed with a change. */
 export function attachViewersWithReplay(article: HTMLElement): void {
-  const carried = dataIn<Carried>(article, 'scenario')
+  const carried = dataIn<EmbeddedScenario>(article, 'scenario')
   if (carried === null) return attachViewers(article)
   let settings: Promise<PathSetting[]> | undefined
   attachViewers(article, viewer => {
@@ -35,7 +35,7 @@ export function attachViewersWithReplay(article: HTMLElement): void {
   })
 }
 
-function allowRecording(viewer: Viewer, carried: Carried, change?: PathSetting): void {
+function allowRecording(viewer: Viewer, carried: EmbeddedScenario, change?: PathSetting): void {
   const { service, trial } = viewer.original
   viewer.allowRecording((stretch, status) =>
     working(status, async () =>
@@ -44,7 +44,7 @@ function allowRecording(viewer: Viewer, carried: Carried, change?: PathSetting):
   )
 }
 
-function addForm(viewer: Viewer, carried: Carried, all: readonly PathSetting[]): void {
+function addForm(viewer: Viewer, carried: EmbeddedScenario, all: readonly PathSetting[]): void {
   const { service, trial, origin, focus } = viewer.original
   const isOwn = ({ path }: PathSetting): number => Number(path.startsWith(`services.${service}.`))
   const settings = all.toSorted((a, b) => isOwn(b) - isOwn(a))

@@ -1,4 +1,4 @@
-import type { Carried } from '../../results/report/html/index.js'
+import type { EmbeddedScenario } from '../../results/report/html/index.js'
 import { html, type Markup } from '../../results/report/timeline/index.js'
 import { Editor } from './editor/editor.js'
 import { button, download, element, fill, part } from './elements.js'
@@ -9,7 +9,7 @@ import type { EditorProblem } from './worker/reading.js'
 const MODES = { run: 'Run', solve: 'Solve', compare: 'Compare' }
 type Mode = keyof typeof MODES
 
-const layout = (scenarios: readonly Carried[]): Markup => html`<main class="bench">
+const layout = (scenarios: readonly EmbeddedScenario[]): Markup => html`<main class="bench">
   <div class="tools top" data-name="bar"><h1>nines studio</h1>
     <select aria-label="Scenario" data-name="scenario">${scenarios.map(({ file }) => html`<option>${file}</option>`)}</select>
     <span class="group">${Object.entries(MODES).map(([mode, label]) => html`<button data-name="${mode}">${label}</button>`)}</span>
@@ -31,12 +31,12 @@ export class Workbench {
   readonly #simulator = new Simulator()
   readonly #editor: Editor
   /** Each scenario with its edits, and its text when it was last saved. */
-  readonly #drafts: { carried: Carried; saved: string }[]
+  readonly #drafts: { carried: EmbeddedScenario; saved: string }[]
   #mode: Mode = 'run'
   /** The scenario of the last job. */
-  #started: Carried | null = null
+  #started: EmbeddedScenario | null = null
 
-  constructor(scenarios: readonly Carried[], back?: () => void) {
+  constructor(scenarios: readonly EmbeddedScenario[], back?: () => void) {
     this.root = element(layout(scenarios))
     this.#drafts = scenarios.map(carried => ({ carried, saved: carried.text }))
     this.#editor = new Editor(this.#part('editor'), {
@@ -71,7 +71,7 @@ export class Workbench {
     return part(this.root, name)
   }
 
-  get #draft(): { carried: Carried; saved: string } {
+  get #draft(): { carried: EmbeddedScenario; saved: string } {
     return this.#drafts[part<HTMLSelectElement>(this.root, 'scenario').selectedIndex]
   }
 
@@ -149,7 +149,7 @@ export class Workbench {
     }
   }
 
-  async #compare(carried: Carried, progress: (text: string) => void): Promise<string> {
+  async #compare(carried: EmbeddedScenario, progress: (text: string) => void): Promise<string> {
     const settings = await this.#simulator.ask('settings', carried)
     fill(
       this.root.querySelector('datalist')!,

@@ -6,17 +6,17 @@ import { replay } from '../../../src/app/studio/worker/replay.js'
 import { DAY, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import {
   Axis,
-  Course,
   causesOf,
   chaptersOf,
+  coverageText,
   duration,
   explain,
   Frame,
-  holdings,
   picture,
   renderPerfetto,
   renderTimelineSvg,
   sentenceOf,
+  TimelineLayout,
 } from '../../../src/results/report/timeline/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
@@ -37,7 +37,8 @@ function worst(text: string, options = {}) {
   return recordTimeline(read(text), { ...trial, ...options, from: start, to: start + length, outage: true })
 }
 
-const find = (course: Course, words: RegExp) => course.events.findIndex((_, i) => words.test(sentenceOf(course, i)))
+const find = (layout: TimelineLayout, words: RegExp) =>
+  layout.events.findIndex((_, i) => words.test(sentenceOf(layout, i)))
 
 describe('a recording', () => {
   it.each([30, 59, 119, 179])('has the messages of the text trace from second %i on', second => {
@@ -58,30 +59,30 @@ describe('a recording', () => {
     ...sized([], ['zookeeper-sync-limit']),
   ])('of %s shows the outages that the study counts, and causes before their effects', name => {
     const timeline = worst(shipped(name))
-    const course = new Course(timeline)
+    const layout = new TimelineLayout(timeline)
     const isHeld = ([from, to]) => from > Math.max(0, timeline.holds[0]) && to < timeline.holds[1] && to > from
     const counted = outagesOfTrial(read(shipped(name)), trial).records.map(({ start, length }) => [
       start,
       start + length,
     ])
-    const shown = course.roles[0]
+    const shown = layout.roles[0]
       .filter(({ label }) => label === 'down')
-      .map(({ from, to }) => [course.timeOf(from), course.timeOf(to)])
+      .map(({ from, to }) => [layout.timeOf(from), layout.timeOf(to)])
     expect(counted.filter(isHeld)).not.toEqual([])
     expect(shown.filter(isHeld)).toEqual(counted.filter(isHeld))
     expect(
-      course.events.filter(
-        ({ cause = -1 }, i) => cause >= i || /undefined|NaN/.test(explain(course, i) + sentenceOf(course, i)),
+      layout.events.filter(
+        ({ cause = -1 }, i) => cause >= i || /undefined|NaN/.test(explain(layout, i) + sentenceOf(layout, i)),
       ),
     ).toEqual([])
-    for (const { from, lane, text } of course.arrows)
-      expect(course.events[from]).toMatchObject({ kind: 'send', lane, text })
+    for (const { from, lane, text } of layout.arrows)
+      expect(layout.events[from]).toMatchObject({ kind: 'send', lane, text })
   })
 
   it('knows who is down, cut off and paused, also at its beginning', () => {
     const statesAt = (time: number) => {
-      const course = new Course(stretch(time, time + 1))
-      return [1, 2, 3, 4, 5].map(lane => course.stateAt(lane, new Axis(course).eventAt(0)))
+      const layout = new TimelineLayout(stretch(time, time + 1))
+      return [1, 2, 3, 4, 5].map(lane => layout.stateAt(lane, new Axis(layout).eventAt(0)))
     }
     const crashed = statesAt(70 * SECOND)
     expect(crashed.filter(({ run, faults }) => run === 'down' || faults.length > 0)).toMatchObject([
@@ -109,8 +110,8 @@ describe('a recording', () => {
   })
 
   it('shows suspicions in the lane of the suspect', () => {
-    const { troubles } = new Course(worst(shipped('active-standby')))
-    expect(troubles.flat().map(({ label }) => label)).toContainEqual(expect.stringMatching(/^suspected · .*pause/))
+    const { conditions } = new TimelineLayout(worst(shipped('active-standby')))
+    expect(conditions.flat().map(({ label }) => label)).toContainEqual(expect.stringMatching(/^suspected · .*pause/))
   })
 
   it('of a large service has the lanes of the failed members, and says so', () => {
@@ -118,7 +119,7 @@ describe('a recording', () => {
       `version: 1\nname: x\nhorizon: 1h\nnodes: { web: { count: 500 } }\nservices: { shop: { on: web, needs: all } }\nfaults: { f: { at: 1m, for: 1m, crash: web-444 } }`,
     )
     expect(timeline.lanes.at(-1).name).toBe('web-444')
-    expect(holdings(timeline)).toContain('leaves out 469 members')
+    expect(coverageText(timeline)).toContain('leaves out 469 members')
   })
 
   it('of a busy trial holds less than a month', () => {
@@ -137,13 +138,13 @@ describe('explanations', () => {
     replay({ ...worst(text), carried: { file: 'a.yaml', text, files: [] }, change: { path, value } })
 
   it('do not take a partition for a split vote', () => {
-    const course = new Course(worst(divided))
+    const layout = new TimelineLayout(worst(divided))
     expect(
-      chaptersOf(course)
+      chaptersOf(layout)
         .map(({ title }) => title)
         .join(),
     ).toMatch(/not available,No winner in terms 2 to \d+,loss is over/)
-    expect(explain(course, new ViewerState(course).event)).toMatch(
+    expect(explain(layout, new ViewerState(layout).event)).toMatch(
       /reaches [12] of 5 members, itself included. That is not a majority/,
     )
   })
@@ -151,11 +152,11 @@ describe('explanations', () => {
   it.each(['raft: { pre-vote: true }', 'etcd: {}', 'vsr: {}', 'zab: {}'])(
     'name the silent leader with %s',
     protocol => {
-      const course = new Course(worst(WATCHED.replace(/raft: \{.*?\}/, protocol)))
-      const timeout = course.events.findIndex(
-        ({ kind, at }, i) => kind === 'timer' && at > MINUTE && course.isDecisive(i),
+      const layout = new TimelineLayout(worst(WATCHED.replace(/raft: \{.*?\}/, protocol)))
+      const timeout = layout.events.findIndex(
+        ({ kind, at }, i) => kind === 'timer' && at > MINUTE && layout.isDecisive(i),
       )
-      expect(explain(course, timeout)).toMatch(/db-\d is down \(loss\)/)
+      expect(explain(layout, timeout)).toMatch(/db-\d is down \(loss\)/)
     },
   )
 
@@ -178,10 +179,10 @@ describe('explanations', () => {
 describe('the split vote of raft-three-or-five', () => {
   const text = shipped('raft-three-or-five')
   const timeline = worst(text, { trial: 42, service: 'of-five' })
-  const course = new Course(timeline)
+  const layout = new TimelineLayout(timeline)
 
   it('is told with its votes', () => {
-    expect(chaptersOf(course).map(({ title }) => title)).toEqual([
+    expect(chaptersOf(layout).map(({ title }) => title)).toEqual([
       'trio-2: crash strikes',
       'of-five is not available',
       'Split vote in term 32',
@@ -189,26 +190,26 @@ describe('the split vote of raft-three-or-five', () => {
       'trio-1 begins to serve',
       'of-five is available',
     ])
-    expect(chaptersOf(course)[2].text).toContain(
+    expect(chaptersOf(layout)[2].text).toContain(
       'trio-3 gets 2 votes (trio-3, more-2). trio-1 gets 2 votes (trio-1, more-1). A leader needs 3 votes.',
     )
   })
 
   it('has a reason for the timeout and for each refusal', () => {
-    expect(explain(course, find(course, /election timer/))).toMatch(
+    expect(explain(layout, find(layout, /election timer/))).toMatch(
       /^trio-3 has heard nothing from trio-2 for 1\.5\ds\. trio-2 is down/,
     )
-    expect(explain(course, find(course, /refused” from trio-1/))).toContain('voted for itself')
-    expect(explain(course, find(course, /refused” from more-1/))).toContain('voted for trio-1')
+    expect(explain(layout, find(layout, /refused” from trio-1/))).toContain('voted for itself')
+    expect(explain(layout, find(layout, /refused” from more-1/))).toContain('voted for trio-1')
   })
 
   it('leads from a vote back through disks and messages to the timeout', () => {
-    const chain = causesOf(course, find(course, /granted” from more-2/)).map(i => course.events[i].kind)
+    const chain = causesOf(layout, find(layout, /granted” from more-2/)).map(i => layout.events[i].kind)
     expect(chain).toEqual(['receive', 'send', 'synced', 'status', 'receive', 'send', 'synced', 'status', 'timer'])
   })
 
   it('can be zoomed from a month to microseconds, and every event can be clicked', () => {
-    const player = new ViewerState(course)
+    const player = new ViewerState(layout)
     player.look(player.axis.whole)
     expect(player.span).toBeGreaterThan(30 * DAY)
     for (let i = 0; i < 40; i++) {
@@ -216,10 +217,10 @@ describe('the split vote of raft-three-or-five', () => {
       expect(picture(new Frame(player.axis, player.view, 900)).text).not.toMatch(/[" MLHV]-?\d{5}/)
     }
     expect(player.span).toBeCloseTo(4)
-    for (const [i, { lane, at }] of course.events.entries()) {
+    for (const [i, { lane, at }] of layout.events.entries()) {
       player.select(i)
       const frame = new Frame(player.axis, player.view, 900)
-      expect(course.events[frame.eventNear(frame.x(i), frame.y(lane))]).toMatchObject({ lane, at })
+      expect(layout.events[frame.eventNear(frame.x(i), frame.y(lane))]).toMatchObject({ lane, at })
     }
   })
 
@@ -259,7 +260,7 @@ describe('the split vote of raft-three-or-five', () => {
         .map(event => event.bind_id)
         .sort()
     expect(ids('flow_in')).toEqual(ids('flow_out'))
-    expect(ids('flow_in')).toHaveLength(course.arrows.length)
+    expect(ids('flow_in')).toHaveLength(layout.arrows.length)
     expect(traceEvents.filter(({ ts }) => ts < 0)).toEqual([])
     expect(traceEvents.find(({ name }) => name === 'down').dur).toBe(
       traceOutage(read(text), { ...trial, trial: 42, service: 'of-five', outage: 'worst' }).length,

@@ -25,7 +25,7 @@ import type { HistoryResult } from '../../../results/index.js'
 import {
   type BrokenHistory,
   type HistoryFormat,
-  type Judged,
+  type HistoryOutcome,
   renderHistories,
 } from '../../../results/report/histories/index.js'
 import { counted } from '../../../results/report/index.js'
@@ -83,7 +83,7 @@ export async function checkHistories(
     if (interrupted) environment.abort(EXIT.interrupted)
     interrupted = true
   })
-  const all: Judged[] = []
+  const all: HistoryOutcome[] = []
   try {
     for (const input of inputs) {
       if (interrupted) break
@@ -101,7 +101,7 @@ export async function checkHistories(
   await emit(environment, text, output)
   if (all.length < inputs.length)
     environment.stderr.write(`interrupted: ${counted(inputs.length - all.length, 'file')} not checked\n`)
-  const some = (verdict: Judged['verdict']): boolean => all.some(one => one.verdict === verdict)
+  const some = (verdict: HistoryOutcome['verdict']): boolean => all.some(one => one.verdict === verdict)
   if (interrupted) return EXIT.interrupted
   if (some('error')) return EXIT.usage
   return some('fail') ? EXIT.failed : some('unknown') ? EXIT.inconclusive : EXIT.ok

@@ -18,7 +18,7 @@ import {
   within,
 } from '../../../check/protocols/index.js'
 import { type CheckResult, exitCode, worst } from '../../../results/index.js'
-import { type Checked, renderChecks } from '../../../results/report/check/index.js'
+import { type CheckOutcome, renderChecks } from '../../../results/report/check/index.js'
 import type { Environment } from '../environment.js'
 import { execute } from '../executing.js'
 import { usageError } from '../failure.js'
@@ -62,7 +62,7 @@ export async function checkScenarios(
   for (const file of [output, given.story ?? null]) await checkOutput(environment, file)
 
   const options = { ...given, runs: given.runs ?? (time === undefined ? DEFAULT_RUNS : UNLIMITED) }
-  const results: Checked[] = []
+  const results: CheckOutcome[] = []
   const refused: UnusableFile[] = [...files.refused]
   const errors: (() => void)[] = []
   const interrupted = await execute(environment, options, async execution => {
@@ -100,7 +100,7 @@ interface Session {
   readonly environment: Environment
   readonly pool: SearchPool
   readonly options: CheckCommandOptions & { readonly runs: number }
-  readonly results: Checked[]
+  readonly results: CheckOutcome[]
   readonly stop: { readonly requested: boolean }
   refuse(error: unknown): void
 }

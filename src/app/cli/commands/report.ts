@@ -1,6 +1,6 @@
 import { decodeText, escapeControls, messageOf } from '../../../base/diagnostics/index.js'
 import type { RunResult } from '../../../results/index.js'
-import { articleOf, type Drawable } from '../../../results/report/html/index.js'
+import { articleOf, type PageResult } from '../../../results/report/html/index.js'
 import { scenarioDigest } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
@@ -24,7 +24,7 @@ export async function drawStored(
   { output, light }: { readonly output?: string; readonly light?: boolean },
   environment: Environment,
 ): Promise<number> {
-  const results: Drawable[] = []
+  const results: PageResult[] = []
   for (const name of names) results.push(...(await resultsIn(name, environment)))
   await checkOutput(environment, output ?? null)
   const files: (ComparedFile | undefined)[] = []
@@ -34,7 +34,7 @@ export async function drawStored(
   return EXIT.ok
 }
 
-async function resultsIn(file: string, environment: Environment): Promise<Drawable[]> {
+async function resultsIn(file: string, environment: Environment): Promise<PageResult[]> {
   const refuse = (why: string, help = HELP) => usageError(environment, `cannot draw \`${file}\`: ${why}`, help)
   const bytes = await readBytes(environment, file, MOST_STORED + 1)
   if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
@@ -54,7 +54,7 @@ async function resultsIn(file: string, environment: Environment): Promise<Drawab
     },
   )
   if (documents.length === 0) throw refuse('it contains no result')
-  const results: Drawable[] = []
+  const results: PageResult[] = []
   for (const document of documents) {
     const format: unknown = document?.format
     if (typeof format !== 'string' || !DRAWABLE.test(format))

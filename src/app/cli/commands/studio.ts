@@ -1,5 +1,11 @@
 import { spawn } from 'node:child_process'
-import { type Carried, type CarriedFile, dataBlock, html, pageOf } from '../../../results/report/html/index.js'
+import {
+  dataBlock,
+  type EmbeddedFile,
+  type EmbeddedScenario,
+  html,
+  pageOf,
+} from '../../../results/report/html/index.js'
 import { decodeScenario, loadScenario, mostBytes, type ReadFile } from '../../../scenario/index.js'
 import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
 import { readBeside } from '../../library/files/index.js'
@@ -26,10 +32,10 @@ export async function studio(file: string, options: StudioOptions, environment: 
       'the studio cannot load a protocol module',
       '`nines run --format html` draws such a scenario',
     )
-  const read = async (): Promise<Carried> =>
+  const read = async (): Promise<EmbeddedScenario> =>
     readWithNamedFiles(await readInput(environment, file, mostBytes + 1), options, environment)
   const first = await read()
-  const examples: Carried[] = []
+  const examples: EmbeddedScenario[] = []
   for (const { name, path, ownProtocol } of await shippedScenarios(environment))
     if (!ownProtocol && name !== file && name !== 'mutants')
       examples.push(
@@ -68,7 +74,7 @@ function readWithNamedFiles(
   { file, at, bytes }: InputFile,
   { color }: StudioOptions,
   environment: Environment,
-): Carried {
+): EmbeddedScenario {
   const decoded = decodeScenario(bytes, nameOf(at))
   if (!decoded.ok) {
     showProblems(environment, { problems: [decoded.problem], sources: () => undefined }, color)
@@ -76,7 +82,7 @@ function readWithNamedFiles(
   }
   // The editor counts a line break as one character.
   const text = decoded.text.replace(/\r\n?/g, '\n')
-  const files: CarriedFile[] = []
+  const files: EmbeddedFile[] = []
   const readFile: ReadFile = (path, from) => {
     const found = readBeside(path, from === file ? nameOf(at) : from, environment.files.readNow)
     if ('text' in found) files.push({ ...found, path, from })

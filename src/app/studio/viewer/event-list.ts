@@ -1,4 +1,11 @@
-import { type Course, grouped, html, sentenceOf, shortened, timeText } from '../../../results/report/timeline/index.js'
+import {
+  grouped,
+  html,
+  sentenceOf,
+  shortened,
+  type TimelineLayout,
+  timeText,
+} from '../../../results/report/timeline/index.js'
 import { fill, part } from '../elements.js'
 
 /** The height of a row in pixels, as in the style sheet. */
@@ -9,7 +16,7 @@ let lists = 0
 
 /** The events as text, with a search. Only the rows in sight exist in the page. */
 export class EventList {
-  readonly #course: Course
+  readonly #layout: TimelineLayout
   readonly #root: HTMLElement
   readonly #box: HTMLElement
   readonly #id = `event-of-${++lists}`
@@ -18,8 +25,8 @@ export class EventList {
   #selected = -1
   #top = 0
 
-  constructor(root: HTMLElement, course: Course, select: (event: number) => void) {
-    this.#course = course
+  constructor(root: HTMLElement, layout: TimelineLayout, select: (event: number) => void) {
+    this.#layout = layout
     this.#root = root
     this.#box = part(root, 'list')
     const search = part<HTMLInputElement>(root, 'search')
@@ -57,14 +64,14 @@ export class EventList {
 
   /** The row of the selected event, or else the last row before it. */
   #place(): number {
-    if (this.#rows.length === this.#course.events.length) return this.#selected
+    if (this.#rows.length === this.#layout.events.length) return this.#selected
     return this.#rows.findLastIndex(event => event <= this.#selected)
   }
 
   #filter(query: string): void {
-    const { events } = this.#course
+    const { events } = this.#layout
     const words = query.toLowerCase().match(/\S+/g) ?? []
-    if (words.length > 0) this.#texts ??= events.map((_, i) => sentenceOf(this.#course, i).toLowerCase())
+    if (words.length > 0) this.#texts ??= events.map((_, i) => sentenceOf(this.#layout, i).toLowerCase())
     this.#rows = [...events.keys()].filter(i => words.every(word => this.#texts![i].includes(word)))
     part(this.#root, 'found').textContent =
       `${words.length > 0 ? `${grouped(this.#rows.length)} of ` : ''}${grouped(events.length)}`
@@ -81,7 +88,7 @@ export class EventList {
     const rows = shown.map((event, i) => {
       const isSelected = event === this.#selected
       return html`<div role="option" data-event="${event}" aria-selected="${`${isSelected}`}" aria-posinset="${first + i + 1}" aria-setsize="${this.#rows.length}"${isSelected && html` id="${this.#id}"`}>
-        <time>${timeText(this.#course, event)}</time> ${sentenceOf(this.#course, event).replace(/\S{12,}/g, word => shortened(word, 24))}</div>`
+        <time>${timeText(this.#layout, event)}</time> ${sentenceOf(this.#layout, event).replace(/\S{12,}/g, word => shortened(word, 24))}</div>`
     })
     fill(inner, rows)
     if (shown.includes(this.#selected)) this.#box.setAttribute('aria-activedescendant', this.#id)

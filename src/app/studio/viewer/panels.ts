@@ -1,6 +1,5 @@
 import {
   type Content,
-  type Course,
   causesOf,
   conditionOf,
   duration,
@@ -8,6 +7,7 @@ import {
   html,
   type Markup,
   sentenceOf,
+  type TimelineLayout,
 } from '../../../results/report/timeline/index.js'
 
 export const LAYOUT: Markup = html`<div class="viewer">
@@ -31,21 +31,21 @@ export const LAYOUT: Markup = html`<div class="viewer">
 export const HINT =
   'Choose a turning point, or click an event to see why it happened. Drag in the picture to scrub, and in a strip below it to zoom.'
 
-export function whyPanel(course: Course, event: number): Content {
+export function whyPanel(layout: TimelineLayout, event: number): Content {
   if (event < 0) return html`<p class="aside">No event is recorded before the cursor.</p>`
-  const [, ...causes] = causesOf(course, event)
+  const [, ...causes] = causesOf(layout, event)
   const links = causes.map(cause => {
-    const before = course.timeOf(event) - course.timeOf(cause)
-    return html`<li><button data-event="${cause}">${sentenceOf(course, cause)}${before > 0 && html` <span class="aside">${duration(before)} earlier</span>`}</button></li>`
+    const before = layout.timeOf(event) - layout.timeOf(cause)
+    return html`<li><button data-event="${cause}">${sentenceOf(layout, cause)}${before > 0 && html` <span class="aside">${duration(before)} earlier</span>`}</button></li>`
   })
-  return html`<p><b>${sentenceOf(course, event)}</b></p><p>${explain(course, event)}</p>${causes.length > 0 && html`<p class="aside">This follows from:</p><ol>${links}</ol>`}`
+  return html`<p><b>${sentenceOf(layout, event)}</b></p><p>${explain(layout, event)}</p>${causes.length > 0 && html`<p class="aside">This follows from:</p><ol>${links}</ol>`}`
 }
 
-export function membersPanel(course: Course, event: number): Markup {
-  const { lanes, round } = course.timeline
+export function membersPanel(layout: TimelineLayout, event: number): Markup {
+  const { lanes, round } = layout.timeline
   const titles = ['member', 'state', ...(round === '' ? [] : [round, 'log', 'commit'])]
   const rows = lanes.map(({ name, kind }, lane) => {
-    const state = course.stateAt(lane, event)
+    const state = layout.stateAt(lane, event)
     const words = [
       state.serving && '★',
       state.role,

@@ -1,5 +1,5 @@
 import type { Stretch } from '../../../results/index.js'
-import { Axis, type Chapter, type Course } from '../../../results/report/timeline/index.js'
+import { Axis, type Chapter, type TimelineLayout } from '../../../results/report/timeline/index.js'
 
 /** At normal speed the cursor crosses the view in this many milliseconds, at any zoom. */
 const CROSSING = 12_000
@@ -13,10 +13,10 @@ export class ViewerState {
   event = -1
   playing = false
 
-  constructor(course: Course) {
-    this.axis = new Axis(course)
+  constructor(layout: TimelineLayout) {
+    this.axis = new Axis(layout)
     this.view = this.axis.focus
-    const { events, origin } = course.timeline
+    const { events, origin } = layout.timeline
     const first = events.findIndex(
       ({ kind, at, lane }) => kind === 'broken' || (kind === 'down' && lane === 0 && at === origin),
     )
@@ -55,7 +55,7 @@ export class ViewerState {
 
   select(event: number): void {
     this.playing = false
-    this.event = Math.min(this.axis.course.events.length - 1, Math.max(0, event))
+    this.event = Math.min(this.axis.layout.events.length - 1, Math.max(0, event))
     this.cursor = this.axis.of(this.event)
     if (!this.#sees(this.cursor)) this.look([this.cursor - this.span / 3, this.cursor + (2 * this.span) / 3])
   }
@@ -75,9 +75,9 @@ export class ViewerState {
 
   useSteps(bySteps: boolean): void {
     const [from, to] = this.stretch
-    this.axis = new Axis(this.axis.course, bySteps)
+    this.axis = new Axis(this.axis.layout, bySteps)
     this.look(
-      this.axis.course.timeline.trial === 0 ? this.axis.whole : [this.axis.positionAt(from), this.axis.positionAt(to)],
+      this.axis.layout.timeline.trial === 0 ? this.axis.whole : [this.axis.positionAt(from), this.axis.positionAt(to)],
     )
     this.cursor = this.axis.of(this.event)
   }

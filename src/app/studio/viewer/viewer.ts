@@ -1,19 +1,19 @@
 import type { Stretch, Timeline } from '../../../results/index.js'
 import {
-  Course,
   causesOf,
   chaptersOf,
+  coverageText,
   cursorLayer,
   duration,
   explain,
   Frame,
-  holdings,
   html,
   offsetText,
   overviewPicture,
   picture,
   recordCommand,
   sentenceOf,
+  TimelineLayout,
 } from '../../../results/report/timeline/index.js'
 import { button, element, fill, part } from '../elements.js'
 import { listenForGestures } from './dragging.js'
@@ -55,7 +55,7 @@ export class Viewer {
   }
 
   allowRecording(record: (stretch: Stretch, status: HTMLElement) => void): void {
-    if (this.original.round === '' && this.#player.axis.course.arrows.length === 0) return
+    if (this.original.round === '' && this.#player.axis.layout.arrows.length === 0) return
     const status = element(html`<span role="status"></span>`)
     this.#part('recording').append(
       button('Record all messages of this view', () => record(this.#player.stretch, status)),
@@ -68,24 +68,24 @@ export class Viewer {
   }
 
   #load(timeline: Timeline): void {
-    const course = new Course(timeline)
-    this.#player = new ViewerState(course)
-    this.#list = new EventList(this.#root, course, event => this.#act(player => player.select(event)))
-    const chapters = chaptersOf(course).map(chapter => {
+    const layout = new TimelineLayout(timeline)
+    this.#player = new ViewerState(layout)
+    this.#list = new EventList(this.#root, layout, event => this.#act(player => player.select(event)))
+    const chapters = chaptersOf(layout).map(chapter => {
       const chip = button(chapter.title, () => {
         for (const other of chapters) other.setAttribute('aria-pressed', `${other === chip}`)
-        this.#part('narration').textContent = chapter.text || explain(course, chapter.from) || HINT
+        this.#part('narration').textContent = chapter.text || explain(layout, chapter.from) || HINT
         this.#act(player => player.open(chapter))
       })
       return chip
     })
     this.#part('chapters').replaceChildren(...chapters)
     this.#part('narration').textContent = HINT
-    this.#part('holds').textContent = holdings(timeline)
+    this.#part('holds').textContent = coverageText(timeline)
     this.#part('steps').checked = this.#player.axis.bySteps
     this.#part('command').hidden = timeline.command === ''
     if (timeline.command === '') this.#part('more').firstElementChild!.textContent = 'Keys'
-    this.#part('stage').setAttribute('aria-valuemax', `${course.events.length}`)
+    this.#part('stage').setAttribute('aria-valuemax', `${layout.events.length}`)
     this.#part('stage').setAttribute('aria-valuenow', '0')
     this.#drawnEvent = null
     this.#request()
@@ -193,22 +193,22 @@ export class Viewer {
       this.#request()
     }
     const { axis, view, event, playing, stretch } = player
-    const { course } = axis
+    const { layout } = axis
     if (this.#frame?.view !== view || this.#frame.width !== this.#width) this.#frame = this.#drawView()
     const cursor = playing && matchMedia('(prefers-reduced-motion)').matches ? axis.of(event) : player.cursor
     fill(
       this.#part('cursor'),
-      cursorLayer(this.#frame, cursor, playing || cursor !== axis.of(event) ? [] : causesOf(course, event), playing),
+      cursorLayer(this.#frame, cursor, playing || cursor !== axis.of(event) ? [] : causesOf(layout, event), playing),
     )
     this.#part('play').textContent = playing ? 'Pause' : 'Play'
     this.#part('clock').textContent =
-      `at ${offsetText(axis.timeAt(cursor) - course.timeline.origin)} · ${duration(stretch[1] - stretch[0])} in view`
+      `at ${offsetText(axis.timeAt(cursor) - layout.timeline.origin)} · ${duration(stretch[1] - stretch[0])} in view`
     if (this.#drawnEvent === event) return
     this.#drawnEvent = event
     this.#part('stage').setAttribute('aria-valuenow', `${event + 1}`)
-    this.#part('stage').setAttribute('aria-valuetext', event < 0 ? 'start' : sentenceOf(course, event))
-    fill(this.#part('why'), whyPanel(course, event))
-    fill(this.#part('members'), membersPanel(course, event))
+    this.#part('stage').setAttribute('aria-valuetext', event < 0 ? 'start' : sentenceOf(layout, event))
+    fill(this.#part('why'), whyPanel(layout, event))
+    fill(this.#part('members'), membersPanel(layout, event))
     this.#list.select(event)
   }
 
@@ -219,7 +219,7 @@ export class Viewer {
     this.#part('near').hidden = axis.whole[1] - axis.whole[0] < 3 * (axis.focus[1] - axis.focus[0])
     for (const name of ['near', 'far'] as const)
       fill(this.#part(name).lastElementChild!, overviewPicture(this.#overview(name), view))
-    this.#part('command').textContent = recordCommand(axis.course.timeline, stretch)
+    this.#part('command').textContent = recordCommand(axis.layout.timeline, stretch)
     return frame
   }
 }

@@ -1,6 +1,6 @@
 import { hasErrors, operand, renderText, shellCommand } from '../../../base/diagnostics/index.js'
 import { type RunResult, runResultSchema, solveResultSchema } from '../../../results/index.js'
-import { articleOf, type Carried, studyOf } from '../../../results/report/html/index.js'
+import { articleOf, type EmbeddedScenario, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
 import { type PathSetting, settingsOf } from '../../../scenario/variants/index.js'
 import { type CompareRequest, ComparisonInput, compare, designOf } from '../../../simulate/compare/index.js'
@@ -13,7 +13,7 @@ import { helpAt } from './schema-help.js'
 type Progress = (describe: () => string) => void
 
 /** A study with the options of the page's report, if it has one. */
-function study(carried: Carried, progress: Progress, withText: boolean): Promise<RunResult> {
+function study(carried: EmbeddedScenario, progress: Progress, withText: boolean): Promise<RunResult> {
   const { scenario, original, file } = read(carried)
   const fixed = carried.study && {
     ...variationIn(carried.study.options),
@@ -37,19 +37,19 @@ export const jobs = {
   help: helpAt,
   record,
   replay,
-  settings(carried: Carried): PathSetting[] {
+  settings(carried: EmbeddedScenario): PathSetting[] {
     const { original, tree } = read(carried)
     return settingsOf(original, tree!)
   },
-  async fingerprint(carried: Carried, progress: Progress): Promise<string> {
+  async fingerprint(carried: EmbeddedScenario, progress: Progress): Promise<string> {
     return (await study(carried, progress, false)).fingerprint
   },
-  async run(carried: Carried, progress: Progress): Promise<string> {
+  async run(carried: EmbeddedScenario, progress: Progress): Promise<string> {
     const result = runResultSchema.parse(await study(carried, progress, true))
     const timelines = worstTimelines(read(carried).scenario, result)
     return articleOf({ result, timelines, carried: { ...carried, study: studyOf(result) } }, 0).text
   },
-  solve(carried: Carried): string {
+  solve(carried: EmbeddedScenario): string {
     const { scenario, draft, file } = read(carried)
     const reproduce = shellCommand(['nines', 'solve', operand(file)])
     return articleOf(
@@ -58,7 +58,7 @@ export const jobs = {
     ).text
   },
   async compare(
-    { carried, ...request }: CompareRequest & { readonly carried: Carried },
+    { carried, ...request }: CompareRequest & { readonly carried: EmbeddedScenario },
     onProgress: Progress,
   ): Promise<string> {
     const input = new ComparisonInput([read(carried)], request)

@@ -1,9 +1,9 @@
 import { helpOf, messageOf, plain, renderText } from '../../../base/diagnostics/index.js'
-import type { Carried } from '../../../results/report/html/index.js'
+import type { EmbeddedScenario } from '../../../results/report/html/index.js'
 import { type LoadedScenario, loadScenario, type ReadFile } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 
-function load({ text, file, files }: Carried): LoadedScenario {
+function load({ text, file, files }: EmbeddedScenario): LoadedScenario {
   const readFile: ReadFile = (path, from) =>
     files.find(one => one.path === path && (one.from ?? from) === from) ?? {
       reason: 'the page has only the files that the scenario named when the page was made',
@@ -12,7 +12,7 @@ function load({ text, file, files }: Carried): LoadedScenario {
 }
 
 /** @throws Error with the diagnostics of the command line */
-export function read(carried: Carried): LoadedScenario & ComparedFile {
+export function read(carried: EmbeddedScenario): LoadedScenario & ComparedFile {
   const loaded = load(carried)
   const { scenario, original, problems, sources } = loaded
   if (scenario === null || original === undefined) throw new Error(renderText(problems, { sources }))
@@ -30,7 +30,7 @@ export interface EditorProblem {
   readonly fix: { readonly name: string; readonly changes: { from: number; to: number; insert: string }[] } | null
 }
 
-export function lint(carried: Carried): EditorProblem[] {
+export function lint(carried: EmbeddedScenario): EditorProblem[] {
   const { problems, sources } = load(carried)
   return problems.map(problem => {
     const { span, severity, code, suggestion } = problem

@@ -1,6 +1,6 @@
 import { helpOf, makeSource, messageOf, type Problem } from '../../../base/diagnostics/index.js'
 import type { Stretch, Timeline } from '../../../results/index.js'
-import { type Carried, html, timelineFigure } from '../../../results/report/html/index.js'
+import { type EmbeddedScenario, html, timelineFigure } from '../../../results/report/html/index.js'
 import { counted } from '../../../results/report/index.js'
 import { duration, type Markup } from '../../../results/report/timeline/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -16,7 +16,7 @@ import { read } from './reading.js'
 
 /** A trial of a page's scenario. */
 export interface Trial extends Pick<Timeline, 'service' | 'trial'> {
-  readonly carried: Carried
+  readonly carried: EmbeddedScenario
   readonly change?: PathSetting
 }
 

@@ -31,7 +31,7 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
         ? { label: 'overspent', value: timed(-remaining) }
         : { label: 'remaining', value: timed(remaining) },
       { label: 'burn rate', value: `${plainNumber(burn)} times what the promise allows` },
-      lasting(facts),
+      exhaustionFact(facts),
     ],
     tables: [],
     notes: [],
@@ -49,7 +49,7 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
   }
 }
 
-function lasting({ window, elapsed, spent, burn, exhaustion }: BudgetFacts): Fact {
+function exhaustionFact({ window, elapsed, spent, burn, exhaustion }: BudgetFacts): Fact {
   if (spent >= 1) return { label: 'lasts', value: 'exhausted' }
   if (elapsed + exhaustion < window) return { label: 'lasts', value: `${bothForms(exhaustion)} more at this rate` }
   const atEnd = 1 - spent - (burn * (window - elapsed)) / window

@@ -94,7 +94,7 @@ function tableOf(curve: readonly TimeoutQuality[]): Table {
 function figureOf(curve: readonly TimeoutQuality[], glyphs: Glyphs): string[] {
   if (curve.length === 0) return []
   const page = new Page({ glyphs })
-  page.line('mean time between mistakes, on a logarithmic scale')
+  page.addLine('mean time between mistakes, on a logarithmic scale')
   const values = curve.map(point => log(Math.min(RAREST, point.betweenMistakes)))
   addPlot(page, {
     points: values.map((value, at) => ({ value, low: value, high: value, at })),

@@ -41,7 +41,7 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
           facts.needed === 1 ? String(row.n) : `${row.k} of ${row.n}`,
           calculatedText(row.unavailability),
           ninesText(row.unavailability).replace(/ nines$/, ''),
-          i === 0 ? '' : bought(rows[i - 1].unavailability, row.unavailability),
+          i === 0 ? '' : ninesGained(rows[i - 1].unavailability, row.unavailability),
           inOneUnit(row.unavailability * year),
         ]),
       },
@@ -65,7 +65,7 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
 }
 
 /** The number of nines gained. */
-function bought(before: number, after: number): string {
+function ninesGained(before: number, after: number): string {
   const gained = Number(ninesText(after).replace(/ nines$/, '')) - Number(ninesText(before).replace(/ nines$/, ''))
   if (!Number.isFinite(gained)) return ''
   return gained < 0.005 && gained > -0.005 ? 'nothing' : `${gained > 0 ? '+' : ''}${gained.toFixed(2)}`

@@ -6,7 +6,7 @@ import { SIGN } from '../document/to-markdown.js'
 import { fenced, forMarkdown } from '../format/escape.js'
 import { renderCheckText, renderMutantsText, summaryOf, unexercised } from './text.js'
 
-export type Checked = CheckResult | MutantsResult
+export type CheckOutcome = CheckResult | MutantsResult
 
 interface Options extends TextOptions {
   readonly quiet: boolean
@@ -14,11 +14,11 @@ interface Options extends TextOptions {
   readonly refused: readonly RefusedFile[]
 }
 
-const textOf = (result: Checked, options: TextOptions = {}): string =>
+const textOf = (result: CheckOutcome, options: TextOptions = {}): string =>
   result.format === 'nines.check/1' ? renderCheckText(result, options) : renderMutantsText(result, options)
 
 export function renderChecks(
-  results: readonly Checked[],
+  results: readonly CheckOutcome[],
   format: 'text' | 'json' | 'markdown' | 'junit',
   options: Options,
 ): string {
@@ -38,13 +38,13 @@ export function renderChecks(
 }
 
 /** Lanes need a fixed width, so the report stays text. */
-function markdown(result: Checked, quiet: boolean): string {
+function markdown(result: CheckOutcome, quiet: boolean): string {
   const head = `## ${forMarkdown(result.name)}\n\n${SIGN[result.verdict]}: ${forMarkdown(summaryOf(result))}\n`
   return quiet ? head : `${head}\n${fenced(textOf(result).trimEnd().split('\n'), 'text')}\n`
 }
 
 /** One test case for each service, because a search ends at the first property that breaks. A property that was not exercised is a skipped one. */
-function suiteOf(result: Checked): TestSuite {
+function suiteOf(result: CheckOutcome): TestSuite {
   const { verdict, file } = result
   const name = 'service' in result ? result.service : 'mutants'
   const idle = result.format === 'nines.check/1' && verdict !== 'fail' ? unexercised(result) : []

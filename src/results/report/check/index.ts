@@ -1,3 +1,3 @@
 /** Reports of `nines check` on protocols. Other commands do not load them. */
-export { type Checked, renderChecks } from './documents.js'
+export { type CheckOutcome, renderChecks } from './documents.js'
 export { renderCheckText } from './text.js'

@@ -18,7 +18,7 @@ const faultMarks: { readonly [kind: string]: string } = {
 }
 
 /** The story as a space-time table: a lane for each member, a row for each step, and what the step changed. */
-export function storyLanes(page: Page, { story, members, sibling }: Counterexample): void {
+export function addLanes(page: Page, { story, members, sibling }: Counterexample): void {
   const { paint, glyphs } = page
   const [dot, rule, right, left] = glyphs === unicode ? '●─→←' : 'o-><'
   const lanes = members.length > MOST_LANES ? [] : members.map(() => glyphs.lane)
@@ -26,9 +26,9 @@ export function storyLanes(page: Page, { story, members, sibling }: Counterexamp
   const widths = [Math.max(2, String(story.length).length), Math.max(4, times.at(-1)?.length ?? 0)]
   const indent = widths[0] + widths[1] + 6
   const room = COLUMNS - indent - 2 * lanes.length - 3
-  page.gap()
-  for (const m of lanes.keys()) page.text(`${glyphs.lane} `.repeat(m) + members[m], indent, paint.faint)
-  if (story.length > MOST_ROWS) page.text(`… ${story.length - MOST_ROWS} earlier steps`, indent, paint.faint)
+  page.addGap()
+  for (const m of lanes.keys()) page.addText(`${glyphs.lane} `.repeat(m) + members[m], indent, paint.faint)
+  if (story.length > MOST_ROWS) page.addText(`… ${story.length - MOST_ROWS} earlier steps`, indent, paint.faint)
   const drawn = ({ member, from, kind }: StoryRow): string => {
     const cells = [...lanes.join(' ')]
     if (lanes.length === 0) return ''
@@ -44,12 +44,12 @@ export function storyLanes(page: Page, { story, members, sibling }: Counterexamp
     if (i < story.length - MOST_ROWS) continue
     const below = (text: string, style: (text: string) => string): void => {
       for (const line of wrap(page.safe(text), room - 2))
-        page.line(`${' '.repeat(indent)}${lanes.join(' ')}    ${style(line)}`)
+        page.addLine(`${' '.repeat(indent)}${lanes.join(' ')}    ${style(line)}`)
     }
     const [first, ...rest] = wrap(page.safe(`${members[member]} ${event}`), room)
     const mark = broken.length === 0 ? paint.good(glyphs.verdict.pass) : paint.bad(glyphs.verdict.fail)
     const head = `${sibling?.step === i + 1 ? '*' : ' '} ${padStart(String(i + 1), widths[0])}  ${padStart(times[i], widths[1])}`
-    page.line(`${paint.faint(head)}  ${drawn(row)}${lanes.length === 0 ? '' : ' '} ${padEnd(first, room)} ${mark}`)
+    page.addLine(`${paint.faint(head)}  ${drawn(row)}${lanes.length === 0 ? '' : ' '} ${padEnd(first, room)} ${mark}`)
     if (rest.length > 0) below(rest.join(' '), text => text)
     if (effects.length > 0) below(effects.join(', '), paint.faint)
     if (broken.length > 0) below(`breaks ${broken.join(' and ')}`, paint.bad)

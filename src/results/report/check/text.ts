@@ -6,7 +6,7 @@ import { addTable } from '../document/text-table.js'
 import { counted, grouped } from '../format/numbers.js'
 import { padEnd } from '../format/width.js'
 import { bugCostFacts } from './bug-cost.js'
-import { storyLanes } from './lanes.js'
+import { addLanes } from './lanes.js'
 
 /** The result in one line. */
 export function summaryOf(result: CheckResult | MutantsResult): string {
@@ -42,35 +42,38 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   const how =
     strategy === 'replay' ? strategy : `${strategy} search${strategy === 'exhaustive' ? '' : ` · seed ${result.seed}`}`
   addHeadline(page, { verdict: result.verdict, name: result.name, how })
-  page.title(result.service, `${result.protocol} of ${result.members}${mutant === null ? '' : ` · mutant ${mutant}`}`)
-  propertyLines(page, result)
+  page.addTitle(
+    result.service,
+    `${result.protocol} of ${result.members}${mutant === null ? '' : ` · mutant ${mutant}`}`,
+  )
+  addProperties(page, result)
   if (counterexample !== null) {
-    if (counterexample.story.length > 0) storyLanes(page, counterexample)
-    page.gap()
+    if (counterexample.story.length > 0) addLanes(page, counterexample)
+    page.addGap()
     page.addFacts(storyFacts(counterexample))
   }
-  page.gap()
+  page.addGap()
   if (result.cost !== undefined) page.addFacts(bugCostFacts(result.cost))
-  page.gap()
+  page.addGap()
   page.addFacts(exploredFacts(result))
-  for (const note of result.notes) page.field('note', note)
-  if (result.replay !== undefined) page.command('replay', result.replay)
-  if (result.reproduce !== undefined) page.command('reproduce', result.reproduce)
+  for (const note of result.notes) page.addField('note', note)
+  if (result.replay !== undefined) page.addCommand('replay', result.replay)
+  if (result.reproduce !== undefined) page.addCommand('reproduce', result.reproduce)
   return page.toString()
 }
 
-function propertyLines(page: Page, { properties, counterexample }: CheckResult): void {
+function addProperties(page: Page, { properties, counterexample }: CheckResult): void {
   const { paint, glyphs } = page
   if (counterexample !== null) {
-    page.text(`${glyphs.verdict.fail} ${counterexample.property}`, 2, paint.bad)
-    page.text(counterexample.message, 4)
-    if (counterexample.help !== '') page.text(`help: ${counterexample.help}`, 4)
+    page.addText(`${glyphs.verdict.fail} ${counterexample.property}`, 2, paint.bad)
+    page.addText(counterexample.message, 4)
+    if (counterexample.help !== '') page.addText(`help: ${counterexample.help}`, 4)
     return
   }
   for (const { name, outcome, text, exercised } of properties) {
-    if (outcome === 'holds') page.text(`${glyphs.verdict.pass} ${padEnd(name, LABEL - 1)} ${text}`)
+    if (outcome === 'holds') page.addText(`${glyphs.verdict.pass} ${padEnd(name, LABEL - 1)} ${text}`)
     else
-      page.text(
+      page.addText(
         `- ${padEnd(name, LABEL - 1)} not ${exercised === false ? 'exercised' : 'checked'}: ${text}`,
         2,
         paint.faint,
@@ -147,15 +150,15 @@ export function renderMutantsText(result: MutantsResult, options: TextOptions): 
     ['untried', 'not tried', 'the search was interrupted'],
   ]
   for (const [outcome, title, aside] of sections) {
-    if (having(outcome).length > 0) page.title(title, aside)
+    if (having(outcome).length > 0) page.addTitle(title, aside)
     for (const { id, rule, needs, runs } of having(outcome)) {
-      page.text(
+      page.addText(
         outcome === 'untried' ? id : `${id} (${outcome === 'unused' ? `needs ${needs}` : counted(runs, 'run')})`,
       )
-      if (outcome === 'missed' && rule !== id) page.text(rule, 4, page.paint.faint)
+      if (outcome === 'missed' && rule !== id) page.addText(rule, 4, page.paint.faint)
     }
   }
-  page.gap()
-  if (result.story !== undefined) page.command('one story', result.story)
+  page.addGap()
+  if (result.story !== undefined) page.addCommand('one story', result.story)
   return page.toString()
 }

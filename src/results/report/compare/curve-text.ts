@@ -27,8 +27,8 @@ export function addGrid(page: Page, { variants, axes, by }: CompareResult): void
   for (const { at, estimate } of variants) cells[at[down]][at[across]] = valueText(estimate?.value, by)
   const widest = (texts: readonly string[]): number => 2 + Math.max(...texts.map(displayWidth))
   const fitting = Math.floor((COLUMNS - widest(names)) / widest([...titles, ...cells.flat()]))
-  page.gap()
-  page.text(`rows: ${axes[down].name} · columns: ${axes[across].name}`, 2, page.paint.faint)
+  page.addGap()
+  page.addText(`rows: ${axes[down].name} · columns: ${axes[across].name}`, 2, page.paint.faint)
   for (let c = 0; c < titles.length; c += fitting) {
     const rows = names.map((name, r) => [name, ...cells[r].slice(c, c + fitting)])
     addTable(page, { titles: ['', ...titles.slice(c, c + fitting)], rows })

@@ -8,10 +8,10 @@ const wordOf = (verdict: Headline['verdict']): string => (verdict ?? 'done').toU
 /** The verdict with the answer, or with the name if there is no answer. The method stands beside it if it fits. */
 export function addHeadline(page: Page, { verdict, figure, name, answer, how = '', lines = [] }: Headline): void {
   if (figure === undefined) addVerdict(page, verdict, answer ?? name, page.safe(how))
-  else page.title(`${figure}  ${name}`, how)
-  if (answer !== undefined) page.text(name, wordOf(verdict).length + 2, page.paint.faint)
+  else page.addTitle(`${figure}  ${name}`, how)
+  if (answer !== undefined) page.addText(name, wordOf(verdict).length + 2, page.paint.faint)
   for (const { text, strong } of lines)
-    if (text !== '') page.text(text, 6, strong ? page.paint.strong : page.paint.faint)
+    if (text !== '') page.addText(text, 6, strong ? page.paint.strong : page.paint.faint)
 }
 
 function addVerdict(page: Page, verdict: Headline['verdict'], title: string, aside: string): void {
@@ -23,9 +23,9 @@ function addVerdict(page: Page, verdict: Headline['verdict'], title: string, asi
   lines.forEach((line, i) => {
     const head = i === 0 ? `${shade(page, verdict)(word)}  ` : ' '.repeat(indent)
     const tail = beside && i === lines.length - 1 ? `  ${page.paint.faint(padStart(aside, room))}` : ''
-    page.line(head + page.paint.strong(line) + tail)
+    page.addLine(head + page.paint.strong(line) + tail)
   })
-  if (!beside && aside !== '') page.text(aside, indent, page.paint.faint)
+  if (!beside && aside !== '') page.addText(aside, indent, page.paint.faint)
 }
 
 /** The colour of a verdict. */
@@ -37,6 +37,6 @@ export function shade({ paint }: Page, verdict: Headline['verdict']): (text: str
 /** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
 export function verdictLine(verdict: Headline['verdict'], text: string, options: TextOptions): string {
   const page = new Page(options)
-  page.line(`${shade(page, verdict)(wordOf(verdict))}  ${page.safe(text)}`)
+  page.addLine(`${shade(page, verdict)(wordOf(verdict))}  ${page.safe(text)}`)
   return page.toString()
 }

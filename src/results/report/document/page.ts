@@ -30,55 +30,55 @@ export class Page {
   }
 
   /** Adds a line that must fit. */
-  line(text = ''): void {
+  addLine(text = ''): void {
     this.lines.push(text.trimEnd())
   }
 
   /** Adds an empty line, unless the last line is empty. */
-  gap(): void {
-    if (this.lines.length > 0 && this.lines[this.lines.length - 1] !== '') this.line()
+  addGap(): void {
+    if (this.lines.length > 0 && this.lines[this.lines.length - 1] !== '') this.addLine()
   }
 
   /** Adds running text, with each line indented. */
-  text(text: string, indent = 2, style: Style = asIs): void {
-    for (const line of wrap(this.safe(text), COLUMNS - indent)) this.line(' '.repeat(indent) + style(line))
+  addText(text: string, indent = 2, style: Style = asIs): void {
+    for (const line of wrap(this.safe(text), COLUMNS - indent)) this.addLine(' '.repeat(indent) + style(line))
   }
 
   /** Adds a bold title with a faint remark, on one or two lines. */
-  title(title: string, aside = ''): void {
-    this.gap()
+  addTitle(title: string, aside = ''): void {
+    this.addGap()
     const name = wrap(this.safe(title), COLUMNS)
     const rest = this.safe(aside)
     const last = name[name.length - 1]
     const fits = displayWidth(last) + 2 + displayWidth(rest) <= COLUMNS
-    for (const line of name.slice(0, -1)) this.line(this.paint.strong(line))
-    this.line(this.paint.strong(last) + (fits && rest !== '' ? `  ${this.paint.faint(rest)}` : ''))
-    if (!fits && rest !== '') this.text(rest, 2, this.paint.faint)
+    for (const line of name.slice(0, -1)) this.addLine(this.paint.strong(line))
+    this.addLine(this.paint.strong(last) + (fits && rest !== '' ? `  ${this.paint.faint(rest)}` : ''))
+    if (!fits && rest !== '') this.addText(rest, 2, this.paint.faint)
   }
 
   /** Adds a label and its value. A long value is wrapped within its column. */
-  field(label: string, value: string, style: Style = asIs): void {
+  addField(label: string, value: string, style: Style = asIs): void {
     const head = `  ${padEnd(this.safe(label), LABEL)} `
     wrap(this.safe(value), COLUMNS - displayWidth(head)).forEach((line, i) => {
-      this.line((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + style(line))
+      this.addLine((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + style(line))
     })
   }
 
   addFacts(facts: readonly Fact[]): void {
     for (const { label, value, aside, command } of facts) {
-      this.field(label, value)
-      if (aside !== undefined) this.field('', aside, this.paint.faint)
-      if (command !== undefined) this.command('', command)
+      this.addField(label, value)
+      if (aside !== undefined) this.addField('', aside, this.paint.faint)
+      if (command !== undefined) this.addCommand('', command)
     }
   }
 
   /** Adds a command to copy, under a field's value or with a label. */
-  command(label: string, command: string): void {
+  addCommand(label: string, command: string): void {
     const head = `  ${padEnd(label, LABEL)} `
     const room = COLUMNS - displayWidth(head)
     const lines = wrapCommand(this.safe(command), room)
     lines.forEach((line, i) => {
-      this.line((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + this.paint.accent(line))
+      this.addLine((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + this.paint.accent(line))
     })
   }
 

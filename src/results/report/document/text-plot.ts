@@ -35,12 +35,12 @@ export function addPlot(page: Page, { points, axis, lowestOnTop, label: tickText
     for (let r = from; r <= to; r++) cells[r][columnOf(at)] = page.paint.faint(page.glyphs.gone)
   }
   for (const { value, at } of points) cells[rowOf(value)][columnOf(at)] = page.paint.accent('*')
-  page.gap()
+  page.addGap()
   for (const [r, label] of labels.entries())
-    page.line(`  ${padStart(label, margin)} ${page.glyphs.lane} ${cells[r].join('')}`)
+    page.addLine(`  ${padStart(label, margin)} ${page.glyphs.lane} ${cells[r].join('')}`)
   const indent = ' '.repeat(margin + 5)
-  page.line(indent + scaleOf(axis.labels, columnOf, width))
-  page.text(axis.name, indent.length, page.paint.faint)
+  page.addLine(indent + scaleOf(axis.labels, columnOf, width))
+  page.addText(axis.name, indent.length, page.paint.faint)
 }
 
 /** The labels of the first and the last point, and of as many between them as fit. */

@@ -16,10 +16,10 @@ const spanOf = (widths: readonly number[]): number => widths.reduce((sum, width)
 
 export function addTable(page: Page, { title, titles, rows, bare = false, words }: Table): void {
   const cells = (bare ? rows : [titles, ...rows]).map(row => row.map(cell => page.safe(cell)))
-  if (!bare) page.gap()
-  if (title !== undefined) page.text(title, 2, page.paint.strong)
+  if (!bare) page.addGap()
+  if (title !== undefined) page.addText(title, 2, page.paint.strong)
   const lines = bare ? bareLines(page, cells) : words === 'all' ? wordLines(page, cells) : figureLines(cells, words)
-  for (const [r, line] of lines.entries()) page.line(r === 0 && !bare ? page.paint.faint(line.trimEnd()) : line)
+  for (const [r, line] of lines.entries()) page.addLine(r === 0 && !bare ? page.paint.faint(line.trimEnd()) : line)
 }
 
 /** A name that does not fit beside its figures gets lines of its own. */
@@ -77,12 +77,12 @@ export function addRanking(page: Page, ranking: Ranking): void {
   const width = Math.max(...names.flat().map(displayWidth))
   for (const [i, [, ...figures]] of cells.entries()) {
     const r = i - header.length
-    const label = paint.faint(`  ${padEnd(i === 0 ? titles[0] : '', LABEL)} `)
+    const label = paint.faint(`  ${padEnd(i === 0 ? page.safe(titles[0]) : '', LABEL)} `)
     const text = [padEnd(names[i][0], width), ...figures.map((cell, c) => padStart(cell, widths[c]))].join('  ')
     const drawn = shares?.[r] === undefined ? '' : bar(shares[r], Math.min(BAR_CELLS, room - width - 2), glyphs)
-    page.line(`${label}${r < 0 ? paint.faint(text) : text}  ${drawn && paint.accent(drawn)}`)
-    for (const line of names[i].slice(1)) page.text(line, LABEL + 5)
-    if (asides[r]) page.text(asides[r], LABEL + 5, paint.faint)
+    page.addLine(`${label}${r < 0 ? paint.faint(text) : text}  ${drawn && paint.accent(drawn)}`)
+    for (const line of names[i].slice(1)) page.addText(line, LABEL + 5)
+    if (asides[r]) page.addText(asides[r], LABEL + 5, paint.faint)
   }
-  for (const remark of remarks) page.field('', remark, paint.faint)
+  for (const remark of remarks) page.addField('', remark, paint.faint)
 }

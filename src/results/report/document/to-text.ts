@@ -13,13 +13,13 @@ export function toText(report: Report, options: TextOptions = {}): string {
   addHeadline(page, headline)
   for (const block of summary.filter(hasContent)) addBlock(page, block)
   for (const { title = '', name = title, aside, blocks } of details) {
-    if (blocks.some(hasContent)) page.title(name, aside)
+    if (blocks.some(hasContent)) page.addTitle(name, aside)
     for (const block of blocks.filter(hasContent)) addBlock(page, block)
   }
   addNotes(page, notes)
-  page.gap()
+  page.addGap()
   page.addFacts(method)
-  if (reproduce !== undefined) page.command('reproduce', reproduce)
+  if (reproduce !== undefined) page.addCommand('reproduce', reproduce)
   return page.toString()
 }
 
@@ -36,19 +36,19 @@ function addBlock(page: Page, block: Block): void {
     case 'plot':
       return block.draw(page)
     case 'list':
-      page.gap()
-      for (const item of block.items) page.text(item)
+      page.addGap()
+      for (const item of block.items) page.addText(item)
       return
     case 'incomplete':
-      page.gap()
-      return page.text(`INCOMPLETE: ${block.text}`, 2, page.paint.warn)
+      page.addGap()
+      return page.addText(`INCOMPLETE: ${block.text}`, 2, page.paint.warn)
     default:
       block satisfies never
   }
 }
 
 function addExpectations(page: Page, rows: readonly ExpectationRow[]): void {
-  page.gap()
+  page.addGap()
   const width = Math.min(40, Math.max(...rows.map(row => displayWidth(page.safe(row.text)))))
   for (const { verdict, name, why, ...row } of rows) {
     const isOpen = verdict === 'not-solved'
@@ -57,21 +57,21 @@ function addExpectations(page: Page, rows: readonly ExpectationRow[]): void {
     const text = page.safe(row.text)
     const value = page.safe(isOpen ? `not solved: ${why}` : row.value)
     if (displayWidth(text) <= width && 4 + width + 2 + displayWidth(value) <= COLUMNS) {
-      page.line(`  ${mark} ${padEnd(text, width)}  ${value}`)
+      page.addLine(`  ${mark} ${padEnd(text, width)}  ${value}`)
     } else {
-      for (const [i, line] of wrap(text, COLUMNS - 4).entries()) page.line(`  ${i === 0 ? mark : ' '} ${line}`)
-      page.text(value, 6)
+      for (const [i, line] of wrap(text, COLUMNS - 4).entries()) page.addLine(`  ${i === 0 ? mark : ' '} ${line}`)
+      page.addText(value, 6)
     }
-    if (name !== '' && name !== row.text) page.text(name, 6, page.paint.faint)
-    if (why !== '' && !isOpen) page.text(why, 6, style)
+    if (name !== '' && name !== row.text) page.addText(name, 6, page.paint.faint)
+    if (why !== '' && !isOpen) page.addText(why, 6, style)
   }
 }
 
 export function addNotes(page: Page, notes: readonly Note[]): void {
-  page.gap()
+  page.addGap()
   for (const { code, severity, message } of notes) {
     const style = severity === 'warning' ? page.paint.warn : page.paint.faint
     const lines = wrap(page.safe(`${severity}${code === '' ? '' : `[${code}]`}: ${message}`), COLUMNS - 4)
-    for (const [i, line] of lines.entries()) page.line(style(`${i === 0 ? '  ' : '    '}${line}`))
+    for (const [i, line] of lines.entries()) page.addLine(style(`${i === 0 ? '  ' : '    '}${line}`))
   }
 }

@@ -24,14 +24,14 @@ const MOST_DECIMALS = 15
  * The uncertainty of an estimate: its distance to the nearer end of the interval, because intervals on a logarithmic
  * scale are asymmetric. It is at least a hundredth of the interval, for estimates that nearly equal that end.
  */
-function slack({ low, value, high }: Estimate): number {
+function uncertaintyOf({ low, value, high }: Estimate): number {
   const sides = [value - low, high - value].filter(side => side > 0)
   return sides.length === 0 ? 0 : Math.max(Math.min(...sides), (high - low) / 100)
 }
 
 /** The fewest decimals of a percentage that still show the uncertainty. Exact values get three significant digits. */
 function percentDecimals(e: Estimate): number {
-  const open = slack(e) * 100
+  const open = uncertaintyOf(e) * 100
   return decimalsAbove(open > 0 ? open : Math.min(e.value, 1 - e.value) * 10, MOST_DECIMALS)
 }
 
@@ -94,12 +94,12 @@ export function duration(us: number, digits = 3): string {
 /** The interval `[low, estimate, high]` of a duration in µs. It has commas because each duration may be two words. */
 export function durationInterval(e: Estimate): string {
   if (e.low === e.high) return duration(e.value)
-  return `[${[e.low, e.value, e.high].map(x => durationWithin(x, slack(e))).join(', ')}]`
+  return `[${[e.low, e.value, e.high].map(x => durationWithin(x, uncertaintyOf(e))).join(', ')}]`
 }
 
 /** The estimate of a duration without its interval, with the digits that the interval supports. */
 export function durationValue(e: Estimate): string {
-  return e.low === e.high ? duration(e.value) : durationWithin(e.value, slack(e))
+  return e.low === e.high ? duration(e.value) : durationWithin(e.value, uncertaintyOf(e))
 }
 
 /** `[low estimate high]` of a share between 0 and 1, as percentages. */
@@ -111,7 +111,7 @@ export function shareInterval(e: Estimate): string {
 
 /** `[low estimate high]` of a plain number. */
 export function numberInterval(e: Estimate): string {
-  const open = slack(e)
+  const open = uncertaintyOf(e)
   const decimals = open === 0 && !Number.isInteger(e.value) ? 2 : decimalsAbove(open, 6)
   const [low, value, high] = [e.low, e.value, e.high].map(x => grouped(x.toFixed(decimals)))
   return e.low === e.high ? value : `[${low} ${value} ${high}]`

@@ -16,7 +16,7 @@ export interface BrokenHistory {
   }
 }
 
-export type Judged = HistoryResult | BrokenHistory
+export type HistoryOutcome = HistoryResult | BrokenHistory
 
 const MOST_ROWS = 8
 const MOST_CHARACTERS = 180
@@ -31,7 +31,7 @@ const LIMITS = {
 const shortened = (text: string): string => abridged(text, MOST_CHARACTERS, '…')
 
 /** The verdict in words. */
-export function conclusion(judged: Judged): string {
+export function conclusion(judged: HistoryOutcome): string {
   if (judged.verdict === 'error') {
     const { line, message } = judged.error
     return line === null ? message : `line ${line}: ${message}`
@@ -61,8 +61,8 @@ function tally(counts: Readonly<Record<string, number>>): string {
     .join(', ')
 }
 
-export function totals(all: readonly Judged[]): string {
-  const count = (verdict: Judged['verdict']): number => all.filter(one => one.verdict === verdict).length
+export function totals(all: readonly HistoryOutcome[]): string {
+  const count = (verdict: HistoryOutcome['verdict']): number => all.filter(one => one.verdict === verdict).length
   const counts = { passed: count('pass'), failed: count('fail'), unknown: count('unknown'), broken: count('error') }
   return `${counted(all.length, 'file')}: ${tally(counts)}`
 }

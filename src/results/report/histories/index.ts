@@ -1,2 +1,2 @@
-export type { BrokenHistory, Judged } from './facts.js'
+export type { BrokenHistory, HistoryOutcome } from './facts.js'
 export { type HistoryFormat, renderHistories } from './report.js'

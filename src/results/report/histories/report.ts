@@ -4,7 +4,7 @@ import { OUTCOMES, type TestSuite, toJunit } from '../document/junit.js'
 import { Page, type TextOptions } from '../document/page.js'
 import { toMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
-import { conclusion, factsOf, type Judged, tablesOf, totals } from './facts.js'
+import { conclusion, factsOf, type HistoryOutcome, tablesOf, totals } from './facts.js'
 
 export type HistoryFormat = 'text' | 'json' | 'markdown' | 'junit'
 
@@ -15,7 +15,7 @@ interface HistoriesOptions extends TextOptions {
 
 /** Verdicts on histories as one document. JSON has an object for one file, and an array for several. */
 export function renderHistories(
-  all: readonly Judged[],
+  all: readonly HistoryOutcome[],
   format: HistoryFormat = 'text',
   options: HistoriesOptions = {},
 ): string {
@@ -33,7 +33,7 @@ export function renderHistories(
   }
 }
 
-export function historyReport(judged: Judged, format: ReportFormat): Report {
+export function historyReport(judged: HistoryOutcome, format: ReportFormat): Report {
   const finding = conclusion(judged)
   const headline = {
     verdict: judged.verdict,
@@ -51,13 +51,13 @@ export function historyReport(judged: Judged, format: ReportFormat): Report {
   }
 }
 
-function historiesText(all: readonly Judged[], { quiet = false, ...look }: HistoriesOptions): string {
+function historiesText(all: readonly HistoryOutcome[], { quiet = false, ...look }: HistoriesOptions): string {
   // The diagnostic has finding all about a single broken file.
   if (all.length === 1 && all[0].verdict === 'error') return ''
   if (quiet) return all.map(one => verdictLine(one.verdict, `${one.file}: ${conclusion(one)}`, look)).join('')
   const paragraph = (text: string, style: 'bad' | 'strong'): string => {
     const page = new Page(look)
-    page.text(text, 0, page.paint[style])
+    page.addText(text, 0, page.paint[style])
     return page.toString()
   }
   const texts = all.map(one =>
@@ -70,7 +70,7 @@ function historiesText(all: readonly Judged[], { quiet = false, ...look }: Histo
 
 const TYPES = { pass: undefined, fail: 'linearizability', unknown: 'inconclusive', error: 'history' }
 
-function suiteOf(one: Judged): TestSuite {
+function suiteOf(one: HistoryOutcome): TestSuite {
   const { file, verdict } = one
   const message = conclusion(one)
   const body = verdict === 'error' ? message : toText(historyReport(one, 'text')).trimEnd()

@@ -10,15 +10,15 @@ import type {
 } from '../../index.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js'
-import type { Judged } from '../histories/facts.js'
+import type { HistoryOutcome } from '../histories/facts.js'
 import { historyReport } from '../histories/report.js'
-import type { Carried } from './carried.js'
 import { checkSections, mutantsSections } from './check.js'
 import { compareSections, influenceSections } from './compare.js'
+import type { EmbeddedScenario } from './embedded.js'
 import { runSections } from './run.js'
 import { faultTreeSections, solveSections } from './solve.js'
 
-export type Drawable =
+export type PageResult =
   | RunResult
   | SolveResult
   | FaultTreeResult
@@ -26,28 +26,28 @@ export type Drawable =
   | InfluenceResult
   | CheckResult
   | MutantsResult
-  | Judged
+  | HistoryOutcome
 
 /** A result, and what its page shows beside it. */
-export interface Shown {
-  readonly result: Drawable
+export interface PageEntry {
+  readonly result: PageResult
   readonly timelines?: readonly Timeline[]
-  readonly carried?: Carried
+  readonly carried?: EmbeddedScenario
 }
 
-export function nameOf(result: Drawable): string {
+export function nameOf(result: PageResult): string {
   if ('scenario' in result) return result.scenario.name
   if ('tops' in result) return result.tops.map(({ gate }) => gate).join(', ')
   return 'name' in result ? result.name : result.file
 }
 
 /** A result as a part of a page. It contains the result as data too. */
-export function articleOf({ result, timelines = [], carried }: Shown, place = 1): Markup {
+export function articleOf({ result, timelines = [], carried }: PageEntry, place = 1): Markup {
   const scenario = carried !== undefined && dataBlock('scenario', carried)
   return html`<article id="result-${place}">${sectionsOf(result, timelines)}${dataBlock('result', result)}${scenario}</article>`
 }
 
-function sectionsOf(result: Drawable, timelines: readonly Timeline[]): Content {
+function sectionsOf(result: PageResult, timelines: readonly Timeline[]): Content {
   switch (result.format) {
     case 'nines.run/1':
       return runSections(result, timelines)

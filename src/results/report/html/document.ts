@@ -3,7 +3,7 @@ import { version } from '../../index.js'
 import { badge } from '../document/html-elements.js'
 import { type Content, dataBlock, html, trusted } from '../drawing/markup.js'
 import { hatch, inPage, paletteStyle } from '../drawing/palette.js'
-import { articleOf, nameOf, type Shown } from './articles.js'
+import { articleOf, nameOf, type PageEntry } from './articles.js'
 
 /** The bundles of `app/studio`. */
 export interface Assets {
@@ -40,7 +40,7 @@ export function pageOf(title: string, body: Content, { style: own, script, simul
 
 /** A report of one or several results. `refused` are files that gave none. */
 export function reportOf(
-  all: readonly Shown[],
+  all: readonly PageEntry[],
   assets: Assets,
   refused: readonly { readonly file: string; readonly why: string }[] = [],
 ): string {

@@ -37,10 +37,10 @@ interface Available {
 export function availabilityChart(
   finding: string,
   all: readonly Available[],
-  promised: (id: string) => number | undefined,
+  thresholdOf: (id: string) => number | undefined,
 ): Content {
   const rows = all.map(({ id, unavailability: u }) => {
-    const limit = promised(id)
+    const limit = thresholdOf(id)
     return {
       ...u,
       label: id,

@@ -53,7 +53,7 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
       section(
         'Availability',
         grid(
-          availabilityChart(availabilitySentence(services[0]), services, promised(expectations, 'availability')),
+          availabilityChart(availabilitySentence(services[0]), services, thresholdOf(expectations, 'availability')),
           budgetChart(services),
         ),
       ),
@@ -81,7 +81,7 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
             'successful request',
             [...busy, ...(result.calls ?? [])].map(({ id, latency }) => [id, latency]),
           ),
-          availabilityChart(inTime, busy, promised(expectations, 'request-availability')),
+          availabilityChart(inTime, busy, thresholdOf(expectations, 'request-availability')),
           chargeChart(busy[0]),
         ),
       ),
@@ -97,7 +97,7 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
     section('Variants', variantsHint(result)),
   ]
   return toHtml(runReport(result, 'html'), {
-    answer: `${promisesText(expectations)} ${main}.${isAboutRequests ? '' : riskOf(services[0])}`,
+    answer: `${expectationsText(expectations)} ${main}.${isAboutRequests ? '' : riskOf(services[0])}`,
     links: watching.links,
     charts,
     isFolded: true,
@@ -105,25 +105,28 @@ export function runSections(result: RunResult, timelines: readonly Timeline[]): 
   })
 }
 
-type Promised = Pick<ExpectationResult, 'subject' | 'metric' | 'op' | 'threshold'> & { readonly verdict: string }
+type Expectation = Pick<ExpectationResult, 'subject' | 'metric' | 'op' | 'threshold'> & { readonly verdict: string }
 
 /** The subjects of promises come first, in the order of the promises. */
-export function byInterest<T extends { readonly id: string }>(all: readonly T[], promises: readonly Promised[]): T[] {
+export function byInterest<T extends { readonly id: string }>(
+  all: readonly T[],
+  promises: readonly Expectation[],
+): T[] {
   const subjects = promises.map(({ subject }) => subject)
   const rank = ({ id }: T): number => (subjects.includes(id) ? subjects.indexOf(id) : subjects.length)
   return all.toSorted((a, b) => rank(a) - rank(b))
 }
 
 /** The strictest unavailability that is promised for a subject. */
-export const promised =
-  (all: readonly Promised[], metric: string) =>
+export const thresholdOf =
+  (all: readonly Expectation[], metric: string) =>
   (id: string): number | undefined =>
     all
       .filter(e => e.subject === id && e.metric === metric && e.op.startsWith('>'))
       .map(e => e.threshold)
       .sort((a, b) => a - b)[0]
 
-export function promisesText(all: readonly Promised[]): string {
+export function expectationsText(all: readonly Expectation[]): string {
   const count = (verdict: string): number => all.filter(e => e.verdict === verdict).length
   const some = (n: number, one: string, many: string): string =>
     all.length === 1

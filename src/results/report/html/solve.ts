@@ -5,7 +5,7 @@ import type { Content } from '../drawing/markup.js'
 import { exactly } from '../solve/facts.js'
 import { faultTreeReports } from '../solve/fault-tree.js'
 import { solveReport } from '../solve/report.js'
-import { byInterest, promised, promisesText } from './run.js'
+import { byInterest, expectationsText, thresholdOf } from './run.js'
 import { availabilityChart, availabilityText } from './run-charts.js'
 
 export function solveSections(result: SolveResult): Content {
@@ -16,9 +16,9 @@ export function solveSections(result: SolveResult): Content {
   const solved = services.filter(({ leftOut }) => leftOut.length === 0)
   const points = solved.map(({ id, total }) => ({ id, unavailability: exactly(total) }))
   const chart =
-    solved.length > 0 && availabilityChart(sentenceOf(solved[0]), points, promised(expectations, 'availability'))
+    solved.length > 0 && availabilityChart(sentenceOf(solved[0]), points, thresholdOf(expectations, 'availability'))
   return toHtml(solveReport({ ...result, services }, 'html'), {
-    answer: `${finding}. ${promisesText(expectations)}`,
+    answer: `${finding}. ${expectationsText(expectations)}`,
     charts: section('Availability', grid(chart)),
   })
 }

@@ -4,17 +4,17 @@ import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js
 import { Axis } from '../timeline/axis.js'
 import { chaptersOf } from '../timeline/chapters.js'
 import { Frame } from '../timeline/frame.js'
-import { Course } from '../timeline/layout.js'
+import { TimelineLayout } from '../timeline/layout.js'
 import { legendOf } from '../timeline/marks.js'
 import { picture } from '../timeline/picture.js'
-import { holdings, recordCommand, timeText } from '../timeline/sentences.js'
+import { coverageText, recordCommand, timeText } from '../timeline/sentences.js'
 
 /** A still picture with its table, for paper and for readers without scripts. The viewer takes its place on screen. */
 export function timelineFigure(timeline: Timeline): Markup {
-  const course = new Course(timeline)
-  const axis = new Axis(course)
-  const rows = chaptersOf(course).map(({ from, decided = from, title, text }) => [
-    timeText(course, decided),
+  const layout = new TimelineLayout(timeline)
+  const axis = new Axis(layout)
+  const rows = chaptersOf(layout).map(({ from, decided = from, title, text }) => [
+    timeText(layout, decided),
     text === '' ? title : `${title}. ${text}`,
   ])
   const command = timeline.command !== '' && [
@@ -24,7 +24,7 @@ export function timelineFigure(timeline: Timeline): Markup {
   return html`<div class="timeline"><div class="still">
     <div class="scroll" tabindex="0">${picture(new Frame(axis, axis.focus, 800))}</div>
     <p class="aside legend">${legendOf(timeline).map(entry => html`<span>${entry}</span>`)}</p>
-    ${table({ titles: ['time', 'event'], rows })}${aside(holdings(timeline))}${command}</div>${dataBlock('timeline', timeline)}</div>`
+    ${table({ titles: ['time', 'event'], rows })}${aside(coverageText(timeline))}${command}</div>${dataBlock('timeline', timeline)}</div>`
 }
 
 /** Timelines of which the first is open, and the first with a split vote. Links lead to those two. */
@@ -32,7 +32,9 @@ export function timelineFigures(
   all: readonly Timeline[],
   id: string,
 ): { readonly figures: Content; readonly links: Content } {
-  const split = all.findIndex(one => chaptersOf(new Course(one)).some(({ title }) => title.startsWith('Split vote')))
+  const split = all.findIndex(one =>
+    chaptersOf(new TimelineLayout(one)).some(({ title }) => title.startsWith('Split vote')),
+  )
   const figures = all.map(
     (timeline, i) => html`<details class="large" id="watch-${id}-${i}"${(i === 0 || i === split) && ' open'}>
       <summary>${timeline.title}${i === split && ', with a split vote'}</summary>${timelineFigure(timeline)}</details>`,

@@ -19,16 +19,16 @@ export interface ForecastContext {
 export function renderForecast(forecast: Forecast, context: ForecastContext, options: TextOptions = {}): string {
   const page = new Page(options)
   const { trials, horizon, events, eventsPerTrial, outagesPerTrial } = forecast
-  page.title(context.name, `${context.file} · forecast, nothing was run`)
-  page.field('trials', `${grouped(trials)} × ${formatDuration(horizon)}`)
-  page.field('events', `about ${rough(events)}, ${rough(eventsPerTrial)} a trial`)
-  if (forecast.leapt !== null) page.field('leapt over', leaptShare(forecast.leapt))
-  page.field('outages', `about ${rough(outagesPerTrial * trials)}, ${rough(outagesPerTrial)} a trial`)
-  page.field('interval', intervalText(forecast, context))
+  page.addTitle(context.name, `${context.file} · forecast, nothing was run`)
+  page.addField('trials', `${grouped(trials)} × ${formatDuration(horizon)}`)
+  page.addField('events', `about ${rough(events)}, ${rough(eventsPerTrial)} a trial`)
+  if (forecast.leapt !== null) page.addField('leapt over', leaptShare(forecast.leapt))
+  page.addField('outages', `about ${rough(outagesPerTrial * trials)}, ${rough(outagesPerTrial)} a trial`)
+  page.addField('interval', intervalText(forecast, context))
   if (context.seconds !== null) {
-    page.field('time', `about ${seconds(context.seconds)} with ${counted(context.workers, 'worker')}`)
+    page.addField('time', `about ${seconds(context.seconds)} with ${counted(context.workers, 'worker')}`)
   }
-  page.text(forecast.method, 2, page.paint.faint)
+  page.addText(forecast.method, 2, page.paint.faint)
   addNotes(page, forecast.notes)
   return page.toString()
 }

@@ -4,15 +4,15 @@ import type { Fact } from '../document/blocks.js'
 import { counted, grouped, percent, threeDigits } from '../format/numbers.js'
 
 /** Number of configurations and changes printed in text. The JSON has all of them. */
-const fewest = 4
+const MOST_SHOWN = 4
 
 /** How request figures were obtained, where not all requests were simulated. */
 export function sampledFacts({ sampled }: RunResult): Fact[] {
   if (sampled === undefined) return []
-  return [obtained(sampled), ...sampled.workloads.map(variance), ...sampled.services.flatMap(parts)]
+  return [methodFact(sampled), ...sampled.workloads.map(variance), ...sampled.services.flatMap(parts)]
 }
 
-function obtained({ simulated, represented, fine }: SampledTrafficResult): Fact {
+function methodFact({ simulated, represented, fine }: SampledTrafficResult): Fact {
   const value = `sampled: ${counted(simulated, 'request')} simulated, for ${grouped(Math.round(represented))}`
   return { label: 'method', value: fine ? value : `${value}; changes are less precise than asked` }
 }
@@ -27,15 +27,15 @@ function parts({ id, quiet, measures, classes, changes, configurations, transien
   const value = `${counted(measures, 'configuration')} · ${counted(changes, 'change')} in ${grouped(classes)} ${classes === 1 ? 'class' : 'classes'} · settled after ${formatDuration(quiet)} without one`
   return [
     { label: id, value },
-    ...configurations.slice(0, fewest).map(({ label, rates, time, share, unsettled, precise }): Fact => {
+    ...configurations.slice(0, MOST_SHOWN).map(({ label, rates, time, share, unsettled, precise }): Fact => {
       const state = unsettled === '' ? `${percent(share, 1)} fail` : `does not settle: ${unsettled}`
       const coarse = precise || unsettled !== '' ? '' : ', less precise than asked'
       return { label: 'settled', value: `${label} at ${load(rates)}, ${percent(time, 1)} of time: ${state}${coarse}` }
     }),
-    ...transients.slice(0, fewest).map(({ label, rates, changes: many, simulations, each, stayed, cut }): Fact => {
+    ...transients.slice(0, MOST_SHOWN).map(({ label, rates, changes: many, simulations, each, stayed, cut }): Fact => {
       const odd = [...(stayed > 0 ? [`${stayed} did not settle again`] : []), ...(cut > 0 ? [`${cut} cut short`] : [])]
-      const told = odd.length === 0 ? '' : ` (${odd.join(', ')})`
-      const value = `${label} at ${load(rates)}, ${grouped(many)} times: ${threeDigits(each)} fail in each, from ${simulations} simulated${told}`
+      const remark = odd.length === 0 ? '' : ` (${odd.join(', ')})`
+      const value = `${label} at ${load(rates)}, ${grouped(many)} times: ${threeDigits(each)} fail in each, from ${simulations} simulated${remark}`
       return { label: 'change', value }
     }),
   ]

@@ -4,7 +4,7 @@ import { quantileText } from '../format/durations.js'
 import { availabilityInterval, counted, duration, grouped, percent, threeDigits } from '../format/numbers.js'
 
 /** Number of members printed in text. The other formats have all of them. */
-const fewest = 3
+const MOST_SHOWN = 3
 
 /** Goodput, and the share of each class of requests that was answered in time. */
 export function goodputFacts({ goodput, classes }: WorkloadResult): Fact[] {
@@ -81,8 +81,8 @@ export function slowestFacts(service: ServiceResult): Fact[] {
 function imbalanceFacts({ imbalance, members }: TrafficResult): Fact[] {
   const { attempts, work, interval } = imbalance
   const range = interval === undefined ? '' : `  [${threeDigits(interval.low)} … ${threeDigits(interval.high)}]`
-  const busiest = foremost(members, ({ utilization }) => utilization)
-  const asked = foremost(members, member => member.attempts)
+  const busiest = idOfHighest(members, ({ utilization }) => utilization)
+  const asked = idOfHighest(members, member => member.attempts)
   return [
     { label: 'imbalance', value: `${busiest} works ${threeDigits(work)} times the mean${range}` },
     { label: 'most attempts', value: `${asked} gets ${threeDigits(attempts)} times the mean` },
@@ -90,7 +90,10 @@ function imbalanceFacts({ imbalance, members }: TrafficResult): Fact[] {
 }
 
 /** The first member with the highest value. */
-function foremost(members: TrafficResult['members'], of: (member: TrafficResult['members'][number]) => number): string {
+function idOfHighest(
+  members: TrafficResult['members'],
+  of: (member: TrafficResult['members'][number]) => number,
+): string {
   return members.reduce((most, member) => (of(member) > of(most) ? member : most)).id
 }
 
@@ -106,7 +109,7 @@ function keyFacts({ members }: TrafficResult): Fact[] {
 /** The members with the slowest answers in the tail, and those without answers. */
 function slowest({ members }: TrafficResult): TrafficResult['members'] {
   const tail = ({ latency }: TrafficResult['members'][number]): number => latency?.p99 ?? Number.POSITIVE_INFINITY
-  return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, fewest)
+  return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, MOST_SHOWN)
 }
 
 export function memberTable({ traffic }: ServiceResult): Table {

@@ -1,20 +1,20 @@
 import type { Stretch } from '../../index.js'
 import { offsetText, timeTicks } from '../drawing/time-ticks.js'
-import { type Course, countWhile } from './layout.js'
+import { countWhile, type TimelineLayout } from './layout.js'
 
 /**
  * Gives every event a position. By time, it is the time since the origin. By steps, all steps are equally far apart, so
  * that an election of milliseconds and a wait of minutes fit into one picture.
  */
 export class Axis {
-  readonly course: Course
+  readonly layout: TimelineLayout
   readonly bySteps: boolean
   readonly whole: Stretch
   readonly #positions: Float64Array
 
-  constructor(course: Course, bySteps: boolean = course.timeline.trial === 0) {
-    const { events, origin, holds, trial } = course.timeline
-    this.course = course
+  constructor(layout: TimelineLayout, bySteps: boolean = layout.timeline.trial === 0) {
+    const { events, origin, holds, trial } = layout.timeline
+    this.layout = layout
     this.bySteps = bySteps
     let step = 0
     // The steps of a story often have the same time.
@@ -41,23 +41,23 @@ export class Axis {
   }
 
   timeAt(position: number): number {
-    if (!this.bySteps) return position + this.course.timeline.origin
+    if (!this.bySteps) return position + this.layout.timeline.origin
     const i = this.eventAt(position)
-    const [from, to] = [this.course.timeOf(i), this.course.timeOf(i + 1)]
+    const [from, to] = [this.layout.timeOf(i), this.layout.timeOf(i + 1)]
     return from + (to - from) * (position - this.of(i))
   }
 
   positionAt(time: number): number {
-    const { events, origin } = this.course.timeline
+    const { events, origin } = this.layout.timeline
     if (!this.bySteps) return time - origin
     const i = countWhile(events.length, e => events[e].at <= time) - 1
-    const [from, to] = [this.course.timeOf(i), this.course.timeOf(i + 1)]
+    const [from, to] = [this.layout.timeOf(i), this.layout.timeOf(i + 1)]
     return this.of(i) + (to === from ? 0 : (time - from) / (to - from))
   }
 
   /** What is shown first. */
   get focus(): Stretch {
-    const { focus, trial } = this.course.timeline
+    const { focus, trial } = this.layout.timeline
     return trial === 0 ? this.whole : this.fit([this.positionAt(focus[0]), this.positionAt(focus[1])])
   }
 
@@ -69,7 +69,7 @@ export class Axis {
   }
 
   ticks([from, to]: Stretch, count: number): { readonly at: number; readonly label: string }[] {
-    const { origin, trial } = this.course.timeline
+    const { origin, trial } = this.layout.timeline
     return timeTicks(from, to, count).map(at => ({
       at,
       label: this.bySteps && trial === 0 ? `step ${at}` : offsetText(this.timeAt(at) - origin),

@@ -1,7 +1,7 @@
 import { counted, duration } from '../format/numbers.js'
-import type { Course } from './layout.js'
+import { roundOfVote } from './explanations.js'
+import type { TimelineLayout } from './layout.js'
 import { sentenceOf } from './sentences.js'
-import { roundOfVote } from './why.js'
 
 /** A turning point of a timeline, from one event to another. */
 export interface Chapter {
@@ -16,31 +16,31 @@ export interface Chapter {
 const MOST_CHAPTERS = 12
 
 /** The faults, elections and recoveries within the focus. Of many, those at the ends of the outage are kept. */
-export function chaptersOf(course: Course): Chapter[] {
-  const { events, focus, trial, changes, lanes, round } = course.timeline
+export function chaptersOf(layout: TimelineLayout): Chapter[] {
+  const { events, focus, trial, changes, lanes, round } = layout.timeline
   const isShown = (i: number): boolean => i >= 0 && focus[0] <= events[i].at && events[i].at <= focus[1]
-  const single = (i: number, title = sentenceOf(course, i)): Chapter => ({ from: i, to: i, title, text: '' })
+  const single = (i: number, title = sentenceOf(layout, i)): Chapter => ({ from: i, to: i, title, text: '' })
   // Without a protocol, notes tell what controllers and operators do.
   const kinds =
     trial === 0
       ? ['stop', 'start', 'note', 'broken']
       : ['fault', 'repair', 'down', 'up', 'suspect', round === '' && 'note']
   const first = events.findIndex(({ at }) => at >= focus[0])
-  const active = new Set(lanes.flatMap((_, lane) => course.stateAt(lane, first - 1).faults ?? []))
-  const earlier = [...active].map(label => course.lastBefore(first, ({ text }) => text === `${label} strikes`))
+  const active = new Set(lanes.flatMap((_, lane) => layout.stateAt(lane, first - 1).faults ?? []))
+  const earlier = [...active].map(label => layout.lastBefore(first, ({ text }) => text === `${label} strikes`))
   const serving = changes.filter(
-    ({ event, lane, serving }) => serving && isShown(event) && !course.stateAt(lane, event - 1).serving,
+    ({ event, lane, serving }) => serving && isShown(event) && !layout.stateAt(lane, event - 1).serving,
   )
   const all = [
     ...earlier.filter(i => i >= 0).map(i => single(i)),
-    ...serving.map(({ event, lane }) => single(event, `${course.nameOf(lane)} begins to serve`)),
+    ...serving.map(({ event, lane }) => single(event, `${layout.nameOf(lane)} begins to serve`)),
     ...events.flatMap(({ kind }, i) => (kinds.includes(kind) && isShown(i) ? [single(i)] : [])),
-    ...elections(course).filter(({ from }) => isShown(from)),
+    ...elections(layout).filter(({ from }) => isShown(from)),
   ].sort((a, b) => (a.decided ?? a.from) - (b.decided ?? b.from))
   if (all.length <= MOST_CHAPTERS) return all
   const start = Math.max(
     1,
-    all.findIndex(({ from }) => events[from].kind === 'down' && events[from].at === course.timeline.origin),
+    all.findIndex(({ from }) => events[from].kind === 'down' && events[from].at === layout.timeline.origin),
   )
   const end = all.findIndex(({ from }, i) => i > start && events[from].kind === 'up' && events[from].lane === 0)
   const last = end < 0 ? all.length - 1 : end
@@ -68,16 +68,16 @@ interface Election {
 }
 
 /** Raft's elections by term. Elections that fail in a row without a split vote get one chapter. */
-function elections(course: Course): Chapter[] {
-  const { votesNeeded } = course.timeline
+function elections(layout: TimelineLayout): Chapter[] {
+  const { votesNeeded } = layout.timeline
   if (votesNeeded === null) return []
   const byRound = new Map<number | undefined, Election>()
-  for (const [i, { kind, lane, peer = lane, text, cause = i }] of course.events.entries()) {
-    if (kind === 'vote') byRound.get(roundOfVote(course, i))?.votes.get(peer)?.add(lane)
+  for (const [i, { kind, lane, peer = lane, text, cause = i }] of layout.events.entries()) {
+    if (kind === 'vote') byRound.get(roundOfVote(layout, i))?.votes.get(peer)?.add(lane)
     const answered = kind === 'receive' ? byRound.get(Number(/^vote t(\d+)/.exec(text)?.[1])) : undefined
     if (answered !== undefined) answered.to = i
     if (kind !== 'status') continue
-    const { role, round = 0 } = course.stateAt(lane, i)
+    const { role, round = 0 } = layout.stateAt(lane, i)
     if (role === 'candidate' && !byRound.has(round))
       byRound.set(round, { round, from: cause, to: i, votes: new Map(), winner: -1 })
     const election = byRound.get(round)
@@ -91,35 +91,35 @@ function elections(course: Course): Chapter[] {
   const isFutile = ({ winner, votes, from, to }: Election): boolean => {
     const voters = [...votes.values()].flatMap(some => [...some])
     const isApart = (lane: number): boolean =>
-      voters.some(other => course.stateAt(lane, to).cutFrom?.includes(course.nameOf(other)))
+      voters.some(other => layout.stateAt(lane, to).cutFrom?.includes(layout.nameOf(other)))
     const isSplit =
       votes.size > 1 &&
       voters.length >= votesNeeded &&
       [...votes.values()].every(({ size }) => size < votesNeeded) &&
       !voters.some(isApart)
-    return winner < 0 && !(isSplit && course.isDetailed(course.timeOf(from), course.timeOf(to)))
+    return winner < 0 && !(isSplit && layout.isDetailed(layout.timeOf(from), layout.timeOf(to)))
   }
   for (const election of byRound.values()) {
     const run = runs.at(-1)
     if (run !== undefined && isFutile(run[0]) && isFutile(election)) run.push(election)
     else runs.push([election])
   }
-  return runs.map(run => chapterOf(course, run, isFutile(run[0])))
+  return runs.map(run => chapterOf(layout, run, isFutile(run[0])))
 }
 
-function chapterOf(course: Course, run: readonly Election[], isFutile: boolean): Chapter {
+function chapterOf(layout: TimelineLayout, run: readonly Election[], isFutile: boolean): Chapter {
   const [{ round, from, votes, winner, decided }] = run
   const { to, round: last } = run[run.length - 1]
-  const needed = `A leader needs ${counted(course.timeline.votesNeeded ?? 0, 'vote')}.`
+  const needed = `A leader needs ${counted(layout.timeline.votesNeeded ?? 0, 'vote')}.`
   if (isFutile)
     return { from, to, title: `No winner in ${last === round ? 'term' : `terms ${round} to`} ${last}`, text: needed }
-  const names = (lanes: Iterable<number>): string[] => [...lanes].map(lane => course.nameOf(lane))
+  const names = (lanes: Iterable<number>): string[] => [...lanes].map(lane => layout.nameOf(lane))
   const tally = [...votes].map(
-    ([lane, voters]) => `${course.nameOf(lane)} gets ${counted(voters.size, 'vote')} (${names(voters).join(', ')}).`,
+    ([lane, voters]) => `${layout.nameOf(lane)} gets ${counted(voters.size, 'vote')} (${names(voters).join(', ')}).`,
   )
-  const counts = course.isDetailed(course.timeOf(from), course.timeOf(to)) ? `${tally.join(' ')} ${needed}` : ''
-  if (winner >= 0) return { from, to, decided, title: `${course.nameOf(winner)} wins term ${round}`, text: counts }
-  const latest = course.lastBefore(to + 1, ({ text }) => text === `candidate, term ${round}`)
-  const race = `${names(votes.keys()).join(' and ')} time out within ${duration(course.timeOf(latest) - course.timeOf(from))} of each other.`
+  const counts = layout.isDetailed(layout.timeOf(from), layout.timeOf(to)) ? `${tally.join(' ')} ${needed}` : ''
+  if (winner >= 0) return { from, to, decided, title: `${layout.nameOf(winner)} wins term ${round}`, text: counts }
+  const latest = layout.lastBefore(to + 1, ({ text }) => text === `candidate, term ${round}`)
+  const race = `${names(votes.keys()).join(' and ')} time out within ${duration(layout.timeOf(latest) - layout.timeOf(from))} of each other.`
   return { from, to, title: `Split vote in term ${round}`, text: `${race} ${counts} So all wait for the next timeout.` }
 }

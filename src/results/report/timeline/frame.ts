@@ -24,11 +24,11 @@ export class Frame {
   readonly scale: ScaleLinear<number, number>
 
   constructor(axis: Axis, view: Stretch, width: number) {
-    const { lanes } = axis.course.timeline
+    const { lanes } = axis.layout.timeline
     this.axis = axis
     this.view = view
     this.width = width
-    this.lane = axis.course.arrows.length > 0 && lanes.length <= 8 ? 56 : 40
+    this.lane = axis.layout.arrows.length > 0 && lanes.length <= 8 ? 56 : 40
     this.height = TOP + lanes.length * this.lane + 4
     this.left = Math.round(Math.min(width / 4, 12 + 7.5 * Math.max(...lanes.map(({ name }) => displayWidth(name)))))
     this.scale = scaleLinear(view, [this.left, width - 1])
@@ -61,12 +61,12 @@ export class Frame {
 
   /** The arrows that touch a stretch. */
   arrows([from, to]: Stretch = this.view): Arrow[] {
-    return this.axis.course.arrows.filter(arrow => this.axis.of(arrow.to) >= from && this.axis.of(arrow.from) <= to)
+    return this.axis.layout.arrows.filter(arrow => this.axis.of(arrow.to) >= from && this.axis.of(arrow.from) <= to)
   }
 
   /** The event whose mark or arrow is near a point, or -1. Of events at one place, a change of state is preferred. */
   eventNear(x: number, y: number): number {
-    const { events } = this.axis.course
+    const { events } = this.axis.layout
     let [best, least] = [-1, 12]
     const offer = (event: number, dx: number, dy: number, handicap: number): void => {
       const distance = Math.sqrt(dx * dx + dy * dy) + handicap

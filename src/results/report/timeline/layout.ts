@@ -33,12 +33,12 @@ export function countWhile(length: number, holds: (index: number) => boolean): n
 const ELECTING = /candidate|looking|prepar|propos|view-change|recover|elect|promot/
 
 /** A timeline with the indices that drawing and scrubbing need. */
-export class Course {
+export class TimelineLayout {
   readonly timeline: Timeline
   readonly events: readonly TimelineEvent[]
   /** For each lane, its roles; and its faults, suspicions and cuts. */
   readonly roles: readonly (readonly Band[])[]
-  readonly troubles: readonly (readonly Band[])[]
+  readonly conditions: readonly (readonly Band[])[]
   readonly arrows: readonly Arrow[]
   readonly #states: (LaneState & { readonly event: number })[][]
 
@@ -51,7 +51,7 @@ export class Course {
       states.push({ run: 'up', ...states.at(-1), ...change })
     }
     this.roles = timeline.lanes.map((_, lane) => this.#bands(lane, state => this.#roleOf(lane, state)))
-    this.troubles = timeline.lanes.map((_, lane) => this.#bands(lane, troubleOf))
+    this.conditions = timeline.lanes.map((_, lane) => this.#bands(lane, conditionBandOf))
     this.arrows = this.events.flatMap(({ kind, lane, peer, text, cause, fate }, i): Arrow[] => {
       if (peer === undefined || peer === lane || kind === 'vote') return []
       if (kind === 'send')
@@ -132,7 +132,7 @@ export class Course {
 
 type Look = Pick<Band, 'label' | 'tone'>
 
-function troubleOf({ faults = [], suspectedBy = [], cutOff }: LaneState): Look {
+function conditionBandOf({ faults = [], suspectedBy = [], cutOff }: LaneState): Look {
   const words = [...(cutOff ? ['cut off'] : []), ...(suspectedBy.length > 0 ? ['suspected'] : []), ...faults]
   return { label: words.join(' · '), tone: faults.length > 0 ? 'bad' : 'warn' }
 }

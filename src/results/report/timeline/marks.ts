@@ -108,13 +108,13 @@ const CELL = 6
 
 export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Markup[] {
   const { axis, view } = frame
-  const { events, lanes } = axis.course.timeline
+  const { events, lanes } = axis.layout.timeline
   const columns = Math.ceil(frame.width / CELL) + 1
   const ranks = new Int8Array(columns * lanes.length).fill(-1)
   const chosen = new Int32Array(ranks.length)
   for (let i = axis.eventFrom(view[0]), last = axis.eventAt(view[1]); i <= last; i++) {
     const { kind } = events[i]
-    const rank = kind === 'timer' && !axis.course.isDecisive(i) ? 1 : (RANKS.get(kind) ?? -1)
+    const rank = kind === 'timer' && !axis.layout.isDecisive(i) ? 1 : (RANKS.get(kind) ?? -1)
     const cell = events[i].lane * columns + Math.floor(frame.x(i) / CELL)
     if (rank <= ranks[cell]) continue
     ranks[cell] = rank
@@ -125,7 +125,7 @@ export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Marku
     const shapes = some.map(i => {
       const { kind, lane, text } = events[i]
       const [x, y] = [tenth(frame.x(i)), frame.y(lane)]
-      const matters = kind === 'timer' ? axis.course.isDecisive(i) : /vote|suspect|broken/.test(kind)
+      const matters = kind === 'timer' ? axis.layout.isDecisive(i) : /vote|suspect|broken/.test(kind)
       if (matters && some.length <= MOST.labelled) {
         const label = shortened(text.split(':')[0], 40)
         if (!labels.put(label, x + 5, y + 14, tone))

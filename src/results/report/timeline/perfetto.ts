@@ -1,5 +1,5 @@
 import type { Timeline } from '../../index.js'
-import { type Band, Course } from './layout.js'
+import { type Band, TimelineLayout } from './layout.js'
 import { originText, sentenceOf } from './sentences.js'
 
 const THREADS = ['state', 'faults', 'events']
@@ -9,10 +9,10 @@ const THREADS = ['state', 'faults', 'events']
  * message is a flow. Times count from the beginning of the focus, because the viewers drop negative ones.
  */
 export function renderPerfetto(timeline: Timeline): string {
-  const course = new Course(timeline)
+  const layout = new TimelineLayout(timeline)
   const { lanes, events, changes, focus } = timeline
-  const ts = (event: number): number => Math.max(focus[0], Math.min(focus[1], course.timeOf(event))) - focus[0]
-  const isShown = (event: number): boolean => event >= 0 && ts(event) === course.timeOf(event) - focus[0]
+  const ts = (event: number): number => Math.max(focus[0], Math.min(focus[1], layout.timeOf(event))) - focus[0]
+  const isShown = (event: number): boolean => event >= 0 && ts(event) === layout.timeOf(event) - focus[0]
   const track = (lane: number, thread: number) => ({ pid: 10 * (lane + 1), tid: 10 * (lane + 1) + thread + 1 })
   const slices = (bands: readonly Band[], lane: number, thread: number): object[] =>
     bands
@@ -26,13 +26,13 @@ export function renderPerfetto(timeline: Timeline): string {
       }))
       .filter(({ dur }) => dur > 0)
   const counter = (lane: number, event: number): object[] => {
-    const { log, commit } = course.stateAt(lane, event)
+    const { log, commit } = layout.stateAt(lane, event)
     return log === undefined
       ? []
       : [{ ph: 'C', name: 'index', ts: ts(event), ...track(lane, 0), args: { log, commit } }]
   }
   const flows = new Map<number, object>()
-  for (const { from, to } of course.arrows) {
+  for (const { from, to } of layout.arrows) {
     if (from === to || !isShown(from) || !isShown(to)) continue
     const bind_id = `0x${(from + 1).toString(16)}`
     flows.set(from, { bind_id, flow_out: true }).set(to, { bind_id, flow_in: true })
@@ -43,14 +43,14 @@ export function renderPerfetto(timeline: Timeline): string {
       { ph: 'M', name: 'process_name', ...track(lane, 0), args: { name } },
       { ph: 'M', name: 'process_sort_index', ...track(lane, 0), args: { sort_index: lane } },
       ...THREADS.map((name, thread) => ({ ph: 'M', name: 'thread_name', ...track(lane, thread), args: { name } })),
-      ...slices(course.roles[lane], lane, 0),
-      ...slices(course.troubles[lane], lane, 1),
+      ...slices(layout.roles[lane], lane, 0),
+      ...slices(layout.conditions[lane], lane, 1),
       ...counter(lane, before),
     ]),
     // Flows bind only to slices, so events are slices of one microsecond.
     ...events.flatMap(({ kind, lane }, i) =>
       isShown(i)
-        ? [{ ph: 'X', cat: kind, name: sentenceOf(course, i), ts: ts(i), dur: 1, ...track(lane, 2), ...flows.get(i) }]
+        ? [{ ph: 'X', cat: kind, name: sentenceOf(layout, i), ts: ts(i), dur: 1, ...track(lane, 2), ...flows.get(i) }]
         : [],
     ),
     ...changes.flatMap(({ event, lane, log, commit }) =>

@@ -6,14 +6,14 @@ import { cut } from '../format/width.js'
 import { Axis } from './axis.js'
 import { BAND, Frame, LETTER, TOP } from './frame.js'
 import { Labels, shortened } from './labels.js'
-import { type Band, Course, countWhile } from './layout.js'
+import { type Band, countWhile, TimelineLayout } from './layout.js'
 import { arrowShapes, eventMarks, legendOf } from './marks.js'
 import { originText } from './sentences.js'
 
 /** The lanes of a view. The number of shapes is bounded by the pixels, however many events there are. */
 export function picture(frame: Frame, colour: Palette = inPage): Markup {
   const { width, height, left, axis } = frame
-  const { roles, troubles, timeline } = axis.course
+  const { roles, conditions, timeline } = axis.layout
   const labels = new Labels(frame, colour)
   const lanes = timeline.lanes.map(({ name, kind }, lane) => {
     const y = frame.y(lane)
@@ -23,7 +23,7 @@ export function picture(frame: Frame, colour: Palette = inPage): Markup {
         length < 3 && tone !== 'faint' ? colour(tone) : tone === 'bad' ? 'url(#hatch)' : colour(`${tone}-wash`)
       return html`<rect x="${x}" y="${y - BAND}" width="${Math.max(1.5, length - (length > 20 ? 1 : 0))}" height="${BAND}" fill="${fill}"/>`
     })
-    const below = visible(frame, troubles[lane]).map(({ x, length, label, tone }) => {
+    const below = visible(frame, conditions[lane]).map(({ x, length, label, tone }) => {
       labels.within(label, x + 7, y + 14, length - 8, tone, 'paper')
       return html`<rect x="${x}" y="${y}" width="${Math.max(1.5, length)}" height="2.5" fill="${colour(tone)}"/>`
     })
@@ -76,8 +76,8 @@ function ticks(frame: Frame, colour: Palette, top: number, bottom: number): Mark
 /** Shades the times without recorded messages, which would otherwise look like silence. */
 function unrecorded(frame: Frame, colour: Palette): Markup[] {
   const { axis, height } = frame
-  const { detailed, holds, trial, round } = axis.course.timeline
-  if (trial === 0 || (round === '' && axis.course.arrows.length === 0)) return []
+  const { detailed, holds, trial, round } = axis.layout.timeline
+  if (trial === 0 || (round === '' && axis.layout.arrows.length === 0)) return []
   const edges = [holds[0], ...detailed.flat(), holds[1]].map(time => frame.clamp(frame.scale(axis.positionAt(time))))
   return edges.flatMap((x, i) => {
     const length = edges[i + 1] - x
@@ -90,7 +90,7 @@ function unrecorded(frame: Frame, colour: Palette): Markup[] {
 /** A strip with failures, the density of events, and the view within it. */
 export function overviewPicture(frame: Frame, view: Stretch): Markup {
   const { axis, left, width, scale } = frame
-  const { roles } = axis.course
+  const { roles } = axis.layout
   const row = 24 / roles.length
   const failures = roles.map((bands, lane) =>
     visible(frame, bands)
@@ -114,7 +114,7 @@ const MOST_IN_FLIGHT = 60
 /** What changes while scrubbing: the cursor, the messages under way, and the chain that led to the selected event. */
 export function cursorLayer(frame: Frame, position: number, chain: readonly number[], veil: boolean): Markup {
   const { axis, width, height } = frame
-  const { events } = axis.course
+  const { events } = axis.layout
   const x = frame.scale(position)
   const flying = frame.arrows([position, position]).filter(({ to }) => axis.of(to) > position)
   const dots = flying.slice(0, MOST_IN_FLIGHT).map(({ from, to, lane, peer }) => {
@@ -137,7 +137,7 @@ export function cursorLayer(frame: Frame, position: number, chain: readonly numb
 
 /** A picture for a document, with its title and legend. */
 export function renderTimelineSvg(timeline: Timeline): string {
-  const axis = new Axis(new Course(timeline))
+  const axis = new Axis(new TimelineLayout(timeline))
   const frame = new Frame(axis, axis.focus, 960)
   const [width, height] = [frame.width + 32, frame.height + 92]
   const { text } =

@@ -3,14 +3,14 @@ import type { LaneState, Stretch, Timeline } from '../../index.js'
 import { offsetText } from '../drawing/time-ticks.js'
 import { counted, duration } from '../format/numbers.js'
 import { Axis } from './axis.js'
-import type { Course } from './layout.js'
+import type { TimelineLayout } from './layout.js'
 
 /** An event in one line. */
-export function sentenceOf(course: Course, event: number): string {
-  const { kind, lane, text, peer = lane, fate } = course.events[event]
-  const [name, other] = [course.nameOf(lane), course.nameOf(peer)]
-  const isStory = course.timeline.trial === 0
-  const s = course.timeline.lanes[lane].kind === 'clients' ? '' : 's'
+export function sentenceOf(layout: TimelineLayout, event: number): string {
+  const { kind, lane, text, peer = lane, fate } = layout.events[event]
+  const [name, other] = [layout.nameOf(lane), layout.nameOf(peer)]
+  const isStory = layout.timeline.trial === 0
+  const s = layout.timeline.lanes[lane].kind === 'clients' ? '' : 's'
   switch (kind) {
     case 'send':
       return `${name} send${s} “${text}” to ${other}${fate === 'lost' || fate === 'cut' || fate === 'down' ? ' (lost)' : ''}`
@@ -31,7 +31,7 @@ export function sentenceOf(course: Course, event: number): string {
     case 'repair':
       return text
     default:
-      return course.timeline.lanes[lane].kind === 'service' ? text : `${name} ${text}`
+      return layout.timeline.lanes[lane].kind === 'service' ? text : `${name} ${text}`
   }
 }
 
@@ -48,7 +48,7 @@ export function originText({ origin, trial }: Timeline): string {
 }
 
 /** Which stretches a timeline holds. */
-export function holdings(timeline: Timeline): string {
+export function coverageText(timeline: Timeline): string {
   const { holds, detailed, origin, hidden, events, trial } = timeline
   if (trial === 0) return 'This is the whole run. Messages that never arrive are not drawn.'
   const time = (at: number): string =>
@@ -66,10 +66,10 @@ export const recordCommand = ({ command }: Timeline, [from, to]: Stretch): strin
   `${command} --from ${printDuration(Math.floor(from))} --to ${printDuration(Math.ceil(to))} --format html -o timeline.html`
 
 /** The time of an event. Far from the origin, fractions of a second matter only between messages. */
-export function timeText(course: Course, event: number): string {
-  if (course.timeline.trial === 0) return `step ${new Axis(course).of(event)}`
-  const at = course.timeOf(event)
-  const offset = at - course.timeline.origin
-  const isExact = Math.abs(offset) < MINUTE || (course.arrows.length > 0 && course.isDetailed(at, at))
+export function timeText(layout: TimelineLayout, event: number): string {
+  if (layout.timeline.trial === 0) return `step ${new Axis(layout).of(event)}`
+  const at = layout.timeOf(event)
+  const offset = at - layout.timeline.origin
+  const isExact = Math.abs(offset) < MINUTE || (layout.arrows.length > 0 && layout.isDetailed(at, at))
   return offsetText(isExact ? offset : Math.round(offset / SECOND) * SECOND)
 }

@@ -7,7 +7,7 @@ export interface Instant {
 }
 
 /** An instant to print, or a number of repetitions of the round printed before, up to a time. */
-export type Part =
+export type FoldedRow =
   | { readonly kind: 'instant'; readonly instant: Instant }
   | { readonly kind: 'rounds'; readonly count: number; readonly until: number }
 
@@ -30,8 +30,8 @@ const longestRound = 200
  * Folds repeated heartbeats. A round is what happens from one tick of a timer to the next. Rounds that differ only in
  * their times and the order of arrivals are counted instead of printed.
  */
-export function folded(instants: readonly Instant[]): Part[] {
-  const parts: Part[] = []
+export function folded(instants: readonly Instant[]): FoldedRow[] {
+  const parts: FoldedRow[] = []
   const next = nextTicks(instants)
   for (let i = 0; i < instants.length; ) {
     const { length, count } = roundsAt(instants, next, i)
@@ -73,13 +73,13 @@ function nextTicks(instants: readonly Instant[]): number[] {
 }
 
 function patternOf(instants: readonly Instant[], from: number, to: number): string {
-  const told: string[] = []
+  const texts: string[] = []
   for (let i = from; i < to; i++) {
     for (const { at: _, message: __, arrives: ___, ...rest } of instants[i].moments as readonly Fields[]) {
-      told.push(JSON.stringify(rest))
+      texts.push(JSON.stringify(rest))
     }
   }
-  return told.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).join('\n')
+  return texts.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).join('\n')
 }
 
 /** A moment with the fields of any kind. */

@@ -4,7 +4,7 @@ import type { Lane, Moment, SpaceTime } from '../../index.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
 import { grouped } from '../format/numbers.js'
 import { cut, padEnd, padStart, wrap } from '../format/width.js'
-import { folded, instantsOf, type Part } from './space-time-folds.js'
+import { type FoldedRow, folded, instantsOf } from './space-time-folds.js'
 import { type CellText, cellTextsOf, type Style, styleOf } from './space-time-words.js'
 
 /** Members with longer names are mentioned by number, so that cells stay short. */
@@ -19,40 +19,40 @@ const LONG_CLOCK = 10_000 * SECOND
  * What the members of a service did in an interval of a trial. Each member has a column and each instant a row; time
  * runs downwards.
  */
-export function renderSpaceTime(told: SpaceTime, options: TextOptions = {}): string {
+export function renderSpaceTime(spaceTime: SpaceTime, options: TextOptions = {}): string {
   const page = new Page(options)
-  page.title(`${told.service}: ${told.kind}`, `trial ${told.trial} · seed ${told.scenario.seed}`)
-  page.gap()
-  heading(page, told)
-  page.gap()
-  const clock = clockOf(told)
-  const width = Math.max(...[told.from, told.told].map(at => clock(at).length), 'seconds'.length)
-  const room = Math.floor((COLUMNS - width - 1) / told.lanes.length) - 2
-  const parts = folded(instantsOf(told.moments))
-  if (room >= NARROWEST) new Table(page, told, width, room, clock).print(parts)
-  else list(page, told, parts, clock, width)
-  if (told.moments.length === 0) page.text('nothing happens', width + 2, page.paint.faint)
-  page.gap()
-  closing(page, told)
+  page.addTitle(`${spaceTime.service}: ${spaceTime.kind}`, `trial ${spaceTime.trial} · seed ${spaceTime.scenario.seed}`)
+  page.addGap()
+  addHeading(page, spaceTime)
+  page.addGap()
+  const clock = clockOf(spaceTime)
+  const width = Math.max(...[spaceTime.from, spaceTime.told].map(at => clock(at).length), 'seconds'.length)
+  const room = Math.floor((COLUMNS - width - 1) / spaceTime.lanes.length) - 2
+  const parts = folded(instantsOf(spaceTime.moments))
+  if (room >= NARROWEST) new LaneTable(page, spaceTime, width, room, clock).print(parts)
+  else addList(page, spaceTime, parts, clock, width)
+  if (spaceTime.moments.length === 0) page.addText('nothing happens', width + 2, page.paint.faint)
+  page.addGap()
+  addClosing(page, spaceTime)
   return page.toString()
 }
 
-function heading(page: Page, { from, to, up, faults, service }: SpaceTime): void {
+function addHeading(page: Page, { from, to, up, faults, service }: SpaceTime): void {
   const base = to >= LONG_CLOCK && from > 0 ? `${instant(from)} after the start` : 'the start of measuring'
-  page.field('time', `${instant(from)} to ${instant(to)}, in seconds from ${base}`)
-  page.field('at the start', `${service} is ${up ? '' : 'not '}available`)
-  for (const { label, since } of faults) page.field('', `${label} since ${instant(since)}`, page.paint.bad)
+  page.addField('time', `${instant(from)} to ${instant(to)}, in seconds from ${base}`)
+  page.addField('at the start', `${service} is ${up ? '' : 'not '}available`)
+  for (const { label, since } of faults) page.addField('', `${label} since ${instant(since)}`, page.paint.bad)
 }
 
-function closing(page: Page, { told, to, moments, reproduce }: SpaceTime): void {
+function addClosing(page: Page, { told: shown, to, moments, reproduce }: SpaceTime): void {
   const { out, into, never } = page.glyphs
-  if (told < to) {
-    const all = `shown up to ${instant(told)}: at most ${grouped(moments.length)} moments are printed`
-    page.text(`${all}; choose a shorter or later interval to see the rest`, 2, page.paint.warn)
-    page.gap()
+  if (shown < to) {
+    const all = `shown up to ${instant(shown)}: at most ${grouped(moments.length)} moments are printed`
+    page.addText(`${all}; choose a shorter or later interval to see the rest`, 2, page.paint.warn)
+    page.addGap()
   }
-  page.field('signs', `${out} sends  ${into} receives  ${never} lost`, page.paint.faint)
-  page.command('reproduce', reproduce)
+  page.addField('signs', `${out} sends  ${into} receives  ${never} lost`, page.paint.faint)
+  page.addCommand('reproduce', reproduce)
 }
 
 const instant = printDuration
@@ -66,15 +66,15 @@ function clockOf({ from, to }: SpaceTime): (at: number) => string {
   return at => `+${((at - from) / SECOND).toFixed(DECIMALS)}`
 }
 
-const roundsText = ({ count, until }: Extract<Part, { kind: 'rounds' }>, clock: (at: number) => string): string =>
+const roundsText = ({ count, until }: Extract<FoldedRow, { kind: 'rounds' }>, clock: (at: number) => string): string =>
   count === 1
     ? `1 more round like this, until ${clock(until)}`
     : `${grouped(count)} more rounds like this, until ${clock(until)}`
 
 /** Columns side by side, with each cell wrapped within its column. */
-class Table {
+class LaneTable {
   readonly #page: Page
-  readonly #told: SpaceTime
+  readonly #spaceTime: SpaceTime
   readonly #lanes: readonly Lane[]
   readonly #width: number
   readonly #room: number
@@ -83,10 +83,10 @@ class Table {
   /** Members that run have a solid line, others a dotted one. */
   readonly #running: boolean[]
 
-  constructor(page: Page, told: SpaceTime, width: number, room: number, clock: (at: number) => string) {
-    const { lanes } = told
+  constructor(page: Page, spaceTime: SpaceTime, width: number, room: number, clock: (at: number) => string) {
+    const { lanes } = spaceTime
     this.#page = page
-    this.#told = told
+    this.#spaceTime = spaceTime
     this.#lanes = lanes
     this.#width = width
     this.#room = room
@@ -95,7 +95,7 @@ class Table {
     this.#running = lanes.map(({ kind, first }) => kind === 'clients' || first !== null)
   }
 
-  print(parts: readonly Part[]): void {
+  print(parts: readonly FoldedRow[]): void {
     const { strong, faint } = this.#page.paint
     const names = this.#lanes.map(({ id }, lane) => {
       const short = this.#style.names[lane]
@@ -103,14 +103,14 @@ class Table {
     })
     this.#row(strong(padStart('seconds', this.#width)), names)
     const first = this.#lanes.map((lane): CellText[] => {
-      const text = atFirst(this.#told, lane)
+      const text = atFirst(this.#spaceTime, lane)
       return text === '' ? [] : [{ text, style: 'faint' }]
     })
     if (first.some(cell => cell.length > 0)) this.#row(' '.repeat(this.#width), first)
     for (const part of parts) {
       if (part.kind === 'instant') this.#instant(part.instant.at, part.instant.moments)
       else
-        this.#page.line(
+        this.#page.addLine(
           `${' '.repeat(this.#width)} ${faint(`${this.#page.glyphs.ellipsis} ${roundsText(part, this.#clock)}`)}`,
         )
     }
@@ -145,7 +145,7 @@ class Table {
     const style = styleOf(moment)
     for (const text of wrap(this.#page.safe(moment.text), COLUMNS - this.#width - 4)) {
       const ruled = `${this.#page.glyphs.across} ${text}`
-      this.#page.line(`${clock()} ${style === null ? ruled : this.#page.paint[style](ruled)}`)
+      this.#page.addLine(`${clock()} ${style === null ? ruled : this.#page.paint[style](ruled)}`)
     }
   }
 
@@ -154,7 +154,7 @@ class Table {
     const height = Math.max(...lines.map(cell => cell.length))
     for (let row = 0; row < height; row++) {
       const rowCells = lines.map((cell, lane) => this.#rule(lane) + (cell[row] ?? ' '.repeat(this.#room)))
-      this.#page.line(`${row === 0 ? clock : ' '.repeat(this.#width)} ${rowCells.join('')}`)
+      this.#page.addLine(`${row === 0 ? clock : ' '.repeat(this.#width)} ${rowCells.join('')}`)
     }
   }
 
@@ -205,18 +205,24 @@ function hanging(text: string, columns: number): string[] {
 const parted = (word: string): string => word.replace(/-(?=\p{L})/gu, '- ').replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
 
 /** One line for each action, with the name of its member. It is used for more members than fit in 80 columns. */
-function list(page: Page, told: SpaceTime, parts: readonly Part[], clock: (at: number) => string, width: number): void {
-  const { lanes } = told
+function addList(
+  page: Page,
+  spaceTime: SpaceTime,
+  parts: readonly FoldedRow[],
+  clock: (at: number) => string,
+  width: number,
+): void {
+  const { lanes } = spaceTime
   const names = lanes.map(({ id }) => cut(page.safe(id), 14, page.glyphs.ellipsis))
   const column = Math.max(...names.map(displayWidth))
   const indent = width + column + 4
   for (const lane of lanes.keys()) {
-    const says = atFirst(told, lanes[lane])
-    if (says !== '') page.line(`${' '.repeat(width + 2)}${padEnd(names[lane], column)}  ${page.paint.faint(says)}`)
+    const state = atFirst(spaceTime, lanes[lane])
+    if (state !== '') page.addLine(`${' '.repeat(width + 2)}${padEnd(names[lane], column)}  ${page.paint.faint(state)}`)
   }
   for (const part of parts) {
     if (part.kind === 'rounds') {
-      page.line(' '.repeat(width + 2) + page.paint.faint(`${page.glyphs.ellipsis} ${roundsText(part, clock)}`))
+      page.addLine(' '.repeat(width + 2) + page.paint.faint(`${page.glyphs.ellipsis} ${roundsText(part, clock)}`))
       continue
     }
     const { at, moments } = part.instant
@@ -224,7 +230,7 @@ function list(page: Page, told: SpaceTime, parts: readonly Part[], clock: (at: n
     const say = (name: string, { text, style }: CellText) => {
       hanging(page.safe(text), COLUMNS - indent).forEach((line, row) => {
         const painted = style === null ? line : page.paint[style](line)
-        page.line(`${time}  ${padEnd(row === 0 ? name : '', column)}  ${painted}`)
+        page.addLine(`${time}  ${padEnd(row === 0 ? name : '', column)}  ${painted}`)
         time = ' '.repeat(width)
       })
     }

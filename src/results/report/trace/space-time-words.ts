@@ -44,7 +44,7 @@ export function cellTextsOf(
 
 /** Joins `← 1 appended` and `← 2 appended` of one instant to `← 1, 2 appended`. */
 function together(texts: readonly CellText[], { into }: Glyphs): CellText[] {
-  const told: CellText[] = []
+  const merged: CellText[] = []
   let senders = ''
   let kind = ''
   for (const cellText of texts) {
@@ -52,14 +52,14 @@ function together(texts: readonly CellText[], { into }: Glyphs): CellText[] {
     const isArrival = sign === into && what !== undefined && more === undefined
     if (isArrival && kind === what) {
       senders += `, ${from}`
-      told[told.length - 1] = { ...cellText, text: `${into} ${senders} ${what}` }
+      merged[merged.length - 1] = { ...cellText, text: `${into} ${senders} ${what}` }
       continue
     }
     senders = from
     kind = isArrival ? what : ''
-    told.push(cellText)
+    merged.push(cellText)
   }
-  return told
+  return merged
 }
 
 function sent(alike: readonly Sent[], lanes: readonly Lane[], { names }: Style, glyphs: Glyphs): CellText[] {
@@ -106,14 +106,14 @@ export function styleOf({ kind, text }: Moment): keyof Paint | null {
 
 /** Joins `apply 3`, `apply 4` and `apply 5` of one step to `apply 3-5`. */
 function joined(moments: readonly Moment[]): Moment[] {
-  const told: Moment[] = []
+  const merged: Moment[] = []
   for (const moment of moments) {
-    const last = told.at(-1)
+    const last = merged.at(-1)
     const run = last?.kind === 'apply' ? /^apply (\d+)(?:-(\d+))?$/.exec(last.text) : null
     const next = moment.kind === 'apply' ? /^apply (\d+)$/.exec(moment.text) : null
     if (last !== undefined && run !== null && next !== null && Number(next[1]) === Number(run[2] ?? run[1]) + 1) {
-      told[told.length - 1] = { ...moment, text: `apply ${run[1]}-${next[1]}` }
-    } else told.push(moment)
+      merged[merged.length - 1] = { ...moment, text: `apply ${run[1]}-${next[1]}` }
+    } else merged.push(moment)
   }
-  return told
+  return merged
 }

@@ -15,28 +15,28 @@ export function renderStory(story: OutageStory, options: TextOptions = {}): stri
   const page = new Page(options)
   const length = duration(story.length)
   const place = `outage ${grouped(story.outage)} of ${grouped(story.outages)} in trial ${story.trial}`
-  page.title(`${story.service} down for ${length}`, `${place} · seed ${story.scenario.seed}`)
-  page.gap()
+  page.addTitle(`${story.service} down for ${length}`, `${place} · seed ${story.scenario.seed}`)
+  page.addGap()
   const end = story.censored ? 'still open at the end' : `up again after ${length}`
-  page.field(
+  page.addField(
     'began',
     story.start === 0 ? `at the start of measuring; ${end}` : `after ${formatDuration(story.start)}; ${end}`,
   )
   const causes = story.causes.map(c =>
     story.causes.length === 1 ? c.label : `${c.label} ${percent(c.downtime, story.length)}`,
   )
-  if (causes.length > 0) page.field('charged to', causes.join(' · '))
+  if (causes.length > 0) page.addField('charged to', causes.join(' · '))
   const phases = phasesText(story.phases, duration)
-  if (phases !== '') page.field('waiting to', phases)
-  page.gap()
-  timeline(page, story)
-  if (story.omitted > 0) page.text(`${counted(story.omitted, 'more line')} left out`, CLOCK + 4, page.paint.faint)
-  page.gap()
-  page.command('reproduce', story.reproduce)
+  if (phases !== '') page.addField('waiting to', phases)
+  page.addGap()
+  addTimeline(page, story)
+  if (story.omitted > 0) page.addText(`${counted(story.omitted, 'more line')} left out`, CLOCK + 4, page.paint.faint)
+  page.addGap()
+  page.addCommand('reproduce', story.reproduce)
   return page.toString()
 }
 
-function timeline(page: Page, story: OutageStory): void {
+function addTimeline(page: Page, story: OutageStory): void {
   const subjects = story.lines.map(line => cut(page.safe(line.subject), SUBJECT_MOST, page.glyphs.ellipsis))
   const width = Math.max(0, ...subjects.map(displayWidth))
   story.lines.forEach((line, i) => {
@@ -44,7 +44,7 @@ function timeline(page: Page, story: OutageStory): void {
     const kind = shade(page, line.kind)(padEnd(line.kind, KIND))
     const indent = CLOCK + 2 + KIND + 1 + width + 2
     wrap(page.safe(line.text), COLUMNS - indent).forEach((text, row) => {
-      page.line(row === 0 ? `${clock}  ${kind} ${padEnd(subjects[i], width)}  ${text}` : ' '.repeat(indent) + text)
+      page.addLine(row === 0 ? `${clock}  ${kind} ${padEnd(subjects[i], width)}  ${text}` : ' '.repeat(indent) + text)
     })
   })
 }

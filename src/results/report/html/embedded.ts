@@ -1,15 +1,15 @@
 import type { RunResult } from '../../index.js'
 
 /** A scenario that a page carries, with everything that reading it needs. */
-export interface Carried {
+export interface EmbeddedScenario {
   readonly file: string
   readonly text: string
-  readonly files: readonly CarriedFile[]
+  readonly files: readonly EmbeddedFile[]
   /** The study that the page reports. */
-  readonly study?: CarriedStudy
+  readonly study?: EmbeddedStudy
 }
 
-export interface CarriedFile {
+export interface EmbeddedFile {
   /** As the scenario names it. */
   readonly path: string
   /** The file that names it; absent where the path alone is unique. */
@@ -18,12 +18,12 @@ export interface CarriedFile {
   readonly text: string
 }
 
-export interface CarriedStudy {
+export interface EmbeddedStudy {
   readonly seed: string
   readonly trials: number
   readonly options: readonly string[]
 }
 
-export function studyOf({ scenario: { seed, options }, trials }: RunResult): CarriedStudy {
+export function studyOf({ scenario: { seed, options }, trials }: RunResult): EmbeddedStudy {
   return { seed, options, trials: trials.done }
 }
