@@ -126,7 +126,7 @@ describe('nines solve, of fault trees', () => {
     expect(code).toBe(0)
     // 1 - (1 - 0.001)(1 - (3 · 0.01 - 2 · 0.001))
     expect(out).toContain('probability     0.028972')
-    expect(out).toContain('sets            4: 1 of 1, 3 of 2')
+    expect(out).toContain('cut sets        4: 1 of 1, 3 of 2')
     for (const line of out.split('\n')) expect(displayWidth(line), line).toBeLessThanOrEqual(80)
   })
 

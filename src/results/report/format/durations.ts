@@ -1,4 +1,4 @@
-import { OUTAGE_PHASES } from '../../../base/units/index.js'
+import { type Calendar, formatDuration, OUTAGE_PHASES, yearLength } from '../../../base/units/index.js'
 import type { PhaseTimes, QuantileTable } from '../../index.js'
 import { duration, grouped } from './numbers.js'
 
@@ -18,4 +18,13 @@ export function phasesText(phases: PhaseTimes, print: (time: number) => string):
   return OUTAGE_PHASES.filter(phase => phases[phase] > 0)
     .map(phase => `${phase} ${print(phases[phase])}`)
     .join(' · ')
+}
+
+/** Simulated time over all trials: whole years if there are any, otherwise a duration. */
+export function simulatedTime(us: number, calendar: string): string {
+  const years = us / yearLength(calendar as Calendar)
+  if (years >= 10) return `${grouped(Math.round(years))} years`
+  if (years < 1) return formatDuration(Math.round(us))
+  const tenths = years.toFixed(1).replace(/\.0$/, '')
+  return `${tenths} year${tenths === '1' ? '' : 's'}`
 }

@@ -1,5 +1,4 @@
 import {
-  type Calendar,
   DAY,
   formatAvailability,
   formatDuration,
@@ -9,7 +8,6 @@ import {
   MINUTE,
   SECOND,
   YEAR,
-  yearLength,
 } from '../../../base/units/index.js'
 import type { Estimate } from '../../index.js'
 
@@ -145,13 +143,4 @@ export const threeDigits = (x: number): string => String(Number(x.toPrecision(3)
 /** Three significant digits, for relative figures and for very small numbers. */
 export function scientific(x: number): string {
   return x.toPrecision(3).replace(/e([+-])/, (_, sign) => (sign === '-' ? 'e-' : 'e'))
-}
-
-/** Simulated time over all trials: whole years if there are any, otherwise a duration. */
-export function simulatedTime(us: number, calendar: string): string {
-  const years = us / yearLength(calendar as Calendar)
-  if (years >= 10) return `${grouped(Math.round(years))} years`
-  if (years < 1) return formatDuration(Math.round(us))
-  const tenths = years.toFixed(1).replace(/\.0$/, '')
-  return `${tenths} year${tenths === '1' ? '' : 's'}`
 }

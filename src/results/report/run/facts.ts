@@ -16,7 +16,7 @@ import type {
   WorkloadResult,
 } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { phasesText, quantileText } from '../format/durations.js'
+import { phasesText, quantileText, simulatedTime } from '../format/durations.js'
 import {
   atLeast,
   availabilityInterval,
@@ -28,7 +28,6 @@ import {
   percent,
   shareInterval,
   shareText,
-  simulatedTime,
 } from '../format/numbers.js'
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'

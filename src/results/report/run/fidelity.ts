@@ -1,6 +1,6 @@
 import { formatAvailability } from '../../../base/units/index.js'
 import type { RunResult } from '../../index.js'
-import { simulatedTime } from '../format/numbers.js'
+import { simulatedTime } from '../format/durations.js'
 
 /**
  * How much of the simulated time was leapt over: `200 years, 99.9985% leapt, 41m 12s message by message`. Empty if the
