@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { scenarioJsonSchema } from '../../src/scenario/index.js'
 import { type PageGenerator, read } from './blocks.js'
 import { calculatorPage, commandsPage } from './commands.js'
+import { comparePage } from './compare.js'
 import { intervalsPage, readingPage, readmePage, scenariosPage } from './examples.js'
 import { findABugPage } from './find-a-bug.js'
 import { leapPage } from './leap.js'
@@ -22,6 +23,8 @@ const PAGES: Readonly<Record<string, PageGenerator>> = {
   // The list of functions links to the headings of results.md, which is therefore first.
   'docs/results.md': resultsPage,
   'docs/functions.md': functionsPage,
+  'docs/compare.md': comparePage,
+  'docs/curves.md': comparePage,
   'docs/intervals.md': intervalsPage,
   'docs/leap.md': leapPage,
   'docs/reading-a-report.md': readingPage,

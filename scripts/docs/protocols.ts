@@ -5,12 +5,13 @@ import {
   downtimeByFault,
   latencies,
   latencyTable,
+  measuredTable,
   type ProtocolPage,
   ran,
   reportTable,
   type Wait,
 } from '../../test/support/protocol-pages.js'
-import { fenced, read, withBlocks } from './blocks.js'
+import { fenced, read, withBlocks, withBlocksOfKind } from './blocks.js'
 
 const wait = (workload: string, asked: Wait['asked'], clients: number, members: number, syncs: number): Wait => ({
   workload,
@@ -79,8 +80,8 @@ async function trace(service: string, from: string, to: string): Promise<string>
   return fenced('text', printed.replace(/^! .*\n/gm, ''))
 }
 
-export function protocolPage(page: string, protocol: ProtocolPage): Promise<string> {
-  return withBlocks(page, {
+export async function protocolPage(page: string, protocol: ProtocolPage): Promise<string> {
+  return withBlocks(await withBlocksOfKind(page, 'measured', measuredTable), {
     latency: () => latency(protocol),
     report: reportTable,
     trace,

@@ -9,14 +9,17 @@ import {
   uniform,
   weibull,
 } from '../../src/base/laws/index.js'
+import { normalQuantile } from '../../src/base/numerics/index.js'
+import { clopperPearson } from '../../src/base/statistics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { FULL_SIZE } from '../support/effort.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { mode, nodes, scenario, service } from '../support/scenarios.js'
 import { ofService, trialsOf, unavailability } from '../support/trials.js'
 
 const page = measuredPage(
   'The simulated world beside formulas',
-  `Made by \`npx vitest run --mode long test/long/cluster-formulas.test.ts\`. Each row has an exact value in the steady state, the estimate of
+  `Made by ${commandOf('cluster-formulas')}. Each row has an exact value in the steady state, the estimate of
 the simulation with its relative half-width at 95 %, and the difference in standard errors.`,
 )
 
@@ -56,8 +59,9 @@ function binomialTail(k: number, n: number, u: number): number {
 it('one repairable unit and k of n, whatever the laws', () => {
   const scores: number[] = []
   const rows: string[][] = []
-  for (const [life, up] of lives) {
-    for (const [repair, down] of repairs) {
+  for (const [i, [life, up]] of lives.entries()) {
+    // Below full size, each law of lives meets one law of repairs.
+    for (const [repair, down] of FULL_SIZE ? repairs : [repairs[i % repairs.length]]) {
       const unit = (n: number, perTrial: number, seed: string) =>
         scenario({
           seed,
@@ -94,8 +98,9 @@ it('one repairable unit and k of n, whatever the laws', () => {
     rows,
   )
   page.write('world-formulas')
-  // 72 scores, two of every three from the same runs: the largest is below 4.2 with probability 99.8 % or more, and at most
-  // twelve lie beyond 1.96 with probability 99.99 % if they were independent.
-  expect(Math.max(...scores.map(Math.abs))).toBeLessThan(4.2)
-  expect(scores.filter(z => Math.abs(z) > 1.96).length).toBeLessThanOrEqual(12)
+  // Together at a level of 0.002, by Bonferroni.
+  expect(Math.max(...scores.map(Math.abs))).toBeLessThan(normalQuantile(1 - 0.001 / scores.length))
+  // One in twenty lies beyond 1.96. The level would be 1e-4 if they were independent; two of every three share their runs.
+  const beyond = scores.filter(z => Math.abs(z) > 1.96).length
+  expect(clopperPearson(beyond, scores.length, 1 - 2e-4).low).toBeLessThanOrEqual(0.05)
 })

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { compareFiles } from '../../src/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { sized } from '../support/effort.js'
 import { ROOT } from '../support/sources.js'
 
 const nines = (line: string) =>
@@ -18,7 +19,7 @@ const BEST = {
   'which-balancer.yaml': 'least-connections',
 }
 
-// `-u` writes the reports and the pages again.
+// `-u` writes the reports again.
 it.each(readdirSync(join(ROOT, 'scenarios/compare')))(
   '%s has its report, and its answer holds with other seeds',
   async file => {
@@ -26,7 +27,8 @@ it.each(readdirSync(join(ROOT, 'scenarios/compare')))(
     await expect(nines(`${line} --format markdown`)).toMatchFileSnapshot(
       `../../reports/compare/${file.replace('yaml', 'md')}`,
     )
-    for (const seed of [1, 2, 3]) expect(json(`${line} --seed ${seed}`)).toMatchObject({ best: BEST[file], tied: [] })
+    for (const seed of sized([1], [1, 2, 3]))
+      expect(json(`${line} --seed ${seed}`)).toMatchObject({ best: BEST[file], tied: [] })
     expect(nines(`run scenarios/compare/${file} -q`)).toMatch(/^PASS/)
   },
 )
@@ -44,13 +46,4 @@ it('separate runs cannot decide between detection and repair', async () => {
   )
   const [best, next] = runs.map(({ services }) => services[0].unavailability)
   expect(best.high).toBeGreaterThan(next.low)
-})
-
-it.each(['compare.md', 'curves.md'])('docs/%s shows what its commands print', async name => {
-  const page = readFileSync(join(ROOT, 'docs', name), 'utf8')
-  const made = page.replace(
-    /^\$ nines (.*)\n[\s\S]*?^```$/gm,
-    (_, line) => `$ nines ${line}\n${nines(`${line} --color never`)}\`\`\``,
-  )
-  await expect(made).toMatchFileSnapshot(`../../docs/${name}`)
 })

@@ -1,22 +1,19 @@
-import { createRequire } from 'node:module'
 import { afterAll, expect, it } from 'vitest'
 import { sobolIndices } from '../../src/base/statistics/decisions/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { ComparisonInput, compare, designOf } from '../../src/simulate/compare/index.js'
 import { ishigami, selectAmong, server, trap } from '../support/comparing.js'
-import { measuredPage, percent } from '../support/measured-page.js'
-
-// Node loads the built package itself, which is several times as fast as through vitest.
-const built: typeof import('../../src/simulate/compare/index.js') = createRequire(import.meta.url)(
-  '../../dist/simulate/compare/index.js',
-)
+import { FULL_SIZE, sized } from '../support/effort.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
 const REPETITIONS = 1000
 /** Three standard errors below 95 %. */
-const AT_LEAST = 0.95 - 3 * Math.sqrt((0.95 * 0.05) / REPETITIONS)
+const atLeast = (repetitions: number): number => 0.95 - 3 * Math.sqrt((0.95 * 0.05) / repetitions)
+const AT_LEAST = atLeast(REPETITIONS)
 
 const page = measuredPage(
   'Comparisons',
-  `Written by \`test/long/compare-truth.test.ts\`. Shares are of ${REPETITIONS} repetitions with different seeds; 95 % is promised.`,
+  `Made by ${commandOf('compare-truth')}. Shares are of ${REPETITIONS} repetitions with different seeds; 95 % is promised.`,
 )
 afterAll(() => page.write('comparisons'))
 
@@ -24,9 +21,9 @@ async function repeated(text: string, request: object, times = REPETITIONS, prep
   const file = { file: 'test.yaml', ...loadScenario(text, 'test.yaml') }
   const results = []
   for (let i = 0; i < times; i++) {
-    const design = built.designOf(new built.ComparisonInput([file], { ...request, simulate: true, seed: `${i}` }))
+    const design = designOf(new ComparisonInput([file], { ...request, simulate: true, seed: `${i}` }))
     prepare(design)
-    results.push(await built.compare(design, { workers: 1 }))
+    results.push(await compare(design, { workers: 1 }))
   }
   return results
 }
@@ -78,7 +75,9 @@ it('intervals of differences hold together', async () => {
     ],
   ]
   const rows = []
-  for (const [name, text, effort, request, truths] of cases) {
+  // Below full size: those whose coverage is nearest to 95 %, with few trials.
+  const tight = ['three servers, no difference', 'ten outages in all']
+  for (const [name, text, effort, request, truths] of cases.filter(([name]) => FULL_SIZE || tight.includes(name))) {
     const results = await repeated(text, { ...request, ...effort })
     const covers = ({ variants }) =>
       variants.every(({ at, difference }) => {
@@ -101,16 +100,17 @@ it('the guard keeps the probability of a correct selection', async () => {
   const blind = ({ runs, by }) => {
     for (const { evidence } of runs) Object.defineProperty(evidence(by), 'kinds', { get: () => [], set() {} })
   }
+  const times = sized(20, 400)
   const rows = []
   for (const [name, request, prepare] of [
     ['`--matters 10m/year`', { matters: '10m/year' }],
     ['no smallest difference', {}],
     ['`--matters 10m/year`, guard removed', { matters: '10m/year' }, blind],
   ]) {
-    const results = await repeated(trap, request, 400, prepare)
+    const results = await repeated(trap, request, times, prepare)
     const correct = mean(results.map(({ best }) => best === 'often'))
     rows.push([name, meanTrials(results), percent(correct)])
-    expect.soft(correct > AT_LEAST, name).toBe(prepare === undefined)
+    expect.soft(correct > sized(atLeast(times), AT_LEAST), name).toBe(prepare === undefined)
   }
   page.table(
     'A rare outage',
@@ -127,8 +127,13 @@ it('the selection keeps its probability on the standard test problems', () => {
   const problems = [
     ['slippage', slippage(2)],
     ['slippage', slippage(5)],
-    ['slippage', slippage(10)],
-    ['monotone', monotone(10)],
+    ...sized(
+      [],
+      [
+        ['slippage', slippage(10)],
+        ['monotone', monotone(10)],
+      ],
+    ),
   ]
   const rows = problems.flatMap(([name, means]) =>
     [0, 0.9].map(correlation => {

@@ -1,14 +1,10 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
-import { loadShipped, shippedNames } from '../support/shipped.js'
+import { loadShipped, reportOf, shippedNames } from '../support/shipped.js'
 import { conclusions } from './support/conclusions.js'
-
-// The built package runs several times as fast as its source under vitest.
-const built: typeof import('../../src/simulate/study/index.js') = await import(
-  new URL('../../dist/simulate/study/index.js', import.meta.url).href
-)
+import { isAffordable } from './support/sizes.js'
 
 /** A shipped scenario with one text in place of another. */
 function load(name: string, from = '', to = ''): Scenario {
@@ -25,7 +21,7 @@ async function holds(name: string, scenario: Scenario, seed = scenario.seed): Pr
   const told = conclusions[name]
   if ('solved' in told) return told.solved(solveScenario(scenario, { file: name, cutSets: null, reproduce: '' }))
   const { trials } = told
-  return told.holds(await built.runStudy(scenario, { workers: 1, file: name, trials, seed }), scenario)
+  return told.holds(await runStudy(scenario, { workers: 1, file: name, trials, seed }), scenario)
 }
 
 it('are there for every shipped scenario', () => {
@@ -34,24 +30,26 @@ it('are there for every shipped scenario', () => {
 
 describe.each(Object.entries(conclusions))('the conclusion of %s', (name, told) => {
   it('holds in its report', async () => {
-    const report = readFileSync(new URL(`../../reports/${name}.json`, import.meta.url), 'utf8')
     const scenario = load(name)
-    expect('solved' in told ? await holds(name, scenario) : told.holds(JSON.parse(report), scenario)).toBe(true)
+    expect('solved' in told ? await holds(name, scenario) : told.holds(reportOf(name), scenario)).toBe(true)
   })
 
-  it.runIf('holds' in told)('holds with another seed', async () => {
+  it.runIf('holds' in told && isAffordable(name))('holds with another seed', async () => {
     expect(await holds(name, load(name), 'another')).toBe(true)
   })
 
   const variations = told.unrelated.flatMap(([input, from, ...to]) => to.map(value => [input, from, value] as const))
-  it.each(variations)('does not hang on %s: %s becomes %s', async (_, from, to) => {
-    expect(await holds(name, load(name, from, to))).toBe(true)
-  })
+  it.runIf('solved' in told || isAffordable(name)).each(variations)(
+    'does not hang on %s: %s becomes %s',
+    async (_, from, to) => {
+      expect(await holds(name, load(name, from, to))).toBe(true)
+    },
+  )
 
-  it('is one of promises that can break', async () => {
+  it.runIf(isAffordable(name))('is one of promises that can break', async () => {
     const changed = load(name, ...told.related)
     // So broken that a quarter of the trials shows it.
     const trials = Math.max(2, Math.ceil(changed.trials / 4))
-    expect((await built.runStudy(changed, { workers: 1, file: name, trials })).verdict).toBe('fail')
+    expect((await runStudy(changed, { workers: 1, file: name, trials })).verdict).toBe('fail')
   })
 })

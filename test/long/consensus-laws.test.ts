@@ -1,11 +1,12 @@
-import { writeFileSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
 import { hostilities } from '../algorithms/protocols/support/consensus/hostilities.js'
 import { pageOf, type Search, type Sweep, search, sweep } from '../algorithms/protocols/support/consensus/hunt.js'
 import { cases } from '../algorithms/protocols/support/consensus/subjects/index.js'
+import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 
 /** HUNT_SHARE=0.2 takes a fifth of the seeds; the page says how many it were. */
-const share = Number(process.env['HUNT_SHARE'] ?? 1)
+const share = Number(process.env['HUNT_SHARE'] ?? sized(0.02, 1))
 const sweeps: Sweep[] = []
 const searches: Search[] = []
 
@@ -17,7 +18,12 @@ for (const of of cases) {
       expect(swept.breaches).toEqual([])
     })
 
-    it.each([...of.mutants.entries()].map(([place, { name }]) => [name, place] as const))('%s', (_name, place) => {
+    // Below full size: half of the mutants that `npm test` leaves out and a hunt can find.
+    const wanted = [...of.mutants.entries()].filter(
+      ([, { within, hunted }]) => FULL_SIZE || (within === 0 && hunted > 0),
+    )
+
+    it.each(everyNth(2, wanted).map(([place, { name }]) => [name, place] as const))('%s', (_name, place) => {
       const found = search(of, place)
       searches.push(found)
       // Some are so rare from outside that a hunt of this length may miss them.
@@ -27,4 +33,4 @@ for (const of of cases) {
   })
 }
 
-afterAll(() => writeFileSync('docs/measured/consensus-laws.md', pageOf(sweeps, searches, share)))
+afterAll(() => writeMeasuredPage('consensus-laws', pageOf(sweeps, searches, share)))

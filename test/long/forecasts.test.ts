@@ -1,10 +1,14 @@
-import { it } from 'vitest'
+import { describe } from 'vitest'
 import { holdAgainstReport } from '../simulate/study/support/forecasts.js'
 import { shippedNames } from '../support/shipped.js'
+import { itHolds } from './support/known-miss.js'
+import { isAffordable } from './support/sizes.js'
 
-// A few of its trials have no quorum for long, and candidates then make most of the events of the whole study.
-const lumpy = 'two-zones-or-three'
+const knownMisses: { readonly [name: string]: string | undefined } = {
+  'two-zones-or-three': 'a few trials have no quorum for long, and their elections make most events of the study',
+}
 
-it.each(shippedNames.filter(name => name !== lumpy))('a forecast tells the events of a study: %s', name => {
-  holdAgainstReport(name, { width: false })
+describe('a forecast tells the events of a study', () => {
+  for (const name of shippedNames.filter(isAffordable))
+    itHolds(name, knownMisses[name], () => holdAgainstReport(name, { width: false }))
 })

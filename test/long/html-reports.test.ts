@@ -18,12 +18,18 @@ import {
 import { WATCHED } from '../app/studio/support/watched.js'
 import { shippedNames } from '../support/shipped.js'
 import { ROOT } from '../support/sources.js'
+import { chosen } from './support/sizes.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
 const others = ['compare', 'check']
   .flatMap(folder => readdirSync(join(ROOT, 'scenarios', folder)))
   .map(file => file.replace('.yaml', ''))
+
+const drawn = chosen(
+  [...shippedNames, ...others],
+  ['web-shop', 'raft-three-or-five', 'careful-rollout', 'balancers', 'cheapest-way', 'mutants'],
+)
 
 // `-u` writes them again.
 it.each(['web-shop', 'raft-three-or-five'])('the committed page of %s is current', async name => {
@@ -34,9 +40,9 @@ it.each(['web-shop', 'raft-three-or-five'])('the committed page of %s is current
 
 describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   const { open, nines, path } = browsing()
-  beforeAll(() => void node('scripts/html-reports.mjs', path('')), 600_000)
+  beforeAll(() => void node('scripts/html-reports.mjs', path(''), ...drawn), 600_000)
 
-  it.each([...shippedNames, ...others])('the report of %s opens in silence, and fits a phone', async name => {
+  it.each(drawn)('the report of %s opens in silence, and fits a phone', async name => {
     const page = await open(`${name}.html`, { viewport: { width: 360, height: 740 } })
     await unfold(page)
     expect(await layoutFaults(page)).toEqual([])
@@ -44,17 +50,20 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
   })
 
-  it.each(shippedNames)('a trial of %s has the bytes that it has in Node', async name => {
-    const { stdout } = nines(`run ${name} --trials 1 --format json`)
-    writeFileSync(path('one.json'), stdout)
-    nines('report one.json -o one.html')
-    const page = await open('one.html')
-    await page.getByText('Edit the scenario').click()
-    await page.getByText('Done in').waitFor({ timeout: 120_000 })
-    expect(await downloaded(page, 'Save the result')).toBe(stdout)
-  })
+  it.each(chosen(shippedNames, ['careful-rollout', 'raft-three-or-five', 'slow-node']))(
+    'a trial of %s has the bytes that it has in Node',
+    async name => {
+      const { stdout } = nines(`run ${name} --trials 1 --format json`)
+      writeFileSync(path('one.json'), stdout)
+      nines('report one.json -o one.html')
+      const page = await open('one.html')
+      await page.getByText('Edit the scenario').click()
+      await page.getByText('Done in').waitFor({ timeout: 120_000 })
+      expect(await downloaded(page, 'Save the result')).toBe(stdout)
+    },
+  )
 
-  it.each(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])(
+  it.each(chosen(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'], ['web-shop', 'mutants']))(
     '%s has no barriers, light or dark',
     async name => {
       const page = await open(`${name}.html`)

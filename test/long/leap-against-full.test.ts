@@ -2,15 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfFaults, casesOfLoss, type LeapCase } from '../simulate/cluster/support/leap-cases.js'
 import { pairAgainstChain, suspicionsAgainstRuns } from '../simulate/cluster/support/rare-faults.js'
+import { sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { agreement, agreementHead as head } from './support/leap-agreement.js'
+import { chosen } from './support/sizes.js'
 
 /**
  * Every protocol and detector in both fidelities, from seeds of their own, over thousands of outages or suspicions. All
  * comparisons together at a level of 0.001, each at 0.001 over their number, by Bonferroni.
  */
-const comparisons = 1000
+const comparisons = sized(250, 1000)
 const alpha = 0.001 / comparisons
 const trials = 200
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
@@ -18,7 +20,7 @@ const factor = kolmogorovCritical(alpha)
 
 const page = measuredPage(
   'Leap against full fidelity',
-  `Made by \`npx vitest run --mode long test/long/leap-against-full.test.ts\`. Each system runs twice, leapt and message by message, with
+  `Made by ${commandOf('leap-against-full')}. Each system runs twice, leapt and message by message, with
 different seeds. Faults are frequent, so that there is much to compare.
 
 - Outages, failovers, decisions, detections, false suspicions, and the times between them are compared by two-sample Kolmogorov–Smirnov tests.
@@ -28,6 +30,29 @@ All comparisons together, at most ${comparisons}, have a level of 0.001, so each
 The critical deviate is ${deviate.toFixed(2)} (Student's with ${trials - 1} degrees of freedom). The tables show the largest ratio of a statistic to its critical value in each
 case: below 1 the two runs agree. Heartbeats are a second apart unless the case says otherwise.`,
 )
+
+/** Below full size: each protocol, and several detectors and links, apart from the cases that `npm test` has. */
+const withFaults = chosen(casesOfFaults(), [
+  'Raft of 3, each-election',
+  'Raft of 3, slower than the beat, cut',
+  'Primary and backup, timeout',
+  'Primary and two backups, disturbed',
+  'Lock of 3, from equilibrium, on a network that fails',
+  'Detector phi, window of 8',
+  'Detector phi, normal with drift',
+  'Health checks, missed',
+  'Raft of 3, constant latency, overtaking',
+  'Lock of 3 in three zones',
+  'Three services and traffic on three nodes',
+])
+const withLoss = chosen(casesOfLoss(), [
+  'Late in place of lost, in order',
+  'Heavy tail, overtaking',
+  'phi, logistic at 5 % loss',
+  'Lossy and cut for a moment',
+  'Raft of 3, each election, 10 % loss',
+  'Primary and backup, missed, 10 % loss',
+])
 
 let compared = 0
 
@@ -40,11 +65,11 @@ function run(one: LeapCase): string[] {
 describe('leap and full fidelity', () => {
   const rows: { faults: string[][]; loss: string[][] } = { faults: [], loss: [] }
 
-  it.each(casesOfFaults())('agree: $name', one => {
+  it.each(withFaults)('agree: $name', one => {
     rows.faults.push(run(one))
   })
 
-  it.each(casesOfLoss())('agree where false suspicions dominate: $name', one => {
+  it.each(withLoss)('agree where false suspicions dominate: $name', one => {
     rows.loss.push(run(one))
   })
 
@@ -59,10 +84,11 @@ describe('leap and full fidelity', () => {
 
 describe('leap and mathematics', () => {
   it('agree on rare faults', () => {
-    const held = [...pairAgainstChain(40, 500), suspicionsAgainstRuns(40, 500)]
-    // Student's critical value at 1e-4 with 499 degrees of freedom.
-    for (const { z } of held) expect(Math.abs(z)).toBeLessThan(3.93)
-    const text = `500 trials of 40 years, compared with formulas. The critical value of the deviate is 3.93, at a level of 1e-4.
+    const trials = sized(100, 500)
+    const held = [...pairAgainstChain(40, trials), suspicionsAgainstRuns(40, trials)]
+    const critical = studentQuantile(1 - 1e-4 / 2, trials - 1)
+    for (const { z } of held) expect(Math.abs(z)).toBeLessThan(critical)
+    const text = `${trials} trials of 40 years, compared with formulas. The critical value of the deviate is ${critical.toFixed(2)}, at a level of 1e-4.
 
 - A primary and its backup against a Markov chain: unavailability and outages. They fail every 30 days and are repaired in 4 hours, both exponential.
   Heartbeats are sent every 5 s, the backup suspects after 30 s without one, and its promotion takes 60 s.

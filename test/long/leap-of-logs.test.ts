@@ -1,19 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfLogs } from '../simulate/cluster/support/leap-cases.js'
+import { sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
-import { measuredPage } from '../support/measured-page.js'
+import { commandOf, measuredPage } from '../support/measured-page.js'
 import { agreement, agreementHead } from './support/leap-agreement.js'
+import { chosen } from './support/sizes.js'
 
 /** As `leap-against-full.test.ts`, for the protocols that keep logs: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
 const alpha = 0.001 / comparisons
-const trials = 100
+const trials = sized(50, 100)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(
   'Leap against full fidelity: protocols that keep logs',
-  `Made by \`npx vitest run --mode long test/long/leap-of-logs.test.ts\`. This is the comparison of [leap-against-full](leap-against-full.md)
+  `Made by ${commandOf('leap-of-logs')}. This is the comparison of [leap-against-full](leap-against-full.md)
 for Raft with its options, Multi-Paxos, Viewstamped Replication and ZAB. Each system runs leapt and message by message, with different seeds.
 
 All comparisons together, at most ${comparisons}, have a level of 0.001, so each has ${alpha.toExponential(2)}. The critical Kolmogorov distance is ${kolmogorovCritical(alpha).toFixed(3)} over the root of n m / (n + m).
@@ -21,11 +23,19 @@ The critical deviate is ${deviate.toFixed(2)} (Student's with ${trials - 1} degr
 case: below 1 the two runs agree. Heartbeats, and ZAB's ticks, are a second apart.`,
 )
 
+const cases = chosen(casesOfLogs(), [
+  'Raft with pre-vote, check-quorum and leases, of 3',
+  'Raft in the ways of etcd, of 3, disturbed',
+  'Multi-Paxos, of 3, disturbed',
+  'Viewstamped Replication with a disk, of 3',
+  'ZAB, of 3',
+])
+
 describe('leap and full fidelity', () => {
   const rows: string[][] = []
   let compared = 0
 
-  it.each(casesOfLogs())('agree: $name', one => {
+  it.each(cases)('agree: $name', one => {
     const { row, comparisons: own } = agreement(one, { trials, alpha, deviate })
     rows.push(row)
     compared += own

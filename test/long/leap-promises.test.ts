@@ -5,24 +5,25 @@ import {
   snapshotsOfRandomHold,
   sumsHold,
 } from '../simulate/cluster/support/leap-promises.js'
+import { sized } from '../support/effort.js'
 
 // What test/simulate/cluster/leap holds for a few systems put together by chance, for many.
-const seeds = Array.from({ length: 200 }, (_, i) => `long ${i}`)
+const seeds = Array.from({ length: sized(40, 200) }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {
   it('what is certified as steady does not change before the boundary, in full simulation', () => {
-    expect(seeds.reduce((sum, seed) => sum + certificatesHold(seed).certified, 0)).toBeGreaterThan(5000)
+    expect(seeds.reduce((sum, seed) => sum + certificatesHold(seed).certified, 0)).toBeGreaterThan(25 * seeds.length)
   })
 
   it('a leapt trial ends, and what it reports adds up', () => {
-    expect(seeds.flatMap(sumsHold).filter(share => share > 0.2).length).toBeGreaterThan(50)
+    expect(seeds.flatMap(sumsHold).filter(share => share > 0.2).length).toBeGreaterThan(seeds.length / 4)
   })
 
   it('a leapt run goes on to the same bytes from a snapshot', () => {
-    expect(seeds.reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)).toBeGreaterThan(400)
+    expect(seeds.reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)).toBeGreaterThan(2 * seeds.length)
   })
 
   it('where nothing can be leapt the two fidelities are one', () => {
-    expect(seeds.filter(simulatedIsFull).length).toBeGreaterThan(150)
+    expect(seeds.filter(simulatedIsFull).length).toBeGreaterThan(0.75 * seeds.length)
   })
 })

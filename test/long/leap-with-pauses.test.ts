@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfPauses } from '../simulate/cluster/support/leap-pauses.js'
 import { kolmogorovCritical } from '../support/ks.js'
-import { measuredPage } from '../support/measured-page.js'
+import { commandOf, measuredPage } from '../support/measured-page.js'
 import { agreement, agreementHead } from './support/leap-agreement.js'
+import { chosen } from './support/sizes.js'
 
 /** As `leap-against-full.test.ts`, for nodes that pause: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
@@ -13,7 +14,7 @@ const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(
   'Leap against full fidelity: nodes that pause',
-  `Made by \`npx vitest run --mode long test/long/leap-with-pauses.test.ts\`. This is the comparison of
+  `Made by ${commandOf('leap-with-pauses')}. This is the comparison of
 [leap-against-full](leap-against-full.md) for nodes that pause. There are also crashes, drifting clocks, lost messages and other groups on the same
 nodes. Each system runs leapt and message by message, with different seeds.
 
@@ -22,11 +23,18 @@ The critical deviate is ${deviate.toFixed(2)} (Student's with ${trials - 1} degr
 case: below 1 the two runs agree. Heartbeats are a second apart; those of the detector in the last case 0.7 seconds.`,
 )
 
+const cases = chosen(casesOfPauses(), [
+  'Detector missed, pauses and drift',
+  'Health checks, pauses',
+  'Primary and backup, pauses',
+  'Raft of 3, pauses and drift, 2 % loss',
+])
+
 describe('leap and full fidelity', () => {
   const rows: string[][] = []
   let compared = 0
 
-  it.each(casesOfPauses())('agree: $name', one => {
+  it.each(cases)('agree: $name', one => {
     const { row, comparisons: own } = agreement(one, { trials, alpha, deviate })
     rows.push(row)
     compared += own

@@ -1,9 +1,9 @@
-import { expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { YEAR } from '../../src/base/units/index.js'
 import { randomCluster } from '../solve/advice/random-designs.js'
 import { agreements, type Case } from '../solve/model/agreement.js'
 import { combinations, compared } from '../solve/model/random-agreement.js'
-import { measuredPage, replaceTable } from '../support/measured-page.js'
+import { commandOf, measuredPage } from '../support/measured-page.js'
 
 const DAY = 86_400e6
 
@@ -28,11 +28,21 @@ const cases: readonly Case[] = [
 /** Too few outages expected for a standard error to mean anything. */
 const FEWEST = 10
 
-it('agrees with simulation in every shipped scenario', async () => {
+const page = measuredPage(
+  'Formula against simulation',
+  `Made by ${commandOf('models-agreement')}. It compares \`nines solve\` with \`nines run\` on shipped
+scenarios, from the steady state, with the seed \`agreement\`. Some structures fail too rarely to be seen. For those, all lifetimes are also shortened by
+a factor, except lifetimes that end in pauses. That changes the numbers and not the structure.`,
+)
+afterAll(() => page.write('solve-agreement'))
+
+describe('agrees with simulation in shipped scenarios', () => {
   const shares: string[][] = []
   const failovers: string[][] = []
-  for (const one of cases) {
-    const label = one.hotter === undefined ? one.name : `${one.name}, lives ÷ ${one.hotter}`
+  const labelOf = ({ name, hotter }: Case): string => (hotter === undefined ? name : `${name}, lives ÷ ${hotter}`)
+
+  it.each(cases.map(one => [labelOf(one), one] as const))('%s', async (label, one) => {
+    const before = shares.length + failovers.length
     for (const a of await agreements(one)) {
       if (a.expectedOutages >= FEWEST) {
         shares.push([
@@ -53,28 +63,25 @@ it('agrees with simulation in every shipped scenario', async () => {
         expect(a.failoverLength / length).toBeLessThan(1.25)
       }
     }
-  }
-  const page = measuredPage(
-    'Formula against simulation',
-    `Made by \`npx vitest run --mode long test/long/models-agreement.test.ts\`. It compares \`nines solve\` with \`nines run\` on every shipped
-scenario, from the steady state, with the seed \`agreement\`. Some structures fail too rarely to be seen. For those, all lifetimes are also shortened by
-a factor, except lifetimes that end in pauses. That changes the numbers and not the structure.`,
-  )
-  page.table(
-    'Structures',
-    `Share of time in which no member could serve; the simulation is without failovers. \`z\` assumes Poisson counts and a squared coefficient of variation
+    expect(shares.length + failovers.length).toBeGreaterThan(before)
+  })
+
+  afterAll(() => {
+    page.table(
+      'Structures',
+      `Share of time in which no member could serve; the simulation is without failovers. \`z\` assumes Poisson counts and a squared coefficient of variation
 of 3 for the lengths of outages, or 7 for repairs as at Los Alamos. Rows with fewer than 10 expected outages are left out.`,
-    ['scenario', 'service', 'formula', 'simulation', 'z', 'outages by formula', 'seen', 'z'],
-    shares,
-  )
-  page.table(
-    'Failovers to first order',
-    `Services with an estimate. The simulation also has split votes. After an election won by a short timeout, other followers keep a longer one, and the
+      ['scenario', 'service', 'formula', 'simulation', 'z', 'outages by formula', 'seen', 'z'],
+      shares,
+    )
+    page.table(
+      'Failovers to first order',
+      `Services with an estimate. The simulation also has split votes. After an election won by a short timeout, other followers keep a longer one, and the
 simulation includes that.`,
-    ['scenario', 'service', 'failovers by formula', 'seen', 'mean length by formula', 'seen', 'off by %'],
-    failovers,
-  )
-  page.write('solve-agreement')
+      ['scenario', 'service', 'failovers by formula', 'seen', 'mean length by formula', 'seen', 'off by %'],
+      failovers,
+    )
+  })
 })
 
 const DESIGNS = 200
@@ -98,8 +105,7 @@ it('agrees with simulation in random scenarios, or says by how much it may be of
     ]
   }
   const rows = [row('all', () => true), ...combinations.map(([name, has]) => row(name, has))]
-  replaceTable(
-    'solve-agreement',
+  page.table(
     'Random scenarios',
     `${DESIGNS} random scenarios, ${TRIALS} trials each from the steady state. Compared are the share of time down, the share degraded, and the number of outages of
 every service. Lifetimes and repairs follow exponential, constant, uniform, Weibull and lognormal laws. Parts fail thousands of times more often than

@@ -1,49 +1,65 @@
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { clients, columnOf, compared, recordings } from '../algorithms/protocols/support/preset-recordings.js'
 import { median } from '../algorithms/protocols/support/presets.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
+import { itHolds } from './support/known-miss.js'
 
 const TRIALS = 400
+/** Of the median. */
+const TOLERANCE = 0.05
 
-/** Recordings that fail a criterion, and the milliseconds by which the preset's median may differ for them. */
-const deviations: { readonly [name: string]: number | undefined } = {
-  'etcd.default.stop': 5,
-  'keepalived.default.stop': 10,
-  'redis-sentinel.fast.kill': 70,
-  'redis-sentinel.fast.stop': 70,
-  'redis-sentinel.held-back.kill': 70,
-  'zookeeper.held-back-2.kill': 50,
+const NO_PROCESSOR_TIME = 'the preset has no processor time, and the recording varies by a few milliseconds only'
+const BUSY_MACHINE = 'timers were late on the busy machine of the recording'
+const SLOW_PROMOTION = '`promotion` comes from a recording at twice the load'
+
+const knownMisses: { readonly [name: string]: { readonly median?: string; readonly distance?: string } | undefined } = {
+  'etcd.default.stop': { median: NO_PROCESSOR_TIME, distance: NO_PROCESSOR_TIME },
+  'keepalived.default.stop': { distance: NO_PROCESSOR_TIME },
+  'redis-sentinel.fast.kill': { distance: BUSY_MACHINE },
+  'redis-sentinel.fast.stop': { distance: 'the preset always waits for replicas, and Redis only if they lag' },
+  'redis-sentinel.held-back.kill': { distance: BUSY_MACHINE },
+  'zookeeper.held-back-2.kill': { median: SLOW_PROMOTION, distance: SLOW_PROMOTION },
 }
 
 const all = recordings()
 const rows: string[][] = []
 
-it.each(all)('a preset against the recording $name', recording => {
+describe.each(all)('a preset against the recording $name', recording => {
   const { name } = recording
-  const { takes, real, outage, simulated, distance, critical } = compared(recording, TRIALS)
-  const error = simulated / real - 1
-  const failed = [...(Math.abs(error) > 0.05 ? ['median'] : []), ...(distance >= critical ? ['distance'] : [])]
-  rows.push([
-    name,
-    String(takes),
-    real.toFixed(0),
-    outage.toFixed(0),
-    simulated.toFixed(0),
-    percent(error),
-    distance.toFixed(2),
-    critical.toFixed(2),
-    failed.join(', '),
-  ])
-  const allowed = deviations[name]
-  if (allowed === undefined) expect(failed).toEqual([])
-  else expect(Math.abs(real - simulated)).toBeLessThan(allowed)
+  let found: ReturnType<typeof compared>
+
+  beforeAll(() => {
+    found = compared(recording, TRIALS)
+    const { takes, real, outage, simulated, distance, critical } = found
+    const error = simulated / real - 1
+    const failed = [...(Math.abs(error) > TOLERANCE ? ['median'] : []), ...(distance >= critical ? ['distance'] : [])]
+    rows.push([
+      name,
+      String(takes),
+      real.toFixed(0),
+      outage.toFixed(0),
+      simulated.toFixed(0),
+      percent(error),
+      distance.toFixed(2),
+      critical.toFixed(2),
+      failed.join(', '),
+    ])
+  })
+
+  itHolds('has its median', knownMisses[name]?.median, () => {
+    expect(Math.abs(found.simulated / found.real - 1)).toBeLessThanOrEqual(TOLERANCE)
+  })
+
+  itHolds('has its distribution', knownMisses[name]?.distance, () => {
+    expect(found.distance).toBeLessThan(found.critical)
+  })
 })
 
 afterAll(() => {
   if (rows.length < all.length) return
   const page = measuredPage(
     'Presets against recordings',
-    `Made by \`test/long/presets.test.ts\`. Each recording of a real product is compared with ${TRIALS} simulated failovers of its
+    `Made by ${commandOf('presets')}. Each recording of a real product is compared with ${TRIALS} simulated failovers of its
 [preset](../systems/README.md).
 
 - \`default\` and \`fast\` were known when the presets were written. They gave Patroni's \`promotion\`, \`demotion\` and \`recovery\`.

@@ -1,48 +1,89 @@
-import { describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../src/base/numerics/index.js'
 import { poissonRateInterval } from '../../src/base/statistics/index.js'
+import { HOUR } from '../../src/base/units/index.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
+import { commandOf, measuredPage } from '../support/measured-page.js'
 import {
   type FailoverRow,
   failoverCells,
   failoverHead,
   failovers,
+  type LossRow,
   lossCells,
   losses,
   lossHead,
   ran,
-  writeMeasured,
 } from '../support/protocol-pages.js'
 
-/** Settings whose failover is counted without what duels of proposers add. */
-const withoutDuels = ['eager-lock']
 /** All rows together go wrong once in a thousand choices of seeds. */
 const alpha = 0.001 / 38
 const critical = normalQuantile(1 - alpha / 2)
+/** Below full size, one trial takes the place of the file's trials. */
+const horizon = sized(3 * HOUR, undefined)
 
-const standardErrors = ({ mean, low, high, counted }: FailoverRow): number =>
-  ((mean - (counted ?? mean)) / (high - low)) * 2 * normalQuantile(0.975)
+const page = measuredPage(
+  'Failovers by protocol setting',
+  `Made by ${commandOf('protocol-failovers')}. Means have 95 % intervals. The page of each protocol explains the count.`,
+)
+afterAll(() => page.write('protocol-failovers'))
 
-describe.each(['raft', 'paxos', 'zab', 'vsr'] as const)('%s', page => {
-  it('takes as long as counted', async () => {
-    const run = await ran(`${page}-failover`)
-    writeMeasured(page, 'failover', failoverHead, failoverCells(run))
-    for (const row of failovers(run)) {
-      if (!withoutDuels.includes(row.service)) expect(Math.abs(standardErrors(row)), row.service).toBeLessThan(critical)
-    }
+const sourceOf = (protocol: string, name: string): string =>
+  `From [${name}.yaml](../protocols/${name}.yaml). See [the page of the protocol](../protocols/${protocol}.md).`
+
+function expectMeanAsCounted({ service, mean, low, high, counted }: FailoverRow): void {
+  const error = (high - low) / 2 / normalQuantile(0.975)
+  expect(Math.abs(mean - counted!) / error, service).toBeLessThan(critical)
+}
+
+describe.each(['raft', 'paxos', 'zab', 'vsr'])('failovers of %s', protocol => {
+  const name = `${protocol}-failover`
+  const duels = ({ service }: FailoverRow): boolean => service === 'eager-lock'
+  let rows: FailoverRow[]
+
+  beforeAll(async () => {
+    const run = await ran(name, horizon)
+    page.table(name, sourceOf(protocol, name), failoverHead, failoverCells(run))
+    rows = failovers(run).filter(({ counted }) => counted !== null)
   })
+
+  it('take as long as counted', () => {
+    expect(rows.length).toBeGreaterThan(5)
+    for (const row of rows.filter(row => !duels(row))) expectMeanAsCounted(row)
+  })
+
+  // The difference of 2 % needs the full size to be significant.
+  if (protocol === 'paxos' && FULL_SIZE)
+    it.fails('take as long as counted with short back-offs (known miss: the count omits duels of proposers)', () => {
+      rows.filter(duels).forEach(expectMeanAsCounted)
+    })
 })
 
 describe('lost heartbeats', () => {
-  it('bring about as many elections as counted', async () => {
-    const run = await ran('raft-loss')
-    writeMeasured('raft', 'losses', lossHead, lossCells(run))
-    for (const { service, elections, counted, measured, heartbeat } of losses(run)) {
-      // To first order: an election puts all timers back, which counts where elections take a good part of the time.
-      if (counted === null || counted * heartbeat > 0.01 * measured) continue
-      // Exact bounds of a Poisson count at this level.
-      const { low, high } = poissonRateInterval(elections, 1, 1 - alpha)
-      expect(low, service).toBeLessThan(counted)
-      expect(high, service).toBeGreaterThan(counted)
-    }
+  const areFrequent = ({ counted, heartbeat, measured }: LossRow): boolean => counted! * heartbeat > 0.01 * measured
+  let rows: LossRow[]
+
+  beforeAll(async () => {
+    const run = await ran('raft-loss', horizon)
+    page.table('raft-loss', sourceOf('raft', 'raft-loss'), lossHead, lossCells(run))
+    rows = losses(run).filter(({ counted }) => counted !== null)
   })
+
+  function expectElectionsAsCounted({ service, elections, counted }: LossRow): void {
+    const { low, high } = poissonRateInterval(elections, 1, 1 - alpha)
+    expect(low, service).toBeLessThan(counted!)
+    expect(high, service).toBeGreaterThan(counted!)
+  }
+
+  it('cause as many elections as counted', () => {
+    const rare = rows.filter(row => !areFrequent(row))
+    expect(rare).toHaveLength(3)
+    rare.forEach(expectElectionsAsCounted)
+  })
+
+  // The difference of 4 % needs the full size to be significant.
+  if (FULL_SIZE)
+    it.fails('cause as many frequent elections as counted (known miss: the count omits that an election resets all timers)', () => {
+      rows.filter(areFrequent).forEach(expectElectionsAsCounted)
+    })
 })

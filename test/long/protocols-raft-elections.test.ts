@@ -9,7 +9,8 @@ import {
   splitVoteChance,
 } from '../algorithms/protocols/support/raft-split-vote-oracle.js'
 import { type FirstElection, firstElection } from '../algorithms/protocols/support/raft-split-vote-trial.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { meanOver } from '../support/trials.js'
 import { worldFirstElection, worldOf } from './support/raft-split-vote-world.js'
 
@@ -20,15 +21,17 @@ const critical = normalQuantile(1 - alpha / 2)
 
 /** The rarest split needs the most trials. */
 const trialsOf = (l: number) =>
-  l < 0.05 ? { protocol: 1_000_000, world: 100_000 } : { protocol: 100_000, world: 20_000 }
-const wanTrials = { model: 1_000_000, protocol: 100_000, world: 20_000 }
+  l < 0.05 ? { protocol: 1_000_000, world: 100_000 } : { protocol: sized(10_000, 100_000), world: sized(5000, 20_000) }
+const wanTrials = { model: sized(100_000, 1_000_000), protocol: sized(10_000, 100_000), world: sized(5000, 20_000) }
+/** Below full size: groups of five, without the rate that is too small for so few trials. */
+const cells = splitVoteCells.filter(({ members, l }) => FULL_SIZE || (members === 5 && l >= 0.05))
 
 const ms = (time: number, digits = 1) => (time / 1000).toFixed(digits)
 const thousands = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ' ')
 
 const page = measuredPage(
   "Raft's elections: split votes and their length, beside the thesis",
-  `Elections beside D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, chapter 9. Made by \`test/long/protocols-raft-elections.test.ts\`.
+  `Elections beside D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, chapter 9. Made by ${commandOf('protocols-raft-elections')}.
 In every trial the election timers of all live servers start at the same moment; the other servers stay down. Logs are equal, disks take no time, and
 no message is lost.
 
@@ -39,7 +42,7 @@ level of 0.001 (|z| < ${critical.toFixed(2)} for means).`,
 const splitRows: string[][] = []
 const wanRows: string[][] = []
 
-describe.each(splitVoteCells)('$live of $members servers, latency $l of the timeout range', cell => {
+describe.each(cells)('$live of $members servers, latency $l of the timeout range', cell => {
   const { members, live, l, thesis } = cell
   const chance = splitVoteChance(members, live, l)
   const model = modelOf(cell)

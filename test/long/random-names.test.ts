@@ -1,7 +1,7 @@
-import { writeFileSync } from 'node:fs'
 import seedrandom from 'seedrandom'
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
+import { commandOf, writeMeasuredPage } from '../support/measured-page.js'
 
 /** Names as a study makes them: trials, nodes and purposes. */
 function* names(): Generator<string[]> {
@@ -63,7 +63,7 @@ describe('a million names', () => {
       // Poisson: five standard deviations, and none expected of 52 bits (1.1e-4).
       expect(row.collisions, row.what).toBeLessThanOrEqual(row.bits === 52 ? 0 : expected + 5 * Math.sqrt(expected))
     }
-    writeFileSync(new URL('../../docs/measured/stream-names.md', import.meta.url), report([...rows, alone]))
+    writeMeasuredPage('stream-names', report([...rows, alone]))
   })
 })
 
@@ -75,7 +75,7 @@ function report(rows: readonly Row[]): string {
   return [
     '# Collisions of stream names',
     '',
-    `Made by \`test/long/random-names.test.ts\`, from a million names under one seed: 100 trials, 5,000 nodes, 2 purposes. _Expected_ is the number of
+    `Made by ${commandOf('random-names')}, from a million names under one seed: 100 trials, 5,000 nodes, 2 purposes. _Expected_ is the number of
 colliding pairs among independent words of the same width.`,
     '',
     '| what is compared | colliding pairs | expected |',

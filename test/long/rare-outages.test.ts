@@ -2,13 +2,13 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
 const STUDIES = 100
 
 const page = measuredPage(
   'Coverage of intervals when outages are rare',
-  `Made by \`test/long/rare-outages.test.ts\`: intervals at 95 % over 100 studies each. The unavailability of each system is known, and its largest outages
+  `Made by ${commandOf('rare-outages')}: intervals at 95 % over 100 studies each. The unavailability of each system is known, and its largest outages
 are rarely seen in a study. "Too low" counts intervals that are wholly below the true value. The last column counts studies that pass a promise
 although the true value breaks it by a tenth.`,
 )

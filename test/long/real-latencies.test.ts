@@ -15,9 +15,10 @@ import {
   readLatencies,
 } from '../real/latency-recording.js'
 import { policyConfigOf, strategyOf, wayOf, worldOf } from '../real/latency-simulated.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { sized } from '../support/effort.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
-// What test/real/latency-record.mjs recorded, through the simulator. Writes docs/measured/real-latencies.md.
+// What test/real/latency-record.mjs recorded, through the simulator.
 const five = [1, 2, 3, 4, 5]
 const cases = [
   { utilisation: 0.7, bound: 0.12 },
@@ -33,7 +34,7 @@ const [{ versions, machine, seconds }] = cases[0].recordings
 const loads = cases.flatMap(({ recordings }) => recordings.flatMap(({ load }) => load))
 const page = measuredPage(
   'Latency behind a real HAProxy and a real nginx',
-  `Made by \`test/long/real-latencies.test.ts\` from recordings of \`test/real/latency-record.mjs\` with ${versions.join(', ')}.
+  `Made by ${commandOf('real-latencies')} from recordings of \`test/real/latency-record.mjs\` with ${versions.join(', ')}.
 
 - Each proxy has one thread, in front of ten servers with one slot and a queue each.
 - Gaps between requests and work are exponential, with 100 ms of work on average. Work is a sleep.
@@ -122,7 +123,7 @@ whole milliseconds. The utilisation is that of the recorded work.`,
 
 describe('request by request', () => {
   // Of each recording. Where requests wait in the proxy, many more orders are open at a time.
-  const askedOf = (name: string) => (name.includes('maxconn') ? 300 : 2000)
+  const askedOf = (name: string) => (name.includes('maxconn') ? sized(60, 300) : sized(300, 2000))
   const all = cases.flatMap(({ recordings }) => recordings)
   const names = [
     'HAProxy roundrobin',

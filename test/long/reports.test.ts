@@ -3,7 +3,8 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
 import { renderMarkdown } from '../../src/results/report/index.js'
-import { shippedNames } from '../support/shipped.js'
+import { reportOf, shippedNames } from '../support/shipped.js'
+import { isAffordable } from './support/sizes.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -19,9 +20,10 @@ function run(name: string): Promise<RunResult> {
   })
 }
 
-// `-u` writes the reports again.
+// `NINES_FULL_SIZE=1 npm run test:long -- long/reports -u` writes the reports again.
+// Below full size, large studies are read and not repeated. The golden fingerprints cover their first trials.
 it.each(shippedNames)('the scenario %s gives the committed reports', async name => {
-  const result = await run(name)
+  const result = isAffordable(name) ? await run(name) : reportOf(name)
   await expect(renderMarkdown(result)).toMatchFileSnapshot(`../../reports/${name}.md`)
   await expect(writeResult(result)).toMatchFileSnapshot(`../../reports/${name}.json`)
 })

@@ -4,11 +4,12 @@ import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { mmck } from '../simulate/support/queues.js'
-import { measuredPage } from '../support/measured-page.js'
+import { commandOf, measuredPage } from '../support/measured-page.js'
+import { chosen } from './support/sizes.js'
 
 const page = measuredPage(
   'Sampled traffic',
-  `Made by \`npx vitest run --mode long test/long/sampled-traffic.test.ts\`. It compares [sampled traffic](../sampled-traffic.md) with the
+  `Made by ${commandOf('sampled-traffic')}. It compares [sampled traffic](../sampled-traffic.md) with the
 simulation of every request, where that is affordable, and with a closed form.`,
 )
 
@@ -98,19 +99,20 @@ traffic: { sampled: { precision: 5%, floor: 0.1% } }`,
 describe('sampled traffic and every request', () => {
   const rows: string[][] = []
 
-  it.each(compressed)(
-    'agree: two-sample z on the logarithm of the failed share, at 0.1 %: $name',
-    async ({ name, text }) => {
-      const scenario = scenarioOf(text)
-      const [sampled, every] = [await study(scenario), await study(full(scenario))]
-      const [a, b] = [sampled.workloads[0].unavailability, every.workloads[0].unavailability]
-      const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
-      const { simulated, represented } = sampled.sampled!
-      rows.push([name, share(a), share(b), z.toFixed(2), count(simulated), count(represented)])
-      expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
-      expect(sampled.services[0].unavailability).toEqual(every.services[0].unavailability)
-    },
-  )
+  it.each(
+    chosen(compressed, ['crashes that HAProxy’s own checks find', 'a slow node that passes its checks, in turn']),
+  )('agree: two-sample z on the logarithm of the failed share, at 0.1 %: $name', async ({ name, text }) => {
+    const scenario = scenarioOf(text)
+    const [sampled, every] = [await study(scenario), await study(full(scenario))]
+    const [a, b] = [sampled.workloads[0].unavailability, every.workloads[0].unavailability]
+    const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
+    const { simulated, represented } = sampled.sampled!
+    rows.push([name, share(a), share(b), z.toFixed(2), count(simulated), count(represented)])
+    expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
+    // Both sides have the same faults, so `z` is lenient. The scenarios ask for 5 % at 95 %, which is 8.4 % at this level.
+    expect(Math.abs(a.value / b.value - 1)).toBeLessThan((0.05 * normalQuantile(0.9995)) / normalQuantile(0.975))
+    expect(sampled.services[0].unavailability).toEqual(every.services[0].unavailability)
+  })
 
   afterAll(() => {
     page.table(

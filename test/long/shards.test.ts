@@ -7,8 +7,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { folder } from '../support/comparing.js'
+import { sized } from '../support/effort.js'
 import { shippedNames, shippedText } from '../support/shipped.js'
 import { ROOT } from '../support/sources.js'
+import { chosen } from './support/sizes.js'
 
 const cwd = mkdtempSync(join(tmpdir(), 'nines-shards-'))
 afterAll(() => rmSync(cwd, { recursive: true }))
@@ -43,7 +45,10 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
     const whole = await nines(`${command} --trials 37 --format json`)
     const order = new SeedTree(command).stream()
     expect(whole.err).toBe('')
-    for (let of = 1; of <= 20; of++) {
+    for (const of of sized(
+      [1, 3, 20],
+      Array.from({ length: 20 }, (_, i) => i + 1),
+    )) {
       const parts: string[] = []
       for (let i = 1; i <= of; i++) {
         await nines(`${command} --trials 37 --shard ${i}/${of} -o ${i}.json`)
@@ -55,20 +60,20 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
 )
 
 it.each([
-  ...shippedNames.map(name => `run ${name} --trials 2`),
+  ...chosen(shippedNames, ['careful-rollout', 'raft-three-or-five']).map(name => `run ${name} --trials 2`),
   'run sampled.yaml --trials 9',
   'run lock-service --trials 3 --time-only --seed other',
   'compare sampled.yaml --vary workload.users.retries=0,1 --trials 9',
-  'compare which-balancer --trials 20',
+  `compare which-balancer --trials ${sized(2, 20)}`,
 ])('%s merges from two processes', command => {
   for (const i of [1, 2]) nines(`${command} --shard ${i}/2 -o part-${i}.json --workers 1`)
   expect(nines('merge part-2.json part-1.json --format json')).toEqual(nines(`${command} --format json --workers 2`))
 })
 
 it.each([
-  'run web-shop --trials 3000',
-  'run single-server --precision 0.5%',
-  'compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials 1500',
+  `run web-shop --trials ${sized(1000, 3000)}`,
+  ...sized([], ['run single-server --precision 0.5%']),
+  `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(300, 1500)}`,
 ])('%s resumes to the same bytes after kill -9 at random points', async command => {
   const log = join(cwd, 'log')
   const size = () => statSync(log, { throwIfNoEntry: false })?.size ?? 0
@@ -76,7 +81,7 @@ it.each([
   rmSync(log, { force: true })
   nines(line)
   const random = new SeedTree(command).stream()
-  const points = Array.from({ length: 6 }, () => 0.8 * size() * random.unit()).sort((a, b) => a - b)
+  const points = Array.from({ length: sized(2, 6) }, () => 0.8 * size() * random.unit()).sort((a, b) => a - b)
   rmSync(log)
   for (const point of points) {
     const child = spawn(process.execPath, argsOf(line), { cwd, stdio: 'ignore' })
@@ -85,6 +90,6 @@ it.each([
     child.kill('SIGKILL')
     await ended
   }
-  expect(size()).toBeGreaterThanOrEqual(points[5])
+  expect(size()).toBeGreaterThanOrEqual(points.at(-1)!)
   expect(nines(line)).toEqual(nines(`${command} --format json --workers 1`))
 })

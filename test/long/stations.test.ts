@@ -5,8 +5,10 @@ import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
 import { perYear, requestUnavailability } from '../../src/simulate/study/estimates/index.js'
 import { bestOf, station } from '../simulate/cluster/support/stations.js'
 import { md1, mg1, mmc, mmck, supermarket } from '../simulate/support/queues.js'
+import { sized } from '../support/effort.js'
 import { constant, exponential } from '../support/scenarios.js'
 import { meanOver, trialsOf } from '../support/trials.js'
+import { chosen } from './support/sizes.js'
 
 /** Student with 39 degrees of freedom, two-sided at 1e-4. */
 const T39 = 4.34
@@ -20,7 +22,7 @@ const mixed: Law = hyperexponential([
 
 describe('queues, to within 1 %', () => {
   const seconds = 600
-  it.each([
+  const queues = [
     { name: 'M/M/1 at 70 %', what: { rate: 70, serviceTime: tenMs, seconds }, truth: mmc(0.07, 0.1, 1) },
     {
       name: 'M/M/5 at 80 %',
@@ -34,7 +36,9 @@ describe('queues, to within 1 %', () => {
       what: { rate: 280, serviceTime: tenMs, seconds: 100, service: { concurrency: 3, queue: 4 } },
       truth: mmck(0.28, 0.1, 3, 7).time,
     },
-  ])('$name', ({ name, what, truth }) => {
+  ]
+
+  it.each(chosen(queues, ['M/M/5 at 80 %', 'M/G/1 at 50 %']))('$name', ({ name, what, truth }) => {
     const mean = meanOver(trialsOf(station(what, name), trials).map(t => histogramMean(t.workloads[0].latency) / MS))
     expect(Math.abs(mean.mean / truth - 1)).toBeLessThan(0.01)
     expect(Math.abs(mean.z(truth))).toBeLessThan(T39)
@@ -75,7 +79,7 @@ describe('the supermarket model at 90 %', () => {
   }
 
   it('comes to its limit as servers become many, from above', () => {
-    for (const choices of [2, 3, 5]) {
+    for (const choices of sized([2], [2, 3, 5])) {
       const limit = supermarket(0.9, choices)
       const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4)]
       expect(few.mean).toBeGreaterThan(many.mean)

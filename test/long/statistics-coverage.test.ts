@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import {
   diagnoseTail,
@@ -8,14 +8,20 @@ import {
   unavailabilityInterval,
 } from '../../src/base/statistics/index.js'
 import { coveragePage } from '../base/statistics/coverage-page.js'
-import { coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
+import { type Coverage, coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
 import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/statistics/systems.js'
 import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
+import { FULL_SIZE } from '../support/effort.js'
 import { percent } from '../support/measured-page.js'
+import { expectCoverage, expectExactCoverage } from './support/coverage.js'
+import { itHolds } from './support/known-miss.js'
 
 const REPETITIONS = 1000
 const tree = new SeedTree('interval coverage')
 const COVERAGE = ['covered', 'too high', 'too low']
+
+const CLUSTERED = 'a single short trial does not show how much clustered failures vary'
+const HEAVY_TAIL = 'most samples lack the rare long outages, so the interval is too low'
 
 const page = coveragePage()
 afterAll(() => page.renew('interval-coverage'))
@@ -55,8 +61,7 @@ describe('a repairable unit with 100 outages and more', () => {
     const width = percent(sampleQuantile(widths, 0.5))
     const textbook = plain.seen === 0 ? '–' : percent(plain.covered / plain.seen)
     rows.push([name, `${trials} × ${each}`, ...coverageCells(found), width, textbook])
-    expect(found.covered).toBeGreaterThanOrEqual(930)
-    expect(found.covered).toBeLessThanOrEqual(970)
+    expectExactCoverage(found)
   })
 
   afterAll(() =>
@@ -77,15 +82,21 @@ describe('few outages', () => {
     [1, 2, 5, 10, 20, 50].flatMap(outages => [1, 100].map(trials => ({ name, outages, trials }))),
   )
 
-  it.each(cases)('$name, $outages expected in $trials trials', ({ name, outages, trials }) => {
+  describe.each(cases)('$name, $outages expected in $trials trials', ({ name, outages, trials }) => {
+    let found: Coverage
     const unit = plainUnits[name]
     const path = ['few', name, `${trials} x ${outages}`]
-    const found = coverageOf(unavailabilityOf(unit), REPETITIONS, tree, path, stream => {
-      const study = studyOf(unit, trials, outages / trials, stream)
-      return study.lengths.length === 0 ? null : unavailabilityInterval(study)
+
+    beforeAll(() => {
+      found = coverageOf(unavailabilityOf(unit), REPETITIONS, tree, path, stream => {
+        const study = studyOf(unit, trials, outages / trials, stream)
+        return study.lengths.length === 0 ? null : unavailabilityInterval(study)
+      })
+      rows.push([name, `${outages}`, `${trials}`, `${found.seen}`, ...coverageCells(found)])
     })
-    rows.push([name, `${outages}`, `${trials}`, `${found.seen}`, ...coverageCells(found)])
-    expect(found.covered / found.seen).toBeGreaterThan(0.87)
+
+    const misses = name === 'Weibull 0.7' && trials === 1 && outages <= 20
+    itHolds('covers 95 %', misses ? CLUSTERED : undefined, () => expectCoverage(found))
   })
 
   afterAll(() =>
@@ -112,26 +123,38 @@ describe('heavy tails', () => {
     ...Object.keys(plainUnits).flatMap(name =>
       sizes.slice(1, 3).map(([trials, outages]) => ({ name, trials, outages })),
     ),
-  ]
+  ].filter(({ outages }) => FULL_SIZE || outages < 10_000)
+  /** The intervals keep their level from this many outages on. */
+  const enough = {
+    'lognormal repair, sigma 1.4': 1000,
+    'lognormal repair, sigma 2': 10_000,
+    'Pareto repair, shape 1.5': Infinity,
+  }
 
-  it.each(cases)('$name, $outages outages in $trials trials', ({ name, trials, outages }) => {
+  describe.each(cases)('$name, $outages outages in $trials trials', ({ name, trials, outages }) => {
     const heavy = name in heavyUnits
     const unit = heavy ? heavyUnits[name] : plainUnits[name]
     const truth = unavailabilityOf(unit)
     let warned = 0
     let coveredUnwarned = 0
-    const found = coverageOf(truth, REPETITIONS, tree, ['tail', name, `${trials} x ${outages}`], stream => {
-      const study = studyOf(unit, trials, outages / trials, stream)
-      const interval = unavailabilityInterval(study)
-      if (diagnoseTail(study.lengths)?.heavy) warned += 1
-      else if (interval.low <= truth && truth <= interval.high) coveredUnwarned += 1
-      return interval
+    let found: Coverage
+
+    beforeAll(() => {
+      found = coverageOf(truth, REPETITIONS, tree, ['tail', name, `${trials} x ${outages}`], stream => {
+        const study = studyOf(unit, trials, outages / trials, stream)
+        const interval = unavailabilityInterval(study)
+        if (diagnoseTail(study.lengths)?.heavy) warned += 1
+        else if (interval.low <= truth && truth <= interval.high) coveredUnwarned += 1
+        return interval
+      })
+      const unwarned = REPETITIONS - warned
+      const rest = unwarned < 20 ? '–' : percent(coveredUnwarned / unwarned)
+      rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found), percent(warned / REPETITIONS), rest])
     })
-    const unwarned = REPETITIONS - warned
-    const rest = unwarned < 20 ? '–' : percent(coveredUnwarned / unwarned)
-    rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found), percent(warned / REPETITIONS), rest])
-    if (heavy) expect(warned / REPETITIONS).toBeGreaterThan(0.7)
-    if (!heavy && outages >= 1000) expect(warned / REPETITIONS).toBeLessThan(0.02)
+
+    itHolds('covers 95 %', heavy && outages < enough[name] ? HEAVY_TAIL : undefined, () => expectCoverage(found))
+    if (heavy) it('mostly warns', () => expect(warned / REPETITIONS).toBeGreaterThan(0.7))
+    else if (outages >= 1000) it('seldom warns', () => expect(warned / REPETITIONS).toBeLessThan(0.02))
   })
 
   afterAll(() =>
@@ -175,17 +198,22 @@ describe('systems that are no renewal processes', () => {
   const cases = [
     ...Object.keys(systems).flatMap(name => sizes.map(([trials, outages]) => ({ name, trials, outages }))),
     { name: 'bad months and good ones', trials: 1, outages: 5000 },
-  ]
+  ].filter(({ outages }) => FULL_SIZE || outages === 100)
 
-  it.each(cases)('$name, $outages outages in $trials trials', ({ name, trials, outages }) => {
+  describe.each(cases)('$name, $outages outages in $trials trials', ({ name, trials, outages }) => {
     const { truth, cycle, study } = systems[name as keyof typeof systems]
     const horizon = Math.round((outages / trials) * cycle * HOUR)
-    const found = coverageOf(truth, REPETITIONS, tree, ['system', name, `${trials} x ${outages}`], stream =>
-      unavailabilityInterval(study(trials, horizon, stream)),
-    )
-    rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found)])
-    // Twenty trials and more need no independence within them; a single one does, unless it is long.
-    expect(found.covered / found.seen).toBeGreaterThan(trials > 1 ? 0.92 : 0.75)
+    let found: Coverage
+
+    beforeAll(() => {
+      found = coverageOf(truth, REPETITIONS, tree, ['system', name, `${trials} x ${outages}`], stream =>
+        unavailabilityInterval(study(trials, horizon, stream)),
+      )
+      rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found)])
+    })
+
+    const misses = name === 'bad months and good ones' && trials === 1 && outages === 100
+    itHolds('covers 95 %', misses ? CLUSTERED : undefined, () => expectCoverage(found))
   })
 
   afterAll(() =>

@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { equilibriumSurvival, exponential, type Law, mean, quantile, weibull } from '../../src/base/laws/index.js'
 import { log, pow } from '../../src/base/numerics/index.js'
 import { SeedTree, type Stream, sample } from '../../src/base/random/index.js'
@@ -15,6 +15,7 @@ import {
   unavailabilityInterval,
 } from '../../src/base/statistics/index.js'
 import {
+  type Coverage,
   coverageCells,
   coverageOf,
   outagesOf,
@@ -24,7 +25,11 @@ import {
   unavailabilityOf,
 } from '../base/statistics/renewal.js'
 import { plainUnits } from '../base/statistics/units.js'
-import { measuredPage, percent } from '../support/measured-page.js'
+import { sized } from '../support/effort.js'
+import { commandOf, measuredPage, percent } from '../support/measured-page.js'
+import { expectCoverage, expectExactCoverage } from './support/coverage.js'
+import { itHolds } from './support/known-miss.js'
+import { chosen } from './support/sizes.js'
 
 const REPETITIONS = 1000
 const tree = new SeedTree('stopping and comparing')
@@ -32,7 +37,7 @@ const COVERAGE = ['covered', 'too high', 'too low']
 
 const page = measuredPage(
   'Stopping, comparing, and other decisions',
-  'Made by `test/long/statistics-decisions.test.ts`: 1,000 studies each, with intervals at 95 %.',
+  `Made by ${commandOf('statistics-decisions')}: 1,000 studies each, with intervals at 95 %.`,
 )
 afterAll(() => page.write('stopping-and-comparing'))
 
@@ -44,7 +49,9 @@ describe('stopping at a relative precision', () => {
     '±20 %': { precision: 0.2, batch: 10, maxTrials: 1000 },
     '±10 %': { precision: 0.1, batch: 10, maxTrials: 2000 },
   }
-  const cases = Object.keys(rules).flatMap(rule => Object.keys(plainUnits).map(name => ({ rule, name })))
+  const cases = chosen(Object.keys(rules), ['±30 %']).flatMap(rule =>
+    Object.keys(plainUnits).map(name => ({ rule, name })),
+  )
 
   it.each(cases)('$rule, $name', ({ rule, name }) => {
     const unit = plainUnits[name]
@@ -60,9 +67,7 @@ describe('stopping at a relative precision', () => {
     })
     rows.push([rule, name, (trialsDone / found.seen).toFixed(1), ...coverageCells(found)])
     expect(found.seen).toBe(REPETITIONS)
-    if (options.minOutages === 0) return
-    expect(found.covered).toBeGreaterThanOrEqual(930)
-    expect(found.covered).toBeLessThanOrEqual(970)
+    if (options.minOutages !== 0) expectExactCoverage(found)
   })
 
   afterAll(() =>
@@ -79,28 +84,34 @@ the rule without its minimum of 100 outages and 10 trials.`,
 describe('trials still needed', () => {
   const rows: string[][] = []
 
-  it.each([1.3, 1.15, 0.85])('threshold at %f of the truth', factor => {
+  describe.each(sized([1.3], [1.3, 1.15, 0.85]))('threshold at %f of the truth', factor => {
     const unit = plainUnits.exponential
     const truth = unavailabilityOf(unit)
     const threshold = factor * truth
     let asked = 0
     let decided = 0
-    for (let repetition = 0; repetition < REPETITIONS; repetition++) {
-      const { trials } = studyOf(unit, 4000, 2, tree.stream('more', `${factor}`, `${repetition}`))
-      // The advice presumes that the present estimate is true: ask it of one that is, to see what it promises.
-      const first = unavailabilityInterval({ trials: trials.slice(0, 50) })
-      const scale = truth / first.value
-      const estimate = { ...first, value: truth, low: first.low * scale, high: first.high * scale }
-      const more = moreTrialsNeeded(estimate, threshold, 50)
-      if (more === null || more === 0) continue
-      asked += 1
-      // Trials not seen before.
-      const { low, high } = unavailabilityInterval({ trials: trials.slice(50, Math.min(100 + more, 4000)) })
-      if (threshold < low || threshold > high) decided += 1
-    }
-    rows.push([`${factor}`, `${asked}`, percent(decided / asked)])
-    expect(decided / asked).toBeGreaterThan(0.74)
-    expect(decided / asked).toBeLessThan(0.86)
+
+    beforeAll(() => {
+      for (let repetition = 0; repetition < REPETITIONS; repetition++) {
+        const { trials } = studyOf(unit, 4000, 2, tree.stream('more', `${factor}`, `${repetition}`))
+        // The advice presumes that the present estimate is true: ask it of one that is, to see what it promises.
+        const first = unavailabilityInterval({ trials: trials.slice(0, 50) })
+        const scale = truth / first.value
+        const estimate = { ...first, value: truth, low: first.low * scale, high: first.high * scale }
+        const more = moreTrialsNeeded(estimate, threshold, 50)
+        if (more === null || more === 0) continue
+        asked += 1
+        // Trials not seen before.
+        const { low, high } = unavailabilityInterval({ trials: trials.slice(50, Math.min(100 + more, 4000)) })
+        if (threshold < low || threshold > high) decided += 1
+      }
+      rows.push([`${factor}`, `${asked}`, percent(decided / asked)])
+    })
+
+    it('are enough for 80 % of the studies', () => expectCoverage({ covered: decided, seen: asked }, 0.8))
+
+    const knownMiss = factor === 1.3 ? 'the advice is cautious here, and decides more than 80 %' : undefined
+    itHolds('are no more than that takes', knownMiss, () => expectExactCoverage({ covered: decided, seen: asked }, 0.8))
   })
 
   afterAll(() =>
@@ -116,7 +127,7 @@ number of trials. The advice aims at 80 %.`,
 
 describe('comparing two variants', () => {
   const rows: string[][] = []
-  const cases = Object.keys(plainUnits).flatMap(name => [1, 1.2, 2].map(slower => ({ name, slower })))
+  const cases = Object.keys(plainUnits).flatMap(name => sized([1.2], [1, 1.2, 2]).map(slower => ({ name, slower })))
 
   /** Fifty trials with three outages each; the luck of a trial is the stream of its name. */
   function trialsOf(unit: Unit, horizon: number, path: readonly string[]): TrialDowntime[] {
@@ -148,7 +159,8 @@ describe('comparing two variants', () => {
     expect(found.seen).toBe(REPETITIONS)
     if (slower === 1) expect(found.covered).toBe(REPETITIONS)
     else {
-      expect(found.covered).toBeGreaterThanOrEqual(930)
+      expectCoverage(found)
+      expectCoverage({ covered: differenceCovered, seen: REPETITIONS })
       expect(narrower / REPETITIONS).toBeLessThan(0.6)
     }
   })
@@ -176,17 +188,17 @@ function stretched(law: Law, factor: number): Law {
 describe('no outage seen', () => {
   const rows: string[][] = []
 
-  it.each(Object.keys(plainUnits))('%s', name => {
-    const { up } = plainUnits[name]
+  for (const [name, { up }] of Object.entries(plainUnits)) {
     for (const trials of [1, 10, 100]) {
       // The bound on the mean up time is wrong only when nothing was seen though measured / 2.9957 exceeds it, and
       // that is likeliest just beyond.
       const measured = mean(up) / noOutageBound({ trials, measured: 1 }).meanUp
       const wrong = pow(equilibriumSurvival(up, measured / trials), trials)
       rows.push([name, `${trials}`, percent(1 - wrong, 2)])
-      if (name !== 'Weibull 0.7') expect(wrong).toBeLessThanOrEqual(0.05 + 1e-9)
+      const knownMiss = name === 'Weibull 0.7' ? 'the bound assumes that failures do not cluster' : undefined
+      itHolds(`${name}, ${trials} trials`, knownMiss, () => expect(wrong).toBeLessThanOrEqual(0.05 + 1e-9))
     }
-  })
+  }
 
   afterAll(() =>
     page.table(
@@ -204,20 +216,24 @@ describe('means and quantiles', () => {
   const rows: string[][] = []
   const cases = Object.keys(plainUnits).flatMap(name => [10, 100].map(count => ({ name, count })))
 
-  it.each(cases)('$count outages, $name', ({ name, count }) => {
+  describe.each(cases)('$count outages, $name', ({ name, count }) => {
     const { down } = plainUnits[name]
     const values = (stream: Stream) => Array.from({ length: count }, () => sample(down, stream))
     const path = ['values', name, `${count}`]
-    const plain = coverageOf(mean(down), REPETITIONS, tree, path, stream => meanInterval(values(stream)))
-    const positive = coverageOf(mean(down), REPETITIONS, tree, path, stream => positiveMeanInterval(values(stream)))
-    const median = coverageOf(quantile(down, 0.5), REPETITIONS, tree, path, stream =>
-      quantileInterval(values(stream), 0.5),
-    )
-    const shares = [plain, positive, median].map(({ covered }) => percent(covered / REPETITIONS))
-    rows.push([name, `${count}`, ...shares])
-    if (count === 100) expect(positive.covered).toBeGreaterThanOrEqual(930)
-    // At least 95 %: 930 or fewer of 1,000 happen once in 300.
-    expect(median.covered).toBeGreaterThan(930)
+    let positive: Coverage
+    let median: Coverage
+
+    beforeAll(() => {
+      const plain = coverageOf(mean(down), REPETITIONS, tree, path, stream => meanInterval(values(stream)))
+      positive = coverageOf(mean(down), REPETITIONS, tree, path, stream => positiveMeanInterval(values(stream)))
+      median = coverageOf(quantile(down, 0.5), REPETITIONS, tree, path, stream => quantileInterval(values(stream), 0.5))
+      const shares = [plain, positive, median].map(({ covered }) => percent(covered / REPETITIONS))
+      rows.push([name, `${count}`, ...shares])
+    })
+
+    const knownMiss = name === 'Weibull 0.7' && count === 10 ? 'ten values are too few for so skewed a law' : undefined
+    itHolds('the interval of the mean covers 95 %', knownMiss, () => expectCoverage(positive))
+    it('the interval of the median covers 95 %', () => expectCoverage(median))
   })
 
   afterAll(() =>

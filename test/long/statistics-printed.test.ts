@@ -1,10 +1,11 @@
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, it } from 'vitest'
 import type { Estimate } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { coveragePage } from '../base/statistics/coverage-page.js'
 import { knownSystems } from '../base/statistics/printed-intervals.js'
 import { type Coverage, coverageCells } from '../base/statistics/renewal.js'
+import { expectCoverage } from './support/coverage.js'
 
 const STUDIES = 200
 const page = coveragePage()
@@ -18,8 +19,7 @@ it.each(knownSystems)('$name', async ({ name, scenario: text, printed }) => {
     for (const [i, { truth, of }] of printed.entries()) count(found[i], truth, of(result))
   }
   for (const [i, { what }] of printed.entries()) rows.push([name, what, `${found[i].seen}`, ...coverageCells(found[i])])
-  // Of 95 %, chance shows fewer than 88 % of 200 once in 30,000.
-  for (const { seen, covered } of found) expect(covered / seen).toBeGreaterThanOrEqual(0.88)
+  for (const one of found) expectCoverage(one)
 })
 
 afterAll(() => {

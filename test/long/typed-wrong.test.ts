@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { checkSuggestions } from '../scenario/support/typed-wrong.js'
+import { sized } from '../support/effort.js'
 
-it('whatever is typed wrong, a suggestion is accepted in its place', { timeout: 600_000 }, () => {
-  expect(checkSuggestions(10_000, 1)).toBeGreaterThan(1000)
+it('whatever is typed wrong, a suggestion is accepted in its place', () => {
+  const runs = sized(1000, 10_000)
+  expect(checkSuggestions(runs, 1)).toBeGreaterThan(runs / 10)
 })

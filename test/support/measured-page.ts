@@ -1,59 +1,54 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { FULL_SIZE } from './effort.js'
 
-/** A page of docs/measured, made by a long test section by section. */
+// Long tests write their tables to `.cache/measured`. `npm run docs -- measured` copies them to `docs/measured`.
+const cache = new URL('../../.cache/measured/', import.meta.url)
+const docs = new URL('../../docs/measured/', import.meta.url)
+
+/** A measured page, made by a long test section by section. */
 export interface MeasuredPage {
   table(title: string, text: string, head: readonly string[], rows: readonly (readonly string[])[]): void
-  /** Writes docs/measured/<name>.md. */
   write(name: string): void
-  /** The same, but keeps the sections of that page that other tests made. */
+  /** Like `write`, but keeps the sections of the page that other tests made. */
   renew(name: string): void
 }
 
-/** Puts a table into a page that other tests have made, in the place of the one with this heading, or at the end. */
-export function replaceTable(
-  name: string,
-  heading: string,
-  text: string,
-  head: readonly string[],
-  rows: readonly (readonly string[])[],
-): void {
-  const file = fileOf(name)
-  const others = readFileSync(file, 'utf8')
-    .split(/\n(?=## )/)
-    .filter(section => !section.startsWith(`## ${heading}\n`))
-  writeFileSync(file, [...others, tableOf(heading, text, head, rows)].join('\n'))
+/** The command that runs a long suite at full size, as Markdown. */
+export const commandOf = (suite: string): string => `\`NINES_FULL_SIZE=1 npm run test:long -- long/${suite}\``
+
+/** Writes nothing below full size, because the pages show the figures of the full size. */
+export function writeMeasuredPage(name: string, text: string): void {
+  if (!FULL_SIZE) return
+  mkdirSync(cache, { recursive: true })
+  writeFileSync(new URL(`${name}.md`, cache), text)
 }
 
-const fileOf = (name: string): URL => new URL(`../../docs/measured/${name}.md`, import.meta.url)
+/** The sections of a page after its introduction. A page in the cache has sections that are not yet in the docs. */
+function sectionsOf(name: string): string[] {
+  const file = [cache, docs].map(folder => new URL(`${name}.md`, folder)).find(existsSync)
+  const [, ...sections] = file === undefined ? [] : readFileSync(file, 'utf8').split(/\n(?=## )/)
+  return sections
+}
 
 const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
 
-function tableOf(heading: string, text: string, head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const rule = head.map((_, i) => (i === 0 ? '---' : '---:'))
-  return `## ${heading}\n\n${text}\n\n${[head, rule, ...rows].map(line).join('\n')}\n`
-}
-
 export function measuredPage(title: string, introduction: string): MeasuredPage {
-  const sections = [`# ${title}\n\n${introduction}\n`]
+  const opening = `# ${title}\n\n${introduction}\n`
+  const sections: string[] = []
   return {
     table(heading, text, head, rows) {
-      sections.push(tableOf(heading, text, head, rows))
+      const rule = head.map((_, i) => (i === 0 ? '---' : '---:'))
+      sections.push(`## ${heading}\n\n${text}\n\n${[head, rule, ...rows].map(line).join('\n')}\n`)
     },
     write(name) {
-      writeFileSync(fileOf(name), sections.join('\n'))
+      writeMeasuredPage(name, [opening, ...sections].join('\n'))
     },
     renew(name) {
-      const file = fileOf(name)
-      const old = existsSync(file)
-        ? readFileSync(file, 'utf8')
-            .split(/\n(?=## )/)
-            .slice(1)
-        : []
+      const old = sectionsOf(name)
       const same = (a: string, b: string): boolean => a.split('\n', 1)[0] === b.split('\n', 1)[0]
-      const [head, ...own] = sections
-      const added = own.filter(section => !old.some(other => same(section, other)))
-      const kept = old.map(other => own.find(section => same(section, other)) ?? other)
-      writeFileSync(file, [head, ...added, ...kept].join('\n'))
+      const added = sections.filter(section => !old.some(other => same(section, other)))
+      const kept = old.map(other => sections.find(section => same(section, other)) ?? other)
+      writeMeasuredPage(name, [opening, ...added, ...kept].join('\n'))
     },
   }
 }

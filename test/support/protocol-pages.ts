@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { DAY, formatDuration, SECOND } from '../../src/base/units/index.js'
 import type { QuantileTable, RunResult } from '../../src/results/index.js'
@@ -132,29 +132,17 @@ export function lossCells(run: Ran): string[][] {
 
 export type ProtocolPage = 'raft' | 'paxos' | 'zab' | 'vsr'
 
-/** A table that a long test measures and writes, and the block that holds it. */
-const blockOf = (kind: 'failover' | 'losses'): RegExp =>
-  new RegExp(`(<!-- measured: ${kind} -->\\n\\n)([\\s\\S]*?)(\\n\\n<!-- end -->)`)
-
-/** Puts a measured table into a page of docs/protocols. */
-export function writeMeasured(
-  page: ProtocolPage,
-  kind: 'failover' | 'losses',
-  head: readonly string[],
-  rows: readonly (readonly string[])[],
-): void {
-  const text = readPage(`protocols/${page}.md`)
-  if (!blockOf(kind).test(text)) throw new Error(`docs/protocols/${page}.md has no block ${kind}`)
-  const rule = head.map((_, i) => (i === 0 ? '---' : '---:'))
-  const table = [head, rule, ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
-  const written = text.replace(blockOf(kind), (_, before, __, after) => `${before}${table}${after}`)
-  writeFileSync(new URL(`../../docs/protocols/${page}.md`, import.meta.url), written)
+/** The table that a long test measured for `docs/protocols/<name>.yaml`. */
+export function measuredTable(name: string): string {
+  const sections = readPage('measured/protocol-failovers.md').split('\n## ')
+  const section = sections.find(text => text.startsWith(`${name}\n`))
+  if (section === undefined) throw new Error(`docs/measured/protocol-failovers.md has no section ${name}`)
+  return section.slice(section.indexOf('\n|') + 1).trimEnd()
 }
 
 /** Means of a table of failovers in microseconds, by service. */
 export function measuredMeans(run: Ran, page: ProtocolPage): Map<string, number> {
-  const [, , measured] = blockOf('failover').exec(readPage(`protocols/${page}.md`)) ?? []
-  const rows = (measured ?? '')
+  const rows = measuredTable(`${page}-failover`)
     .split('\n')
     .slice(2)
     .map(row => row.split(' | '))

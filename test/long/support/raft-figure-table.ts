@@ -20,6 +20,8 @@ export interface FigureCell {
   readonly mean: number
   /** Median, over blocks of 1000 trials, of the longest. */
   readonly worst: number
+  /** Of all trials, in ascending order. */
+  readonly times: readonly number[]
 }
 
 /** Milliseconds. */
@@ -37,5 +39,5 @@ export function figureCell(low: number, high: number, latency: number, blocks: n
   times.sort((a, b) => a - b)
   worsts.sort((a, b) => a - b)
   const mean = times.reduce((sum, time) => sum + time, 0) / times.length
-  return { median: times[times.length >> 1], mean, worst: worsts[worsts.length >> 1] }
+  return { median: times[times.length >> 1], mean, worst: worsts[worsts.length >> 1], times }
 }

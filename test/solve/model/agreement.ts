@@ -1,13 +1,9 @@
 import { mean } from '../../../src/base/laws/index.js'
 import type { SolvedService } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { loadShipped } from '../../support/shipped.js'
-
-// The built package runs faster than its source under vitest.
-const { runStudy }: typeof import('../../../src/simulate/study/index.js') = await import(
-  new URL('../../../dist/simulate/study/index.js', import.meta.url).href
-)
 
 /** A shipped scenario, from its steady state, with traffic and promises left out: only what is up counts here. */
 export interface Case {

@@ -109,7 +109,7 @@ export function pageOf(sweeps: readonly Sweep[], searches: readonly Search[], sh
   return [
     '# Consensus protocols under one set of laws',
     '',
-    `Made by \`HUNT_SHARE=${share} npx vitest run --mode long test/long/consensus-laws.test.ts\`, which runs that share of all seeds.
+    `Made by \`HUNT_SHARE=${share} NINES_FULL_SIZE=1 npm run test:long -- long/consensus-laws\`, which runs that share of all seeds.
 
 Every seed draws three things:
 
