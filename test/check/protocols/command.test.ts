@@ -143,8 +143,8 @@ describe('nines check', () => {
       'raft.yaml --runs 1000000',
       { tty: true, tick: 400, env: { NO_COLOR: '1' } },
       on => {
-        const { write } = on.world.stderr
-        on.world.stderr.write = text => write(text) && text.includes('a second') && setImmediate(on.interrupt)
+        const { write } = on.environment.stderr
+        on.environment.stderr.write = text => write(text) && text.includes('a second') && setImmediate(on.interrupt)
       },
     )
     expect(code).toBe(130)

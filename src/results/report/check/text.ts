@@ -3,6 +3,7 @@ import type { Fact } from '../document/blocks.js'
 import { addHeadline } from '../document/headline.js'
 import { LABEL, Page, type TextOptions } from '../document/page.js'
 import { addTable } from '../document/text-table.js'
+import { addFacts } from '../document/to-text.js'
 import { counted, grouped } from '../format/numbers.js'
 import { padEnd } from '../format/width.js'
 import { bugCostFacts } from './bug-cost.js'
@@ -50,12 +51,12 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   if (counterexample !== null) {
     if (counterexample.story.length > 0) addLanes(page, counterexample)
     page.addGap()
-    page.addFacts(storyFacts(counterexample))
+    addFacts(page, storyFacts(counterexample))
   }
   page.addGap()
-  if (result.cost !== undefined) page.addFacts(bugCostFacts(result.cost))
+  if (result.cost !== undefined) addFacts(page, bugCostFacts(result.cost))
   page.addGap()
-  page.addFacts(exploredFacts(result))
+  addFacts(page, exploredFacts(result))
   for (const note of result.notes) page.addField('note', note)
   if (result.replay !== undefined) page.addCommand('replay', result.replay)
   if (result.reproduce !== undefined) page.addCommand('reproduce', result.reproduce)

@@ -1,7 +1,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { forTerminal } from '../format/escape.js'
 import { padEnd, wrap, wrapCommand } from '../format/width.js'
-import type { Fact } from './blocks.js'
 import { type Glyphs, unicode } from './glyphs.js'
 import { type Paint, plain } from './paint.js'
 
@@ -62,14 +61,6 @@ export class Page {
     wrap(this.safe(value), COLUMNS - displayWidth(head)).forEach((line, i) => {
       this.addLine((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + style(line))
     })
-  }
-
-  addFacts(facts: readonly Fact[]): void {
-    for (const { label, value, aside, command } of facts) {
-      this.addField(label, value)
-      if (aside !== undefined) this.addField('', aside, this.paint.faint)
-      if (command !== undefined) this.addCommand('', command)
-    }
   }
 
   /** Adds a command to copy, under a field's value or with a label. */

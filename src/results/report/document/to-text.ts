@@ -1,7 +1,7 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { Note } from '../../index.js'
 import { padEnd, wrap } from '../format/width.js'
-import { type Block, type ExpectationRow, hasContent, type Report } from './blocks.js'
+import { type Block, type ExpectationRow, type Fact, hasContent, type Report } from './blocks.js'
 import { addHeadline, shade } from './headline.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
 import { addRanking, addTable } from './text-table.js'
@@ -18,7 +18,7 @@ export function toText(report: Report, options: TextOptions = {}): string {
   }
   addNotes(page, notes)
   page.addGap()
-  page.addFacts(method)
+  addFacts(page, method)
   if (reproduce !== undefined) page.addCommand('reproduce', reproduce)
   return page.toString()
 }
@@ -26,7 +26,7 @@ export function toText(report: Report, options: TextOptions = {}): string {
 function addBlock(page: Page, block: Block): void {
   switch (block.kind) {
     case 'facts':
-      return page.addFacts(block.facts)
+      return addFacts(page, block.facts)
     case 'table':
       return addTable(page, block)
     case 'ranking':
@@ -44,6 +44,14 @@ function addBlock(page: Page, block: Block): void {
       return page.addText(`INCOMPLETE: ${block.text}`, 2, page.paint.warn)
     default:
       block satisfies never
+  }
+}
+
+export function addFacts(page: Page, facts: readonly Fact[]): void {
+  for (const { label, value, aside, command } of facts) {
+    page.addField(label, value)
+    if (aside !== undefined) page.addField('', aside, page.paint.faint)
+    if (command !== undefined) page.addCommand('', command)
   }
 }
 
