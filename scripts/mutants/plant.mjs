@@ -15,7 +15,8 @@ function __on(id) {
     globalThis.mutants = { on: JSON.parse(__fs().readFileSync(${JSON.stringify(plan)}, 'utf8')).on, reached: [] }
   }
   const { on, reached } = globalThis.mutants
-  if (!reached[id]) __fs().appendFileSync(${JSON.stringify(log)}, '{"reached":' + id + '}\\n')
+  // A test can limit the size of files, and must not fail because of the log.
+  if (!reached[id]) try { __fs().appendFileSync(${JSON.stringify(log)}, '{"reached":' + id + '}\\n') } catch {}
   reached[id] = true
   return on.includes(id)
 }
