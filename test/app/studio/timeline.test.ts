@@ -18,6 +18,7 @@ import {
   sentenceOf,
   TimelineLayout,
 } from '../../../src/results/report/timeline/index.js'
+import { eventMarks } from '../../../src/results/report/timeline/marks.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
@@ -265,5 +266,35 @@ describe('the split vote of raft-three-or-five', () => {
     expect(traceEvents.find(({ name }) => name === 'down').dur).toBe(
       traceOutage(read(text), { ...trial, trial: 42, service: 'of-five', outage: 'worst' }).length,
     )
+  })
+})
+
+describe('the marks of a picture', () => {
+  const timeline = stretch(59 * SECOND, 63 * SECOND)
+  /** The paths in the colours of failures and recoveries, for a timeline of these events on the first lane. */
+  const marks = (...kinds) => {
+    const events = kinds.map(kind => ({ kind, at: 60 * SECOND, lane: 0, text: kind }))
+    const axis = new Axis(new TimelineLayout({ ...timeline, events, changes: [] }))
+    const frame = new Frame(axis, axis.whole, 900)
+    return eventMarks(frame, tone => tone, { put: () => true }).flatMap(
+      ({ text }) => /d="M.*fill="(\w+)"/.exec(text)?.[1] ?? [],
+    )
+  }
+  const byImportance = [
+    ['note', 'faint'],
+    ['suspect', 'accent'],
+    ['repair', 'good'],
+    ['fault', 'bad'],
+  ]
+
+  it.each(byImportance)('show a %s as %s, and hide less important events at its place, in any order', (kind, tone) => {
+    expect(marks(kind)).toEqual([tone])
+    for (const [other] of byImportance.slice(
+      0,
+      byImportance.findIndex(([one]) => one === kind),
+    )) {
+      expect(marks(kind, other)).toEqual([tone])
+      expect(marks(other, kind)).toEqual([tone])
+    }
   })
 })

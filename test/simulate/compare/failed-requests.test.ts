@@ -145,3 +145,13 @@ describe('a winner that is down longer', () => {
     expect(codes(await json('compare one.yaml --by mean-outage(shop)'))).toEqual([])
   })
 })
+
+it('a baseline without its failed requests can pass a faster change, but cannot fail a slower one', async () => {
+  files['answers.json'] = readFileSync(new URL('./baseline-0.7.0-answers.json', import.meta.url), 'utf8')
+  const gate = `--baseline answers.json ${BY} --expect difference(latency(users,p90))<=1ms --trials 20`
+  const verdictWith = async (service: string) => {
+    files['changed.yaml'] = queue.replace('10ms', service)
+    return (await json(`compare changed.yaml ${gate}`)).expectations[0].verdict
+  }
+  expect([await verdictWith('5ms'), await verdictWith('15ms')]).toEqual(['pass', 'unknown'])
+})

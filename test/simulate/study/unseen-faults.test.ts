@@ -299,3 +299,24 @@ services: { cache: { on: cache }, shop: { on: cache } }`
     expect(found.map(problem => messageOf(problem).replace(/ are expected.*/, ''))).toEqual(expected)
   })
 })
+
+describe('a rare fault that cuts all members from their clients', () => {
+  const upperEnd = async (effect: string): Promise<number> => {
+    const { workloads } = await study(`horizon: 10s
+start: steady
+nodes: { web: { count: 2 } }
+services: { web: { on: web } }
+workload: { u: { to: web, arrivals: 10/s, service: 5ms, timeout: 1s } }
+faults: { f: { mtbf: 30d, for: { exponential: 6h }, ${effect} } }`)
+    return workloads[0].unavailability.high
+  }
+
+  it.each([
+    'one-way: { from: clients, to: web }',
+    'one-way: { from: web, to: clients }',
+    'loss: { from: clients, to: web, probability: 100% }',
+    'loss: { from: web, to: clients, probability: 100% }',
+  ])('counts once, as a partition does: %s', async effect => {
+    expect(await upperEnd(effect)).toBeCloseTo(await upperEnd('partition: [[web]]'), 12)
+  })
+})

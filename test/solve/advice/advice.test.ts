@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { overAnotherDomain } from '../../../src/solve/advice/another-domain.js'
 import { loadShipped } from '../../support/shipped.js'
 import { randomFile } from '../model/random-files.js'
 import { down, load, servicesOf, takeAdvice } from './taking-advice.js'
@@ -126,5 +127,22 @@ describe('one more domain', () => {
     const [{ what, unavailability }] = servicesOf(load(text))[0].changes
     expect(what).toBe('s: over 2 zones instead of 1, moving n-2')
     expect(unavailability).toBeCloseTo(down(load(by)), 15)
+  })
+})
+
+describe('one more domain that exists already', () => {
+  it.each([
+    ['the same racks', '{ racks: { r1: {}, r2: {} }, mtbf: 30d, mttr: 4h }', 'b/r2'],
+    ['other racks', '{ racks: { x: {}, y: {} }, mtbf: 30d, mttr: 4h }', 'b/x'],
+    ['no racks', '{ mtbf: 30d, mttr: 4h }', 'b'],
+  ])('takes a member at the place most like its old one, if it has %s', (_, zone, place) => {
+    const loaded = load(
+      file(
+        `zones: { a: { racks: { r1: {}, r2: {} }, mtbf: 30d, mttr: 4h }, b: ${zone} }\n` +
+          'nodes: { web: { count: 2, in: a/r2 } }\nservices: { shop: { on: web } }',
+      ),
+    )
+    const [{ scenario }] = overAnotherDomain(loaded.draft, loaded.scenario, 0)
+    expect(scenario.nodes.map(({ domain }) => scenario.domains[domain].id)).toEqual(['a/r2', place])
   })
 })
