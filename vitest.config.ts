@@ -75,11 +75,13 @@ export default defineConfig(({ mode }) => {
         '--no-parallel-scavenge',
       ],
       server: { deps: { external: [/\/dist\/.*\.js$/] } },
+      // A project evaluates this file again, in the default mode unless it names another.
       projects: [
-        { extends: true, test: { name: 'mocking', include: mocking, exclude, isolate: true } },
-        { extends: true, plugins, test: { name: 'isolated', include: isolated, exclude, isolate: true } },
+        { extends: true, mode, test: { name: 'mocking', include: mocking, exclude, isolate: true } },
+        { extends: true, mode, plugins, test: { name: 'isolated', include: isolated, exclude, isolate: true } },
         {
           extends: true,
+          mode,
           plugins,
           test: {
             name: 'shared',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, mostBytes } from '../../src/scenario/index.js'
-import { FULL_SIZE } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 
 const head = 'version: 1\nname: x\nhorizon: 1y\n'
 const node = 'nodes: { web: { mtbf: 60d, mttr: 5m } }\n'
@@ -49,7 +49,7 @@ describe('bytes that are no scenario', () => {
 })
 
 describe('YAML meant to break its reader', () => {
-  const size = 120_000
+  const size = sized(12_000, 120_000)
 
   it.each([
     ['brackets', '['.repeat(size)],

@@ -12,7 +12,15 @@ const built: typeof import('../../src/simulate/study/index.js') = await import(
 const golden = JSON.parse(readFileSync(new URL('../golden/digests.json', import.meta.url), 'utf8'))
 
 /** Two trials of these take as long as those of all others together. */
-const slow = ['consistent-hashing', 'grey-nodes', 'haproxy-or-nginx', 'packet-loss-or-outages', 'slow-node']
+const slow = [
+  'balancers',
+  'raft-broken-links',
+  'consistent-hashing',
+  'grey-nodes',
+  'haproxy-or-nginx',
+  'packet-loss-or-outages',
+  'slow-node',
+]
 
 describe.each(shippedNames)('the scenario %s', name => {
   const { scenario, problems } = loadShipped(name)

@@ -11,6 +11,7 @@ import {
 } from '../../../src/algorithms/detectors/index.js'
 import { SeedTree, type Stream } from '../../../src/base/random/index.js'
 import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
+import { everyNth } from '../../support/effort.js'
 import { ksOneSample } from '../../support/ks.js'
 
 /** needed, mild, grave. */
@@ -79,7 +80,7 @@ function withRareTogether(cells: readonly Cell[]): Cell[] {
   return rare.expected >= 5 ? [...often, rare] : [...often.slice(1), join([often[0], rare])]
 }
 
-describe.each(laws)('the chain of runs of %d at %d and %d', (...law) => {
+describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law) => {
   const [needed, mild, grave] = law
   const chain = runChain(...law)
   const f = exactly(law, 600)

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { everyNth, sized } from '../../support/effort.js'
+import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
 import { hostilities } from './support/consensus/hostilities.js'
 import { cases } from './support/consensus/subjects/index.js'
 import { reproduction, seedOf } from './support/consensus/suite.js'
@@ -13,7 +13,7 @@ import { reproduction, seedOf } from './support/consensus/suite.js'
  * of a broken one. Thousands of seeds, and the mutants that take more than a few of them: `test/long/consensus-laws.test.ts`.
  */
 const seeds = [
-  ...Array.from({ length: sized(7, 15) }, (_, n) => `seed/${n}`),
+  ...Array.from({ length: sized(2, 15) }, (_, n) => `seed/${n}`),
   ...hostilities.slice(1).flatMap(hostility => sized([0], [0, 1]).map(n => seedOf(hostility, '', n))),
 ]
 /** Milliseconds: a slow machine with much else to do. */
@@ -51,7 +51,7 @@ for (const of of chosen === undefined ? cases : []) {
       timeout,
     )
 
-    it('goes on the same from a state that has been JSON at every step', () => {
+    it.runIf(FULL_SIZE)('goes on the same from a state that has been JSON at every step', () => {
       for (let n = 0; n < sized(1, 2); n++) {
         const { judged: _, ...through } = of.run(`plain/${n}`, { gap: 1 })
         const { judged: __, ...untouched } = of.run(`plain/${n}`, { gap: 1_000_000_000 })

@@ -12,6 +12,7 @@ import {
   QuorumError,
   weighted,
 } from '../../../src/algorithms/quorum/index.js'
+import { sized } from '../../support/effort.js'
 
 const first = (members: number, from = 0) => Array.from({ length: members }, (_, i) => from + i)
 
@@ -29,7 +30,10 @@ describe('a quorum system that nobody could form is refused', () => {
     ['rows of different length', () => grid([[0, 1], [2]], 'row'), 'grid: rows must have equal lengths, not 2 and 1'],
     ['no rows', () => grid([], 'row'), 'grid: must have members'],
     ['empty rows', () => grid([[], []], 'column'), 'grid: must have members'],
-    ['a list too long to make', () => minimalQuorums(majority(first(25))), 'more than 100000 minimal quorums'],
+    ...sized(
+      [],
+      [['a list too long to make', () => minimalQuorums(majority(first(25))), 'more than 100000 minimal quorums']],
+    ),
   ])('%s', (_, make, message) => {
     expect(make).toThrow(
       expect.objectContaining({ constructor: QuorumError, message: expect.stringContaining(message) }),

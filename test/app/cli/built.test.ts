@@ -88,7 +88,7 @@ describe('the built program', () => {
     expect(status).toBe(2)
   })
 
-  it('runs a study to the same bytes on one thread and on two', () => {
+  it.runIf(FULL_SIZE)('runs a study to the same bytes on one thread and on two', () => {
     const one = nines(['run', 'one.yaml', '--format', 'json', '--workers', '1'])
     const two = nines(['run', 'one.yaml', '--format', 'json', '--workers', '2'])
     expect(one.stderr).toBe('')

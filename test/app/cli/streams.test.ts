@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { server } from '../../support/comparing.js'
-import { FULL_SIZE } from '../../support/effort.js'
+import { FULL_SIZE, sized } from '../../support/effort.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 const dir = mkdtempSync(join(tmpdir(), 'nines-'))
@@ -29,8 +29,13 @@ const read = (file: string): string => readFileSync(join(dir, file), 'utf8')
 describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () => {
   it.each([
     ['run broken.yaml kept.yaml', 1],
-    ['solve broken.yaml', 1],
-    ['solve kept.yaml', 0],
+    ...sized(
+      [],
+      [
+        ['solve broken.yaml', 1],
+        ['solve kept.yaml', 0],
+      ],
+    ),
     ['validate kept.yaml absent.yaml', 2],
   ])('leaves the exit code of `%s` at %d', (line, code) => {
     expect(shell(`nines ${line} >&4 2>&4`).status).toBe(code)

@@ -99,7 +99,9 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
 describe('every function gives the bits it always gave', () => {
   it('covers every export', () => {
     // sha-256.test.ts compares the bits of that function with OpenSSL's.
-    expect([...GOLDEN.map(([name]) => name), 'sha256'].sort()).toEqual(Object.keys(numerics).sort())
+    // The functions for ordering use no approximation.
+    const exact = ['sha256', 'byText', 'lowerBound', 'nearly']
+    expect([...GOLDEN.map(([name]) => name), ...exact].sort()).toEqual(Object.keys(numerics).sort())
   })
 
   it.each(GOLDEN)('%s', (_name, count, f, hash) => {

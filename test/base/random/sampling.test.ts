@@ -22,6 +22,7 @@ import {
 } from '../../../src/base/laws/index.js'
 import { normalCdf } from '../../../src/base/numerics/index.js'
 import { SeedTree, sample, sampleEquilibrium } from '../../../src/base/random/index.js'
+import { sized } from '../../support/effort.js'
 import { ksOneSample } from '../../support/ks.js'
 
 /** Level of each Kolmogorov–Smirnov test and, two-sided, of each z-test: |z| below 3.891. Seeds were chosen once. */
@@ -117,7 +118,7 @@ describe.each(laws)('%s', (name, law) => {
 
   it('residual life in equilibrium', () => {
     const stream = tree.stream('equilibrium', name)
-    const sampled = draws(N / 6, () => sampleEquilibrium(law, stream))
+    const sampled = draws(N / sized(24, 6), () => sampleEquilibrium(law, stream))
     const { distance, critical } = ksOneSample(sampled, x => equilibriumCdf(law, x), ALPHA)
     expect(distance).toBeLessThan(critical)
   })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree, type Stream } from '../../../src/base/random/index.js'
 import { peakInterval } from '../../../src/base/statistics/index.js'
+import { everyNth } from '../../support/effort.js'
 
 const tree = new SeedTree('peak')
 
@@ -13,13 +14,15 @@ function trialsOf(means: readonly number[], trials: number, stream: Stream): num
 describe('an interval for the largest over the mean', () => {
   const studies = 300
   // A true 95 % holds it 270 times or fewer in 300 about once in 3,000 (binomial tail).
-  it.each([
-    { name: 'ten alike', means: new Array<number>(10).fill(1) },
-    { name: 'two alike', means: [1, 1] },
-    { name: 'one twice as large', means: [2, 1, 1, 1] },
-    { name: 'two nearly the largest', means: [1.5, 1.45, 1, 1, 0.2] },
-    { name: 'thirty alike', means: new Array<number>(30).fill(1) },
-  ])('holds it in 95 % of studies, or more, with $name', ({ name, means }) => {
+  it.each(
+    everyNth(3, [
+      { name: 'ten alike', means: new Array<number>(10).fill(1) },
+      { name: 'two alike', means: [1, 1] },
+      { name: 'one twice as large', means: [2, 1, 1, 1] },
+      { name: 'two nearly the largest', means: [1.5, 1.45, 1, 1, 0.2] },
+      { name: 'thirty alike', means: new Array<number>(30).fill(1) },
+    ]),
+  )('holds it in 95 % of studies, or more, with $name', ({ name, means }) => {
     const truth = (Math.max(...means) * means.length) / means.reduce((a, b) => a + b, 0)
     let held = 0
     for (let i = 0; i < studies; i++) {

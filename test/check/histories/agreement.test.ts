@@ -4,7 +4,6 @@ import { SeedTree, type Stream } from '../../../src/base/random/index.js'
 import {
   type History,
   type HistoryEvent,
-  type HistoryFailure,
   judgeHistory,
   readHistory,
   type Stated,
@@ -12,6 +11,7 @@ import {
 import { machineFor } from '../../../src/check/histories/machines/machine-for.js'
 import { independentParts } from '../../../src/check/histories/operation.js'
 import { entriesOf, Search } from '../../../src/check/histories/search.js'
+import type { HistoryFailure } from '../../../src/results/index.js'
 import { sized } from '../../support/effort.js'
 import { after, bruteForce, firstReturn, type Timed, timed } from './brute-force.js'
 import { KINDS, modelOf, randomHistory } from './random-history.js'

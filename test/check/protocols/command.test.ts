@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { example, group, moduleOf, repairedLock } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
-import { everyNth, FULL_SIZE } from '../../support/effort.js'
+import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
 
 const modules = {
   'wrong.mjs': await moduleOf(example('lock-server.mjs')),
@@ -80,7 +80,7 @@ describe('a story as a regression test', () => {
       expect((await check('lock.story.yaml --runs 1')).code).toBe(1)
     })
 
-    it('fails if only a search shows the bug', async () => {
+    it.runIf(FULL_SIZE)('fails if only a search shows the bug', async () => {
       const { check } = await changed(wrong, story.replace(/^ +- .*receive.*\n|^ +- .*sync.*\n/gm, ''))
       expect((await check('lock.story.yaml')).code).toBe(1)
     })
@@ -164,7 +164,7 @@ describe('nines check', () => {
     expect(await json('lock.yaml --protocol wrong.mjs --mutants')).toMatchObject({ code: 1, format: 'nines.check/1' })
   })
 
-  it.each(['text', 'junit', 'markdown'])('keeps names as text in %s', async format => {
+  it.each(sized(['junit'], ['text', 'junit', 'markdown']))('keeps names as text in %s', async format => {
     const { check } = project({ 'lock.yaml': example('lock.yaml').replace('A lock server', '"<b>\\e[31m ```"') })
     const { out } = await check(`lock.yaml --protocol wrong.mjs --format ${format}`)
     expect(out).toContain('serve at the same time')

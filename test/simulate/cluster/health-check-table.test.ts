@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
+import { everyNth } from '../../support/effort.js'
 
 const page = readFileSync(new URL('../../../docs/health-checks.md', import.meta.url), 'utf8')
 const rows = [...page.matchAll(/^\| `([\w-]+)` \| `(\{.*\})` \| ([\d.]+) s \| ([\d.]+) s \|$/gm)]
@@ -28,7 +29,7 @@ describe('the table of last requests', () => {
     expect([...new Set(table.map(({ product }) => product))]).toEqual(['haproxy', 'envoy', 'kubernetes', 'aws-alb'])
   })
 
-  it.each(table)('is what happens: $product $options', ({ product, options, least, most }) => {
+  it.each(everyNth(2, table))('is what happens: $product $options', ({ product, options, least, most }) => {
     const { scenario, problems } = loadScenario(scenarioOf(product, options, most), 'table.yaml')
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
     const plan = compile(scenario!)
