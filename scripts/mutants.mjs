@@ -54,16 +54,26 @@ async function tryAlone(mutant, tests) {
   console.log(`caught ${mutant.file}:${mutant.line} in ${failed.file}: ${brief(failed.failure)}`)
 }
 
+/** Finds the mutants that make a test fail. */
+async function bisect(mutants, test) {
+  if (mutants.length <= 1) return mutants.length === 1 ? tryAlone(mutants[0], [test]) : undefined
+  // A new process also shows the mutants that are reached only once, while a module loads or a cache is filled.
+  const [{ failure, reached }] = await run([test], mutants, true)
+  if (failure === undefined) return
+  const suspects = mutants.filter(({ id }) => reached.has(id))
+  const half = Math.ceil(suspects.length / 2)
+  await bisect(suspects.slice(0, half), test)
+  await bisect(suspects.slice(half), test)
+  // The run ended at its first failure, so the later tests of the file have not met the other mutants.
+  const rest = mutants.filter(mutant => alive.has(mutant))
+  if (rest.length < mutants.length && suspects.length < mutants.length) await bisect(rest, test)
+}
+
 /** Most tests pass with all remaining mutants on, so one pass through the suite does for all of them. */
 async function tryTogether(batch) {
   const outcomes = await run(batch, [...alive], false)
   const outcomeOf = test => outcomes.find(({ file }) => file === test.file)
-  for (const test of batch.filter(test => outcomeOf(test)?.failure !== undefined)) {
-    // A new process also shows the mutants that are reached only once, while a module loads or a cache is filled.
-    const [{ failure, reached }] = await run([test], [...alive], true)
-    if (failure === undefined) continue
-    for (const mutant of alive) if (reached.has(mutant.id)) await tryAlone(mutant, [test])
-  }
+  for (const test of batch) if (outcomeOf(test)?.failure !== undefined) await bisect([...alive], test)
   // A loop ends the process, and with it the rest of the batch.
   const rest = batch.filter(test => outcomeOf(test) === undefined)
   if (rest.length > 0 && rest.length < batch.length) await tryTogether(rest)
