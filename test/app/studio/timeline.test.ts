@@ -298,3 +298,24 @@ describe('the marks of a picture', () => {
     }
   })
 })
+
+describe.each([false, true])('an axis (by steps: %s)', bySteps => {
+  it('finds the time of each event at its position, and the times between events in proportion', () => {
+    const layout = new TimelineLayout(stretch(59 * SECOND, 60 * SECOND))
+    const axis = new Axis(layout, bySteps)
+    const times = layout.events.map(({ at }) => at)
+    expect(times.map((_, i) => axis.timeAt(axis.of(i)))).toEqual(times)
+    const between = times.slice(1).map((time, i) => (3 * times[i] + time) / 4)
+    expect(between.filter(time => !(Math.abs(axis.timeAt(axis.positionAt(time)) - time) < 0.01))).toEqual([])
+    expect(between.length).toBeGreaterThan(20)
+  })
+})
+
+it('the lane of a service says whether it is available, and that of a member its role', () => {
+  const layout = new TimelineLayout(stretch(59 * SECOND, 60 * SECOND))
+  const labels = kind =>
+    layout.timeline.lanes.flatMap((lane, i) => (lane.kind === kind ? layout.roles[i].map(({ label }) => label) : []))
+  expect(labels('service')).toContain('available')
+  expect(labels('member').join()).toMatch(/★ leader · term \d/)
+  expect(labels('member')).not.toContain('available')
+})

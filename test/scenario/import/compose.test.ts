@@ -67,3 +67,14 @@ it('spreads a stack over hosts, and updates it', async () => {
   expect(said.nodes.web.in).toEqual(['host-1', 'host-2', 'host-3'])
   expect(said.operations['update-web'].restart).toMatchObject({ 'at-once': 2, pause: '10s' })
 })
+
+it('reports a key that it does not know, at any level of a service', async () => {
+  const { comments } = await imported({
+    a: `services:
+  web:
+    odd1: 1
+    healthcheck: { test: ok, odd2: 1 }
+    deploy: { odd3: 1, restart_policy: { odd4: 1 }, update_config: { odd5: 1 } }`,
+  })
+  expect([1, 2, 3, 4, 5].filter(n => !comments.includes(`\`odd${n}\``))).toEqual([])
+})

@@ -3,7 +3,7 @@ import { html } from '../../../src/results/report/drawing/markup.js'
 import { compareSections } from '../../../src/results/report/html/compare.js'
 import { folder, server } from '../../support/comparing.js'
 
-const { json } = folder({ 'a.yaml': server() })
+const { json } = folder({ 'a.yaml': server(), 'priced.yaml': server('costs: { per-node-month: 10 }') })
 
 /** The points of the first chart of a comparison, and the values that they stand for. */
 async function drawn(repairs: string, by: string) {
@@ -24,4 +24,12 @@ it.each([
 ])('a chart of the %s for repairs of %s is %s', async (by, repairs, scale) => {
   const { places, values } = await drawn(repairs, by)
   expect(between(places)).toBeCloseTo(between(scale === 'linear' ? values : values.map(Math.log)), 2)
+})
+
+it.each([
+  ['', /count=1 costs least: \D*10\b/],
+  ['--target 99.99%', /count=2 meets the target for \D*20\b/],
+])('the chart of costs names the cheapest variant that will do %s', async (target, finding) => {
+  const result = await json(`compare priced.yaml --vary nodes.web.count=1,2,3 --trials 20 ${target}`)
+  expect(html`${compareSections(result)}`.text).toMatch(finding)
 })
