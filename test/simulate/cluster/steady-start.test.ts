@@ -58,8 +58,7 @@ describe('a trial that starts in the steady state is in it from the first moment
 })
 
 describe('a process fault that is active at a steady start', () => {
-  // The fault refreshes the other sources of its node before they have drawn a lifetime, so they strike at once.
-  it.fails('does not trigger the other failure modes of its node', () => {
+  it('does not trigger the other failure modes of its node', () => {
     const killed = mode(days(1), days(1), { name: 'app', effect: 'kill-process' })
     const hardware = mode(days(1e9), days(1), { name: 'hardware' })
     const design = inZone([], { domains: [], nodes: [node('a', { failures: [killed, hardware] })], horizon: DAY })

@@ -127,8 +127,8 @@ ${faults}
   },
 )
 
-// A failover without a formula is assumed to end within ten times the patience of its protocol, here 100 s.
-it.runIf(FULL_SIZE).fails(
+// Sentinel has no formula for its failovers, and ten times its patience is only 100 s.
+it.runIf(FULL_SIZE)(
   'an unseen failover is within the interval of a difference if clients need long to learn of it',
   async () => {
     const { json } = folder({

@@ -22,8 +22,7 @@ describe('the note of a protocol', () => {
     expect(textsOfNote(shipped, what, value)).toEqual(texts)
   })
 
-  // Kinds are matched by name alone, so this note reads `suspects undefined`. Results contain these lines.
-  it.fails('is not taken for a record of the world that has the same name', () => {
+  it('is not taken for a record of the world that has the same name', () => {
     expect(textsOfNote('raft-three-or-five', 'suspect', 2)).toEqual([])
   })
 })

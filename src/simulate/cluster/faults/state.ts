@@ -1,6 +1,5 @@
 import type { ComponentLedger } from '../../tallies/index.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'
-import type { Source } from './source.js'
 
 declare module '../world/state.js' {
   interface WorldState {
@@ -19,7 +18,7 @@ export interface SourceState {
    * - `repairing`: a fault is active, and its repair step `step` ends at `due`.
    * - `idle`: the source has no lifetime, and waits for its next scheduled time.
    *
-   * A source with a lifetime draws the first one when measuring begins.
+   * Every source is `idle` until measuring begins, so that a fault of another source cannot start its ageing.
    */
   stage: 'ageing' | 'suspended' | 'repairing' | 'idle'
   /** Index of the repair step while `repairing`, otherwise -1. */
@@ -38,8 +37,8 @@ export interface SourceState {
   next: number
 }
 
-export const firstSource = ({ lifetime }: Source): SourceState => ({
-  stage: lifetime === null ? 'idle' : 'ageing',
+export const firstSource = (): SourceState => ({
+  stage: 'idle',
   step: -1,
   handle: -1,
   due: 0,

@@ -92,15 +92,13 @@ export const textsOf = ({ what }: TraceRecord): RecordText<TraceRecord['fields']
 
 /** Converts a record to a line in the trace of an outage, or to none. */
 export function linesOfRecord(plan: Plan, record: TraceRecord): TraceLine[] {
-  const text = textOfNote(plan, record) ?? textsOf(record).line?.(record.fields)
-  return text === undefined ? [] : [{ at: record.time, subject: record.source, ...text }]
+  const text = isNote(record) ? textOfNote(plan, record) : (textsOf(record).line?.(record.fields) ?? null)
+  return text === null ? [] : [{ at: record.time, subject: record.source, ...text }]
 }
 
-function textOfNote({ scenario }: Plan, record: TraceRecord): Text<TraceLine['kind']> | null {
-  if (!isNote(record)) return null
-  const { what, fields } = record
+function textOfNote({ scenario }: Plan, { what, fields }: TraceRecord): Text<TraceLine['kind']> | null {
   const { notes } = traceTextsFor(scenario.services.find(({ id }) => id === fields.service)!.redundancy)
-  return Object.hasOwn(notes, what) ? notes[what](noteValue(fields.value)) : null
+  return Object.hasOwn(notes, what) ? notes[what](noteValue(String(fields.value))) : null
 }
 
 /** The value of a note is JSON text, which is shown without quotes and braces. */

@@ -1,4 +1,5 @@
-import { coefficientOfVariation } from '../../../base/laws/index.js'
+import { traitsFor } from '../../../algorithms/protocols/index.js'
+import { coefficientOfVariation, quantile } from '../../../base/laws/index.js'
 import { failuresBy, longRepair, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import {
   askedBy,
@@ -75,6 +76,18 @@ function timedOf(plan: Plan): Timed[] {
 /** Trials show the whole length of outages if their mean length is this near that of the long run. */
 const WHOLE = 0.9
 
+/**
+ * The length of a failover without a formula: as long as a protocol may take to settle, or all of its waits twice, as
+ * after one failed attempt. Some waits, such as `clients-learn`, do not depend on the time-outs.
+ */
+function assumedFailover({ scenario, settle }: Plan): number {
+  return scenario.services.reduce((longest, { redundancy }, s) => {
+    const waits = redundancy.kind === 'k-of-n' ? [] : (traitsFor(redundancy)?.waits(redundancy.config) ?? [])
+    const all = waits.reduce<number>((sum, wait) => sum + (typeof wait === 'number' ? wait : quantile(wait, 0.9)), 0)
+    return Math.max(longest, settle[s], 2 * all)
+  }, 0)
+}
+
 /** Outages by formula. */
 function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   const { horizon } = plan.scenario
@@ -83,8 +96,7 @@ function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageK
   )
   const short = choose(outageKindsOf(plan))
   const long = differs ? choose(longRunKindsOf(plan)) : short
-  // A failover without a formula is assumed to last as long as a protocol may take to settle.
-  const settle = plan.settle.reduce((a, b) => Math.max(a, b), 0)
+  const settle = assumedFailover(plan)
   const chance = (kind: OutageKind | undefined): ShareAndRate =>
     kind === undefined
       ? never
