@@ -64,7 +64,7 @@ const ofNode: Rules<keyof ClusterNode> = {
   pod: [movingPods],
 }
 
-/** The keys of each protocol have their table beside its formula, in `models/protocol-keys.ts`. */
+/** The keys of each protocol have their table beside its formula, in `solve/model/protocol-keys.ts`. */
 const ofService: Rules<keyof Service> = {
   id: null,
   members: null,

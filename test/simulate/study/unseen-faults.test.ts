@@ -320,3 +320,25 @@ faults: { f: { mtbf: 30d, for: { exponential: 6h }, ${effect} } }`)
     expect(await upperEnd(effect)).toBeCloseTo(await upperEnd('partition: [[web]]'), 12)
   })
 })
+
+describe.each([
+  ['standby: { heartbeat: 250ms, detector: { timeout: 1s }, promotion: 1h }', 2],
+  ['protocol: { redis-sentinel: { down-after: 1s, clients-learn: 1h } }', 3],
+])('a rare fault before a long wait of %s', (redundancy, count) => {
+  it.each([
+    'crash: db-1',
+    'pause: db-1',
+    'loss: { from: db-1, to: db, probability: 95% }',
+    'delay: { from: db-1, to: db, by: 10s }',
+  ])('counts with that wait: %s', async effect => {
+    const text = `horizon: 1d
+nodes: { db: { count: ${count} } }
+services: { s: { on: db, ${redundancy} } }
+faults: { f: { mtbf: 100d, for: 20s, ${effect} } }
+expect: [availability(s) >= 99.97%]`
+    const { services, verdict } = await study(text, { trials: 3 })
+    // A change of leader costs an hour in a hundred days.
+    expect([services[0].outages.count, verdict]).toEqual([0, 'unknown'])
+    expect(services[0].unavailability.high).toBeGreaterThan(0.99 / 2400)
+  })
+})

@@ -1,5 +1,4 @@
-import { traitsFor } from '../../../algorithms/protocols/index.js'
-import { coefficientOfVariation, quantile } from '../../../base/laws/index.js'
+import { coefficientOfVariation } from '../../../base/laws/index.js'
 import { failuresBy, longRepair, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import {
   askedBy,
@@ -12,6 +11,7 @@ import {
   type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { failoverBound } from './failover-bound.js'
 import type { FaultImpact, Harm } from './harm.js'
 import { type Harms, harms } from './harms.js'
 import {
@@ -76,18 +76,6 @@ function timedOf(plan: Plan): Timed[] {
 /** Trials show the whole length of outages if their mean length is this near that of the long run. */
 const WHOLE = 0.9
 
-/**
- * The length of a failover without a formula: as long as a protocol may take to settle, or all of its waits twice, as
- * after one failed attempt. Some waits, such as `clients-learn`, do not depend on the time-outs.
- */
-function assumedFailover({ scenario, settle }: Plan): number {
-  return scenario.services.reduce((longest, { redundancy }, s) => {
-    const waits = redundancy.kind === 'k-of-n' ? [] : (traitsFor(redundancy)?.waits(redundancy.config) ?? [])
-    const all = waits.reduce<number>((sum, wait) => sum + (typeof wait === 'number' ? wait : quantile(wait, 0.9)), 0)
-    return Math.max(longest, settle[s], 2 * all)
-  }, 0)
-}
-
 /** Outages by formula. */
 function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   const { horizon } = plan.scenario
@@ -96,11 +84,11 @@ function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageK
   )
   const short = choose(outageKindsOf(plan))
   const long = differs ? choose(longRunKindsOf(plan)) : short
-  const settle = assumedFailover(plan)
+  const longestFailover = plan.scenario.services.reduce((most, _, s) => Math.max(most, failoverBound(plan, s)), 0)
   const chance = (kind: OutageKind | undefined): ShareAndRate =>
     kind === undefined
       ? never
-      : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * settle : 0) }
+      : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * longestFailover : 0) }
   const unmatched = [...short]
   const pairs = long.map(kind => {
     const twin = unmatched.findIndex(({ label }) => label === kind.label)
@@ -111,7 +99,7 @@ function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageK
     const [trials, longRun] = [chance(inTrials), chance(inLongRun)]
     const begun = trials.rate * horizon
     const ended = trials.share * longRun.rate >= WHOLE * longRun.share * trials.rate ? begun : 0
-    const assumed = failover ? settle : 0
+    const assumed = failover ? longestFailover : 0
     const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
     return missedOf({ label, parts, events: 1, exact: true, ...figures })
   })

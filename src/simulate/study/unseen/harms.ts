@@ -1,4 +1,5 @@
 import type { FaultEffect } from '../../../scenario/index.js'
+import { failoverBound } from './failover-bound.js'
 import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
@@ -33,7 +34,7 @@ export interface Harms {
 }
 
 const ifOnMembers: HarmRule = impact =>
-  onMembers(impact) ? { ...throughout, after: impact.plan.settle[impact.place] } : null
+  onMembers(impact) ? { ...throughout, after: failoverBound(impact.plan, impact.place) } : null
 
 const ifProtocol =
   (rule: HarmRule): HarmRule =>

@@ -1,6 +1,7 @@
 import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { mean, quantile } from '../../../base/laws/index.js'
 import { hasLeader, leaderStruck, messagesHit, needsQuorum, presetOf, type Service } from '../../../scenario/index.js'
+import { failoverBound } from './failover-bound.js'
 import { type FaultImpact, type Harm, type HarmRule, throughout } from './harm.js'
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
@@ -20,12 +21,11 @@ function linksHit(impact: FaultImpact): number {
   return members.reduce((sum, a) => sum + members.filter(b => a !== b && hits(a, b)).length, 0)
 }
 
-/** A fault that makes members lose each other `times` times. Each time they may take as long as to settle. */
+/** A fault that makes members lose each other `times` times. Each time the leader may change. */
 function unsettled(impact: FaultImpact, times: number): Harm | null {
   if (times === 0) return null
-  const settle = impact.plan.settle[impact.place]
   const chance = Math.min(1, times)
-  return { chance, part: 1, after: chance * settle, events: times }
+  return { chance, part: 1, after: chance * failoverBound(impact.plan, impact.place), events: times }
 }
 
 /** As many changes of leader as fit into a fault. */
@@ -46,7 +46,9 @@ export const badLinks: HarmRule = impact => {
   const isPartial = effect.kind === 'loss' && effect.loss < 1
   const harm = unsettled(impact, isPartial ? silences : Math.min(1, silences) * flapping(impact))
   if (harm === null) return null
-  const part = isPartial ? (silences * plan.settle[place]) / length : longerPart(impact, silences, slackOf(patience))
+  const part = isPartial
+    ? (silences * failoverBound(plan, place)) / length
+    : longerPart(impact, silences, slackOf(patience))
   return { ...harm, chance: Math.min(1, silences), part: Math.min(1, part) }
 }
 

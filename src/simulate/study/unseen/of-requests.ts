@@ -1,5 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import { leaderStruck, messagesHit, natureOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { failoverBound } from './failover-bound.js'
 import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onMembers } from './of-protocols.js'
 
@@ -67,13 +68,13 @@ function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency,
   const most = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
   const asked = workloads.filter(w => w.service === place)
   const draining = most(asked.map(w => TIMEOUTS * w.timeout + (queue / concurrency) * mean(w.serviceTime)))
-  if (natureOf(effect.kind) !== 'stop') return draining + plan.settle[place]
+  if (natureOf(effect.kind) !== 'stop') return draining + failoverBound(plan, place)
   const starting = members.map(n => {
     const { boot, process } = nodes[n]
     const delay = effect.kind === 'crash-loop' ? process?.supervisor?.maxDelay : process?.supervisor?.delay
     return mean(boot) + (process === undefined ? 0 : mean(process.start)) + (delay ?? 0)
   })
-  return draining + plan.settle[place] + most(starting) + (warmUp?.window ?? 0)
+  return draining + failoverBound(plan, place) + most(starting) + (warmUp?.window ?? 0)
 }
 
 /** Whether the fault alone is an outage of the service, which the formulas count. */
