@@ -9,7 +9,7 @@ const LAYERS = Object.entries({
   algorithms: ['quorum', 'detectors', 'balancers', 'protocols'],
   results: ['', 'report'],
   scenario: ['', 'import'],
-  solve: ['bdd', 'fault-tree', 'open-psa', 'calculator', 'model', 'advice', 'result'],
+  solve: ['bdd', 'markov', 'fault-tree', 'open-psa', 'calculator', 'model', 'advice', 'result'],
   simulate: ['kernel', 'tallies', 'cluster', 'study', 'compare'],
   check: ['histories', 'protocols'],
   app: ['library', 'testing', 'cli', 'studio', 'api'],
