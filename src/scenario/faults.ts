@@ -19,6 +19,8 @@ export interface Fault {
   readonly duration: Law
   /** The phases, where the file has them in place of `for`. */
   readonly repair?: Repair
+  /** Index into `Scenario.crews` of the crew that its repair waits for. Each victim of a shock is a job of its own. */
+  readonly crew?: number
   readonly effect: FaultEffect
   /** The share of occurrences that happen, below 1. The others take no time. */
   readonly probability?: number

@@ -2,6 +2,7 @@ import type { Span } from '../base/diagnostics/index.js'
 import type { Law } from '../base/laws/index.js'
 import type { Calendar } from '../base/units/index.js'
 import type { Costs } from './costs.js'
+import type { Crew, RepairNeeds, SpareStock } from './crews.js'
 import type { Fault, Operation, Repair } from './faults.js'
 import type { Kubernetes } from './kubernetes.js'
 import type { ProcessFailure, ProcessSettings, Restart } from './processes.js'
@@ -51,6 +52,8 @@ export interface Scenario {
   readonly faults: readonly Fault[]
   /** Absent if there are none. */
   readonly operations?: readonly Operation[]
+  readonly crews?: readonly Crew[]
+  readonly spares?: readonly SpareStock[]
   readonly restarts?: readonly Restart[]
   readonly kubernetes?: Kubernetes
   readonly expectations: readonly Expectation[]
@@ -118,7 +121,7 @@ export interface ClusterNode {
 }
 
 /** One way in which a node or domain fails. */
-export interface FailureMode {
+export interface FailureMode extends RepairNeeds {
   /** `crash` unless the author names it. Causes contain this name. */
   readonly name: string
   /** Up time from the end of a repair to the next failure. */

@@ -2,6 +2,7 @@ import { calendarErrorPages, calendarWarningPages } from './codes-calendar.js'
 import { schedulePages } from './codes-checking.js'
 import { commonCausePages, shockNotePages } from './codes-common-causes.js'
 import { comparingPages, variantPages, winnerPages } from './codes-comparing.js'
+import { crewPages } from './codes-crews.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
 import { historyPages } from './codes-histories.js'
@@ -52,6 +53,7 @@ export const pages: readonly CodePage[] = [
   ...calendarErrorPages,
   ...processPages,
   ...commonCausePages,
+  ...crewPages,
   ...presetErrorPages,
   ...retryPages,
   ...importingPages,

@@ -19,6 +19,8 @@ export const neededBy = {
   'fixed-members': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
   /** A member is down for the length of its own fault, whatever happens to others. */
   'independent-repairs': ['fault-tree', 'rare-outages', 'pooling', 'sampled-traffic'],
+  /** A repair waits for no crew and no spare. */
+  'no-waiting': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
   /** The same members vote all the time. */
   'fixed-quorums': ['fault-tree'],
   /** The time of one fault says nothing about that of another. */

@@ -24,6 +24,7 @@ import {
   supervisors,
   transfers,
   uncertainFaults,
+  waitingRepairs,
 } from './rules.js'
 
 type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
@@ -44,6 +45,8 @@ const ofFailureMode: Rules<keyof FailureMode> = {
   effect: [hangsEndedEarly],
   factor: null,
   aging: null,
+  crew: [waitingRepairs],
+  spares: [waitingRepairs],
 }
 
 const ofDomain: Rules<keyof Domain> = {
@@ -96,6 +99,7 @@ const ofFault: Rules<keyof Fault> = {
   hits: [uncertainFaults, lastingShocks],
   when: [scheduledFaults, periodicFaults, faultsWithHours],
   planned: null,
+  crew: [waitingRepairs],
   duration: null,
   repair: all(ofRepair),
   effect: [strikesOnLeaders, hangsEndedEarly],
@@ -121,6 +125,8 @@ const ofScenario: Rules<keyof Scenario> = {
   operations: all(ofOrder),
   restarts: [rollingRestarts, hangsEndedEarly],
   start: [periodicFaults, periodicFailures],
+  crews: [waitingRepairs],
+  spares: [waitingRepairs],
   network: null,
   detectors: null,
   workloads: null,

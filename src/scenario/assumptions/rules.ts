@@ -1,6 +1,7 @@
 import { type Law, mean, variance } from '../../base/laws/index.js'
 import { memoryOf } from '../common-causes.js'
 import { isAutoscaled, machinesOf } from '../controllers.js'
+import type { RepairNeeds } from '../crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
 import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
 import type { Assumption, Breach } from './assumptions.js'
@@ -163,6 +164,27 @@ export const uncertainFaults: BreachFinder = {
       const reason = hits === undefined ? `${id} happens by chance` : `${id} strikes nodes at random`
       return [{ reason, of: id, nodes: nodesStruck(scenario, effect, nodesOfDomains(scenario)) }]
     }),
+}
+
+export const waitingRepairs: BreachFinder = {
+  breaks: 'no-waiting',
+  find(scenario) {
+    const { crews = [], spares = [], domains, nodes, faults } = scenario
+    if (crews.length + spares.length === 0) return []
+    const inside = nodesOfDomains(scenario)
+    const waiting = (needs: RepairNeeds, of: string, struck: readonly number[]): Found[] =>
+      [
+        ...(needs.crew === undefined ? [] : [`repairs wait for the crew ${crews[needs.crew].id}`]),
+        ...(needs.spares === undefined ? [] : [`repairs of ${spares[needs.spares].id} wait for spares`]),
+      ].map(reason => ({ reason, of, nodes: struck }))
+    return [
+      ...domains.flatMap(({ id, kind, failures }, d) =>
+        failures.flatMap(mode => waiting(mode, `${kind} ${id}/${mode.name}`, inside[d])),
+      ),
+      ...nodes.flatMap(({ id, failures }, n) => failures.flatMap(mode => waiting(mode, `${id}/${mode.name}`, [n]))),
+      ...faults.flatMap(fault => waiting(fault, fault.id, nodesStruck(scenario, fault.effect, inside))),
+    ]
+  },
 }
 
 const MOST_PAST_SHOCKS = 10_000

@@ -6,9 +6,10 @@ import { lifetime, time } from '../shape/law.js'
 import { type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import { atMostOne, type KeyRule, needs } from '../shape/rule.js'
-import { choice, positiveNumber } from '../shape/scalar.js'
+import { choice, flag, positiveNumber } from '../shape/scalar.js'
 import { type Located, located, named, type Shape } from '../shape/shape.js'
 import { upPerDown, upTime } from '../shape/up-time.js'
+import { crewKey } from './crews.js'
 
 /** The phases of a repair. */
 export const repair: Shape<Repair> = named('repair', () =>
@@ -55,6 +56,7 @@ export const failureFields = {
     misspellings: ['recovery', 'mean-time-to-repair'],
   }),
   repair: maybe(located(repair), 'the phases of the repair, instead of `mttr`'),
+  crew: crewKey('the crew that the repair waits for; that of a node or domain is the default for its `failures`'),
   aging: preset(choice(['while-up', 'always']), 'while-up', agingAbout),
 } satisfies KeyFields
 
@@ -78,6 +80,9 @@ const nodeFailure = object(
     ...failureFields,
     effect: preset(effectsOf('node'), 'crash', 'the effect on the node'),
     factor: preset(positiveNumber(), 10, 'slowdown factor, for the effect `slow`'),
+    spare: maybe(located(flag), 'whether the repair takes one of the `spares` of the node; by default a crash does', {
+      misspellings: ['spares'],
+    }),
   },
   [...failureRules, needs('factor', ['effect'])],
 )

@@ -9,6 +9,7 @@ import { located, type Shape } from '../shape/shape.js'
 import { upTime } from '../shape/up-time.js'
 import { calendarKeys } from './calendar.js'
 import { commonCauseKeys } from './common-causes.js'
+import { crewKey } from './crews.js'
 import { repair } from './failures.js'
 import { errors } from './partial-outages.js'
 
@@ -92,6 +93,7 @@ const timing = {
   for: maybe(time, 'how long it lasts', { misspellings: ['duration', 'mttr', 'lasts'] }),
   ...commonCauseKeys,
   repair: maybe(repair, 'the phases of its repair, instead of `for`', { misspellings: ['phases', 'recovery'] }),
+  crew: crewKey('the crew that its repair waits for'),
   factor: maybe(positiveNumber(), 'for `slow`: the slowdown factor'),
   after: maybe(duration, 'for `crash-loop`: how long the process serves after each restart; 0s by default'),
   meant: maybe(flag, 'whether a fault beyond the tolerance of a protocol is intended, which suppresses the warning'),

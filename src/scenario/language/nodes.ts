@@ -5,6 +5,7 @@ import { reference } from '../shape/reference.js'
 import { atMostOne, needs } from '../shape/rule.js'
 import { count, drift, positiveNumber } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'
+import { sparesKey } from './crews.js'
 import { failureFields, failureRules, nodeFailures } from './failures.js'
 import { processSettings } from './processes.js'
 
@@ -41,6 +42,7 @@ const node = object(
     }),
     ...failureFields,
     failures: preset(nodeFailures, {}, 'further ways to fail, by name'),
+    spares: sparesKey,
     boot: preset(time, '0s', 'time from power on to serving, after a repair or when power returns'),
     process: maybe(processSettings, 'how its processes start, end and are restarted', { misspellings: ['supervisor'] }),
     speed: preset(positiveNumber(), 1, 'service times are divided by this'),

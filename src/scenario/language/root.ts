@@ -6,6 +6,7 @@ import { choice, count, date, duration, positiveDuration, share, text } from '..
 import { defined, located, rejectType, type Shape } from '../shape/shape.js'
 import type { MapTree } from '../text/tree.js'
 import { costs } from './costs.js'
+import { crews } from './crews.js'
 import { nestedFields } from './domains.js'
 import { expectations } from './expectations.js'
 import { faults } from './faults.js'
@@ -109,6 +110,9 @@ export const fields = {
   'start-date': maybe(located(date), 'first day, for the gregorian calendar'),
   ...nestedFields,
   network: preset(network, {}, 'latency and loss by link class'),
+  crews: preset(crews, {}, 'the people who repair, by name', {
+    misspellings: ['crew', 'teams', 'technicians', 'staff'],
+  }),
   nodes: preset(nodes, {}, 'the machines; only services without `on` need none'),
   kubernetes: maybe(kubernetes, 'pods on the nodes, and their controllers', { misspellings: ['k8s'] }),
   services: preset(services, {}, 'the services whose availability is measured'),

@@ -1,7 +1,11 @@
 import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
+import type { RepairNeeds } from '../crews.js'
 import { full, type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { type Place, spanOf } from '../text/tree.js'
+
+/** Gives the field `crew` for a key `crew`. It is absent without the key, for `none`, and for an unknown name (reported). */
+export type CrewLookup = (ref: Reference | null) => Pick<RepairNeeds, 'crew'>
 
 /** Everything with a name, and its index. */
 export interface NameIndex {
@@ -12,6 +16,7 @@ export interface NameIndex {
   /** Groups with errors, whose members are unknown. */
   readonly brokenGroups: ReadonlySet<string>
   readonly services: ReadonlyMap<string, number>
+  readonly crewOf: CrewLookup
   /** Sections with errors. References to their content are not reported as unknown. */
   readonly unread: ReadonlySet<NamedSection>
   readonly memberships: Memberships

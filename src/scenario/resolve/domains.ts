@@ -6,7 +6,10 @@ import type { Domain, FailureMode } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
+import type { Located } from '../shape/shape.js'
 import { type Place, spanOf } from '../text/tree.js'
+import type { CrewLookup } from './context.js'
+import { checkNeeds, needsOf, type Supplies } from './crews.js'
 
 /** Maximum number of domains, and of nodes. */
 export const mostParts = 100_000
@@ -23,7 +26,7 @@ export const domainKinds = [
 export type Placed = Omit<Domain, 'linkClass'>
 
 /** All domains, parents before children, and siblings in the order of the file. */
-export function resolveDomains(nested: Nested, reading: Reading): Placed[] {
+export function resolveDomains(nested: Nested, crewOf: CrewLookup, reading: Reading): Placed[] {
   const domains: Placed[] = []
   const seen = new Map<string, Place>()
   const add = (entry: Named<DomainBody>, name: string, kind: string, parent: number) => {
@@ -38,7 +41,7 @@ export function resolveDomains(nested: Nested, reading: Reading): Placed[] {
         id,
         kind,
         parent,
-        failures: failuresOf(entry.value, entry.value.effect, entry.namePlace, reading),
+        failures: failuresOf(entry.value, entry.value.effect, entry.namePlace, { crewOf, stock: null }, reading),
       }) - 1
     inside(entry.value, index)
   }
@@ -66,6 +69,8 @@ export function* numbered(name: string, count: number | null): Generator<string>
 /** The keys of nodes, domains and additional failure modes that describe failures. */
 export interface Failing extends Ageing {
   readonly aging: FailureMode['aging']
+  readonly crew: Reference | null
+  readonly spare?: Located<boolean> | null
 }
 
 interface FailingBody<E> extends Failing {
@@ -77,6 +82,7 @@ export function failuresOf<E extends FailureMode['effect']>(
   body: FailingBody<E>,
   effect: E,
   place: Place,
+  supplies: Supplies,
   reading: Reading,
 ): FailureMode[] {
   const modes: FailureMode[] = []
@@ -92,6 +98,7 @@ export function failuresOf<E extends FailureMode['effect']>(
       effect: does,
       factor: does === 'slow' ? factor : 1,
       aging: of.aging,
+      ...needsOf({ crew: of.crew ?? body.crew, spare: of.spare ?? null, effect: does }, supplies, reading),
     })
   }
   add(effect, body, effect, 1, place)
@@ -100,6 +107,7 @@ export function failuresOf<E extends FailureMode['effect']>(
       report(reading, 'S206', namePlace, say`failure ${name} is defined twice`)
     add(name, value, value.effect, value.factor ?? 1, namePlace)
   }
+  if (!reading.broken.has(body)) checkNeeds(body.crew, modes, supplies, reading)
   return modes
 }
 

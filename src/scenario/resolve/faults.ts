@@ -9,6 +9,7 @@ import { type TrialCalendar, whenOf } from './calendar.js'
 import { commonCausesOf } from './common-causes.js'
 import type { NameIndex } from './context.js'
 import { reportUnknownName, reportUnknownService } from './context.js'
+import { crewOfFault } from './crews.js'
 import { clients } from './nodes.js'
 
 /** The data for resolving names in faults. */
@@ -35,6 +36,7 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], context: Fa
       ...(value.planned === true && { planned: true }),
       duration: value.repair === null ? (value.for ?? constant(0)) : lengthOf(value.repair),
       ...(value.repair !== null && { repair: value.repair }),
+      ...crewOfFault(value, context.names.crewOf, reading),
       effect,
       ...commonCausesOf(value, effect, reading),
     }

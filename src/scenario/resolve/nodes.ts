@@ -2,7 +2,7 @@ import { say, words } from '../../base/diagnostics/index.js'
 import type { NodeGroup } from '../language/nodes.js'
 import type { ClusterNode } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { type NamedSection, reportUnknownName } from './context.js'
+import { type NameIndex, reportUnknownName } from './context.js'
 import { failuresOf, mostParts, numbered, type Placed, reportUnknownKind, spreadOrder } from './domains.js'
 
 interface ResolvedNodes {
@@ -17,7 +17,7 @@ export const clients = 'clients'
 export function resolveNodes(
   entries: readonly NodeGroup[],
   domains: readonly Placed[],
-  unread: ReadonlySet<NamedSection>,
+  { unread, crewOf }: Pick<NameIndex, 'unread' | 'crewOf'>,
   reading: Reading,
 ): ResolvedNodes {
   const nodes: ClusterNode[] = []
@@ -26,8 +26,10 @@ export function resolveNodes(
   const ids = new Set<string>()
   const spreads = new Map<string, readonly number[]>()
   const domainIndex = new Map(domains.map((domain, i) => [domain.id, i]))
+  let stocks = 0
   for (const entry of entries) {
     const { name, namePlace, value } = entry
+    const stock = value.spares && { index: stocks++, place: value.spares.place }
     if (name === clients)
       report(reading, 'S117', namePlace, say`the name ${name} is reserved for the clients outside the cluster`)
     const members: number[] = []
@@ -41,7 +43,7 @@ export function resolveNodes(
       continue
     }
     const places = unread.has('domains') ? [] : placesOf(entry, domains, domainIndex, spreads, reading)
-    const failures = failuresOf(value, 'crash', namePlace, reading)
+    const failures = failuresOf(value, 'crash', namePlace, { crewOf, stock }, reading)
     let i = 0
     for (const id of numbered(name, value.count?.value ?? null)) {
       if (ids.has(id)) report(reading, 'S206', namePlace, say`node ${id} is defined twice`)

@@ -14,6 +14,7 @@ import { resolveCalls, servicesCalled } from './calls.js'
 import { countMemberships, membersOf, type NamedSection, type NameIndex } from './context.js'
 import { checkControllers } from './controller-limits.js'
 import { resolveCosts } from './costs.js'
+import { crewLookupOf, resolveCrews, resolveSpares } from './crews.js'
 import { nodesInside } from './domain-nodes.js'
 import { resolveDomains } from './domains.js'
 import { resolveDifference, resolveExpectations, subjectsOf } from './expectations.js'
@@ -42,14 +43,16 @@ const mostWatchers = 1000
  */
 export function resolve(root: Root, reading: Reading): Scenario {
   const unread = unreadSections(root, reading)
-  const placed = resolveDomains(root, reading)
-  const { nodes: machines, groups, brokenGroups } = resolveNodes(root.nodes, placed, unread, reading)
+  const crewOf = crewLookupOf(root, reading)
+  const placed = resolveDomains(root, crewOf, reading)
+  const { nodes: machines, groups, brokenGroups } = resolveNodes(root.nodes, placed, { unread, crewOf }, reading)
   const ofMachines: NameIndex = {
     domains: indexed(placed.map(domain => domain.id)),
     nodes: indexed(machines.map(node => node.id)),
     groups,
     brokenGroups,
     services: indexed(root.services.map(service => service.name)),
+    crewOf,
     unread,
     memberships: countMemberships(),
   }
@@ -102,6 +105,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
   checkTimes(root, warmup, reading)
   const schedule = root.schedule && resolveSchedule(root.schedule, services, { names, nodeIds }, reading)
   const sampled = root.traffic?.value ?? null
+  const [crews, spares] = [resolveCrews(root, calendar), resolveSpares(root.nodes)]
   const scenario: Scenario = {
     version: 1,
     name: root.name,
@@ -125,6 +129,8 @@ export function resolve(root: Root, reading: Reading): Scenario {
     workloads,
     faults,
     ...(operations.length > 0 && { operations }),
+    ...(crews.length > 0 && { crews }),
+    ...(spares.length > 0 && { spares }),
     ...(restarts.length > 0 && { restarts }),
     ...(kubernetes !== null && { kubernetes }),
     expectations,
