@@ -86,3 +86,4 @@ export {
 export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { requestExpectations, timeOnly } from './time-only.js'
+export { type FailureWarning, handOverOf, preventionOf, warningsOf } from './warnings.js'

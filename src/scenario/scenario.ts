@@ -9,6 +9,7 @@ import type { ProcessFailure, ProcessSettings, Restart } from './processes.js'
 import type { Arrivals, BackOff, Keys, RequestClass, RetryBudget } from './requests.js'
 import type { Schedule } from './schedule.js'
 import type { Monitor, Service } from './services.js'
+import type { FailureWarning } from './warnings.js'
 
 export type * from './faults.js'
 export type { Arrivals, Keys, Phase, RatePiece, RequestClass } from './requests.js'
@@ -136,6 +137,8 @@ export interface FailureMode extends RepairNeeds {
   readonly factor: number
   /** `while-up`: the part ages only while it has power and is up. `always`: it ages all the time. */
   readonly aging: 'while-up' | 'always'
+  /** Only of a node. */
+  readonly warning?: FailureWarning
 }
 
 export interface Disk {

@@ -310,6 +310,8 @@ export interface PhaseQuorums {
 export interface Orders {
   /** The leader hands over to member `to`. */
   transfer?(to: number): Plain
+  /** A warning of this member's failure begins or ends. The protocol then hands over by itself, without `transfer`. */
+  warn?(isWarned: boolean): Plain
   /** These members vote from then on, in place of those who vote `now`; null if nothing changes. */
   change?(members: readonly number[], now: readonly number[]): Plain
   readonly snapshot?: Plain

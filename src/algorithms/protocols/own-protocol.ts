@@ -84,7 +84,7 @@ export function readOwnProtocol(
  */
 export function wrongForChecking({ invariants = {}, mutants = {}, traits }: OwnProtocol): string | null {
   const { orders, symmetry } = traits ?? {}
-  const order = (['change', 'transfer'] as const).find(
+  const order = (['change', 'transfer', 'warn'] as const).find(
     name => !['undefined', 'function'].includes(typeof orders?.[name]),
   )
   if (order !== undefined) return `\`traits.orders.${order}\` must be a function`

@@ -19,6 +19,7 @@ import { samplingPages } from './codes-sampling.js'
 import { shardingNotePages, shardingPages } from './codes-sharding.js'
 import { solvingPages } from './codes-solving.js'
 import { syntaxPages } from './codes-syntax.js'
+import { failureWarningPages } from './codes-warnings.js'
 import { escapeControls } from './escape.js'
 import { type CodePage, type Example, errorPage } from './page.js'
 import { wrap } from './render-text.js'
@@ -56,6 +57,7 @@ export const pages: readonly CodePage[] = [
   ...crewPages,
   ...presetErrorPages,
   ...retryPages,
+  ...failureWarningPages,
   ...importingPages,
   ...plausibilityPages,
   ...rolloutPages,

@@ -37,6 +37,8 @@ export const neededBy = {
   'no-calendar': ['complete-fault-tree'],
   /** Only faults stop members. */
   'no-restarts': ['complete-fault-tree', 'pooling', 'sampled-traffic'],
+  /** Failures come unannounced. */
+  'no-warnings': ['complete-fault-tree', 'sampled-traffic'],
   /** Any member can answer any request. */
   'undivided-data': ['sampled-traffic'],
   /** Requests change the state of no node. */

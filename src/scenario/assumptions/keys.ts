@@ -25,6 +25,7 @@ import {
   transfers,
   uncertainFaults,
   waitingRepairs,
+  warnedMembers,
 } from './rules.js'
 
 type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
@@ -45,6 +46,7 @@ const ofFailureMode: Rules<keyof FailureMode> = {
   effect: [hangsEndedEarly],
   factor: null,
   aging: null,
+  warning: [warnedMembers],
   crew: [waitingRepairs],
   spares: [waitingRepairs],
 }

@@ -4,6 +4,7 @@ import { isAutoscaled, machinesOf } from '../controllers.js'
 import type { RepairNeeds } from '../crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
 import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
+import { preventionOf } from '../warnings.js'
 import type { Assumption, Breach } from './assumptions.js'
 
 type Found = Omit<Breach, 'assumption'>
@@ -45,6 +46,16 @@ export const shards: BreachFinder = {
       sharding === undefined
         ? []
         : [{ reason: `${id} has shards, so its members are not interchangeable`, of: id, nodes: members }],
+    ),
+}
+
+export const warnedMembers: BreachFinder = {
+  breaks: 'no-warnings',
+  find: scenario =>
+    scenario.services.flatMap(service =>
+      preventionOf(scenario, service) === null
+        ? []
+        : [{ reason: `${service.id} acts on warnings`, of: service.id, nodes: service.members, onlyDisturbs: true }],
     ),
 }
 

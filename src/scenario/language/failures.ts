@@ -10,6 +10,7 @@ import { choice, flag, positiveNumber } from '../shape/scalar.js'
 import { type Located, located, named, type Shape } from '../shape/shape.js'
 import { upPerDown, upTime } from '../shape/up-time.js'
 import { crewKey } from './crews.js'
+import { warningFields, warningRule } from './warnings.js'
 
 /** The phases of a repair. */
 export const repair: Shape<Repair> = named('repair', () =>
@@ -80,11 +81,12 @@ const nodeFailure = object(
     ...failureFields,
     effect: preset(effectsOf('node'), 'crash', 'the effect on the node'),
     factor: preset(positiveNumber(), 10, 'slowdown factor, for the effect `slow`'),
+    ...warningFields,
     spare: maybe(located(flag), 'whether the repair takes one of the `spares` of the node; by default a crash does', {
       misspellings: ['spares'],
     }),
   },
-  [...failureRules, needs('factor', ['effect'])],
+  [...failureRules, needs('factor', ['effect']), warningRule],
 )
 
 const domainFailure = object(

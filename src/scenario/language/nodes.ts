@@ -8,6 +8,7 @@ import { located } from '../shape/shape.js'
 import { sparesKey } from './crews.js'
 import { failureFields, failureRules, nodeFailures } from './failures.js'
 import { processSettings } from './processes.js'
+import { warningFields, warningRule } from './warnings.js'
 
 const disk = object(
   {
@@ -41,6 +42,7 @@ const node = object(
       misspellings: ['zone', 'rack', 'domain', 'region'],
     }),
     ...failureFields,
+    ...warningFields,
     failures: preset(nodeFailures, {}, 'further ways to fail, by name'),
     spares: sparesKey,
     boot: preset(time, '0s', 'time from power on to serving, after a repair or when power returns'),
@@ -52,7 +54,7 @@ const node = object(
       misspellings: ['slack', 'timer-delay', 'jitter'],
     }),
   },
-  [...failureRules, atMostOne(['spread', 'in'])],
+  [...failureRules, atMostOne(['spread', 'in']), warningRule],
 )
 
 export const nodes = mapOf('node', node)

@@ -69,6 +69,7 @@ export function* numbered(name: string, count: number | null): Generator<string>
 /** The keys of nodes, domains and additional failure modes that describe failures. */
 export interface Failing extends Ageing {
   readonly aging: FailureMode['aging']
+  readonly warning?: { readonly value: NonNullable<FailureMode['warning']> } | null
   readonly crew: Reference | null
   readonly spare?: Located<boolean> | null
 }
@@ -98,6 +99,7 @@ export function failuresOf<E extends FailureMode['effect']>(
       effect: does,
       factor: does === 'slow' ? factor : 1,
       aging: of.aging,
+      ...(of.warning && { warning: of.warning.value }),
       ...needsOf({ crew: of.crew ?? body.crew, spare: of.spare ?? null, effect: does }, supplies, reading),
     })
   }

@@ -57,6 +57,10 @@ export function nestedStandbyOf({ settings }: BuiltInBody, reading: Reading): Ne
     const place = watch.detector.place.byDefault ? watch.heartbeat.place : watch.detector.place
     report(reading, 'S229', place, message, { help: [words('write a longer timeout, or `detector: { missed: 3 }`')] })
   }
+  if (settings['hand-over']) {
+    const message = say`${'hand-over'} is not supported between services, because only nodes have warnings`
+    report(reading, 'S226', settings['hand-over'].place, message, { help: [say`a failback takes ${'promotion'}`] })
+  }
   const setting = <K extends keyof PrimaryBackupConfig>(key: K) =>
     settings[key]?.value as NonNullable<PrimaryBackupConfig[K]>
   return {

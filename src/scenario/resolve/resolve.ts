@@ -31,6 +31,7 @@ import { resolveSchedule } from './schedule.js'
 import { resolveServices } from './services.js'
 import { checkSupervision } from './supervision.js'
 import { defaultWarmup, timeToSettle } from './warmup.js'
+import { checkWarnings } from './warnings.js'
 import { checkServicesWithoutNodes } from './without-nodes.js'
 import { resolveWorkloads } from './workload.js'
 
@@ -143,6 +144,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     checkSupervision(root, scenario, reading)
     checkControllers(root, scenario, reading)
     checkFaultLengths(root, scenario, reading)
+    checkWarnings(root, reading)
   }
   if (root.traffic !== null && sampled !== null) refuseUnsampled(scenario, root.traffic, reading)
   if (root.costs === null || hasErrors(reading.problems)) return scenario

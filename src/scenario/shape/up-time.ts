@@ -4,7 +4,7 @@ import { FAILURE_RATE_PATTERN, isFailureRate, parseFailureRate, parseRatio, YEAR
 import type { Tree } from '../text/tree.js'
 import { lifetime } from './law.js'
 import { inWhere, report } from './reading.js'
-import { scalar, share } from './scalar.js'
+import { positiveDuration, scalar, share } from './scalar.js'
 import { defined, type Shape } from './shape.js'
 
 const failureRate = scalar<number>({
@@ -13,6 +13,9 @@ const failureRate = scalar<number>({
   fallback: YEAR,
   schema: {},
 })
+
+const rateSchema: Shape<number>['schema'] = schemas =>
+  defined('failure-rate', { type: 'string', pattern: FAILURE_RATE_PATTERN, examples: ['2/y', '1.5%/y'] }, schemas)
 
 const isRate = (tree: Tree): boolean => tree.kind === 'scalar' && isFailureRate(tree.text)
 
@@ -28,12 +31,15 @@ export const upTime: Shape<Law> = {
     return exponential(YEAR)
   },
   complete: tree => (isRate(tree) ? tree : lifetime.complete(tree)),
-  schema: schemas => ({
-    anyOf: [
-      lifetime.schema(schemas),
-      defined('failure-rate', { type: 'string', pattern: FAILURE_RATE_PATTERN, examples: ['2/y', '1.5%/y'] }, schemas),
-    ],
-  }),
+  schema: schemas => ({ anyOf: [lifetime.schema(schemas), rateSchema(schemas)] }),
+}
+
+/** The mean time between random events, as a duration or a rate. */
+export const meanInterval: Shape<number> = {
+  ...positiveDuration,
+  expected: 'a duration such as `7d`, or a rate such as `2/month`',
+  read: (tree, reading) => (isRate(tree) ? failureRate : positiveDuration).read(tree, reading),
+  schema: schemas => ({ anyOf: [positiveDuration.schema(schemas), rateSchema(schemas)] }),
 }
 
 /** The value of `availability`, as the time up for each unit of time down. */

@@ -24,7 +24,15 @@ const ofLock: Rules<BuiltInConfig<'patroni'>> = {
 
 /** Null for a protocol without a formula, all of whose failovers are left out. */
 const rules: { readonly [K in BuiltInKind]: Rules<BuiltInConfig<K>> | null } = {
-  standby: { members: null, heartbeat: null, promotion: null, failback: null, resync: null, stale: waitsForAll },
+  standby: {
+    handOver: null,
+    members: null,
+    heartbeat: null,
+    promotion: null,
+    failback: null,
+    resync: null,
+    stale: waitsForAll,
+  },
   paxos: { members: null, heartbeat: null, backoff: null, patience: null },
   keepalived: {
     ...{ members: null, interval: null, version: null, priorities: null },

@@ -15,6 +15,8 @@ export interface PrimaryBackupConfig {
    * heartbeat.
    */
   readonly resync: Law
+  /** Time for which a primary that hands over no longer serves, and is still needed. `promotion` unless given. */
+  readonly handOver?: Law
   /** Whether a primary hands over to a preferred member with an up-to-date copy. False unless given. */
   readonly failback?: boolean
   /**

@@ -15,6 +15,12 @@ const settings = {
   },
   promotion: { is: 'law', default: '0s', about: 'time from the decision to take over until it serves' },
   resync: { is: 'law', default: '0s', about: 'time for a returning member to copy data before it may be promoted' },
+  'hand-over': {
+    is: 'law',
+    default: null,
+    about: 'downtime when a running primary hands over, after a warning or in a failback; by default `promotion`',
+    slips: ['handover', 'switchover', 'switch-over', 'handoff'],
+  },
   failback: { is: 'flag', default: false, about: 'whether a preferred member takes over again after its return' },
   stale: {
     is: 'choice',
@@ -29,12 +35,12 @@ const traits: Traits<PrimaryBackupConfig> = {
   keepsLog: false,
   roles: { leading: ['primary', 'promoting'], choosing: [] },
   servesAlone: true,
-  orders: {},
+  orders: { warn: isWarned => ({ kind: 'warn', isWarned }) },
 }
 
 function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
-  const { heartbeat, promotion, resync, failback, stale } = parsed
-  return { members, heartbeat, promotion, resync, failback, stale }
+  const { heartbeat, promotion, resync, failback, stale, 'hand-over': handOver } = parsed
+  return { members, heartbeat, promotion, resync, failback, stale, ...(handOver !== null && { handOver }) }
 }
 
 export const primaryBackupDescriptor: BuiltInProtocol<PrimaryBackupConfig, typeof settings> = {

@@ -1,0 +1,29 @@
+import { type CodePage, errorPage, warningPage } from './page.js'
+
+const pair = (warning: string, service = 'standby: { promotion: 30s, hand-over: 5s }'): string =>
+  `nodes:\n  db:\n    count: 2\n    mtbf: 60d\n    mttr: 1h\n    warning: { share: 70%, ${warning} }\nservices:\n  db: { on: db, ${service} }`
+
+/** Problems of warnings before failures. */
+export const failureWarningPages: readonly CodePage[] = [
+  errorPage(
+    'S280',
+    'too many false alarms',
+    'Each false alarm is simulated. A `warning` may raise up to a million for one node in a trial.',
+    pair('lead: 10m, false-every: 1ms'),
+    pair('lead: 10m, false-every: 7d'),
+  ),
+  warningPage(
+    'S356',
+    'a warning or a hand-over without effect',
+    'A warning prevents no failure; it moves the work away first. The primary of a `standby` hands over, and so does the leader of Raft, etcd, Consul or a lock such as Patroni. A member of a service with `needs` is drained from its balancer, which changes only the fate of requests. Other protocols, shards, pods and services of services ignore warnings. `hand-over` applies only after a warning and with `failback`.',
+    pair('lead: 10m', 'needs: any'),
+    pair('lead: 10m'),
+  ),
+  warningPage(
+    'S357',
+    'a warning that comes too late',
+    'A hand-over needs the old primary until its end. If that fails first, the others must detect the failure and promote a member as usual. The warning then only makes the outage begin sooner.',
+    pair('lead: 2s'),
+    pair('lead: 10m'),
+  ),
+]

@@ -1,0 +1,49 @@
+import { type Phrase, say, words } from '../../base/diagnostics/index.js'
+import { mean } from '../../base/laws/index.js'
+import { formatRounded } from '../../base/units/index.js'
+import type { Root } from '../language/root.js'
+import { writtenWarnings } from '../resolve/warnings.js'
+import type { Scenario, Service } from '../scenario.js'
+import { kindOf } from '../service-kind.js'
+import { handOverOf, preventionOf, reactionOf } from '../warnings.js'
+import type { Warn } from './warn.js'
+
+/** Warns of a `warning` or a `hand-over` that has no effect. */
+export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): void {
+  for (const { group, value, place } of writtenWarnings(root)) {
+    const services = scenario.services.filter(({ members }) => members.some(n => scenario.nodes[n].group === group))
+    if (services.every(service => reactionOf(service) === null)) {
+      const why = services.length === 0 ? say`no service runs directly on ${group}` : whyIdle(services[0])
+      warn('S356', place, say`${'warning'} has no effect: ${why}`, [
+        words('a warned member hands over in a `standby` or in Raft, or is drained from the requests of a `workload`'),
+      ])
+    }
+    for (const service of services) {
+      const [length, lead] = [handOverOf(service), mean(value.lead)]
+      if (length === null || mean(length) < lead) continue
+      const times = words(`takes ${formatRounded(mean(length))}, but the failure comes after ${formatRounded(lead)}`)
+      warn('S357', place, say`a hand-over of ${service.id} ${times}`, [
+        say`a failover then follows the broken hand-over; write a longer ${'lead'} or a shorter ${'hand-over'}`,
+      ])
+    }
+  }
+  for (const [s, service] of scenario.services.entries()) {
+    const { redundancy } = service
+    const place = root.services[s].value.standby?.settings['hand-over']?.place
+    if (place === undefined || redundancy.kind !== 'standby' || redundancy.config.failback === true) continue
+    if (preventionOf(scenario, service) === null)
+      warn('S356', place, say`${'hand-over'} has no effect: the primary of ${service.id} never hands over`, [
+        say`give its nodes a ${'warning'}, or write ${'failback: true'}; a failover takes ${'promotion'}`,
+      ])
+  }
+}
+
+function whyIdle(service: Service): Phrase {
+  const { id, members, redundancy, sharding } = service
+  if (members.length < 2) return say`${id} has no other member`
+  if (redundancy.kind !== 'k-of-n') return say`${words(kindOf(service))} cannot transfer the leadership of ${id}`
+  if (sharding !== undefined) return say`${id} has shards, which do not move`
+  return redundancy.needs < members.length
+    ? say`${id} has no primary, and no requests to drain`
+    : say`${id} needs all its members`
+}
