@@ -1,11 +1,12 @@
 import type { BalancerConfig, ServerConfig } from '../algorithms/balancers/index.js'
 import type { DetectorConfig } from '../algorithms/detectors/index.js'
-import type { BuiltInConfig, BuiltInKind, WatchedKind } from '../algorithms/protocols/index.js'
+import type { BuiltInConfig, BuiltInKind, ElectionRule, WatchedKind } from '../algorithms/protocols/index.js'
 import type { Law } from '../base/laws/index.js'
 import type { Calls } from './calls.js'
 import type { OnPods } from './kubernetes.js'
 import type { Replacement } from './processes.js'
 import type { Sharding } from './sharding.js'
+import type { ManualFailover } from './standby.js'
 
 export interface Service {
   readonly id: string
@@ -15,6 +16,13 @@ export interface Service {
   readonly of?: readonly number[]
   /** One of the services in `of` serves at a time. `redundancy` then needs one. */
   readonly standby?: NestedStandby
+  /**
+   * Of a standby between nodes or services: the speed, below 1, at which the `while-up` lifetimes of a member's nodes
+   * pass while it is neither the primary nor being promoted. Absent for hot standby.
+   */
+  readonly dormancy?: number
+  /** Of a standby between nodes or services; absent if every failover works by itself. */
+  readonly manual?: ManualFailover
   readonly redundancy: Redundancy
   readonly dependsOn: readonly { readonly service: number; readonly kind: 'hard' | 'soft' }[]
   /** The balancer of the service; null if no workload targets it. */
@@ -53,6 +61,8 @@ export interface NestedStandby {
   readonly failback: boolean
   /** Whether a member that has missed writes is promoted if no other is up. */
   readonly stale: 'allow' | 'refuse'
+  /** Which member takes over; absent for the first in order. */
+  readonly elect?: ElectionRule
 }
 
 export type Redundancy =

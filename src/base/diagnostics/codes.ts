@@ -18,6 +18,7 @@ import { runningPages } from './codes-running.js'
 import { samplingPages } from './codes-sampling.js'
 import { shardingNotePages, shardingPages } from './codes-sharding.js'
 import { solvingPages } from './codes-solving.js'
+import { standbyPages } from './codes-standby.js'
 import { syntaxPages } from './codes-syntax.js'
 import { failureWarningPages } from './codes-warnings.js'
 import { escapeControls } from './escape.js'
@@ -48,6 +49,7 @@ export const pages: readonly CodePage[] = [
   ...meaningPages,
   ...shardingPages,
   ...nestingPages,
+  ...standbyPages,
   ...partialOutagePages,
   ...variantPages,
   ...schedulePages,

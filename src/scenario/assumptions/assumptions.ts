@@ -21,6 +21,10 @@ export const neededBy = {
   'independent-repairs': ['fault-tree', 'rare-outages', 'pooling', 'sampled-traffic'],
   /** A repair waits for no crew and no spare. */
   'no-waiting': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
+  /** A node ages at the same speed whichever member serves. */
+  'constant-ageing': ['fault-tree', 'steady-start', 'pooling', 'sampled-traffic'],
+  /** No failover waits for a person. */
+  'automatic-failovers': ['fault-tree', 'steady-start', 'sampled-traffic'],
   /** The same members vote all the time. */
   'fixed-quorums': ['fault-tree'],
   /** The time of one fault says nothing about that of another. */

@@ -27,6 +27,7 @@ import {
   waitingRepairs,
   warnedMembers,
 } from './rules.js'
+import { dormantMembers, manualFailovers } from './standby.js'
 
 type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
 
@@ -79,6 +80,8 @@ const ofService: Rules<keyof Service> = {
   members: null,
   of: null,
   standby: null,
+  dormancy: [dormantMembers],
+  manual: [manualFailovers],
   redundancy: null,
   dependsOn: null,
   balancer: null,

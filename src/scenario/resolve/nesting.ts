@@ -69,6 +69,7 @@ export function nestedStandbyOf({ settings }: BuiltInBody, reading: Reading): Ne
     resync: setting('resync'),
     failback: setting('failback'),
     stale: setting('stale'),
+    ...(![undefined, 'order'].includes(setting('elect')) && { elect: setting('elect') }),
   }
 }
 

@@ -16,6 +16,7 @@ import { podsAmong } from './kubernetes.js'
 import { checkNesting, memberServicesOf, nestedStandbyOf } from './nesting.js'
 import { errorsOf } from './retries.js'
 import { shardedOf } from './sharding.js'
+import { checkDormancy, standbyFieldsOf } from './standby.js'
 
 /** Maximum number of members of a consensus group or a standby. Real groups have three to seven. */
 const mostMembers = 31
@@ -44,6 +45,7 @@ export function resolveServices(
     return {
       id: name,
       members: members ?? [],
+      ...standbyFieldsOf(value.standby, names, reading),
       redundancy,
       dependsOn: dependenciesOf(entry, names, reading),
       balancer:
@@ -74,6 +76,7 @@ export function resolveServices(
     report(reading, 'S202', place, message)
   }
   checkDependencyDepth(entries, services, reading)
+  checkDormancy(entries, services, nodeIds, reading)
   return checkNesting(entries, services, names, reading)
 }
 
@@ -90,6 +93,7 @@ function nestedService(entry: ServiceEntry, names: NameIndex, reading: Reading):
     members: [],
     of: of ?? [],
     ...(value.standby !== null && { standby: nestedStandbyOf(value.standby, reading) }),
+    ...standbyFieldsOf(value.standby, names, reading),
     redundancy: { kind: 'k-of-n', needs: leastOf(needs.value, of?.length ?? 0) },
     dependsOn: dependenciesOf(entry, names, reading),
     balancer: null,

@@ -25,12 +25,7 @@ const ofLock: Rules<BuiltInConfig<'patroni'>> = {
 /** Null for a protocol without a formula, all of whose failovers are left out. */
 const rules: { readonly [K in BuiltInKind]: Rules<BuiltInConfig<K>> | null } = {
   standby: {
-    handOver: null,
-    members: null,
-    heartbeat: null,
-    promotion: null,
-    failback: null,
-    resync: null,
+    ...{ members: null, heartbeat: null, promotion: null, failback: null, resync: null, elect: null, handOver: null },
     stale: waitsForAll,
   },
   paxos: { members: null, heartbeat: null, backoff: null, patience: null },

@@ -39,8 +39,8 @@ const rules: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, c
   'multi-paxos': () => ({ next: 'any', rejoin: 'quick-election' }),
   paxos: () => ({ next: 'any', restart: { downtime: 0, keepsLead: true }, rejoin: 'quick-election' }),
   vsr: () => ({ next: 'following', restart: { downtime: 0, keepsLead: false }, rejoin: 'unknown' }),
-  standby: ({ config: { failback, promotion, resync } }, candidates) => ({
-    next: 'first',
+  standby: ({ config: { failback, promotion, resync, elect } }, candidates) => ({
+    next: elect === undefined ? 'first' : 'unknown',
     ...(failback === true && { ranks: candidates }),
     catchUp: mean(resync),
     handBack: mean(promotion),

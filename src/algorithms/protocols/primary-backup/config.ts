@@ -1,5 +1,8 @@
 import type { Law } from '../../../base/laws/index.js'
 
+/** `newest`: the member with the latest data. `oldest`: the one that started first. `random`: any, with equal chances. */
+export type ElectionRule = 'newest' | 'oldest' | 'random'
+
 /**
  * A primary and its backups with failover by heartbeat. Members are preferred in their order. Durations in
  * microseconds; the same for all members.
@@ -24,4 +27,6 @@ export interface PrimaryBackupConfig {
    * writes is promoted. `refuse`: the members wait until all have answered, so that the best copy is known.
    */
   readonly stale?: 'allow' | 'refuse'
+  /** Which of equally ready members takes over; absent for the first in order. Not together with `failback`. */
+  readonly elect?: ElectionRule
 }

@@ -28,6 +28,13 @@ const settings = {
     default: 'allow',
     about: 'whether a member that may lack the last writes is promoted if no other is available',
   },
+  elect: {
+    is: 'choice',
+    of: ['order', 'newest', 'oldest', 'random'],
+    default: null,
+    about: 'which member takes over: the first in order (the default), with the newest data, up for longest, or any',
+    slips: ['election', 'select', 'choose', 'successor', 'prefer'],
+  },
 } as const
 
 const traits: Traits<PrimaryBackupConfig> = {
@@ -39,8 +46,12 @@ const traits: Traits<PrimaryBackupConfig> = {
 }
 
 function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
-  const { heartbeat, promotion, resync, failback, stale, 'hand-over': handOver } = parsed
-  return { members, heartbeat, promotion, resync, failback, stale, ...(handOver !== null && { handOver }) }
+  const { heartbeat, promotion, resync, failback, stale, elect, 'hand-over': handOver } = parsed
+  return {
+    ...{ members, heartbeat, promotion, resync, failback, stale },
+    ...(handOver !== null && { handOver }),
+    ...(elect && elect !== 'order' && { elect }),
+  }
 }
 
 export const primaryBackupDescriptor: BuiltInProtocol<PrimaryBackupConfig, typeof settings> = {
