@@ -5,7 +5,7 @@ import { packageExports } from './package-exports.js'
 
 /** A folder imports only folders before it. docs/ARCHITECTURE.md has the same list. */
 const LAYERS = Object.entries({
-  base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv'],
+  base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv', 'incidents'],
   algorithms: ['quorum', 'detectors', 'balancers', 'protocols'],
   results: ['', 'report'],
   scenario: ['', 'import'],

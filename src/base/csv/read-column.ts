@@ -1,5 +1,5 @@
 import { type Phrase, say, words } from '../diagnostics/index.js'
-import { addMonths, DAY, dayNumber, formatDuration, parseMeanDuration, printDate } from '../units/index.js'
+import { DAY, dateOfDay, formatDuration, parseMeanDuration, printDate } from '../units/index.js'
 import { type Cell, settle } from './column.js'
 import { readDuration } from './durations.js'
 import type { CellFormat, CellReading } from './format.js'
@@ -38,15 +38,7 @@ export function holdsMoments(cells: readonly Cell[]): boolean {
 }
 
 /** The date of a moment, in days counted from 1970. */
-function dayOf(moment: number): string {
-  const first = { year: 1970, month: 1, day: 1 }
-  const days = Math.floor(moment / DAY)
-  // A month has at least 28 days, so this is never too early.
-  let months = Math.floor(days / 28)
-  while (dayNumber(addMonths(first, months)) > days) months--
-  const start = addMonths(first, months)
-  return printDate({ ...start, day: 1 + days - dayNumber(start) })
-}
+const dayOf = (moment: number): string => printDate(dateOfDay(Math.floor(moment / DAY)))
 
 /** What exports write in place of a value. */
 const NO_VALUE = /^(?:[-–—?]+|#?n\/?a|nan|nat|null|none|\\N|open|ongoing)$/i

@@ -75,12 +75,51 @@ export function readTable(text: string, file: string, asked: readonly string[]):
   return refusal as CsvRefusal
 }
 
+/**
+ * Reads a CSV file whose columns are not known. The header is the first row without values that is about as wide as the
+ * table, preferably one that `isHeader` accepts. If values come first, the columns are named by their numbers.
+ */
+export function readAnyTable(
+  text: string,
+  file: string,
+  isHeader: (names: readonly string[]) => boolean,
+  most: number,
+): CsvTable | CsvRefusal {
+  const { body, line, separator } = unmarked(text)
+  const layouts = (separator === null ? [...separators, '|'] : [separator]).map(mark => {
+    const rows = readRows(body, mark, line, sample)
+    const widths = rows.cells.map(row => row.filter(cell => !isBlank(cell)).length)
+    const usual = widths.toSorted((a, b) => a - b)[widths.length >> 1]
+    const hasValues = (row: readonly string[], i: number) => widths[i] >= usual && row.filter(isValue).length > 0
+    const above = rows.cells.slice(0, rows.cells.findIndex(hasValues) >>> 0)
+    const wide = above.flatMap((row, i) => (widths[i] > usual / 2 && !row.some(isValue) ? [i] : []))
+    const header =
+      wide.findLast(i => isHeader(above[i]) && widths[i] >= usual) ??
+      wide.find(i => isHeader(above[i])) ??
+      wide[0] ??
+      -1
+    // Decimal commas and the commas of a text split the rows, but not the header.
+    const width = header < 0 ? Math.min(usual, 1.5) : Math.min(widths[header], rows.cells[header + 1]?.length ?? usual)
+    return { mark, header, width: width + (mark === ',' || usual < 2 ? 0 : 0.25), count: widths.length }
+  })
+  const [{ mark, header, count }] = layouts.sort((a, b) => b.width - a.width)
+  if (count === 0) return refuse(say`${file} has no values`)
+  const rows = readRows(body, mark, line, most + 1)
+  const numbers = () =>
+    Array.from({ length: Math.max(...rows.cells.slice(0, sample).map(row => row.length)) }, (_, i) => `${i + 1}`)
+  const table =
+    header < 0
+      ? below(0, { ...rows, cells: [numbers(), ...rows.cells], lines: [0, ...rows.lines] }, file, most)
+      : below(header, rows, file, most)
+  return 'refused' in table ? table : { ...table, sure: header >= 0 }
+}
+
 /** The rows below the header of a file. */
-function below(header: number, rows: Rows, file: string): Omit<CsvTable, 'sure'> | CsvRefusal {
+function below(header: number, rows: Rows, file: string, most = mostRows): Omit<CsvTable, 'sure'> | CsvRefusal {
   const { cells, lines, blank, isCut, badQuote } = rows
   if (badQuote !== null)
     return refuse(say`the quotes in row ${badQuote} of ${file} are not closed, or text follows them`)
-  if (isCut) return refuse(say`${file} has more than ${mostRows} rows`)
+  if (isCut) return refuse(say`${file} has more than ${most} rows`)
   const names = cells[header]
   const count = (row: number) => {
     const { length } = trimmedRow(cells[row])

@@ -7,6 +7,7 @@ import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
 import { historyPages } from './codes-histories.js'
 import { importingPages } from './codes-importing.js'
+import { incidentPages } from './codes-incidents.js'
 import { meaningPages } from './codes-meaning.js'
 import { nestingPages } from './codes-nesting.js'
 import { partialOutagePages } from './codes-partial-outages.js'
@@ -61,6 +62,7 @@ export const pages: readonly CodePage[] = [
   ...retryPages,
   ...failureWarningPages,
   ...importingPages,
+  ...incidentPages,
   ...plausibilityPages,
   ...rolloutPages,
   ...presetWarningPages,

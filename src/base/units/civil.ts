@@ -70,3 +70,13 @@ export function printDate({ year, month, day }: CivilDate): string {
   const pad = (n: number, width: number) => n.toString().padStart(width, '0')
   return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)}`
 }
+
+/** The date of a day counted from 1970-01-01: the inverse of `dayNumber`. */
+export function dateOfDay(days: number): CivilDate {
+  // A mean year is never off by more than one.
+  let year = 1971 + Math.floor(days / 365.2425)
+  while (dayNumber({ year, month: 1, day: 1 }) > days) year--
+  let month = 12
+  while (dayNumber({ year, month, day: 1 }) > days) month--
+  return { year, month, day: 1 + days - dayNumber({ year, month, day: 1 }) }
+}

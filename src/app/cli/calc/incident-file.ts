@@ -1,0 +1,134 @@
+import { readMoment } from '../../../base/csv/index.js'
+import { decodeText, type Problem, problem, renderText, say, words } from '../../../base/diagnostics/index.js'
+import {
+  fixedZone,
+  type IncidentList,
+  type IncidentOptions,
+  MOST_INCIDENT_BYTES,
+  type RowFilter,
+  readIncidents,
+  utcOf,
+} from '../../../base/incidents/index.js'
+import { parseDuration, unitLength } from '../../../base/units/index.js'
+import { type ColorChoice, framePaintFor } from '../appearance.js'
+import type { IncidentFlags } from '../commands/incident-options.js'
+import type { Environment } from '../environment.js'
+import { nameOf, readBytes } from '../input.js'
+import { CliExit, type CliIo, EXIT } from '../io.js'
+import { zoneNamed } from './named-zone.js'
+import { readOr, refuse } from './reading.js'
+
+/** A form of `nines calc` that reads a list of incidents. */
+export interface IncidentCommand {
+  /** `history` or `fit`, which errors show. */
+  readonly form: string
+  readonly flags: IncidentFlags
+  readonly color: ColorChoice
+  readonly environment: Environment
+}
+
+/** The result of a reader. For a problem, prints it and ends the command. */
+export function orExit<T extends object>(result: T | Problem, { color, environment }: IncidentCommand): T {
+  if (!('severity' in result && 'code' in result)) return result
+  const paint = framePaintFor(color, environment.stderr, environment.env)
+  environment.stderr.write(renderText([result], { sources: () => undefined, paint }))
+  throw new CliExit(EXIT.usage)
+}
+
+/** The text of a file, or of standard input for `-`. */
+export async function readIncidentText(file: string, command: IncidentCommand): Promise<string> {
+  const bytes = await readBytes(command.environment, file, MOST_INCIDENT_BYTES + 1)
+  const decoded =
+    bytes.length > MOST_INCIDENT_BYTES
+      ? ({ ok: false, why: 'is larger than 400 MB', help: 'export fewer columns or a shorter period' } as const)
+      : decodeText(bytes)
+  if (decoded.ok) return decoded.text
+  const help = decoded.why.includes('Excel')
+    ? 'save the sheet as CSV'
+    : decoded.why.includes('gzip')
+      ? 'unpack it, or pipe it in with `zcat`'
+      : decoded.help
+  return orExit<never>(
+    problem('S136', 'error', say`${nameOf(file)} ${words(decoded.why)}`, { help: [words(help)] }),
+    command,
+  )
+}
+
+export async function readIncidentFile(file: string, command: IncidentCommand): Promise<IncidentList> {
+  const options = incidentOptionsOf(command)
+  return orExit(readIncidents(await readIncidentText(file, command), nameOf(file), options), command)
+}
+
+export function incidentOptionsOf({ form, flags, environment: io }: IncidentCommand): IncidentOptions {
+  const wrong = (flag: string, text: string, reason: string): never =>
+    refuse(reason, { before: ` ${form} --${flag}`, text }, io)
+  const filter =
+    (keep: boolean) =>
+    (text: string): RowFilter => {
+      const at = text.indexOf('=')
+      if (at < 1)
+        wrong(keep ? 'only' : 'except', text, 'this must be a column and its values, such as impact=major,critical')
+      return { column: text.slice(0, at), values: text.slice(at + 1).split(','), keep }
+    }
+  const { unit, timeUnit, zone, dateOrder, decimal } = flags
+  return {
+    ...flags,
+    down: flags.down?.split(','),
+    unit:
+      unit === undefined || unit === 'h:mm' || unit === 'm:ss'
+        ? unit
+        : (unitLength(unit) ?? wrong('unit', unit, 'the units are us, ms, s, m, h, d, w, y, h:mm and m:ss')),
+    timeUnit:
+      timeUnit === undefined || timeUnit === 'spreadsheet'
+        ? timeUnit
+        : (unitLength(timeUnit) ??
+          wrong('time-unit', timeUnit, 'the units are us, ms, s, m, h, d, w, y and spreadsheet')),
+    dateOrder: dateOrder && ({ dmy: 'd/m/y', mdy: 'm/d/y', ymd: 'y/m/d' } as const)[dateOrder],
+    decimal: decimal && `decimal-${decimal}`,
+    zone:
+      zone === undefined
+        ? undefined
+        : (fixedZone(zone) ??
+          (/^[a-z]{3}$/i.test(zone) && !/^[cew]et$/i.test(zone) ? null : zoneNamed(zone)) ??
+          wrong('zone', zone, 'this must be a name such as Europe/Berlin, or an offset such as +02:00')),
+    zoneNamed,
+    filters: [...(flags.only ?? []).map(filter(true)), ...(flags.except ?? []).map(filter(false))],
+  }
+}
+
+/** The times of `--from` and `--to` on the scale of a list; null for one that is not given. */
+export function periodOf(
+  list: IncidentList,
+  { form, flags, environment }: IncidentCommand,
+): { readonly from: number | null; readonly to: number | null } {
+  const [from, to] = (['from', 'to'] as const).map(flag => {
+    const text = flags[flag]
+    return text === undefined ? null : timeOf(list, { before: ` ${form} --${flag}`, text }, environment)
+  })
+  if (from !== null && to !== null && to <= from) {
+    refuse(
+      'the period must end after `--from`; its end is not included',
+      { before: ` ${form} --to`, text: flags.to as string },
+      environment,
+    )
+  }
+  return { from, to }
+}
+
+function timeOf(
+  { dated, zone }: IncidentList,
+  written: { readonly before: string; readonly text: string },
+  io: CliIo,
+): number {
+  const text = written.text.trim()
+  if (!dated) {
+    if (text === '0') return 0
+    if (readMoment(text).length > 0)
+      refuse('the file has no dates; write the time since its start, such as 30d', written, io)
+    return readOr(parseDuration, written, io)
+  }
+  const whole = /^\d{4}$/.test(text) ? `${text}-01-01` : /^\d{4}-\d\d$/.test(text) ? `${text}-01` : text
+  const meanings = readMoment(whole, (local, name) => (name === undefined ? utcOf(zone, local) : null))
+  if (meanings.length === 1) return meanings[0].value
+  return refuse('this must be a date such as 2025-01-31, or a time such as 2025-01-31T10:42', written, io)
+}

@@ -1,0 +1,45 @@
+import { type CodePage, errorPage } from './page.js'
+
+/** S136 to S143: lists of incidents that `nines calc` rejects. */
+export const incidentPages: readonly CodePage[] = [
+  errorPage(
+    'S136',
+    'a file that is not a list of incidents',
+    'Incidents are read from CSV, from JSON, from a log of states and from the answer to a range query of Prometheus. Save a workbook as CSV first. The limits are 2 million rows and 400 MB.',
+  ),
+  errorPage(
+    'S137',
+    'a column of incidents is missing',
+    'An incident needs a start, and an end or a duration. A log needs a time and a state, such as up or down. Columns are found by their names and their cells. Name others with `--start-column`, `--end-column`, `--duration-column` or `--state-column`. A date and a time of day in two columns are `Date+Time`.',
+  ),
+  errorPage(
+    'S138',
+    'a row that is not an incident',
+    'The row has a time that cannot be read, ends before it starts, or is closed without an end. Correct it, or leave such rows out with `--skip-invalid`. Their downtime is then missing from the answer. The row in the message is the line of a text file, or the place in a list of JSON.',
+  ),
+  errorPage(
+    'S139',
+    'an ambiguous time in a list of incidents',
+    '`03/04/2025` may be in March or April, `0:42` may be minutes or seconds, and `1.234` may be more than a thousand. An unambiguous cell in the same column decides. Otherwise set `--date-order`, `--unit` or `--decimal`.',
+  ),
+  errorPage(
+    'S140',
+    'numbers without a unit in a list of incidents',
+    'A duration of `42` may be seconds, minutes or hours. Put the unit into the name of the column, as in `Duration (min)`, or set `--unit`. For starts and ends the option is `--time-unit`.',
+  ),
+  errorPage(
+    'S141',
+    'a summary instead of a list of incidents',
+    'The file has totals or percentages, but not the times of single outages. Months, repair times and overlaps cannot be calculated from it. Export the incidents or the log. `nines calc budget` takes a total of downtime.',
+  ),
+  errorPage(
+    'S142',
+    'an answer of Prometheus without up and down',
+    'The file must be the answer of `/api/v1/query_range` to a query whose values are 1 for up and 0 for down, such as `up` or `probe_success`. A comparison with `bool` turns other series into such values: `sum(up) >= bool 2`.',
+  ),
+  errorPage(
+    'S143',
+    'no period for a list of incidents',
+    'No row is left after `--only` and `--except`, or no time is left between `--from` and `--to`. A list without incidents needs both ends of its period.',
+  ),
+]

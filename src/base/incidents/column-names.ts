@@ -1,0 +1,117 @@
+import { unitLength } from '../units/index.js'
+
+/** A name as words in lower case without accents: `CreatedAt` and `created_at` are `created at`. */
+export function wordsOf(name: string): string {
+  return name
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/[^\p{L}\d]+/gu, ' ')
+    .trim()
+}
+
+const any = (alternatives: string): RegExp => new RegExp(`(?:^| )(?:${alternatives})(?: |$)`)
+const just = (alternatives: string): RegExp =>
+  new RegExp(`^(?:fields )?(?:${alternatives})(?: name| summary| display value)?$`)
+
+const BEGINS = 'start\\w*|begin\\w*|began|anfang|debut|inicio|inizio'
+const ENDS = 'end|ends|ended|ending|end(?:time|date|zeit|datum)|ende|fin|fim|fine'
+const OUTAGE = '(?:impact|outage|downtime|incident|actual)'
+
+/** For each role the patterns of its names, the best first. */
+const NAMES = {
+  start: [
+    any(`${OUTAGE} (?:${BEGINS})`),
+    any(`${BEGINS}|from|timefrom|von|down|went down|offline|off|ausfall`),
+    any('detected|occurred|occurrence|triggered|fired|failed|failure|first seen'),
+    any('open|opened|created|creation|createdat|reported|declared|raised|submitted|erstellt'),
+  ],
+  end: [
+    any(`${OUTAGE} (?:${ENDS})`),
+    any(`${ENDS}|until|timeto|bis|stop|stopped|finish\\w*|restor\\w+|recover\\w*|repaired|up|online|back|r clock`),
+    /^(?:date |time )?(?:to|on)$/,
+    any('resolved|resolve|resolution|resolutiondate|cleared|behoben|gelost'),
+    any('fixed|mitigated'),
+    any('closed|close|closetime|completed|geschlossen'),
+  ],
+  time: [
+    any('date|time|datetime|timestamp|ts|when|clock|day|datum|zeit|uhrzeit|zeitpunkt|fecha|hora|heure|data|checked'),
+    /^(?:t|at)$/,
+  ],
+  duration: [
+    any('downtime|down|outage|ausfallzeit|ausfalldauer'),
+    any('duration|dauer|duree|duracion|duracao|durata|length|lasted'),
+    any(
+      'ttr|mttr|repair|(?:to|until)(?: \\w+)* (?:resol|restor|recover|clos|fix)\\w*|(?:resolution|resolve|recovery) time|elapsed',
+    ),
+    any('seconds|secs|minutes|mins|min|minuten|hours|hrs|stunden|days'),
+  ],
+  state: [any('state|status|zustand'), any('event|up|down|result|success|available|online|health|value|type|code')],
+  status: [just('(?:incident |current )?(?:status|state)'), any('status|state')],
+  series: [
+    just(
+      'monitor|check|host|hostname|instance|target|service|component|site|device|server|node|system|url|friendly|name',
+    ),
+    any('monitor|check id|host'),
+  ],
+  group: [
+    any('root cause|cause|ursache|causa'),
+    just(
+      '(?:affected |impacted |business )?(?:services?|components?|component s|systems?|applications?|products?)|cmdb ci|configuration item|monitor|check|host|hostname|node|site|device',
+    ),
+    any('reason|category|symptom|grund'),
+  ],
+  title: [
+    just('title|summary|short description|message|subject|problem|name|incident name|external desc'),
+    any('description|msg|reason|beschreibung|notes?|comments?'),
+  ],
+  severity: [just('impact|severity|sev'), just('priority|urgency'), any('severity|priority')],
+  type: [just('issue ?type|(?:ticket|record|work|task|request) type|type')],
+  id: [just('(?:incident|issue|ticket|tiny|event) ?(?:id|key|number)|id|key|number|reference')],
+} as const
+
+export type ColumnRole = keyof typeof NAMES
+
+/** Times of other things than the outage. */
+const ASIDE = any(
+  'ack\\w*|updated?|modified|due|planned|scheduled|expected|estimated|target|sla|respon\\w+|viewed|engage\\w*|escalat\\w+|sprint|by|zone|timezone|postmortem|tta|mtta',
+)
+
+/** Durations that are not those of an outage. */
+const NO_OUTAGE = any(
+  'since|between|uptime|up|mtbf|ttf|tbf|first|detect\\w*|business|interval|latency|spent|estimate|start\\w*|end|utc|percent|count',
+)
+
+/** How well a name fits a role: 0 is best, Infinity not at all. A field of a nested object of JSON comes after others. */
+export function rankOf(role: ColumnRole, name: string): number {
+  const text = wordsOf(name)
+  const isTimed = ['start', 'end', 'time', 'duration'].includes(role)
+  if ((isTimed && ASIDE.test(text)) || (role === 'duration' && NO_OUTAGE.test(text))) return Infinity
+  const rank = NAMES[role].findIndex(pattern => pattern.test(text))
+  if (rank < 0) return Infinity
+  // `Outage end` and `Down until` are no starts.
+  if (role === 'start' && !any(BEGINS).test(text) && rankOf('end', name) < Infinity) return Infinity
+  if (role === 'end' && any(BEGINS).test(text)) return Infinity
+  return rank + (isTimed && /^(?!fields\.)\w+\.\w/.test(name) ? 10 : 0)
+}
+
+const OTHER_UNITS = new Map([
+  ['sekunden', 's'],
+  ['minuten', 'm'],
+  ['minutos', 'm'],
+  ['stunden', 'h'],
+  ['std', 'h'],
+  ['heures', 'h'],
+  ['horas', 'h'],
+  ['tage', 'd'],
+])
+
+/** Microseconds in the unit that a name states, as `down_min` and `Duration (h)` do; null if it states none or several. */
+export function unitInName(name: string): number | null {
+  const parts = wordsOf(name)
+    .split(' ')
+    .filter(word => !['a', 'y', 'us'].includes(word))
+  const units = new Set(parts.flatMap(word => unitLength(OTHER_UNITS.get(word) ?? word) ?? []))
+  return units.size === 1 ? [...units][0] : null
+}

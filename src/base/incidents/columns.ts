@@ -1,0 +1,161 @@
+import { type CsvTable, findColumn } from '../csv/index.js'
+import { type CellKind, type Profile, profilesOf } from './cells.js'
+import { type ColumnRole, rankOf, wordsOf } from './column-names.js'
+import type { IncidentOptions } from './incident-list.js'
+import { columnNamed } from './reading.js'
+import { holdsStates } from './states.js'
+
+/** One column with times, or a date and a time of day. */
+export type TimeColumns = readonly [Profile] | readonly [date: Profile, time: Profile]
+
+/** The roles of the columns of a table. */
+export interface Columns {
+  readonly all: readonly Profile[]
+  readonly start: TimeColumns | null
+  /** The best first. The others stand in where it is empty, as `Closed` does for `Resolved`. */
+  readonly ends: readonly TimeColumns[]
+  readonly duration: Profile | null
+  /** The column with up and down, which makes the table a log. */
+  readonly state: Profile | null
+}
+
+/** The columns whose names fit a role, the best first. */
+export function ranked(all: readonly Profile[], role: ColumnRole, kinds?: readonly CellKind[]): Profile[] {
+  return all
+    .filter(({ name, kind }) => rankOf(role, name) < Infinity && (kinds?.includes(kind) ?? kind !== 'empty'))
+    .sort((a, b) => rankOf(role, a.name) - rankOf(role, b.name))
+}
+
+/** Columns that are mostly empty come last: a field that few people fill in is no start, however well it is named. */
+function fullFirst(columns: readonly Profile[], share: number): Profile[] {
+  const least = share * Math.max(...columns.map(({ filled }) => filled))
+  return [...columns.filter(({ filled }) => filled >= least), ...columns.filter(({ filled }) => filled < least)]
+}
+
+const DATES: readonly CellKind[] = ['moment', 'date']
+const LENGTHS: readonly CellKind[] = ['number', 'duration', 'clock']
+
+/** Finds the columns by the options, then by their names, then by their cells. */
+export function columnsOf(table: CsvTable, options: IncidentOptions): Columns {
+  const all = profilesOf(table)
+  const named = (name: string): Profile => all[columnNamed(table, name)]
+  const namedTimes = (name: string): Profile[] =>
+    typeof findColumn(table, name) === 'number' ? [named(name)] : name.split('+', 2).map(named)
+  const givenEnd = options.endColumn === undefined ? [] : namedTimes(options.endColumn)
+  const givenDuration = options.durationColumn === undefined ? [] : [named(options.durationColumn)]
+  const givenState = options.stateColumn === undefined ? [] : [named(options.stateColumn)]
+  let free = all.filter(column => ![...givenEnd, ...givenDuration, ...givenState].includes(column))
+
+  const start = withPartner(
+    options.startColumn === undefined ? startIn(free) : namedTimes(options.startColumn),
+    'start',
+    free,
+    null,
+  )
+  free = free.filter(column => !start?.includes(column))
+  const guessesEnd = givenEnd.length + givenDuration.length + givenState.length === 0
+  const candidates = guessesEnd && start !== null ? endsIn(free, start, table.sure).map(column => [column]) : [givenEnd]
+  const ends: TimeColumns[] = []
+  for (const candidate of candidates) {
+    if (ends.some(end => end.includes(candidate[0]))) continue
+    const end = withPartner(candidate, 'end', free, start)
+    if (end !== null) ends.push(end)
+  }
+  free = free.filter(column => !ends.some(end => end.includes(column)))
+  const duration =
+    givenDuration[0] ??
+    fullFirst(ranked(free, 'duration', LENGTHS), 0.5)[0] ??
+    free.find(({ kind }) => kind === 'duration' && !table.sure) ??
+    null
+  free = free.filter(column => column !== duration)
+  const hasLengths = ends.length > 0 || (duration !== null && !all.some(({ name }) => /monitor.?id/i.test(name)))
+  const stateLike = [
+    ...ranked(free, 'state', ['text', 'number', 'empty']),
+    ...(hasLengths ? [] : free.filter(({ kind }) => kind === 'text' || kind === 'empty')),
+  ]
+  const state =
+    givenState[0] ??
+    (start === null ? null : stateLike.find(column => holdsStates(table, column, hasLengths, options))) ??
+    null
+  return { all, start, ends, duration, state }
+}
+
+/** Whether numbers under this name are times. `failure` numbers rows, and `down_min` is a duration. */
+const namesTime = ({ kind, name, sample }: Profile): boolean =>
+  kind === 'number'
+    ? Number(sample[0]) >= 1e8 ||
+      (/start|begin|^from|^t$|time(?!\w)|timestamp|date|opened|created/.test(wordsOf(name)) &&
+        rankOf('duration', name) > 2)
+    : kind !== 'clock' || rankOf('duration', name) > 1 || /\b(?:at|from|since|time)\b/.test(wordsOf(name))
+
+function startIn(free: readonly Profile[]): Profile[] {
+  const kinds: readonly CellKind[] = [...DATES, 'clock', 'number']
+  const others = free.filter(({ name }) => rankOf('end', name) === Infinity)
+  const candidates = [...ranked(free, 'start', kinds), ...ranked(others, 'time', kinds)].filter(namesTime)
+  const byCells = others.filter(
+    ({ kind, name, sample }) => DATES.includes(kind) || (/^\d+$/.test(name) && Number(sample[0]) >= 1e9),
+  )
+  return fullFirst(candidates.length > 0 ? candidates : byCells, 0.9).slice(0, 1)
+}
+
+function endsIn(free: readonly Profile[], [start, time]: TimeColumns, hasHeader: boolean): Profile[] {
+  const kinds: readonly CellKind[] =
+    start.kind === 'number'
+      ? ['number', 'empty']
+      : [...DATES, 'empty', ...(time === undefined && start.kind === 'date' ? [] : ['clock' as const])]
+  const isLength = ({ kind, name }: Profile) =>
+    (kind === 'number' && /\b(?:to|until) \w/.test(wordsOf(name))) ||
+    (kind === 'clock' && /\b(?:to \w|duration)/.test(wordsOf(name)))
+  const isState = ({ kind, name }: Profile) =>
+    !DATES.includes(kind) && kind !== 'clock' && /^(?:is )?(?:up|online|resolution)$/.test(wordsOf(name))
+  const found = fullFirst(
+    ranked(free, 'end', kinds).filter(column => !isLength(column) && !isState(column)),
+    0.5,
+  )
+  if (found.length > 0)
+    return found.filter((column, i) => i === 0 || (column.kind !== 'empty' && rankOf('end', column.name) < 10))
+  // Two columns of dates under names that say nothing, as in another language, are start and end.
+  const dates = free.filter(
+    ({ kind }) => kind === start.kind && (kind === 'moment' || (kind === 'number' && !hasHeader)),
+  )
+  const isUnknown = ({ name }: Profile) =>
+    rankOf('start', name) === Infinity && !/updat|modif|ack|due|chang|local/i.test(name)
+  return dates.length === 1 &&
+    isUnknown(dates[0]) &&
+    isUnknown(start) &&
+    (start.kind === 'moment' || Number(dates[0].sample[0]) >= 1e9)
+    ? dates
+    : []
+}
+
+/** Adds the time of day to a date, or the date to a time of day. An end without a date has that of the start. */
+function withPartner(
+  given: readonly Profile[],
+  role: 'start' | 'end',
+  free: readonly Profile[],
+  start: TimeColumns | null,
+): TimeColumns | null {
+  const [column, second] = given
+  if (column === undefined) return null
+  if (second !== undefined) return [column, second]
+  const partner = (kind: CellKind): Profile | undefined => {
+    const others = free.filter(other => other !== column && other.kind === kind)
+    const neutral = others.filter(
+      ({ name }) =>
+        rankOf('end', name) === Infinity && rankOf('start', name) === Infinity && rankOf('duration', name) === Infinity,
+    )
+    const next = neutral.find(({ index }) => index === column.index + (kind === 'clock' ? 1 : -1))
+    return (
+      ranked(others, role).filter(namesTime)[0] ??
+      next ??
+      (role === 'start' ? (ranked(neutral, 'time')[0] ?? (kind === 'date' ? neutral[0] : undefined)) : undefined)
+    )
+  }
+  if (column.kind === 'date') {
+    const time = partner('clock')
+    return time === undefined ? [column] : [column, time]
+  }
+  if (column.kind !== 'clock') return [column]
+  const date = partner('date') ?? start?.[0]
+  return date === undefined ? [column] : [date, column]
+}

@@ -1,0 +1,86 @@
+import type { CsvTable } from '../csv/index.js'
+import { listing, type Phrase, say, words } from '../diagnostics/index.js'
+import { tallyOf } from './cells.js'
+import { rankOf } from './column-names.js'
+import type { RowFilter } from './incident-list.js'
+import { addNote, cellAt, columnNamed, counted, type Reading, refuse } from './reading.js'
+
+function keepRows(table: CsvTable, keeps: (row: number) => boolean): CsvTable {
+  const kept = table.rows.map((_, row) => keeps(row))
+  if (!kept.includes(false)) return table
+  return { ...table, rows: table.rows.filter((_, row) => kept[row]), lines: table.lines.filter((_, row) => kept[row]) }
+}
+
+/** Whether a text is the parts of a pattern, with anything between them. */
+function fits(text: string, parts: readonly string[]): boolean {
+  if (parts.length === 1) return text === parts[0]
+  let at = parts[0].length
+  for (const part of parts.slice(1, -1)) {
+    const found = text.indexOf(part, at)
+    if (found < 0) return false
+    at = found + part.length
+  }
+  return text.startsWith(parts[0]) && text.slice(at).endsWith(parts[parts.length - 1])
+}
+
+/** Jira repeats a column for each label or component, so a name stands for all its columns. */
+function columnsNamed(table: CsvTable, name: string): number[] {
+  const same = table.header.flatMap((one, i) => (one.toLowerCase() === name.trim().toLowerCase() ? [i] : []))
+  return same.length > 0 ? same : [columnNamed(table, name)]
+}
+
+/** The most frequent values of a column. */
+export function valuesIn(table: CsvTable, column: number): Phrase {
+  const values = tallyOf(table, column).flatMap(([text]) => (text === '' ? [] : [text]))
+  return values.length > 8 ? say`${listing(values.slice(0, 8), 'and')}, among others` : listing(values, 'and')
+}
+
+function applyFilter(reading: Reading, table: CsvTable, { column, values, keep }: RowFilter): CsvTable {
+  const columns = columnsNamed(reading.table, column)
+  const patterns = [...values, values.join(',')].map(value => value.trim().toLowerCase().split('*'))
+  const matches = (text: string) => patterns.some(parts => fits(text, parts))
+  // A cell may list several tags or components.
+  const has = (text: string) =>
+    matches(text) || (text.includes(',') && text.split(',').some(one => matches(one.trim())))
+  const rest = keepRows(table, row => columns.some(at => has(cellAt(table, row, at).toLowerCase())) === keep)
+  const option = `--${keep ? 'only' : 'except'} ${column}=${values.join(',')}`
+  if (rest.rows.length === 0 && table.rows.length > 0) {
+    refuse('S143', say`${option} leaves no row of ${table.file}`, say`${column} has ${valuesIn(table, columns[0])}`)
+  }
+  addNote(reading, say`${option} keeps ${words(`${rest.rows.length}`)} of ${counted(table.rows.length, 'row')}.`)
+  return rest
+}
+
+const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|mean):?$/i
+
+/** The rows that the options select, without repeated headers, a total, and tickets of other types than incidents. */
+export function selectRows(reading: Reading): CsvTable {
+  const { options, table: whole } = reading
+  const { header, rows } = whole
+  const filters = options.filters ?? []
+  const isTotal = (row: number) =>
+    row >= rows.length - 3 && TOTAL.test(rows[row].find(cell => cell.trim() !== '')?.trim() ?? '')
+  const isHeader = (row: number) => whole.sure && header.every((name, i) => cellAt(whole, row, i) === name)
+  for (let row = Math.max(0, rows.length - 3); row < rows.length; row++) {
+    if (isTotal(row)) addNote(reading, words(`Left out: row ${whole.lines[row]}, which sums up the others.`))
+  }
+  const table = filters.reduce(
+    (rest, filter) => applyFilter(reading, rest, filter),
+    keepRows(whole, row => !isTotal(row) && !isHeader(row)),
+  )
+  const type = header.findIndex(name => rankOf('type', name) === 0)
+  if (type < 0 || filters.some(({ column }) => columnsNamed(whole, column).includes(type))) return table
+  const isIncident = (text: string) => /incident|outage/i.test(text)
+  const types = tallyOf(table, type).map(([text]) => text)
+  const others = types.filter(
+    text => /change|request|task|story|epic|bug|problem|feature|improvement|question/i.test(text) && !isIncident(text),
+  )
+  if (others.length === 0 || !types.some(isIncident)) return table
+  const rest = keepRows(table, row => !others.includes(cellAt(table, row, type)))
+  const dropped = counted(table.rows.length - rest.rows.length, 'row')
+  addNote(
+    reading,
+    say`Left out: ${dropped} whose ${header[type]} is ${listing(others.slice(0, 8), 'or')}. ${`--only '${header[type]}=*'`} counts all.`,
+  )
+  return rest
+}

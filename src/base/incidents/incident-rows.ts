@@ -1,0 +1,186 @@
+import { say } from '../diagnostics/index.js'
+import { DAY, MILLISECOND } from '../units/index.js'
+import type { Profile } from './cells.js'
+import { unitInName, wordsOf } from './column-names.js'
+import { type Columns, ranked, type TimeColumns } from './columns.js'
+import type { ColumnUse, Incident, IncidentList } from './incident-list.js'
+import { addNote, cellAt, counted, InvalidRows, type Reading, refuse } from './reading.js'
+import { UTC, utcOf } from './time-zone.js'
+import { readLengths, readTimes, timeText } from './times.js'
+
+const OPEN =
+  /^(?:open|new|active|ongoing|triggered|acknowledged|acked|firing|problem|investigating|identified|monitoring|in.progress|on.hold|unresolved|offen)$/i
+const CLOSED =
+  /^(?:closed|resolved|done|completed?|fixed|postmortem|cancell?ed|declined|merged|rejected|geschlossen|behoben|erledigt)$/i
+
+/** Names of times at which somebody wrote a ticket. */
+const TICKET = /\b(?:created|opened|reported|declared|submitted)\b/
+
+/** Which columns give the length of an incident. */
+interface Lengths {
+  readonly ends: readonly TimeColumns[]
+  readonly duration: Profile | null
+  /** The unit of the duration, if the kind of file implies it. */
+  readonly unit: number | null
+}
+
+function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): Lengths {
+  const [end] = ends[0] ?? []
+  if (start === null || end === undefined) return { ends: [], duration, unit: null }
+  const middle = ({ sample }: Profile) => sample.map(Number).sort((a, b) => a - b)[sample.length >> 1]
+  const isOpsgenie =
+    /^close ?time$/.test(wordsOf(end.name)) && all.some(({ name }) => /^(?:tiny ?id|ack ?time)$/.test(wordsOf(name)))
+  const isCount =
+    end.kind === 'number' &&
+    middle(end) > 0 &&
+    (start[0].kind !== 'number' || (middle(start[0]) >= 1e9 && middle(end) < middle(start[0]) / 10))
+  if (isCount && middle(end) < (start[0].kind === 'number' ? Infinity : 1e9)) {
+    addNote(reading, say`${end.name} is read as the time since ${start[0].name}. As a date it would be in 1970.`)
+    return { ends: [], duration: end, unit: isOpsgenie ? MILLISECOND : null }
+  }
+  if (ends[0].length === 1 && end.kind === 'date') {
+    if (duration !== null) return { ends: [], duration, unit: null }
+    if (reading.options.endColumn === undefined) {
+      refuse(
+        'S137',
+        say`${end.name} of ${reading.table.file} has dates without a time of day, so the lengths of incidents are unknown`,
+        say`name a column with ${'--duration-column'}, or count whole days with ${`--end-column '${end.name}'`}`,
+      )
+    }
+  }
+  // Beside an end, a duration only fills gaps, so it is not worth a refusal.
+  const isPlain =
+    duration !== null &&
+    (reading.options.unit !== undefined ||
+      duration.kind === 'duration' ||
+      (duration.kind === 'number'
+        ? unitInName(duration.name) !== null
+        : duration.sample.every(text => /:.*:/.test(text))))
+  const hasGaps = reading.table.rows.some((_, row) => timeText(reading, row, ends[0]) === '')
+  return { ends, duration: isPlain && hasGaps ? duration : null, unit: null }
+}
+
+/** Reads a table with an incident in each row. */
+export function readIncidentRows(reading: Reading, columns: Columns): Omit<IncidentList, 'labels' | 'notes'> {
+  const { table, options } = reading
+  const { start, all } = columns
+  const { ends, duration, unit } = lengthsOf(reading, columns)
+  const times = start === null ? null : readTimes(reading, [start, ...ends])
+  const [starts, ...endings] = times?.values ?? []
+  const lengths = duration === null ? null : readLengths(reading, duration, unit)
+  const [status] = ranked(all, 'status', ['text', 'empty'])
+  const zone = times?.zone ?? UTC
+  const invalid = new InvalidRows()
+  const incidents: Incident[] = []
+  const standIns = new Set<number>()
+  let overnight = 0
+  let blank = 0
+  for (let row = 0; row < table.rows.length; row++) {
+    const from = starts?.[row] ?? null
+    const length = lengths?.values[row] ?? null
+    const which = endings.findIndex(values => values[row] !== null)
+    let to = endings[which]?.[row] ?? null
+    const said = status === undefined ? '' : cellAt(table, row, status.index)
+    if (
+      from === null &&
+      to === null &&
+      length === null &&
+      (start === null || cellAt(table, row, start[0].index) === '')
+    )
+      blank++
+    else if (start !== null && from === null)
+      invalid.add(row, () => say`has no start in ${(start[1] ?? start[0]).name}`)
+    else if (start !== null && Number.isNaN(from))
+      invalid.add(row, () => say`has ${timeText(reading, row, start)} where a start belongs`, DATES)
+    else if (Number.isNaN(to))
+      invalid.add(row, () => say`has ${timeText(reading, row, ends[which])} where an end belongs`, DATES)
+    else if (start !== null && from !== null && to !== null) {
+      if (to < from && ends[which].length === 2 && ends[which][0] === start[0]) {
+        to = utcOf(zone, to + zone.offsetAt(to) + DAY)
+        overnight++
+      }
+      if (which > 0) standIns.add(which)
+      if (to >= from) incidents.push({ start: from, duration: to - from, open: false, row })
+      else
+        invalid.add(
+          row,
+          () =>
+            say`ends at ${timeText(reading, row, ends[which])}, before its start at ${timeText(reading, row, start)}`,
+        )
+    } else if (OPEN.test(said)) incidents.push({ start: from, duration: length || null, open: true, row })
+    else if (duration !== null && Number.isNaN(length))
+      invalid.add(row, () => say`has ${cellAt(table, row, duration.index)} where a duration belongs`, DURATIONS)
+    else if (length === null && CLOSED.test(said)) invalid.add(row, () => say`is ${said}, but has no end`)
+    else {
+      if (length !== null) standIns.add(-1)
+      incidents.push({ start: from, duration: length, open: length === null, row })
+    }
+  }
+  invalid.report(reading)
+  if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
+  if (overnight > 0)
+    addNote(reading, say`An end before the start is read as on the next day (${counted(overnight, 'row')}).`)
+  if (start !== null && TICKET.test(wordsOf(start[0].name))) {
+    addNote(
+      reading,
+      say`${start[0].name} and ${(ends[0]?.[0] ?? duration ?? start[0]).name} are when a ticket or an alert was opened and closed, not when the service failed and came back.`,
+    )
+  }
+  const distinct = withoutRepeats(reading, incidents, all)
+  const kept = options.skipOpen ? distinct.filter(({ open }) => !open) : distinct
+  if (kept.length < distinct.length)
+    addNote(reading, say`Left out: ${counted(distinct.length - kept.length, 'open incident')}.`)
+  const use = (role: ColumnUse['role'], of: readonly Profile[], as: string): ColumnUse => ({
+    role,
+    columns: of.map(({ name }) => name),
+    as,
+  })
+  const standIn = 'where the end is empty'
+  const uses = [
+    ...(start === null ? [] : [use('start', start, times?.as ?? '')]),
+    ...ends.flatMap((end, i) => (i === 0 || standIns.has(i) ? [use('end', end, i === 0 ? '' : standIn)] : [])),
+    ...(duration !== null && (ends.length === 0 || standIns.has(-1))
+      ? [use('duration', [duration], [lengths?.as, ends.length > 0 && standIn].filter(Boolean).join(', '))]
+      : []),
+  ]
+  const wholeDays = start?.length === 1 && start[0].kind === 'date' && ends.length === 0
+  return {
+    kind: 'incidents',
+    table,
+    incidents: kept,
+    dated: times?.dated ?? false,
+    wholeDays,
+    zone,
+    hasLocalTimes: times?.hasLocalTimes ?? false,
+    recorded: null,
+    series: [],
+    uses,
+  }
+}
+
+const DATES = say`times are written as ${'2025-04-03 10:42'}, with a year`
+const DURATIONS = say`durations are numbers from 0, or written as ${'1h 30m'} or ${'0:42:00'}`
+
+/** Exports of audit logs have a row for each change of an incident, and joined exports overlap. The last row counts. */
+function withoutRepeats(
+  reading: Reading,
+  incidents: readonly Incident[],
+  all: readonly Profile[],
+): readonly Incident[] {
+  const [id] = ranked(all, 'id')
+  if (id === undefined) return incidents
+  const places = new Map<string, number>()
+  const kept: Incident[] = []
+  for (const incident of incidents) {
+    const key = cellAt(reading.table, incident.row, id.index)
+    const at = places.get(key)
+    const earlier = at === undefined || key === '' || incident.start === null ? undefined : kept[at]
+    if (earlier?.start !== incident.start || !(earlier.open || incident.open || earlier.duration === incident.duration))
+      places.set(key, kept.push(incident) - 1)
+    else if (!incident.open) kept[at as number] = incident
+  }
+  const repeats = incidents.length - kept.length
+  if (repeats > 0)
+    addNote(reading, say`Left out: ${counted(repeats, 'row')} with the ${id.name} and the times of another row.`)
+  return kept
+}

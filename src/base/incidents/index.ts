@@ -1,0 +1,16 @@
+/**
+ * Reads users' records of outages: exports of incident tools, spreadsheets, logs of states, and range queries of
+ * Prometheus. What was guessed is part of the result. What cannot be known is refused with the reason.
+ */
+export { unitInName } from './column-names.js'
+export type {
+  ColumnUse,
+  Incident,
+  IncidentList,
+  IncidentOptions,
+  RowFilter,
+  Series,
+  TimeSpan,
+} from './incident-list.js'
+export { MOST_INCIDENT_BYTES, readDurationColumn, readIncidents, readRecords } from './read-incidents.js'
+export { fixedZone, printMoment, type TimeZone, UTC, utcOf } from './time-zone.js'

@@ -1,0 +1,87 @@
+import { type CsvRefusal, type CsvTable, findColumn } from '../csv/index.js'
+import { type Phrase, type Problem, plain, problem, say, words } from '../diagnostics/index.js'
+import type { IncidentOptions } from './incident-list.js'
+
+/** What the steps of reading one file share. */
+export interface Reading {
+  readonly table: CsvTable
+  readonly options: IncidentOptions
+  readonly notes: string[]
+}
+
+/** Ends the reading of a file. It never leaves this folder. */
+class Unreadable extends Error {
+  readonly problem: Problem
+
+  constructor(reason: Problem) {
+    super(reason.code)
+    this.problem = reason
+  }
+}
+
+export function refuse(code: string, message: Phrase, ...help: readonly Phrase[]): never {
+  throw new Unreadable(problem(code, 'error', message, { help }))
+}
+
+/** The result of `read`, or the reason for which it refused. */
+export function attempt<T>(read: () => T): T | Problem {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Unreadable) return error.problem
+    throw error
+  }
+}
+
+export function accepted<T extends object | number>(code: string, result: T | CsvRefusal): T {
+  return typeof result === 'object' && 'refused' in result ? refuse(code, result.refused, ...result.help) : result
+}
+
+export const columnNamed = (table: CsvTable, name: string): number => accepted('S137', findColumn(table, name))
+
+export const cellAt = ({ rows }: CsvTable, row: number, column: number): string => (rows[row][column] ?? '').trim()
+
+/** A table for records that do not come from a CSV file. */
+export function tableOf(
+  file: string,
+  header: readonly string[],
+  rows: CsvTable['rows'],
+  lines?: readonly number[],
+): CsvTable {
+  return { file, header, rows, lines: lines ?? rows.map((_, i) => i + 1), gaps: [], sure: true }
+}
+
+export const addNote = ({ notes }: Pick<Reading, 'notes'>, note: Phrase): void => void notes.push(plain(note))
+
+/** `1 row`, `2 rows` */
+export const counted = (count: number, noun: string): Phrase => words(`${count} ${noun}${count === 1 ? '' : 's'}`)
+
+/** Rows that cannot be used. Only the first is explained. */
+export class InvalidRows {
+  private count = 0
+  private first: { readonly row: number; readonly why: Phrase; readonly help: readonly Phrase[] } | null = null
+
+  /** `why` continues `row 3 of file`. */
+  add(row: number, why: () => Phrase, ...help: readonly Phrase[]): void {
+    this.count++
+    this.first ??= { row, why: why(), help }
+  }
+
+  /** Refuses the file if there are any, or notes them if they may be skipped. */
+  report(reading: Reading): void {
+    if (this.first === null) return
+    const { table, options } = reading
+    const { why, help } = this.first
+    const row = words(`row ${table.lines[this.first.row]}`)
+    const rows = counted(this.count, 'invalid row')
+    if (options.skipInvalid && this.count < table.rows.length) {
+      addNote(reading, say`Left out, so their downtime is missing: ${rows}. For example, ${row} ${why}.`)
+      return
+    }
+    const skip =
+      this.count < table.rows.length
+        ? [say`${'--skip-invalid'} leaves out ${rows} of ${words(`${table.rows.length}`)}`]
+        : []
+    refuse('S138', say`${row} of ${table.file} ${why}`, ...help, ...skip)
+  }
+}

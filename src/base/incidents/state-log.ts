@@ -1,0 +1,136 @@
+import { say, words } from '../diagnostics/index.js'
+import { groupBy } from '../numerics/index.js'
+import { tallyOf } from './cells.js'
+import { type Columns, ranked, type TimeColumns } from './columns.js'
+import type { ColumnUse, Incident, IncidentList, Series, TimeSpan } from './incident-list.js'
+import { cellAt, columnNamed, InvalidRows, type Reading } from './reading.js'
+import { type State, stateOf } from './states.js'
+import { readLengths, readTimes, timeText } from './times.js'
+
+/** A state from a time on. */
+export interface StateChange {
+  readonly at: number
+  readonly state: State
+  readonly row: number
+}
+
+/**
+ * The outages of one thing from its states in order. A state lasts until the next, and the last one for ever. An outage
+ * that passes into an unknown state or into the end of the log is open.
+ */
+export function seriesOf(name: string, changes: readonly StateChange[], end: number): Series {
+  const known: TimeSpan[] = []
+  const incidents: Incident[] = []
+  let last: StateChange = { at: 0, state: 'unknown', row: 0 }
+  let knownSince = 0
+  const leave = (at: number, open: boolean) => {
+    if (last.state === 'down') incidents.push({ start: last.at, duration: at - last.at, open, row: last.row })
+  }
+  for (const [i, change] of changes.entries()) {
+    const { at, state } = change
+    if (state === last.state || (state === 'unknown' && changes[i + 1]?.at === at)) continue
+    leave(at, state === 'unknown')
+    if (last.state === 'unknown') knownSince = at
+    if (state === 'unknown') known.push({ from: knownSince, to: at })
+    last = change
+  }
+  leave(end, true)
+  if (last.state !== 'unknown') known.push({ from: knownSince, to: Infinity })
+  return { name, known, incidents }
+}
+
+/** Reads a table with a time and a state in each row. A row may also say how long its state lasted. */
+export function readStateLog(
+  reading: Reading,
+  columns: Columns,
+  start: TimeColumns,
+): Omit<IncidentList, 'labels' | 'notes'> {
+  const { table, options } = reading
+  const state = columns.state as NonNullable<Columns['state']>
+  const [end] = columns.ends
+  const times = readTimes(reading, end === undefined ? [start] : [start, end])
+  const [starts, ends] = times.values
+  // Numbers without a unit are something else, such as the time that a check took.
+  const isTimed =
+    end === undefined &&
+    columns.duration !== null &&
+    (options.durationColumn !== undefined ||
+      (columns.duration.kind === 'duration' && state.name.toLowerCase() === 'event'))
+  const lengths = isTimed && columns.duration !== null ? readLengths(reading, columns.duration).values : undefined
+  const free = columns.all.filter(column => column !== state)
+  const named = ranked(free, 'series', ['text', 'number'])[0]
+  const by = options.by === undefined ? named?.index : columnNamed(table, options.by)
+  // The same service on two hosts is two series.
+  const pair = ['host', 'service'].map(
+    name => free.find(column => column.name.toLowerCase().replace(/.?(name|description)$/, '') === name)?.index,
+  )
+  const keys =
+    options.by === undefined && pair.every(index => index !== undefined) ? pair : by === undefined ? [] : [by]
+  const meanings = new Map(tallyOf(table, state.index).map(([text]) => [text, stateOf(text, state.name, options)]))
+  const invalid = new InvalidRows()
+  const changes: (StateChange & { readonly until: number | null })[] = []
+  for (const [row, at] of starts.entries()) {
+    const text = cellAt(table, row, state.index)
+    const meant = meanings.get(text) ?? null
+    const length = lengths?.[row] ?? null
+    const until = ends?.[row] ?? (length === null || at === null || Number.isNaN(length) ? null : at + length)
+    if (at === null || Number.isNaN(at))
+      invalid.add(row, () => say`has ${timeText(reading, row, start)} where a time belongs`)
+    else if (meant === null)
+      invalid.add(
+        row,
+        () => say`has the state ${text}, which may be up or down`,
+        say`list the states that mean down, as in ${`--down ${text}`}`,
+      )
+    else if (until !== null && !(until >= at)) invalid.add(row, () => words('has no end after its start'))
+    else changes.push({ at, state: meant, row, until })
+  }
+  invalid.report(reading)
+  // Of two rows with the same time, the lower one is the later, unless the newest row is on top.
+  if (changes.length > 0 && changes[0].at > changes[changes.length - 1].at) changes.reverse()
+  changes.sort((a, b) => a.at - b.at)
+  const recorded = { from: changes[0].at, to: changes.reduce((most, { at, until }) => Math.max(most, until ?? at), 0) }
+  const nameOf = ({ row }: StateChange) =>
+    keys
+      .map(key => cellAt(table, row, key))
+      .filter(Boolean)
+      .join('/')
+  const series = [...groupBy(changes, nameOf)].map(([name, own]) => {
+    const withEnds = own.flatMap((change, i): StateChange[] => {
+      const { until, row } = change
+      // Durations are rounded, so only an end leaves a gap before the next row.
+      const next = own[i + 1]?.at ?? Infinity
+      return until !== null && until < next && (ends !== undefined || next === Infinity)
+        ? [change, { at: until, state: 'unknown', row }]
+        : [change]
+    })
+    return seriesOf(name, withEnds, recorded.to)
+  })
+  const listed = (wanted: State) =>
+    [...meanings]
+      .flatMap(([text, meant]) => (meant === wanted && text !== '' ? [text] : []))
+      .slice(0, 6)
+      .join(', ')
+  const as = (['down', 'up', 'unknown'] as const).flatMap(one =>
+    listed(one) === '' || listed(one).toLowerCase() === one ? [] : [`${one}: ${listed(one)}`],
+  )
+  const uses: ColumnUse[] = [
+    { role: 'time', columns: start.map(({ name }) => name), as: times.as },
+    ...(end === undefined ? [] : [{ role: 'end' as const, columns: end.map(({ name }) => name), as: '' }]),
+    { role: 'state', columns: [state.name], as: as.join('; ') },
+    ...(keys.length === 0 ? [] : [{ role: 'series' as const, columns: keys.map(key => table.header[key]), as: '' }]),
+  ]
+  const { dated, zone, hasLocalTimes } = times
+  return {
+    kind: 'states',
+    table,
+    incidents: series.flatMap(one => one.incidents),
+    dated,
+    wholeDays: false,
+    zone,
+    hasLocalTimes,
+    recorded,
+    series,
+    uses,
+  }
+}

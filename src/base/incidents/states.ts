@@ -1,0 +1,66 @@
+import type { CsvTable } from '../csv/index.js'
+import { type Profile, tallyOf } from './cells.js'
+import { wordsOf } from './column-names.js'
+import type { IncidentOptions } from './incident-list.js'
+
+/** `unknown` is time in which nothing was measured. */
+export type State = 'up' | 'down' | 'unknown'
+
+const WORDS: readonly (readonly [State, RegExp])[] = [
+  [
+    'up',
+    /^(?:up|ok|online|operational|available|healthy|running|success|successful|pass|passed|passing|alive|connected|reachable|normal|good|warning|warn|degraded|degraded performance|pending|unconfirmed|unconfirmed down)$/,
+  ],
+  [
+    'down',
+    /^(?:down|offline|critical|unreachable|unavailable|unhealthy|fail|failed|failing|failure|error|timeout|dead|disconnected|stopped|outage|(?:major|partial) outage|problem|firing|alerting)$/,
+  ],
+  ['unknown', /^(?:unknown|paused|started|resumed|maintenance|under maintenance|no ?data|nan|null|)$/],
+]
+
+/** These end an outage in a log. In a list with ends they describe the incident of their own row. */
+const RECOVERED = /^(?:resolved|recovered|recovery|restored|cleared)$/
+
+/** Names under which 1 means up. Under `state` and `value` it does not: Nagios and Zabbix write 1 for a problem. */
+const ONE_IS_UP = /^(?:is )?(?:up|status|online|available|success|ok|alive|healthy)\b|^probe success/
+const ONE_IS_DOWN = /^(?:is )?(?:down|offline|failed)$/
+
+/** The meaning of a cell in a column of states; null if it has none. */
+export function stateOf(text: string, column: string, { down }: IncidentOptions): State | null {
+  const word = wordsOf(text.replace(/^(\d)\.0+$/, '$1'))
+  const meant = WORDS.find(([, pattern]) => pattern.test(word))?.[0]
+  if (down !== undefined) return down.some(one => wordsOf(one) === word) ? 'down' : meant === 'unknown' ? meant : 'up'
+  if (meant !== undefined) return meant
+  if (RECOVERED.test(word) || /^[23]\d\d$/.test(word)) return 'up'
+  if (/^(?:[45]\d\d|000)$/.test(word)) return 'down'
+  const name = wordsOf(column)
+  const isOne = /^(?:1|true|yes)$/.test(word)
+  if (isOne || /^(?:0|false|no)$/.test(word)) {
+    if (ONE_IS_DOWN.test(name)) return isOne ? 'down' : 'up'
+    return ONE_IS_UP.test(name) ? (isOne ? 'up' : 'down') : null
+  }
+  // Uptime Kuma writes 2 while it retries, and 3 during maintenance.
+  return name === 'status' && word === '2' ? 'up' : name === 'status' && word === '3' ? 'unknown' : null
+}
+
+/**
+ * Whether a column has states. If rows have ends or durations, some state must plainly say up. Otherwise the rows are
+ * incidents, and `critical` and `warning` are their severities.
+ */
+export function holdsStates(
+  table: CsvTable,
+  { index, name }: Profile,
+  hasLengths: boolean,
+  options: IncidentOptions,
+): boolean {
+  const values = tallyOf(table, index).filter(([text]) => text !== '')
+  if (values.length > 50) return false
+  const has = (pattern: RegExp) => values.some(([text]) => pattern.test(wordsOf(text)))
+  if (options.down !== undefined) return values.some(([text]) => stateOf(text, name, options) === 'down')
+  if (hasLengths) return has(/^(?:up|online|operational|available)$/) || (has(/^ok$/) && has(/^(?:down|critical)$/))
+  const known = values.reduce((sum, [text, count]) => sum + (stateOf(text, name, options) === null ? 0 : count), 0)
+  return (
+    known > table.rows.length / 2 &&
+    !values.every(([text]) => /^(?:critical|warning|error|normal|resolved|pending)$/.test(wordsOf(text)))
+  )
+}
