@@ -10,8 +10,10 @@ const INSTEAD = {
   seedrandom: "import alea from 'seedrandom/lib/alea.js'; export default { alea }",
   // A study with one worker starts no threads.
   tinypool: 'export const Tinypool = null',
-  // Only the reader of CSV files calls `require`.
-  'node:module': "import papaparse from 'papaparse'; export const createRequire = () => () => papaparse",
+  // Only the readers of CSV files and of PromQL call `require`.
+  'node:module': `import papaparse from 'papaparse'
+    import { parser } from '@prometheus-io/lezer-promql'
+    export const createRequire = () => name => (name === 'papaparse' ? papaparse : { parser })`,
 }
 
 const withoutNode = {

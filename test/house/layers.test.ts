@@ -6,7 +6,7 @@ import { packageExports } from './package-exports.js'
 /** A folder imports only folders before it. docs/ARCHITECTURE.md has the same list. */
 const LAYERS = Object.entries({
   base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv', 'incidents'],
-  algorithms: ['quorum', 'detectors', 'balancers', 'protocols'],
+  algorithms: ['quorum', 'detectors', 'balancers', 'protocols', 'alerts'],
   results: ['', 'report'],
   scenario: ['', 'import'],
   solve: ['bdd', 'markov', 'fault-tree', 'open-psa', 'calculator', 'model', 'advice', 'result'],
@@ -49,6 +49,7 @@ const FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'base/random': ['seedrandom'],
   'base/csv': ['papaparse', 'node:module'],
+  'algorithms/alerts': ['@prometheus-io/lezer-promql', 'node:module'],
   results: ['zod'],
   'results/report': ['@dagrejs/dagre', 'd3-scale', 'd3-shape'],
   scenario: ['yaml'],

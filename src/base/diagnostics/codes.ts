@@ -14,6 +14,7 @@ import { partialOutagePages } from './codes-partial-outages.js'
 import { plausibilityPages } from './codes-plausibility.js'
 import { presetErrorPages, presetWarningPages } from './codes-presets.js'
 import { controllerPages, processPages, rolloutPages } from './codes-processes.js'
+import { prometheusPages } from './codes-prometheus.js'
 import { retryNotePages, retryPages, retryWarningPages } from './codes-retries.js'
 import { runningPages } from './codes-running.js'
 import { samplingPages } from './codes-sampling.js'
@@ -47,6 +48,7 @@ export const pages: readonly CodePage[] = [
   ...retryNotePages,
   ...samplingPages,
   ...syntaxPages,
+  ...prometheusPages,
   ...meaningPages,
   ...shardingPages,
   ...nestingPages,

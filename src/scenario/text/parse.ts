@@ -71,8 +71,8 @@ export function parseTree(source: SourceText, problems: Problem[]): MapTree | nu
       comment.why,
       'remove it, or begin it with `#` as in YAML',
     )
-  const document = compose(parsing)
-  if (document === null) return null
+  const document = compose(parsing, 'one')?.[0]
+  if (document === undefined) return null
   const root = document.contents
   if (root === null || (isScalar(root) && root.value === null))
     return refuse(parsing, 'S115', 0, 0, 'the file is empty')
@@ -89,18 +89,36 @@ export function parseTree(source: SourceText, problems: Problem[]): MapTree | nu
   return measured.tree
 }
 
+/** The documents of a file that may have several, without the empty ones. Null if one of them cannot be read. */
+export function parseTrees(source: SourceText, problems: Problem[]): Tree[] | null {
+  const parsing: Parsing = { source, problems, anchors: new Map(), merged: 0 }
+  const documents = compose(parsing, 'several')
+  if (documents === null) return null
+  const trees: Tree[] = []
+  let size = 0
+  for (const { contents } of documents) {
+    if (contents === null) continue
+    const measured = toTree(contents, parsing)
+    if (measured === null) return null
+    size += measured.size
+    if (size > mostParts) return refuseSize(parsing, contents.range[0])
+    if (!isNull(measured.tree)) trees.push(measured.tree)
+  }
+  return trees
+}
+
 function refuse(parsing: Parsing, code: string, start: number, end: number, message: string, help = ''): null {
   const span = spanIn(parsing.source, start, end)
   parsing.problems.push(problem(code, 'error', words(message), { span, help: help === '' ? [] : [words(help)] }))
   return null
 }
 
-function compose(parsing: Parsing): Document.Parsed | null {
+function compose(parsing: Parsing, allowed: 'one' | 'several'): Document.Parsed[] | null {
   const tokens: CST.Token[] = []
   let documents = 0
   // A lone CR ends a line in YAML, but the library does not support that.
   for (const token of new Parser().parse(parsing.source.text.replace(/\r(?!\n)/g, '\n'))) {
-    if (token.type === 'document' && ++documents === 2) {
+    if (token.type === 'document' && ++documents === 2 && allowed === 'one') {
       return refuse(parsing, 'S116', token.offset, token.offset + 3, 'a second document begins here')
     }
     tokens.push(token)
@@ -108,13 +126,13 @@ function compose(parsing: Parsing): Document.Parsed | null {
   }
   if (!shallow(tokens, parsing)) return null
   const composer = new Composer({ version: '1.2', schema: 'core', uniqueKeys: false, prettyErrors: false })
-  const [document] = [...composer.compose(tokens, true, parsing.source.text.length)] as Document.Parsed[]
-  const errors = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
+  const composed = [...composer.compose(tokens, true, parsing.source.text.length)] as Document.Parsed[]
+  const errors = composed.flatMap(document => [...document.errors, ...document.warnings])
   if (errors.length > 0) return syntaxErrors(errors, parsing)
-  if (document?.directives?.yaml.explicit && document.directives.yaml.version !== '1.2') {
+  if (composed.some(({ directives }) => directives.yaml.explicit && directives.yaml.version !== '1.2')) {
     return refuse(parsing, 'S120', 0, 5, 'the file needs another version of YAML than 1.2', 'remove the directive')
   }
-  return document ?? null
+  return composed
 }
 
 /** Measures the depth and number of tokens without recursion, which deep nesting would break. */

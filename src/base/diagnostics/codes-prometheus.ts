@@ -1,0 +1,15 @@
+import { type CodePage, errorPage } from './page.js'
+
+/** S13x: rule files of Prometheus, and OpenSLO files. */
+export const prometheusPages: readonly CodePage[] = [
+  errorPage(
+    'S131',
+    'an invalid rule file',
+    'A rule file of Prometheus has a list `groups`, each with a list `rules`. A rule has `expr`, and either `alert` or `record`. The groups may also be the `spec` of a `PrometheusRule` resource, among other YAML documents. Durations are whole numbers with units, such as `1h30m`.',
+  ),
+  errorPage(
+    'S132',
+    'invalid PromQL',
+    'The expression of a rule has a syntax error, or an argument of the wrong type. For example, `rate(requests_total)` lacks a range such as `[5m]`. Prometheus refuses the whole file in this case, so none of its alerts would fire. `promtool check rules` finds the same mistakes.',
+  ),
+]

@@ -1,0 +1,146 @@
+import { type Labels, type PromRule, parsePromDuration, parsePromql } from '../../algorithms/alerts/index.js'
+import { type Phrase, type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
+import { failedSince, report } from '../shape/reading.js'
+import { parseTrees } from '../text/parse.js'
+import { entryOf, isNull, type Place, type ScalarTree, type Tree } from '../text/tree.js'
+
+/** The rules of a file, and for each the place of its name. */
+export interface RuleFile {
+  readonly rules: readonly PromRule[]
+  readonly places: readonly Place[]
+}
+
+interface Reporting {
+  readonly problems: Problem[]
+}
+
+const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations']
+const GROUP_KEYS = ['name', 'rules', 'interval', 'query_offset', 'limit', 'labels']
+
+/**
+ * Reads `groups` as Prometheus does, or those of `PrometheusRule` resources. Other documents of the file are ignored.
+ * Returns null after an error.
+ */
+export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile | null {
+  const [reporting, before] = [{ problems }, problems.length]
+  const documents = parseTrees(source, problems)
+  if (documents === null) return null
+  const groups = documents.flatMap(document => groupsOf(document, reporting))
+  const found = groups.flatMap(group => readGroup(group, reporting))
+  if (found.length === 0 && !failedSince(reporting, before)) {
+    const isTest = documents.some(document => entryOf(document, 'rule_files') !== undefined)
+    const help = isTest
+      ? 'name a file that its `rule_files` lists'
+      : 'a rule file begins with `groups:`, or is a `PrometheusRule` resource'
+    const start = { source, start: 0, end: 0, byDefault: false }
+    report(reporting, 'S131', start, words('the file has no rules of Prometheus'), { help: [words(help)] })
+  }
+  if (failedSince(reporting, before)) return null
+  return { rules: found.map(([rule]) => rule), places: found.map(([, place]) => place) }
+}
+
+function valueAt(tree: Tree | undefined, key: string): Tree | undefined {
+  const value = tree && entryOf(tree, key)?.value
+  return value === undefined || isNull(value) ? undefined : value
+}
+
+function refuse(reporting: Reporting, place: Place, message: Phrase, help = ''): undefined {
+  report(reporting, 'S131', place, message, { help: help === '' ? [] : [words(help)] })
+}
+
+function listAt(tree: Tree | undefined, key: string, reporting: Reporting): readonly Tree[] {
+  const value = valueAt(tree, key)
+  if (value?.kind === 'list') return value.items
+  if (value !== undefined) refuse(reporting, value.place, say`${key} must be a list`, 'begin each item with `- `')
+  return []
+}
+
+function scalarAt(tree: Tree, key: string, reporting: Reporting): ScalarTree | undefined {
+  const value = valueAt(tree, key)
+  if (value === undefined || value.kind === 'scalar') return value
+  return refuse(reporting, value.place, say`${key} must be text`, 'put it in quotes')
+}
+
+function groupsOf(document: Tree, reporting: Reporting): readonly Tree[] {
+  const kind = valueAt(document, 'kind')
+  if (kind?.kind !== 'scalar') return listAt(document, 'groups', reporting)
+  if (kind.text.endsWith('List')) return listAt(document, 'items', reporting).flatMap(one => groupsOf(one, reporting))
+  return kind.text === 'PrometheusRule' ? listAt(valueAt(document, 'spec'), 'groups', reporting) : []
+}
+
+function durationAt(tree: Tree, key: string, reporting: Reporting): number {
+  const value = scalarAt(tree, key, reporting)
+  const duration = value === undefined ? 0 : parsePromDuration(value.text)
+  if (duration === null)
+    refuse(reporting, value!.place, say`${key} is no duration of Prometheus`, 'write whole numbers: `30s`, `1h30m`')
+  return duration ?? 0
+}
+
+function labelsAt(tree: Tree, reporting: Reporting): Labels {
+  const labels = valueAt(tree, 'labels')
+  if (labels?.kind === 'map')
+    return Object.fromEntries(labels.entries.map(({ key }) => [key, scalarAt(labels, key, reporting)?.text ?? '']))
+  if (labels !== undefined) refuse(reporting, labels.place, words('`labels` must be a map of names to values'))
+  return {}
+}
+
+/** Thanos and Mimir add keys to groups, so an unknown key of a group is refused only if it looks misspelt. */
+function checkKeys(tree: Tree, known: readonly string[], reporting: Reporting): void {
+  for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : []) {
+    if (known.includes(key)) continue
+    const meant = suggest(key, known)
+    if (meant === null && known === GROUP_KEYS) continue
+    const help = meant === null ? `the keys are ${known.join(', ')}` : `did you mean \`${meant}\`?`
+    refuse(reporting, keyPlace, say`unknown key ${key}`, help)
+  }
+}
+
+function readGroup(group: Tree, reporting: Reporting): [PromRule, Place][] {
+  if (group.kind !== 'map') refuse(reporting, group.place, words('a group must be a map with `name` and `rules`'))
+  checkKeys(group, GROUP_KEYS, reporting)
+  const interval = durationAt(group, 'interval', reporting) || null
+  const queryOffset = durationAt(group, 'query_offset', reporting)
+  const hasLimit = Number(scalarAt(group, 'limit', reporting)?.text) > 0
+  const shared = labelsAt(group, reporting)
+  return listAt(group, 'rules', reporting).flatMap((tree): [PromRule, Place][] => {
+    const before = reporting.problems.length
+    checkKeys(tree, RULE_KEYS, reporting)
+    const [alert, record, expr] = ['alert', 'record', 'expr'].map(key => scalarAt(tree, key, reporting))
+    const name = alert ?? record
+    if (failedSince(reporting, before)) return []
+    if (name === undefined || (alert !== undefined && record !== undefined) || expr === undefined) {
+      refuse(reporting, name?.place ?? tree.place, words('a rule needs `expr`, and either `alert` or `record`'))
+      return []
+    }
+    const expression = parsePromql(expr.text)
+    if (expression.kind === 'invalid') {
+      const message = say`in rule ${name.text}: ${words(expression.reason)}`
+      const help = expr.text.includes('{{') ? 'render the template first' : 'Prometheus would not load this file either'
+      report(reporting, 'S132', placeWithin(expr, expression.from, expression.to), message, { help: [words(help)] })
+      return []
+    }
+    const rule: PromRule = {
+      kind: alert === undefined ? 'record' : 'alert',
+      name: name.text,
+      interval,
+      queryOffset,
+      labels: { ...shared, ...labelsAt(tree, reporting) },
+      for: durationAt(tree, 'for', reporting),
+      keepFiringFor: durationAt(tree, 'keep_firing_for', reporting),
+      expression: hasLimit ? { kind: 'unsupported', reason: 'it is in a group with a limit' } : expression,
+    }
+    return [[rule, name.place]]
+  })
+}
+
+/** The place of a part of a scalar. Folding and indentation change only white space, so the rest can be counted. */
+function placeWithin({ text, place }: ScalarTree, from: number, to: number): Place {
+  const written = place.source.text.slice(place.start, place.end)
+  const lead = /^([|>].*|["']?)/.exec(written)![0].length
+  const marks = [...written.slice(lead).matchAll(/\S/g)]
+  const visible = (part: string): string => part.replace(/\s/g, '')
+  const [first, end] = [from, to].map(offset => visible(text.slice(0, offset)).length)
+  if (first >= marks.length || !visible(written.slice(lead)).startsWith(visible(text.slice(0, to)))) return place
+  const offsetOf = (mark: number): number => place.start + lead + marks[mark].index
+  return { ...place, start: offsetOf(first), end: offsetOf(Math.max(first, end - 1)) + 1 }
+}
