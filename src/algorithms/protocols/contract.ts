@@ -100,6 +100,11 @@ export interface Effects<M> {
    * is paused.
    */
   clock(): number
+  /**
+   * Asked by a member of a standby that knows of no primary. `isChosen`: the protocol would promote it. A host in which
+   * failovers can fail answers whether it is promoted. After a refusal the member asks again at each input.
+   */
+  takesOver?(isChosen: boolean): boolean
 }
 
 /** Answers of a consensus protocol to clients and operators. */

@@ -28,7 +28,8 @@ export function traitsFor({ kind, name = '' }: Redundancy): Traits<unknown> | nu
 
 /** The texts of a service's protocol. A user's protocol may wrap a built-in one, so it has the note texts of them all. */
 export function traceTextsFor({ kind }: Redundancy): TraceTexts & { readonly notes: NoteTexts } {
-  const described = kind === 'own' ? Object.values(known) : [known[kind]]
+  // A standby rewords the usual notes, which a user's protocol means in the usual way.
+  const described = kind === 'own' ? Object.values(known).filter(one => one !== known['standby']) : [known[kind]]
   const notes = Object.assign({}, usualNotes, ...described.map(one => one?.trace?.notes))
   return { ...known[kind]?.trace, notes }
 }

@@ -7,6 +7,9 @@ import { type Reading, report } from '../shape/reading.js'
 import { nodesByMember, servicesWithin } from '../standby.js'
 import type { NameIndex } from './context.js'
 
+/** A lifetime divided by a lower speed could overflow. */
+const COLD = 1e-15
+
 export const keysOf = ({ settings }: BuiltInBody): StandbyKeys => settings as unknown as StandbyKeys
 
 /** The fields of a service for `dormancy` and `manual`. Values that change nothing leave them absent. */
@@ -20,7 +23,7 @@ export function standbyFieldsOf(
   const { dormancy, fails, manual, crew } = keysOf(body)
   const byHand = manual && { fails: fails?.value ?? 1, time: manual.value, ...crewOf(crew) }
   return {
-    ...(dormancy !== null && dormancy.value < 1 && { dormancy: dormancy.value }),
+    ...(dormancy !== null && dormancy.value < 1 && { dormancy: dormancy.value < COLD ? 0 : dormancy.value }),
     ...(byHand !== null && byHand.fails > 0 && { manual: byHand }),
   }
 }

@@ -2,6 +2,7 @@ import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Traits } from '../contract.js'
 import { waitsFor } from '../failover.js'
 import { positive, type ValuesOf } from '../settings.js'
+import { action, type NoteTexts } from '../trace-texts.js'
 import { usualTraits } from '../traits.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { primaryBackup } from './primary-backup.js'
@@ -45,6 +46,13 @@ const traits: Traits<PrimaryBackupConfig> = {
   orders: { warn: isWarned => ({ kind: 'warn', isWarned }) },
 }
 
+const notes: NoteTexts = {
+  // The note of the promotion says more than that of its role.
+  role: role =>
+    role === 'promoting' ? null : action(role === 'waiting' ? 'is ready to take over' : `becomes ${role}`),
+  'election-started': term => action(`starts its promotion for term ${term}`),
+}
+
 function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
   const { heartbeat, promotion, resync, failback, stale, elect, 'hand-over': handOver } = parsed
   return {
@@ -61,5 +69,6 @@ export const primaryBackupDescriptor: BuiltInProtocol<PrimaryBackupConfig, typeo
   title: 'active–standby',
   about: 'one serves, the others stand by',
   configure,
+  trace: { notes },
   owners: ({ promotion }) => ({ promote: waitsFor('promotion', promotion) }),
 }

@@ -1,16 +1,36 @@
 import type { Effects } from '../contract.js'
 import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
+import { drawLot } from './election.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
 import { epochWrites, nextEpoch, type PrimaryBackupState } from './state.js'
-import { mayBeStale } from './succession.js'
+import { isNext, lacksPrimary, mayBeStale } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
-export function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+/** Promotes this member if there is no primary and it is the next one. The host may overrule that choice. */
+export function considerTakeOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  if (!lacksPrimary(state)) return setWaiting(state, out, false)
+  if (state.election?.follows === 1) {
+    state.election.follows = 0
+    broadcastHeartbeat(config, state, out)
+  }
+  const isChosen = isNext(config, state)
+  if (out.takesOver?.(isChosen) ?? isChosen) promote(config, state, out)
+  else setWaiting(state, out, isChosen)
+}
+
+function setWaiting(state: PrimaryBackupState, out: Out, waits: boolean): void {
+  if (waits === (state.waits === true)) return
+  state.waits = waits
+  out.note('role', waits ? 'waiting' : state.part)
+}
+
+function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   const epoch = nextEpoch(state.epoch, state.self, config.members)
   cancelResync(state, out)
+  if (state.waits === true) state.waits = false
   out.note('election-started', epoch)
   if (mayBeStale(state)) out.note('stale-promotion', epoch)
   setPart(state, out, 'promoting')
@@ -27,6 +47,7 @@ export function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, 
 export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   if (state.syncedEpoch === state.epoch) return
   state.syncedEpoch = state.epoch
+  if (state.election?.rule === 'random') state.election.rank = state.epoch + state.election.lot
   if (state.part !== 'promoting') return
   state.announced = 1
   if (state.promoted === 1) serve(config, state, out)
@@ -90,9 +111,10 @@ export function stepDown(
 
 /** Enters an epoch and writes it to disk with the rank of the own copy. */
 export function adopt(state: PrimaryBackupState, out: Out, epoch: number, copy: Copy): void {
+  const lot = epoch === state.epoch ? [] : drawLot(state.election, out)
   state.epoch = epoch
   state.copy = copy
-  persist(state.outbox, out, epochWrites(state))
+  persist(state.outbox, out, [...epochWrites(state), ...lot])
 }
 
 export function cancelResync(state: PrimaryBackupState, out: Out): void {

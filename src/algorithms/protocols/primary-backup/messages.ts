@@ -18,6 +18,8 @@ export interface PrimaryBackupMessage {
   readonly copy: Copy
   /** True for a backup with an up-to-date copy that has not been away since, so that it can be promoted. */
   readonly ready: boolean
+  /** With `elect`: the lowest rank takes over. */
+  readonly rank?: number
 }
 
 /** Answer to a client. */

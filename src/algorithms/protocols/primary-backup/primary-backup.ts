@@ -1,12 +1,12 @@
 import type { Effects, Input, Protocol, Status } from '../contract.js'
 import { isSynced, settle } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
-import { onRaised, onSynced, promote, serve } from './leading.js'
+import { countWrites } from './election.js'
+import { considerTakeOver, onRaised, onSynced, serve } from './leading.js'
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
 import { broadcastHeartbeat } from './send.js'
 import { init, type PrimaryBackupState } from './state.js'
-import { shouldTakeOver } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -17,7 +17,7 @@ type Out = Effects<PrimaryBackupMessage>
  * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `resync`; cadence:
  * `heartbeat`.
  *
- * Notes: `election-started` (epoch), `role` (`promoting`, `primary`, `backup`), `serving` (epoch), `leader` (whom),
+ * Notes: `election-started` (epoch), `role` (`waiting`, `promoting`, `primary`, `backup`), `serving` (epoch), `leader` (whom),
  * `stale-promotion` (epoch; the copy may lack the last writes), `dual-primary` (the other's epoch), `resynced` (epoch),
  * `epoch` (a leader's own, raised), `hand-over` (to whom, by `failback`).
  */
@@ -62,8 +62,12 @@ function step(
       start(config, state, out)
       break
     case 'clock':
+      if (state.election === undefined) break
+      state.election.rank = Math.max(0, input.reading)
+      broadcastHeartbeat(config, state, out)
       break
   }
+  if (state.waits === true) considerTakeOver(config, state, out)
 }
 
 /** A member takes over only after it has received the state of the others, unless it is alone. */
@@ -71,11 +75,13 @@ function start(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out)
   out.note('role', state.part)
   out.every('heartbeat', config.heartbeat)
   broadcastHeartbeat(config, state, out)
-  if (shouldTakeOver(config, state)) promote(config, state, out)
+  if (config.elect === 'oldest') out.readClock()
+  considerTakeOver(config, state, out)
 }
 
 function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, name: string): void {
   if (name === 'heartbeat') {
+    countWrites(state, out)
     broadcastHeartbeat(config, state, out)
   } else if (name === 'promote' && state.part === 'promoting') {
     state.promoted = 1
@@ -87,7 +93,7 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
 
 function status(_config: PrimaryBackupConfig, state: PrimaryBackupState): Status {
   return {
-    role: state.part,
+    role: state.waits === true ? 'waiting' : state.part,
     term: state.epoch,
     leader: state.leader,
     serving: state.part === 'primary',

@@ -1,10 +1,10 @@
 import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
-import { adopt, cancelResync, promote, raise, stepDown } from './leading.js'
+import { followLeader } from './election.js'
+import { adopt, cancelResync, considerTakeOver, raise, stepDown } from './leading.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat, sendHeartbeat } from './send.js'
 import type { PrimaryBackupState } from './state.js'
-import { shouldTakeOver } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -20,6 +20,7 @@ export function onHeartbeat(
   state.peerReady[from] = message.ready ? 1 : 0
   state.peerCopy[from] = message.copy
   state.peerLeads[from] = message.part === 'backup' ? 0 : 1
+  if (state.election !== undefined) state.election.peerRank[from] = message.rank ?? 0
   if (message.part === 'backup') onBackup(config, state, out, from, message)
   else onPrimary(config, state, out, from, message)
 }
@@ -52,6 +53,7 @@ function onPrimary(
     out.note('leader', from)
   }
   if (message.part === 'primary' && state.ready === 0) resync(config, state, out)
+  followLeader(state, out, message)
 }
 
 /**
@@ -101,11 +103,11 @@ function onBackup(
     stepDown(config, state, out, 1, 2)
     return
   }
-  if (shouldTakeOver(config, state)) promote(config, state, out)
+  considerTakeOver(config, state, out)
 }
 
 export function onSuspect(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, peer: number): void {
   state.suspected[peer] = 1
   if (peer === state.leader) cancelResync(state, out)
-  if (shouldTakeOver(config, state)) promote(config, state, out)
+  considerTakeOver(config, state, out)
 }

@@ -1,5 +1,6 @@
 import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
+import { rankToSend } from './election.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import type { PrimaryBackupState } from './state.js'
 
@@ -16,7 +17,7 @@ export function sendHeartbeat(state: PrimaryBackupState, out: Out, to: number): 
 
 function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
   const part = state.announced === 1 ? state.part : 'backup'
-  return {
+  const message: PrimaryBackupMessage = {
     type: 'heartbeat',
     epoch: state.syncedEpoch,
     base: state.base,
@@ -24,4 +25,5 @@ function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
     copy: state.copy,
     ready: part === 'backup' && state.ready === 1,
   }
+  return state.election === undefined ? message : { ...message, rank: rankToSend(state.election) }
 }

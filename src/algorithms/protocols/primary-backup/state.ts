@@ -1,6 +1,7 @@
 import type { Stored, Write } from '../contract.js'
 import { newOutbox, type Outbox } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
+import { type Election, firstElection } from './election.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
 
 export interface PrimaryBackupState {
@@ -36,11 +37,16 @@ export interface PrimaryBackupState {
   peerReady: number[]
   peerCopy: number[]
   outbox: Outbox<PrimaryBackupMessage>
+  /** Only with `elect`. */
+  election?: Election
+  /** True while this member would take over, and its host does not let it. */
+  waits?: boolean
 }
 
 export function init(config: PrimaryBackupConfig, self: number, stored: Stored): PrimaryBackupState {
   const { epoch = 0, copy = 1 } = stored.values as { epoch?: number; copy?: Copy }
   const all = (value: number) => Array.from({ length: config.members }, () => value)
+  const election = firstElection(config, stored)
   return {
     self,
     part: 'backup',
@@ -61,6 +67,7 @@ export function init(config: PrimaryBackupConfig, self: number, stored: Stored):
     peerReady: all(0),
     peerCopy: all(0),
     outbox: newOutbox(),
+    ...(election !== null && { election }),
   }
 }
 

@@ -1,20 +1,26 @@
 import type { PrimaryBackupConfig } from './config.js'
+import { comesFirst } from './election.js'
 import type { PrimaryBackupState } from './state.js'
 
-/** Whether this member should take over: it knows of no live primary and no better candidate. */
-export function shouldTakeOver(config: PrimaryBackupConfig, state: PrimaryBackupState): boolean {
+/** Whether this member is a backup that knows of no live primary. */
+export function lacksPrimary(state: PrimaryBackupState): boolean {
   if (state.part !== 'backup') return false
-  for (let peer = 0; peer < config.members; peer++) {
+  for (let peer = 0; peer < state.peerLeads.length; peer++) {
     if (peer !== state.self && state.peerLeads[peer] === 1 && state.suspected[peer] === 0) return false
   }
+  return true
+}
+
+/** Whether this member knows of no better candidate. */
+export function isNext(config: PrimaryBackupConfig, state: PrimaryBackupState): boolean {
   if (state.epoch === 0 && !knowsOfAll(state)) return false
   return state.ready === 1 ? isPreferred(state) : isBestLeft(config, state)
 }
 
 /** The most preferred member that can be promoted and is not suspected. */
 function isPreferred(state: PrimaryBackupState): boolean {
-  for (let peer = 0; peer < state.self; peer++) {
-    if (state.suspected[peer] === 0 && state.peerReady[peer] === 1) return false
+  for (let peer = 0; peer < state.peerReady.length; peer++) {
+    if (state.suspected[peer] === 0 && state.peerReady[peer] === 1 && comesFirst(state, peer)) return false
   }
   return true
 }
@@ -39,7 +45,7 @@ function isBestLeft(config: PrimaryBackupConfig, state: PrimaryBackupState): boo
 function isBetterCopy(state: PrimaryBackupState, peer: number): boolean {
   if (state.peerEpoch[peer] !== state.epoch) return state.peerEpoch[peer] > state.epoch
   if (state.peerCopy[peer] !== state.copy) return state.peerCopy[peer] > state.copy
-  return peer < state.self
+  return comesFirst(state, peer)
 }
 
 /**

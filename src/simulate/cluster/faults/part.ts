@@ -16,10 +16,11 @@ export const faults: Part = {
   name: 'faults',
   plan: faultsOf,
   causes: ({ sources }) => sources.map(({ id, label }) => ({ id, label })),
-  state: ({ sources, scenario: { domains }, from }) => ({
+  state: ({ sources, scenario: { domains, nodes, services }, from }) => ({
     sources: sources.map(firstSource),
     domainFaults: domains.map(() => []),
     domainLedgers: domains.map(() => openComponent(from, true)),
+    ...(services.some(({ dormancy }) => dormancy !== undefined) && { ageingSpeeds: nodes.map(() => 1) }),
   }),
   tools: ({ plan }) => ({ faultStreams: new Array(2 * plan.sources.length).fill(null) }),
   events: {

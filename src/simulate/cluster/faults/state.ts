@@ -8,6 +8,8 @@ declare module '../world/state.js' {
     /** For each domain, its active faults (power or network), in the order in which they began. */
     readonly domainFaults: SourceIndex[][]
     readonly domainLedgers: ComponentLedger[]
+    /** For each node, the speed of its `while-up` lifetimes. Absent in a scenario without `dormancy`. */
+    readonly ageingSpeeds?: number[]
   }
 }
 

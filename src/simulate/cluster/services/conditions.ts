@@ -5,6 +5,7 @@ import type { World } from '../world/world.js'
 import type { OwnCondition } from './charges.js'
 import { componentCondition } from './component-service.js'
 import { markDirty } from './dirty.js'
+import { updateDormancy } from './dormancy.js'
 import { observeMaintenance } from './maintenance.js'
 import { nestedCondition } from './nested-service.js'
 import { failingShare, partialOutageOf, withTotalErrors } from './partial-outages.js'
@@ -29,6 +30,7 @@ function refresh(world: World, s: ServiceIndex): void {
   const state = world.state.services[s]
   const own = ownCondition(world, s, service)
   state.ownUp = own.up
+  if (service.dormancy !== undefined) updateDormancy(world, s)
   const hasErrors = world.plan.errorSources.length > 0
   const sets = withDependencies(world, service, hasErrors ? withTotalErrors(world, s, own.sets) : own.sets)
   const up = sets.length === 0

@@ -34,6 +34,7 @@ export function standbyCondition(world: World, s: ServiceIndex, standby: NestedS
   if (group.own.active < 0) chooseFirst(group)
   if (group.own.dueAt <= world.now) group.own.dueAt = -1
   for (const [m, { up }] of members.entries()) if (!up) group.own.copiedAt[m] = -1
+  if (group.own.history !== undefined) noteStarts(group, group.own.history.upSince)
   const sets = replaceLost(group) ?? finishPromotion(group) ?? serve(group)
   return { up: sets.length === 0, sets }
 }
@@ -66,25 +67,42 @@ function replaceLost(group: Group): ChargeSets | null {
     if (state.ownUp) beginFailover(world, state)
     enterStep(world, state, 'detect')
   }
-  const next = successorOf(group)
-  if (next < 0) {
+  const candidates = candidatesOf(group)
+  if (candidates.length === 0) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
     return disjunction(...members.flatMap(({ charges }, m) => (mayServe(group, m) ? [charges] : [])))
   }
   if (!hasCome(group, own.suspectedAt)) return inPhase(own.causes, 'detect')
   own.movedBy = own.causes
-  promote(group, next)
+  promote(group, elect(group, candidates))
   return null
 }
 
 const mayServe = ({ standby, own }: Group, m: number): boolean => standby.stale === 'allow' || !own.stale[m]
 
-/** The first member that is up and has all writes, or else the first that is up and may serve without them; or -1. */
-function successorOf(group: Group): number {
+/** The members that are up and have all writes, or else those that are up and may serve without them. */
+function candidatesOf(group: Group): number[] {
   const { own, members } = group
-  const current = members.findIndex(({ up }, m) => up && !own.stale[m])
-  return current >= 0 ? current : members.findIndex(({ up }, m) => up && mayServe(group, m))
+  const up = [...members.keys()].filter(m => members[m].up && mayServe(group, m))
+  const current = up.filter(m => !own.stale[m])
+  return current.length > 0 ? current : up
+}
+
+/** Chooses among candidates by the rule of `elect`. Of equal ones the first wins. */
+function elect(group: Group, candidates: readonly number[]): number {
+  const { standby, own } = group
+  if (standby.elect === 'random') return candidates[streamOf(group, 'election').below(candidates.length)]
+  const { upSince, staleSince } = own.history ?? {}
+  if (upSince === undefined || staleSince === undefined) return candidates[0]
+  const rankOf = (m: number): number => (standby.elect === 'oldest' ? upSince[m] : own.stale[m] ? -staleSince[m] : 0)
+  return candidates.reduce((best, m) => (rankOf(m) < rankOf(best) ? m : best))
+}
+
+/** Notes when members come up. In the warm-up they count as equally old. */
+function noteStarts({ world, members }: Group, upSince: number[]): void {
+  const now = world.state.stage === 'warm-up' ? 0 : world.now
+  for (const [m, { up }] of members.entries()) upSince[m] = !up ? -1 : upSince[m] < 0 ? now : upSince[m]
 }
 
 function promote({ world, s, own }: Group, m: number): void {
@@ -123,13 +141,14 @@ function finishPromotion(group: Group): ChargeSets | null {
 function serve(group: Group): ChargeSets {
   const { world, standby, own, members } = group
   for (const [m, member] of members.entries()) {
+    if (own.history !== undefined && !own.stale[m]) own.history.staleSince[m] = world.now
     if (!member.up) own.stale[m] ||= !isStarting(world, member)
     else if (own.stale[m]) {
       if (own.copiedAt[m] < 0) own.copiedAt[m] = endOf(world, sample(standby.resync, streamOf(group, 'resync')))
       own.stale[m] = !hasCome(group, own.copiedAt[m])
     }
   }
-  const preferred = standby.failback ? successorOf(group) : own.active
+  const preferred = standby.failback ? candidatesOf(group)[0] : own.active
   if (preferred >= own.active) return []
   own.causes = own.movedBy
   promote(group, preferred)

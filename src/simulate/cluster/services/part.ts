@@ -8,6 +8,7 @@ import type { World } from '../world/world.js'
 import { causes, noteDisturbance } from './charges.js'
 import { observeNow, settleServices } from './conditions.js'
 import { markDirty } from './dirty.js'
+import { findWakeUps } from './dormancy.js'
 import { servicesOf } from './plan.js'
 import { noteReplicas, tallyShards } from './sharded-service.js'
 import { settleSplitBrain } from './split-brain.js'
@@ -59,6 +60,7 @@ export const services: Part = {
         markDirty(world, s)
       }
     },
+    findBoundaries: findWakeUps,
     repairStep(world, source) {
       for (const s of world.plan.sources[source].services) markDirty(world, s)
     },

@@ -4,6 +4,7 @@ import { ascending } from '../../tallies/index.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import { invert } from '../world/invert.js'
 import type { Plan } from '../world/plan.js'
+import { type DormancyPlan, dormancyOf } from './dormancy.js'
 import { listeningOf } from './listening.js'
 
 declare module '../world/plan.js' {
@@ -23,6 +24,8 @@ interface Services {
   readonly years: readonly number[]
   /** The boundaries of months and years together, ascending. Downtime is counted for each interval between them. */
   readonly windows: readonly number[]
+  /** Absent in a scenario without `dormancy`. */
+  readonly dormancy?: DormancyPlan
   /** Marks a plan whose trials have only unplanned outages. */
   readonly withoutMaintenance?: true
 }
@@ -40,6 +43,7 @@ export function servicesOf({ scenario, sources }: Plan): Services {
     months,
     years,
     windows: ascending([...months, ...years]),
+    ...(services.some(({ dormancy }) => dormancy !== undefined) && { dormancy: dormancyOf(scenario) }),
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Service } from '../../../scenario/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 
 /** Members are given by their places in `of`. A time is -1 while nothing waits for it. */
@@ -19,10 +20,13 @@ export interface StandbyState {
   /** The event for the earliest of these times, and when it is due. */
   handle: number
   dueAt: number
+  /** Only with `elect`: for each member, since when it is up, and since when it has missed writes if it is stale. */
+  readonly history?: { readonly upSince: number[]; readonly staleSince: number[] }
 }
 
-export const firstStandby = (members: readonly number[]): StandbyState => ({
+export const firstStandby = ({ of: members = [], standby }: Service): StandbyState => ({
   ...{ active: -1, served: 0, promoting: false, suspectedAt: -1, promotedAt: -1 },
   ...{ stale: members.map(() => false), copiedAt: members.map(() => -1) },
   ...{ causes: [], movedBy: [], handle: -1, dueAt: -1 },
+  ...(standby?.elect && { history: { upSince: members.map(() => -1), staleSince: members.map(() => -1) } }),
 })

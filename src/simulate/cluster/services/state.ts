@@ -116,7 +116,7 @@ export function firstService(plan: Plan, service: Service): ServiceState {
         unplanned: openLedger(plan.from, { boundaries: plan.windows, keep: plan.scenario.limits.outagesKept }),
       },
     }),
-    ...(service.standby !== undefined && { standby: firstStandby(service.of ?? []) }),
+    ...(service.standby !== undefined && { standby: firstStandby(service) }),
     ...(service.sharding !== undefined && { shards: { share: 0, since: 0, downtime: 0 } }),
   }
 }
