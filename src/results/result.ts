@@ -185,6 +185,10 @@ export interface PhaseTimes {
   readonly restore: number
   /** Time until the broken part worked again. */
   readonly repair: number
+  /** Time until a person came; absent for none. */
+  readonly crew?: number
+  /** Time until a spare was delivered; absent for none. */
+  readonly spare?: number
 }
 
 export interface OutageSummary {

@@ -68,7 +68,7 @@ const expectation = z.strictObject({
   exact: z.literal(true).optional(),
 })
 
-const phases = z.strictObject(byPhase(() => time))
+const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
 
 const cause = z.strictObject({
   id: z.string(),

@@ -8,6 +8,7 @@ const ORDER = [
   'fleet',
   'network',
   'faults',
+  'crews',
   'services',
   'processes',
   'supervisors',

@@ -63,7 +63,15 @@ export {
 export { parseHours, printTimeOfWeek } from './hours-text.js'
 export { fromIso } from './iso-duration.js'
 export { countIn, NINES_IN_WORDS } from './nines-in-words.js'
-export { byPhase, OUTAGE_PHASES, type OutagePhase } from './outage-phases.js'
+export {
+  awaitsRepair,
+  byPhase,
+  CHARGE_PHASES,
+  type ChargePhase,
+  OUTAGE_PHASES,
+  type OutagePhase,
+  WAIT_PHASES,
+} from './outage-phases.js'
 export { type Parsed, parseCorrecting, type Refusal } from './parsed.js'
 export { formatRate, POSITIVE_RATE_PATTERN, parseRate, printRate, RATE_PATTERN } from './rate.js'
 export {

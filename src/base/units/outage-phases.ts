@@ -6,6 +6,17 @@ export const OUTAGE_PHASES = ['detect', 'decide', 'restore', 'repair'] as const
 
 export type OutagePhase = (typeof OUTAGE_PHASES)[number]
 
+/** The waits of a repair for a person and for a spare part. Results have them only where they took time. */
+export const WAIT_PHASES = ['crew', 'spare'] as const
+
+/** All phases that downtime is charged to. */
+export const CHARGE_PHASES = [...OUTAGE_PHASES, ...WAIT_PHASES] as const
+
+export type ChargePhase = (typeof CHARGE_PHASES)[number]
+
+/** Whether an outage in this phase lasts until something is repaired. */
+export const awaitsRepair = (phase: ChargePhase): boolean => phase === 'repair' || phase === 'crew' || phase === 'spare'
+
 /** An object with a value for each phase, in their order. */
 export function byPhase<T>(valueFor: (phase: OutagePhase, index: number) => T): Record<OutagePhase, T> {
   return Object.fromEntries(OUTAGE_PHASES.map((phase, i) => [phase, valueFor(phase, i)])) as Record<OutagePhase, T>

@@ -1,4 +1,5 @@
 import { controllers } from './controllers/part.js'
+import { crews } from './crews/part.js'
 import { faults } from './faults/part.js'
 import { fleet } from './fleet/part.js'
 import { kubernetes } from './kubernetes/part.js'
@@ -23,6 +24,7 @@ export const parts = new Parts([
   fleet,
   network,
   faults,
+  crews,
   services,
   processes,
   supervisors,

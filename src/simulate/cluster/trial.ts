@@ -124,6 +124,10 @@ export function summarise(world: World): TrialSummary {
         ? state.workloads.map(({ tally, slots }) => summariseRequests(tally, slots))
         : weighRequests(world),
     groups: state.groups.map(({ leapt, leaps }) => ({ leapt, leaps })),
+    ...(state.workshop !== undefined && {
+      crews: state.workshop.crews.map(({ tally }) => tally),
+      spares: state.workshop.stocks.map(({ tally }) => tally),
+    }),
     ...(world.tools.exposure !== null && { exposures: world.tools.exposure.exposures }),
   }
 }

@@ -1,9 +1,9 @@
-import { byPhase, OUTAGE_PHASES, type OutagePhase } from '../../base/units/index.js'
+import { CHARGE_PHASES, type ChargePhase } from '../../base/units/index.js'
 
 /** A fault in one of its phases. `cause` is an index into the scenario's table of causes. */
 export interface Charge {
   readonly cause: number
-  readonly phase: OutagePhase
+  readonly phase: ChargePhase
 }
 
 /**
@@ -12,16 +12,16 @@ export interface Charge {
  */
 export type ChargeSets = readonly (readonly Charge[])[]
 
-const places = byPhase((_, index) => index)
+const places = Object.fromEntries(CHARGE_PHASES.map((phase, index) => [phase, index]))
 
 /** A small integer for a charge, ascending by cause, then by phase. */
 export function chargeKey(charge: Charge): number {
-  return charge.cause * OUTAGE_PHASES.length + places[charge.phase]
+  return charge.cause * CHARGE_PHASES.length + places[charge.phase]
 }
 
 /** The inverse of `chargeKey`. */
 export function chargeOfKey(key: number): Charge {
-  return { cause: Math.floor(key / OUTAGE_PHASES.length), phase: OUTAGE_PHASES[key % OUTAGE_PHASES.length] }
+  return { cause: Math.floor(key / CHARGE_PHASES.length), phase: CHARGE_PHASES[key % CHARGE_PHASES.length] }
 }
 
 /** A charge with its downtime. After a spread, V8 would give each of these objects a hidden class of its own. */

@@ -52,6 +52,7 @@ export type {
   DataTally,
   GroupSummary,
   LedgerSummary,
+  QueueSummary,
   SampleSummary,
   ServiceSummary,
   TrialSummary,

@@ -1,5 +1,5 @@
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
-import type { OutagePhase } from '../../base/units/index.js'
+import type { ChargePhase } from '../../base/units/index.js'
 import { type ChargeSets, chargeKey, downtimeOfKey, type FailingShares } from './charge.js'
 import { countTime, type MinuteTally } from './minutes.js'
 import { splitDowntime } from './split.js'
@@ -27,7 +27,7 @@ export interface OutageRecord {
   /** True if it was open when measuring ended, so that its true length is at least `length`. */
   readonly censored: boolean
   /** Ascending by cause, then by phase. */
-  readonly charges: readonly { readonly cause: number; readonly phase: OutagePhase; readonly downtime: number }[]
+  readonly charges: readonly { readonly cause: number; readonly phase: ChargePhase; readonly downtime: number }[]
 }
 
 /** Downtime of one cause in one phase. */

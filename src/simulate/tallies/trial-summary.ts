@@ -1,5 +1,5 @@
 import type { Histogram } from '../../base/statistics/index.js'
-import type { OutagePhase } from '../../base/units/index.js'
+import type { ChargePhase } from '../../base/units/index.js'
 import type { BalancerTally } from './balancing.js'
 import type { SampledPath } from './change-record.js'
 import type { Exposure } from './exposure.js'
@@ -32,10 +32,27 @@ export interface TrialSummary {
   readonly workloads: readonly WorkloadSummary[]
   /** In the order of the plan's groups. */
   readonly groups: readonly GroupSummary[]
+  /** In the order of the scenario; both are absent if it has neither. */
+  readonly crews?: readonly QueueSummary[]
+  readonly spares?: readonly QueueSummary[]
   /** Configurations of every called service, where traffic is sampled and this trial has no requests. */
   readonly exposures?: readonly Exposure[]
   /** The version that simulated a stored trial; absent if it is this one. */
   readonly simulatedBy?: string
+}
+
+/** The jobs that waited for a crew, or for the spares of a stock. */
+export interface QueueSummary {
+  /** Jobs that became ready, and those of them that found nobody free and on duty, or no spare. */
+  readonly jobs: number
+  readonly delayed: number
+  /** The sum of the times for which jobs waited, response times included. */
+  readonly waiting: number
+  readonly longestWait: number
+  /** The most jobs that were without a person or a spare at the same time. */
+  readonly longestQueue: number
+  /** The sum of the times for which people were occupied; or the time without a spare in stock. */
+  readonly used: number
 }
 
 /** Time that was leapt over for a group of processes that exchange heartbeats. */
@@ -101,7 +118,7 @@ export interface LedgerSummary {
   readonly betweenStarts: { readonly count: number; readonly sum: number }
   readonly longest: { readonly start: number; readonly length: number; readonly censored: boolean } | null
   /** They sum to `downtime`, and are ascending by cause, then by phase. */
-  readonly charges: readonly { readonly cause: number; readonly phase: OutagePhase; readonly downtime: number }[]
+  readonly charges: readonly { readonly cause: number; readonly phase: ChargePhase; readonly downtime: number }[]
   /** Ascending by cause. `led` sums to `outages`, while `shared` counts every outage in which a cause has a share. */
   readonly causes: readonly CauseSummary[]
   /** Downtime in each calendar window. */

@@ -1,4 +1,4 @@
-import { type Calendar, formatDuration, OUTAGE_PHASES, yearLength } from '../../../base/units/index.js'
+import { type Calendar, CHARGE_PHASES, formatDuration, yearLength } from '../../../base/units/index.js'
 import type { PhaseTimes, QuantileTable } from '../../index.js'
 import { duration, grouped } from './numbers.js'
 
@@ -15,8 +15,8 @@ export function quantileText(table: QuantileTable): string {
 
 /** The phases of outages that took any time: `detect 3s · repair 5m`. */
 export function phasesText(phases: PhaseTimes, print: (time: number) => string): string {
-  return OUTAGE_PHASES.filter(phase => phases[phase] > 0)
-    .map(phase => `${phase} ${print(phases[phase])}`)
+  return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > 0)
+    .map(phase => `${phase} ${print(phases[phase]!)}`)
     .join(' · ')
 }
 

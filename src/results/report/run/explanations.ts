@@ -1,5 +1,5 @@
 import { operand, shellCommand } from '../../../base/diagnostics/index.js'
-import { OUTAGE_PHASES } from '../../../base/units/index.js'
+import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
 import type { ExpectationResult, PhaseTimes, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
 import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
@@ -97,6 +97,8 @@ const REMEDIES: Readonly<Record<keyof PhaseTimes, string>> = {
   decide: 'Decide sooner: a faster election, or a faster diagnosis',
   restore: 'Restore sooner: a faster boot or promotion',
   repair: 'Repair sooner, or add a member that does not fail with the others',
+  crew: 'Get a person sooner: a larger crew, longer hours, or a faster response',
+  spare: 'Keep more spares, or have them delivered sooner',
 }
 
 const FOR_SHARDS = 'Repair sooner, or keep more replicas; more nodes alone do not help'
@@ -108,12 +110,12 @@ function remedyOf(service: ServiceResult, { metric, op, unit }: ExpectationResul
   if (op.startsWith('>') !== isHigherBetter) return false
   // These count outages, so their lengths do not matter.
   if (['outages', 'mean-up', 'degraded', 'imbalance', 'time-to-decide'].includes(metric)) return false
-  const phases = OUTAGE_PHASES.filter(phase => metric !== 'failover' || phase !== 'repair')
-  const [longest] = phases.toSorted((a, b) => service.phases[b] - service.phases[a])
+  const phases = CHARGE_PHASES.filter(phase => metric !== 'failover' || (phase !== 'repair' && phase !== 'spare'))
+  const [longest] = phases.toSorted((a, b) => (service.phases[b] ?? 0) - (service.phases[a] ?? 0))
   const isPartial =
     longest === 'repair' &&
     service.equalCauses?.some(({ ids, fault }) => fault?.share && ids.includes(service.causes[0].id))
-  const found = longest === 'repair' ? null : ownerOfWait(service)
+  const found = awaitsRepair(longest) ? null : ownerOfWait(service)
   const usual =
     longest === 'repair' && service.shardsDown !== undefined
       ? FOR_SHARDS

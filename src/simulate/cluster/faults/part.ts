@@ -6,10 +6,12 @@ import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { ageingRate, powerFaults, refreshAgeing } from './ageing.js'
 import { observeDomain } from './domains.js'
+import { nextOwnChangeOf } from './next-change.js'
 import { faultsOf } from './plan.js'
 import { onStep, onStrike } from './repair.js'
 import { startSources } from './start.js'
 import { firstSource, hasFault } from './state.js'
+import { earliestWaitEnd, waitsOf } from './waits.js'
 
 /** Fault sources: when faults begin and end, and what they do to nodes, domains and links. */
 export const faults: Part = {
@@ -43,9 +45,10 @@ export const faults: Part = {
     },
     findBoundaries(world, { sources }, at) {
       for (const s of sources) {
-        at.push(nextChangeOf(world, s))
+        at.push(nextOwnChangeOf(world, s))
         const { shock } = world.state.sources[s]
         if (shock !== undefined && shock.handle >= 0) at.push(Math.max(world.now, Math.round(shock.due)))
+        for (const what of waitsOf(world, s)) at.push(earliestWaitEnd(world, s, what))
       }
     },
   },
@@ -84,14 +87,4 @@ function checkEffect({ state, plan }: World, s: SourceIndex): void {
 /** Fault sources of a node age only while its machine is up. */
 function refreshSources(world: World, n: NodeIndex): void {
   for (const s of world.plan.nodeSources[n]) refreshAgeing(world, s)
-}
-
-/** Returns when a fault source next begins a fault or changes its repair step. */
-export function nextChangeOf({ plan, state, now }: World, s: SourceIndex): number {
-  const { stage, handle, due, next } = state.sources[s]
-  const { times } = plan.sources[s]
-  if (times.length === 0) return handle >= 0 ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY
-  const ends = stage === 'repairing' ? Math.max(now, Math.round(due)) : Number.POSITIVE_INFINITY
-  const strikes = next > 0 ? plan.from + times[next - 1] : 0
-  return strikes > now ? Math.min(ends, strikes) : ends
 }

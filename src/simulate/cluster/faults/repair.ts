@@ -8,6 +8,7 @@ import { refreshAgeing, scheduleNextTime, setLifetime } from './ageing.js'
 import { activate, deactivate } from './effects.js'
 import { advanceVictims, beginShock } from './shocks.js'
 import { chanceStream, lifeStream, repairStream } from './streams.js'
+import { beginWait, lastWaitOf, UNKNOWN_END } from './waits.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -33,6 +34,7 @@ export function onStrike(world: World, s: SourceIndex): void {
     state.due = world.now
   }
   state.handle = -1
+  if (lastWaitOf(world.plan.sources[s]) >= 0) world.hooks.repairBegan?.(world, { source: s, victim: -1 })
   beginFault(world, s, 0, null)
 }
 
@@ -74,13 +76,16 @@ function beginStep(world: World, s: SourceIndex, step: number, rest: number | nu
   const { label, repair } = world.plan.sources[s]
   let at = step
   for (; at < repair.length; at++) {
-    state.due += at === step && rest !== null ? rest : sample(repair[at].law, repairStream(world, s))
+    const { law, waits } = repair[at]
+    if (at === step && rest !== null) state.due = Math.min(UNKNOWN_END, state.due + rest)
+    else if (waits === undefined) state.due += sample(law, repairStream(world, s))
+    else if (beginWait(world, s, -1, waits)) state.due = UNKNOWN_END
     if (Math.round(state.due) > world.now) break
   }
   if (at === repair.length) return endFault(world, s)
   state.stage = 'repairing'
   state.step = at
-  if (world.trace.story && step > 0)
+  if (world.trace.story && step > 0 && repair[at].waits === undefined)
     world.trace.record(world.now, 'story', label, 'repair-step', { step: repair[at].name })
   state.handle = world.scheduleWithin(state.due, STEP, s, FAULTS_FIRST)
   world.hooks.repairStep?.(world, s)
@@ -88,15 +93,17 @@ function beginStep(world: World, s: SourceIndex, step: number, rest: number | nu
 
 /**
  * Extends an active fault whose next scheduled time is reached. The fault ends at the later of both ends. A repair in
- * phases begins again.
+ * phases begins again, but waits for nothing twice.
  */
 function extendStep(world: World, s: SourceIndex): void {
   const state = world.state.sources[s]
-  if (world.plan.sources[s].repair.length > 1) {
+  const first = lastWaitOf(world.plan.sources[s]) + 1
+  if (state.step < first) return
+  if (world.plan.sources[s].repair.length > first + 1) {
     if (state.handle >= 0) world.sim.cancel(state.handle)
     state.handle = -1
     state.due = world.now
-    return beginStep(world, s, 0, null)
+    return beginStep(world, s, first, null)
   }
   const until = world.now + sample(world.plan.sources[s].repair[state.step].law, repairStream(world, s))
   if (until <= state.due) return

@@ -12,6 +12,7 @@ import { changeVictims } from './effects.js'
 import type { Source } from './source.js'
 import type { Victim } from './state.js'
 import { chanceStream, repairStream } from './streams.js'
+import { beginWait, lastWaitOf, UNKNOWN_END } from './waits.js'
 
 /** Draws the victims of one shock among `nodes`, in their order. It takes one draw for each victim, not for each node. */
 export function drawVictims(hits: Victims, nodes: readonly NodeIndex[], stream: Stream): NodeIndex[] {
@@ -34,7 +35,10 @@ export function drawVictims(hits: Victims, nodes: readonly NodeIndex[], stream: 
 export const excludesShocks = ({ effect, node, hits }: Source): boolean =>
   effect.kind === 'crash' && (node >= 0 || hits !== undefined)
 
-/** Strikes the victims of one shock. A node that the same source still keeps down begins its repair again. */
+/**
+ * Strikes the victims of one shock. A node that the same source still keeps down begins its repair again, but waits for
+ * nothing twice.
+ */
 export function beginShock(world: World, s: SourceIndex, hits: Victims): void {
   const { sources, scenario } = world.plan
   const { effect, repair } = sources[s]
@@ -45,12 +49,16 @@ export function beginShock(world: World, s: SourceIndex, hits: Victims): void {
     effect.kind === 'crash' && nodes[n].crashes.some(other => other !== s && excludesShocks(sources[other]))
   const candidates = scenario.kubernetes === undefined ? named : named.filter(exists)
   const struck = drawVictims(hits, candidates, chanceStream(world, s)).filter(n => !isSpared(n))
-  const ends = (): number => world.now + sample(repair[0].law, repairStream(world, s))
-  addVictims(
-    world,
-    s,
-    struck.map(node => ({ node, step: 0, due: ends() })),
-  )
+  const afterWaits = lastWaitOf(sources[s]) + 1
+  const steps = new Map(afterWaits === 0 ? [] : world.state.sources[s].shock!.repairs.map(one => [one.node, one.step]))
+  const added = struck.flatMap((node): Victim[] => {
+    const before = steps.get(node)
+    if (before !== undefined && before < afterWaits) return []
+    if (before === undefined && afterWaits > 0) world.hooks.repairBegan?.(world, { source: s, victim: node })
+    const step = before === undefined ? 0 : afterWaits
+    return [{ node, step, due: world.now + sample(repair[step].law, repairStream(world, s)) }]
+  })
+  addVictims(world, s, added)
 }
 
 /** A trace counts the victims of a larger shock. */
@@ -83,8 +91,11 @@ export function advanceVictims(world: World, s: SourceIndex): void {
   const shock = world.state.sources[s].shock!
   const { label, repair } = world.plan.sources[s]
   for (const victim of shock.repairs) {
-    while (Math.round(victim.due) <= world.now && ++victim.step < repair.length)
-      victim.due += sample(repair[victim.step].law, repairStream(world, s))
+    while (Math.round(victim.due) <= world.now && ++victim.step < repair.length) {
+      const { law, waits } = repair[victim.step]
+      if (waits === undefined) victim.due += sample(law, repairStream(world, s))
+      else if (beginWait(world, s, victim.node, waits)) victim.due = UNKNOWN_END
+    }
   }
   const back = shock.repairs.flatMap(({ node, step }) => (step < repair.length ? [] : [node]))
   const left = shock.repairs.filter(({ step }) => step < repair.length)

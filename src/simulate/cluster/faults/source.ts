@@ -1,12 +1,20 @@
 import type { Law } from '../../../base/laws/index.js'
-import type { OutagePhase } from '../../../base/units/index.js'
-import type { FaultEffect, Recurrence, Victims } from '../../../scenario/index.js'
+import type { ChargePhase } from '../../../base/units/index.js'
+import type { FaultEffect, Recurrence, RepairNeeds, Victims } from '../../../scenario/index.js'
 import type { LinkFault } from '../network/link-faults.js'
 import type { DomainIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { SourceHours } from './hours.js'
 
+export interface RepairStep {
+  readonly law: Law
+  readonly phase: ChargePhase
+  readonly name: string
+  /** What the step waits for, such as `crew`, if another part decides when it ends. See `waits.ts`. */
+  readonly waits?: string
+}
+
 /** A source of faults, which occur at random or on schedule. */
-export interface Source {
+export interface Source extends RepairNeeds {
   readonly id: string
   /** Name in reports, such as `zone a: power`. */
   readonly label: string
@@ -16,7 +24,7 @@ export interface Source {
   readonly recurs?: Recurrence
   readonly begins?: SourceHours
   /** The steps of a repair in order, each with the phase of an outage that it counts to. */
-  readonly repair: readonly { readonly law: Law; readonly phase: OutagePhase; readonly name: string }[]
+  readonly repair: readonly RepairStep[]
   readonly effect: FaultEffect
   /** The share of occurrences that happen, and the victims of a shock, as in `Fault`. */
   readonly probability?: number

@@ -7,6 +7,7 @@ import {
   messagesHit,
   nodesStruck,
   type Repair,
+  type RepairNeeds,
   type Scenario,
   serviceStruck,
   strikesProcess,
@@ -16,7 +17,7 @@ import { ascending } from '../../tallies/index.js'
 import type { DomainIndex, NodeIndex } from '../world/indices.js'
 import { linkFaultOf } from './effects.js'
 import { calendarOf } from './hours.js'
-import type { Source } from './source.js'
+import type { RepairStep, Source } from './source.js'
 
 const nothing: Law = { kind: 'constant', value: 0 }
 
@@ -66,7 +67,7 @@ function modeSource(
     label: `${part}: ${mode.name}`,
     lifetime: mode.lifetime,
     times: [],
-    repair: repairSteps(mode.repair),
+    ...withWaits(repairSteps(mode.repair), mode),
     effect,
     aging: mode.aging,
   }
@@ -83,6 +84,20 @@ function repairSteps(repair: Repair): Source['repair'] {
     { law: repair.repair, phase: 'repair', name: 'repair' },
     { law: repair.restore, phase: 'restore', name: 'restore' },
   ]
+}
+
+/** A repair waits for its spare and then for its crew, once the failure is detected. */
+function withWaits(steps: Source['repair'], { crew, spares }: RepairNeeds): Pick<Source, 'repair' | 'crew' | 'spares'> {
+  if (crew === undefined && spares === undefined) return { repair: steps }
+  const waitFor = (what: 'spare' | 'crew'): RepairStep => ({ law: nothing, phase: what, name: what, waits: what })
+  const detection = steps.filter(({ phase }) => phase === 'detect')
+  const repair: Source['repair'] = [
+    ...(detection.length > 0 ? detection : [{ law: nothing, phase: 'detect', name: 'detect' } as const]),
+    ...(spares === undefined ? [] : [waitFor('spare')]),
+    ...(crew === undefined ? [] : [waitFor('crew')]),
+    ...steps.slice(detection.length),
+  ]
+  return { repair, crew, spares }
 }
 
 const domainEffect = (mode: FailureMode, domain: DomainIndex): FaultEffect =>
@@ -116,8 +131,10 @@ function authorSource(fault: Fault): Omit<Source, 'nodes' | 'services' | 'link'>
     lifetime: fault.when.kind === 'law' ? fault.when.law : null,
     times: fault.when.kind === 'at' ? fault.when.times : [],
     ...calendarOf(fault),
-    repair:
+    ...withWaits(
       fault.repair === undefined ? [{ law: duration, phase: 'repair', name: 'lasts' }] : repairSteps(fault.repair),
+      fault,
+    ),
     ...chancesOf(fault),
     effect: fault.effect,
     aging: 'always',

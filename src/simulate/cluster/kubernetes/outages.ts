@@ -1,7 +1,7 @@
 /** What the downtime of pods is charged to, and the steps of their failovers. */
 
 import type { FailoverStep } from '../../../algorithms/protocols/index.js'
-import type { OutagePhase } from '../../../base/units/index.js'
+import type { ChargePhase } from '../../../base/units/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 import { blockersOf, isMachineUp } from '../fleet/nodes.js'
 import { phaseOf } from '../services/charges.js'
@@ -56,7 +56,7 @@ function withoutPods(world: World, set: SetState): ChargeSets {
   return lost.some(({ cause }) => cause === set.orderedBy) ? [ordered] : [lost, ordered]
 }
 
-function phaseFor(world: World, pod: Pod, cause: number): OutagePhase {
+function phaseFor(world: World, pod: Pod, cause: number): ChargePhase {
   const host = hostOf(world, pod)
   if (host === undefined) return phaseOf(world, cause)
   if (isLost(world, host)) {

@@ -1,5 +1,5 @@
 /** What has changed in the cluster, and when it will change next. */
-import { nextChangeOf } from '../faults/part.js'
+import { nextOwnChangeOf } from '../faults/next-change.js'
 import type { LeapGroup } from '../leap/group.js'
 import { nextOperation } from '../operators/operations.js'
 import type { World } from '../world/world.js'
@@ -28,7 +28,7 @@ export function nextChange(world: World): NextChange {
   let at = times.reduce((first, time) => (time > now && time < first ? time : first), plan.to)
   let kind = ''
   for (let s = 0; s < state.sources.length; s++) {
-    const time = nextChangeOf(world, s)
+    const time = nextOwnChangeOf(world, s)
     if (time <= now || time > at) continue
     at = time
     kind = `${planOf(world).kinds[s]} ${state.sources[s].stage}`

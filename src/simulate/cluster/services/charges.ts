@@ -1,4 +1,4 @@
-import type { OutagePhase } from '../../../base/units/index.js'
+import type { ChargePhase } from '../../../base/units/index.js'
 import type { Charge, ChargeSets } from '../../tallies/index.js'
 import { hasFault } from '../faults/state.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
@@ -18,7 +18,7 @@ export interface OwnCondition {
  * Returns the phase of an outage that a fault's repair is in. While a node boots after the fault, the phase is
  * `restore`. So is that of an operation.
  */
-export function phaseOf(world: World, s: SourceIndex): OutagePhase {
+export function phaseOf(world: World, s: SourceIndex): ChargePhase {
   const { sources } = world.state
   return s < sources.length && hasFault(sources[s]) ? world.plan.sources[s].repair[sources[s].step].phase : 'restore'
 }

@@ -114,6 +114,12 @@ export const CONTROL = 62
 /** The controllers of Kubernetes look at the world. */
 export const RECONCILE = 63
 
+/** People of crew `target` take jobs, or arrive at them. */
+export const DISPATCH = 64
+
+/** A spare is delivered to stock `target`. */
+export const DELIVERY = 65
+
 /** A detection, a promotion or a resynchronisation among the member services of service `target` is due. */
 export const SWITCH = 70
 
@@ -128,6 +134,8 @@ export const WINDOW = 90
 
 /** Faults begin and end before all other events of the same microsecond. */
 export const FAULTS_FIRST = -2
+/** Crews choose among the jobs that all faults of the same microsecond have left. */
+export const AFTER_FAULTS = -1
 /** Events that waited for a paused node or a stalled disk run before events that arrive at the same microsecond. */
 export const HELD_BACK = -1
 /** Deadlines run after arrivals of the same microsecond, so that a message at the deadline is in time. */

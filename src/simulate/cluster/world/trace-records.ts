@@ -16,6 +16,8 @@ type StoryFields = {
   /** `victims`: the nodes that a shock strikes, by name or by number. */
   fault: { step: string; victims?: string }
   'repair-step': { step: string }
+  /** A repair waits for a crew or a spare, or gets the spare. */
+  waits: { said: string }
   repaired: NoFields
   /** The processes of a node. */
   stopped: NoFields

@@ -1,4 +1,5 @@
 import { sum } from '../../../base/numerics/index.js'
+import { awaitsRepair } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { downtimeOf, type OutageRecord, type ServiceSummary } from '../../tallies/index.js'
@@ -72,7 +73,7 @@ export function commonLengths(plan: Plan, common: readonly Parts[]): (record: Ou
 function commonTime(record: OutageRecord, common: readonly Parts[], partOf: readonly (number | undefined)[]): number {
   const { charges } = record
   // No repair was under way, so it was a failover or another outage without a formula.
-  if (charges.every(({ phase }) => phase !== 'repair')) return downtimeOf(record)
+  if (charges.every(({ phase }) => !awaitsRepair(phase))) return downtimeOf(record)
   const parts = new Set(charges.map(({ cause }) => partOf[cause]))
   const own = new Set(common.flatMap(kind => (kind.parts.every(part => parts.has(part)) ? kind.parts : [])))
   return charges.reduce((sum, { cause, downtime }) => {

@@ -1,6 +1,7 @@
 import { equilibriumSurvival, type Law, mean, survival, survivalQuantile, variance } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { diagnoseTail } from '../../../base/statistics/index.js'
+import { awaitsRepair } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -68,7 +69,7 @@ function heavyRepairs(plan: Plan, s: number, summaries: readonly ServiceSummary[
   for (const { records } of summaries) {
     for (const { charges } of records) {
       const own =
-        failsOver && charges.every(({ phase }) => phase !== 'repair')
+        failsOver && charges.every(({ phase }) => !awaitsRepair(phase))
           ? []
           : charges.filter(({ cause }) => heavy.has(cause))
       const rest = total(charges, ({ downtime }) => downtime) - total(own, ({ downtime }) => downtime)

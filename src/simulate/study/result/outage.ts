@@ -3,12 +3,15 @@ import type { CauseShare, PhaseTimes } from '../../../results/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 
-/** The phases of one outage. */
-export function phasesOfOutage(record: OutageRecord): PhaseTimes {
-  const times = byPhase(() => 0)
-  for (const charge of record.charges) times[charge.phase] += charge.downtime
+/** The downtime of outages or trials by phase. */
+export function phasesOf(charged: readonly Pick<OutageRecord, 'charges'>[]): PhaseTimes {
+  const times: { -readonly [Phase in keyof PhaseTimes]: number } = byPhase(() => 0)
+  for (const { charges } of charged)
+    for (const { phase, downtime } of charges) times[phase] = (times[phase] ?? 0) + downtime
   return times
 }
+
+export const phasesOfOutage = (record: OutageRecord): PhaseTimes => phasesOf([record])
 
 /** The causes of one outage, largest share first. */
 export function causesOfOutage(plan: Plan, record: OutageRecord): CauseShare[] {

@@ -1,5 +1,5 @@
 import { quantileTable } from '../../../base/statistics/index.js'
-import { byPhase, monthLength } from '../../../base/units/index.js'
+import { monthLength } from '../../../base/units/index.js'
 import type {
   BudgetUse,
   CauseShare,
@@ -8,7 +8,6 @@ import type {
   OutageRef,
   OutageSummary,
   PeriodsBroken,
-  PhaseTimes,
   ServiceResult,
   UnplannedResult,
 } from '../../../results/index.js'
@@ -28,7 +27,7 @@ import { equalCausesOfDowntime } from './equal-causes.js'
 import { failoverFields } from './failover-result.js'
 import { healthOf } from './health-result.js'
 import { monthlyDowntimeOf } from './monthly-downtime.js'
-import { causesOfOutage, phasesOfOutage } from './outage.js'
+import { causesOfOutage, phasesOf, phasesOfOutage } from './outage.js'
 import { slasOf } from './sla-results.js'
 import { hasRandomOutages, variesOverTime } from './timing-of-faults.js'
 import { trafficOf } from './traffic-result.js'
@@ -149,12 +148,6 @@ function worstOf({ plan, trials }: StudyTrials, summaries: readonly ServiceSumma
     phases: phasesOfOutage(record),
     causes: causesOfOutage(plan, record),
   }))
-}
-
-function phasesOf(summaries: readonly ServiceSummary[]): PhaseTimes {
-  const times = byPhase(() => 0)
-  for (const { charges } of summaries) for (const { phase, downtime } of charges) times[phase] += downtime
-  return times
 }
 
 function causesOf({ plan }: StudyTrials, summaries: readonly ServiceSummary[]): CauseShare[] {

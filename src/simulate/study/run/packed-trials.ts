@@ -180,6 +180,12 @@ class PackedTrial implements TrialSummary {
   get groups(): TrialSummary['groups'] {
     return this.read('groups')
   }
+  get crews(): TrialSummary['crews'] {
+    return this.read('crews')
+  }
+  get spares(): TrialSummary['spares'] {
+    return this.read('spares')
+  }
   get simulatedBy(): TrialSummary['simulatedBy'] {
     return this.read('simulatedBy')
   }

@@ -19,6 +19,7 @@ interface RecordText<Fields> {
 const REPAIR_STEPS: { readonly [step: string]: string | undefined } = {
   diagnose: 'is noticed and being diagnosed',
   repair: 'is under repair',
+  lasts: 'is under repair',
   restore: 'is repaired, service being restored',
 }
 
@@ -37,6 +38,7 @@ const failsShare = (share: number): string => `fails ${percentOf(share)} of its 
 const TEXTS: { readonly [K in RecordKind]: RecordText<RecordFields[K]> } = {
   fault: ofFault('fault', ({ victims }) => (victims === undefined ? 'strikes' : `strikes ${victims}`)),
   'repair-step': ofFault('repair', ({ step }) => REPAIR_STEPS[step] ?? String(step)),
+  waits: ofFault('repair', ({ said }) => said),
   repaired: ofFault('repair', () => 'is over'),
   stopped: {
     line: () => ({ kind: 'fault', text: 'stops' }),

@@ -1,0 +1,125 @@
+/** Jobs wait for a free person of their crew, within its hours, and keep that person until they end. */
+import { sample } from '../../../base/random/index.js'
+import { nextOpening } from '../../../base/units/index.js'
+import { nextChangeOf } from '../faults/next-change.js'
+import { endWait, type RepairId } from '../faults/waits.js'
+import { AFTER_FAULTS, DISPATCH } from '../world/events.js'
+import type { World } from '../world/world.js'
+import { countTime, countWait, enqueue, traceJob } from './queue.js'
+import { type CrewState, isSame, type Job } from './state.js'
+
+declare module '../world/part.js' {
+  interface Hooks {
+    /** A person has come for the job `id` of `queueJob`, and stays until `endJob`. */
+    personArrived(world: World, id: number): void
+  }
+}
+
+const stateOf = (world: World, crew: number): CrewState => world.state.workshop!.crews[crew]
+
+/**
+ * Queues work other than a repair. The hook `personArrived` follows, after the wait and the response time.
+ *
+ * @param id the index of the service that needs the work; it may have one job at a time
+ * @param failedAt decides its place in the queue
+ */
+export const queueJob = (world: World, crew: number, id: number, failedAt = world.now): void =>
+  awaitCrew(world, crew, { source: -1, victim: id, failedAt, readyAt: world.now })
+
+/** Ends a job of `queueJob` that is done or not needed any more, whether it has a person or not. */
+export const endJob = (world: World, crew: number, id: number): void =>
+  releaseCrew(world, crew, { source: -1, victim: id })
+
+export function awaitCrew(world: World, crew: number, job: Job): void {
+  const state = stateOf(world, crew)
+  countCrew(state, world.now)
+  if (world.state.stage === 'measuring') state.tally.jobs++
+  enqueue(state, job)
+  dispatchAt(world, crew, world.now)
+}
+
+export function releaseCrew(world: World, crew: number, id: RepairId): void {
+  const state = stateOf(world, crew)
+  countCrew(state, world.now)
+  for (const jobs of [state.taken, state.queue]) {
+    const at = jobs.findIndex(job => isSame(job, id))
+    if (at < 0) continue
+    jobs.splice(at, 1)
+    break
+  }
+  if (state.queue.length > 0) dispatchAt(world, crew, world.now)
+}
+
+export function countCrew(state: CrewState, now: number): void {
+  const coming = state.taken.reduce((count, { arrivesAt }) => (arrivesAt < 0 ? count : count + 1), 0)
+  countTime(state, now, state.queue.length + coming, state.taken.length)
+}
+
+/** Jobs are taken after all faults of the same microsecond, so that the order of events gives no job an advantage. */
+export function dispatchAt(world: World, crew: number, time: number): void {
+  const state = stateOf(world, crew)
+  if (state.handle >= 0 && state.at <= time) return
+  if (state.handle >= 0) world.sim.cancel(state.handle)
+  state.at = time
+  state.handle = world.scheduleWithin(time, DISPATCH, crew, AFTER_FAULTS)
+}
+
+/** Lets free people take jobs, and those who arrive begin their work. */
+export function onDispatch(world: World, crew: number): void {
+  const { now } = world
+  const state = stateOf(world, crew)
+  const { count } = world.plan.scenario.crews![crew]
+  state.handle = -1
+  countCrew(state, now)
+  const opening = openingOf(world, crew, now)
+  if (opening === now) for (const job of state.queue.splice(0, count - state.taken.length)) take(world, crew, job)
+  if (world.trace.story) traceQueue(world, crew, opening > now ? 'is off duty' : 'is busy')
+  for (const job of state.taken.filter(({ arrivesAt }) => arrivesAt === now)) {
+    job.arrivesAt = -1
+    countWait(state, job, now)
+    if (job.source >= 0) endWait(world, job)
+    else world.hooks.personArrived?.(world, job.victim)
+  }
+  const next = state.queue.length > 0 && state.taken.length < count ? opening : Number.POSITIVE_INFINITY
+  const at = state.taken.reduce((first, { arrivesAt }) => (arrivesAt < 0 ? first : Math.min(first, arrivesAt)), next)
+  if (at < Number.POSITIVE_INFINITY) dispatchAt(world, crew, at)
+}
+
+function take(world: World, crew: number, job: Job): void {
+  const { now, plan } = world
+  const state = stateOf(world, crew)
+  const { id, response } = plan.scenario.crews![crew]
+  // Each source has its own stream, so that a variant with more people has the same response times.
+  const of = job.source < 0 ? ['job', String(job.victim)] : ['fault', plan.sources[job.source].id]
+  const delay = response === undefined ? 0 : sample(response, world.streams.of('crew', id, ...of))
+  const arrivesAt = Math.min(Number.MAX_SAFE_INTEGER, now + Math.round(delay))
+  state.taken.push({ ...job, arrivesAt })
+  if (job.readyAt < now && job.readyAt >= plan.from) state.tally.delayed++
+  if (world.trace.story && arrivesAt > now) traceJob(world, job, `waits for ${id}: somebody is on the way`)
+}
+
+function traceQueue(world: World, crew: number, why: string): void {
+  const { id } = world.plan.scenario.crews![crew]
+  for (const job of stateOf(world, crew).queue)
+    if (job.readyAt === world.now) traceJob(world, job, `waits for ${id}, which ${why}`)
+}
+
+function openingOf({ plan }: World, crew: number, time: number): number {
+  const { hours } = plan.scenario.crews![crew]
+  return hours === undefined || time > plan.to ? time : plan.from + nextOpening(hours, time - plan.from)
+}
+
+/** Returns a time before which nobody of a crew arrives at a job that waits now. */
+export function earliestArrival(world: World, crew: number): number {
+  const { now } = world
+  const { queue, taken } = stateOf(world, crew)
+  let arrival = Number.POSITIVE_INFINITY
+  let free = taken.length < world.plan.scenario.crews![crew].count ? now : Number.POSITIVE_INFINITY
+  for (const { source, arrivesAt } of taken) {
+    if (arrivesAt >= 0) arrival = Math.min(arrival, arrivesAt)
+    // Another part may end its job at any time.
+    if (source < 0) free = now
+    else if (arrivesAt < 0) free = Math.min(free, nextChangeOf(world, source))
+  }
+  return queue.length === 0 ? arrival : Math.min(arrival, openingOf(world, crew, free))
+}
