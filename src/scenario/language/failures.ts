@@ -1,5 +1,6 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { constant, exponential, type Law, mean } from '../../base/laws/index.js'
+import { parseDuration } from '../../base/units/index.js'
 import type { FailureMode, Repair } from '../scenario.js'
 import { mapOf } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'
@@ -9,8 +10,23 @@ import { atMostOne, type KeyRule, needs } from '../shape/rule.js'
 import { choice, flag, positiveNumber } from '../shape/scalar.js'
 import { type Located, located, named, type Shape } from '../shape/shape.js'
 import { upPerDown, upTime } from '../shape/up-time.js'
+import type { Tree } from '../text/tree.js'
 import { crewKey } from './crews.js'
 import { warningFields, warningRule } from './warnings.js'
+
+/** What `mttr: 0s` gives. It needs a crew or spares, because otherwise the part would never be down. */
+export const noRepairTime: Law = constant(0)
+
+function isZero(tree: Tree): boolean {
+  const parsed = tree.kind === 'scalar' ? parseDuration(tree.text) : null
+  return parsed?.ok === true && parsed.value === 0
+}
+
+const repairTime: Shape<Law> = {
+  ...lifetime,
+  read: (tree, reading) => (isZero(tree) ? noRepairTime : lifetime.read(tree, reading)),
+  complete: tree => (isZero(tree) ? time : lifetime).complete(tree),
+}
 
 /** The phases of a repair. */
 export const repair: Shape<Repair> = named('repair', () =>
@@ -53,7 +69,7 @@ export const failureFields = {
   availability: maybe(located(upPerDown), 'share of time without this failure, instead of `mtbf`', {
     misspellings: ['sla', 'slo', 'uptime'],
   }),
-  mttr: maybe(located(lifetime), 'mean time to repair, or the distribution of repair times', {
+  mttr: maybe(located(repairTime), 'mean time to repair, or the distribution of repair times', {
     misspellings: ['recovery', 'mean-time-to-repair'],
   }),
   repair: maybe(located(repair), 'the phases of the repair, instead of `mttr`'),

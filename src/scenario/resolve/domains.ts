@@ -1,7 +1,8 @@
 import { say, suggest, words } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
+import { mayWait } from '../crews.js'
 import type { DomainBody, Nested } from '../language/domains.js'
-import { type Ageing, meanRepairOf, repairOf, upTimeOf } from '../language/failures.js'
+import { type Ageing, meanRepairOf, noRepairTime, repairOf, upTimeOf } from '../language/failures.js'
 import type { Domain, FailureMode } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
@@ -102,6 +103,10 @@ export function failuresOf<E extends FailureMode['effect']>(
       ...(of.warning && { warning: of.warning.value }),
       ...needsOf({ crew: of.crew ?? body.crew, spare: of.spare ?? null, effect: does }, supplies, reading),
     })
+    if (of.mttr?.value === noRepairTime && !mayWait(modes.at(-1)!))
+      report(reading, 'S118', of.mttr.place, say`the mean of ${'mttr'} must be greater than zero`, {
+        help: [say`only a repair that waits for a ${'crew'} or for ${'spares'} may take no time`],
+      })
   }
   add(effect, body, effect, 1, place)
   for (const { name, namePlace, value } of body.failures) {
