@@ -23,6 +23,7 @@ const step = z.strictObject({
 export const failoverFields = {
   preset: z.strictObject({ name: z.string(), product: z.string(), version: z.string().nullable() }).optional(),
   failoverSteps: z.strictObject({ whole: lengths, steps: z.array(step) }).optional(),
+  warnings: z.strictObject({ announced: amount, falseAlarms: amount, handOvers: amount, drains: amount }).optional(),
   failoverData: z
     .strictObject({ staleWrites: amount, fencedWrites: amount, stalePromotions: amount, lost: amount })
     .optional(),

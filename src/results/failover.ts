@@ -71,3 +71,15 @@ export interface PresetResult {
   /** The version that was recorded; null for a preset without recordings. */
   readonly version: string | null
 }
+
+/** The warnings of a service's members and what it did about them, summed over all trials. */
+export interface WarningCounts {
+  /** Warnings of real failures. */
+  readonly announced: number
+  /** Warnings that no failure followed. */
+  readonly falseAlarms: number
+  /** Changes of the primary or leader because of either, with the failbacks after them. */
+  readonly handOvers: number
+  /** Times that a serving member was taken out of its balancer. */
+  readonly drains: number
+}

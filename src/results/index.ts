@@ -28,7 +28,16 @@ export { INFINITE_LATENCY } from './compared.js'
 export { type AsWritten, asWritten, keeps, type Operator, type Unit } from './comparison.js'
 export type { CausingFault, EqualCauses } from './equal-causes.js'
 export { notesOnErrors } from './error-notes.js'
-export type { FailoverData, FailoverSteps, Halving, Lengths, PresetResult, StepOwner, StepResult } from './failover.js'
+export type {
+  FailoverData,
+  FailoverSteps,
+  Halving,
+  Lengths,
+  PresetResult,
+  StepOwner,
+  StepResult,
+  WarningCounts,
+} from './failover.js'
 export type {
   EventImportance,
   FaultTreeResult,

@@ -1,6 +1,6 @@
 import type { Interval as Estimate, QuantileTable } from '../base/statistics/index.js'
 import type { Advice } from './advice.js'
-import type { FailoverData, FailoverSteps, PresetResult } from './failover.js'
+import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
 
 export type { Estimate, QuantileTable }
@@ -153,6 +153,8 @@ export interface ServiceResult {
   readonly failoverSteps?: FailoverSteps
   /** What failovers did to data. */
   readonly failoverData?: FailoverData
+  /** Absent unless it acts on warnings of its members. */
+  readonly warnings?: WarningCounts
   /** Time from the first proposal for an epoch of a lock to the first process that knows the decision. */
   readonly decision: QuantileTable | null
   /** Time in which two members served at once, summed over all trials. */

@@ -15,6 +15,7 @@ const ORDER = [
   'watches',
   'traffic',
   'operators',
+  'warnings',
   'controllers',
   'kubernetes',
   'leap',

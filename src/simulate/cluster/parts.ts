@@ -11,6 +11,7 @@ import { sampling } from './sampling/part.js'
 import { services } from './services/part.js'
 import { supervisors } from './supervisors/part.js'
 import { traffic } from './traffic/part.js'
+import { warnings } from './warnings/part.js'
 import { watches } from './watches/part.js'
 import { measuring } from './world/measuring.js'
 import { Parts } from './world/part.js'
@@ -31,6 +32,7 @@ export const parts = new Parts([
   watches,
   traffic,
   operators,
+  warnings,
   controllers,
   kubernetes,
   leap,

@@ -109,6 +109,7 @@ export function summarise(world: World): TrialSummary {
         dual,
         ...(firstDual !== undefined && { firstDual }),
         ...(shards !== undefined && { shardDowntime: shards.downtime }),
+        ...(state.prevention?.services[s] !== undefined && { warnings: state.prevention.services[s].tally }),
         ...(attempts !== null && { attempts }),
         ...(health !== undefined && { health: health.tally }),
         ...(maintenance !== undefined && { unplanned: summariseUnplanned(maintenance.unplanned, maintenance.planned) }),

@@ -56,6 +56,7 @@ export type {
   SampleSummary,
   ServiceSummary,
   TrialSummary,
+  WarningTally,
   WorkloadSummary,
 } from './trial-summary.js'
 export { WeightedHistogram, WeightedTally } from './weighted.js'

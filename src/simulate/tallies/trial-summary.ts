@@ -63,12 +63,22 @@ export interface GroupSummary {
   readonly leaps: number
 }
 
+/** The warnings of a service's members, and what the service did about them. */
+export interface WarningTally {
+  announced: number
+  falseAlarms: number
+  handOvers: number
+  drains: number
+}
+
 export interface ServiceSummary extends LedgerSummary {
   /** Parts of outages in which no repair was awaited, in order. */
   readonly failovers: readonly number[]
   /** The time in each of the five steps, for one failover after the other; absent without failovers. */
   readonly failoverSteps?: readonly number[]
   readonly failoverData?: DataTally
+  /** Absent unless it acts on warnings. */
+  readonly warnings?: WarningTally
   /** Times from the first proposal to the first knowledge of a decision, in order. */
   readonly decisions: readonly number[]
   /** Time with two serving leaders. */

@@ -2,6 +2,7 @@ import type { Effects } from '../contract.js'
 import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { drawLot } from './election.js'
+import { endHandOver } from './hand-over.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
 import { epochWrites, nextEpoch, type PrimaryBackupState } from './state.js'
@@ -27,7 +28,12 @@ function setWaiting(state: PrimaryBackupState, out: Out, waits: boolean): void {
   out.note('role', waits ? 'waiting' : state.part)
 }
 
-function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+export function promote(
+  config: PrimaryBackupConfig,
+  state: PrimaryBackupState,
+  out: Out,
+  time = config.promotion,
+): void {
   const epoch = nextEpoch(state.epoch, state.self, config.members)
   cancelResync(state, out)
   if (state.waits === true) state.waits = false
@@ -40,7 +46,7 @@ function promote(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
   state.raising = 0
   state.base = state.epoch
   adopt(state, out, epoch, 2)
-  out.after('promote', config.promotion)
+  out.after('promote', time)
 }
 
 /** All writes are synced. Only now can an epoch be sent, and a promotion be completed. */
@@ -100,6 +106,7 @@ export function stepDown(
   copy: Copy,
 ): void {
   out.cancel('promote')
+  endHandOver(state, out)
   setPart(state, out, 'backup')
   state.announced = 0
   state.raising = 0

@@ -20,6 +20,10 @@ export interface PrimaryBackupMessage {
   readonly ready: boolean
   /** With `elect`: the lowest rank takes over. */
   readonly rank?: number
+  /** True while the failure of the sender is announced. */
+  readonly warned?: true
+  /** The member that a primary has handed over to. */
+  readonly heir?: number
 }
 
 /** Answer to a client. */
@@ -28,5 +32,6 @@ export type PrimaryBackupReply =
   | { readonly kind: 'redirect'; readonly redirect: number }
 
 export function describe(message: PrimaryBackupMessage): string {
-  return `heartbeat e${message.epoch} ${message.part}${message.ready ? ' ready' : ''} copy ${message.copy}`
+  const more = `${message.warned ? ' warned' : ''}${message.heir === undefined ? '' : ` heir ${message.heir}`}`
+  return `heartbeat e${message.epoch} ${message.part}${message.ready ? ' ready' : ''} copy ${message.copy}${more}`
 }

@@ -2,11 +2,12 @@ import type { Effects, Input, Protocol, Status } from '../contract.js'
 import { isSynced, settle } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { countWrites } from './election.js'
+import { onHandOverDone, onWarning } from './hand-over.js'
 import { considerTakeOver, onRaised, onSynced, serve } from './leading.js'
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
 import { broadcastHeartbeat } from './send.js'
-import { init, type PrimaryBackupState } from './state.js'
+import { init, isServing, type PrimaryBackupState } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -14,12 +15,12 @@ type Out = Effects<PrimaryBackupMessage>
  * Primary–backup with failover by heartbeat, without a quorum: a backup that suspects the primary promotes itself.
  * Under a partition, or a false suspicion, two members may serve at once, in different epochs; when they hear of each
  * other the lower epoch steps down and its writes are lost. Two that promote themselves at the same time find out
- * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `resync`; cadence:
- * `heartbeat`.
+ * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `resync`,
+ * `hand-over`; cadence: `heartbeat`.
  *
  * Notes: `election-started` (epoch), `role` (`waiting`, `promoting`, `primary`, `backup`), `serving` (epoch), `leader` (whom),
  * `stale-promotion` (epoch; the copy may lack the last writes), `dual-primary` (the other's epoch), `resynced` (epoch),
- * `epoch` (a leader's own, raised), `hand-over` (to whom, by `failback`).
+ * `epoch` (a leader's own, raised), `hand-over` (to whom, by `failback` or after a warning).
  */
 export const primaryBackup: Protocol<PrimaryBackupConfig, PrimaryBackupState, PrimaryBackupMessage> = {
   name: 'primary-backup',
@@ -55,8 +56,11 @@ function step(
       state.suspected[input.peer] = 0
       break
     case 'request':
-      if (state.part === 'primary') out.reply(input.id, { kind: 'done', epoch: state.epoch })
+      if (isServing(state)) out.reply(input.id, { kind: 'done', epoch: state.epoch })
       else out.reply(input.id, { kind: 'redirect', redirect: state.leader })
+      break
+    case 'operate':
+      onWarning(config, state, out, (input.operation as { readonly isWarned: boolean }).isWarned)
       break
     case 'start':
       start(config, state, out)
@@ -86,6 +90,8 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
   } else if (name === 'promote' && state.part === 'promoting') {
     state.promoted = 1
     if (state.syncedEpoch === state.epoch) serve(config, state, out)
+  } else if (name === 'hand-over') {
+    onHandOverDone(config, state, out)
   } else if (name === 'resync' && state.resyncing === 1) {
     state.resyncing = 2
   }
@@ -96,9 +102,12 @@ function status(_config: PrimaryBackupConfig, state: PrimaryBackupState): Status
     role: state.waits === true ? 'waiting' : state.part,
     term: state.epoch,
     leader: state.leader,
-    serving: state.part === 'primary',
+    serving: isServing(state),
     lastIndex: 0,
     commitIndex: 0,
-    pending: (isSynced(state.outbox) ? 0 : 1) + (state.part === 'promoting' ? 1 : 0) + (state.resyncing === 0 ? 0 : 1),
+    pending:
+      (isSynced(state.outbox) ? 0 : 1) +
+      (state.part === 'promoting' || state.handOver !== undefined ? 1 : 0) +
+      (state.resyncing === 0 ? 0 : 1),
   }
 }

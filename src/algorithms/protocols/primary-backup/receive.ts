@@ -1,10 +1,12 @@
+import { constant } from '../../../base/laws/index.js'
 import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { followLeader } from './election.js'
-import { adopt, cancelResync, considerTakeOver, raise, stepDown } from './leading.js'
+import { considerHandOver, setWarned } from './hand-over.js'
+import { adopt, cancelResync, considerTakeOver, promote, raise, stepDown } from './leading.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat, sendHeartbeat } from './send.js'
-import type { PrimaryBackupState } from './state.js'
+import { isServing, type PrimaryBackupState } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -21,6 +23,7 @@ export function onHeartbeat(
   state.peerCopy[from] = message.copy
   state.peerLeads[from] = message.part === 'backup' ? 0 : 1
   if (state.election !== undefined) state.election.peerRank[from] = message.rank ?? 0
+  setWarned(state, from, message.warned === true)
   if (message.part === 'backup') onBackup(config, state, out, from, message)
   else onPrimary(config, state, out, from, message)
 }
@@ -36,7 +39,8 @@ function onPrimary(
   from: number,
   message: PrimaryBackupMessage,
 ): void {
-  if (message.part === 'primary' && state.part === 'primary') out.note('dual-primary', message.epoch)
+  if (message.part === 'primary' && message.heir === undefined && isServing(state))
+    out.note('dual-primary', message.epoch)
   if (message.epoch < state.epoch) {
     sendHeartbeat(state, out, from)
     return
@@ -54,6 +58,7 @@ function onPrimary(
   }
   if (message.part === 'primary' && state.ready === 0) resync(config, state, out)
   followLeader(state, out, message)
+  if (message.heir === state.self && state.ready === 1) promote(config, state, out, constant(0))
 }
 
 /**
@@ -80,7 +85,8 @@ function resync(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out
 function isInStep(state: PrimaryBackupState, message: PrimaryBackupMessage): boolean {
   // When two members promote themselves at the same time, the copy of the one that yields is as up to date as before.
   const epoch = state.part === 'promoting' ? state.base : state.epoch
-  if (state.ready === 0 || state.part === 'primary' || epoch !== message.base) return false
+  const hasOwnWrites = state.part === 'primary' && state.handOver?.isDone !== true
+  if (state.ready === 0 || hasOwnWrites || epoch !== message.base) return false
   return epoch > 0 || message.part === 'promoting'
 }
 
@@ -98,7 +104,8 @@ function onBackup(
   }
   if (state.part !== 'backup' && message.epoch > state.epoch) raise(config, state, out, message.epoch)
   const caughtUp = message.ready && message.epoch === state.epoch
-  if (config.failback === true && state.part === 'primary' && from < state.self && caughtUp) {
+  if (config.handOver !== undefined || state.warned !== undefined) considerHandOver(config, state, out)
+  else if (config.failback === true && state.part === 'primary' && from < state.self && caughtUp) {
     out.note('hand-over', from)
     stepDown(config, state, out, 1, 2)
     return
@@ -109,5 +116,6 @@ function onBackup(
 export function onSuspect(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, peer: number): void {
   state.suspected[peer] = 1
   if (peer === state.leader) cancelResync(state, out)
+  if (state.handOver !== undefined) considerHandOver(config, state, out)
   considerTakeOver(config, state, out)
 }

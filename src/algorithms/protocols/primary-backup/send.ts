@@ -2,7 +2,7 @@ import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { rankToSend } from './election.js'
 import type { PrimaryBackupMessage } from './messages.js'
-import type { PrimaryBackupState } from './state.js'
+import { isWarned, type PrimaryBackupState } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -25,5 +25,12 @@ function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
     copy: state.copy,
     ready: part === 'backup' && state.ready === 1,
   }
-  return state.election === undefined ? message : { ...message, rank: rankToSend(state.election) }
+  const { election, warned, handOver } = state
+  if (election === undefined && warned === undefined && handOver === undefined) return message
+  return {
+    ...message,
+    ...(election !== undefined && { rank: rankToSend(election) }),
+    ...(isWarned(state, state.self) && { warned: true }),
+    ...(handOver?.isDone && { heir: handOver.heir }),
+  }
 }

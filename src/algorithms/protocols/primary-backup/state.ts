@@ -36,12 +36,21 @@ export interface PrimaryBackupState {
   peerLeads: number[]
   peerReady: number[]
   peerCopy: number[]
+  /** A bit for each member whose failure is announced, this one included; absent before the first warning. */
+  warned?: number
+  /** Of a primary that has stopped serving: who follows, and whether the time of the hand-over has passed. */
+  handOver?: { readonly heir: number; isDone: boolean }
   outbox: Outbox<PrimaryBackupMessage>
   /** Only with `elect`. */
   election?: Election
   /** True while this member would take over, and its host does not let it. */
   waits?: boolean
 }
+
+export const isWarned = ({ warned = 0 }: PrimaryBackupState, member: number): boolean => (warned & (1 << member)) !== 0
+
+export const isServing = ({ part, handOver }: PrimaryBackupState): boolean =>
+  part === 'primary' && handOver === undefined
 
 export function init(config: PrimaryBackupConfig, self: number, stored: Stored): PrimaryBackupState {
   const { epoch = 0, copy = 1 } = stored.values as { epoch?: number; copy?: Copy }

@@ -32,6 +32,7 @@ import {
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
 import { maintenanceFacts, qualifierOf } from './maintenance.js'
+import { warningFacts } from './warning-facts.js'
 
 /** Shorter trials usually play faults at given times, so their downtime cannot be scaled to a year. */
 const fitForYears = 30 * DAY
@@ -93,7 +94,7 @@ export function outageFacts(service: ServiceResult, result: RunResult): Fact[] {
   const facts = [...phaseFacts(service), ...countFacts(service, scenario), ...longestFact(service, result)]
   facts.push(...brokenFacts('month', service.months), ...brokenFacts('year', service.years))
   if (service.failover !== null) facts.push({ label: 'failover', value: quantileText(service.failover) })
-  facts.push(...failoverFacts(service))
+  facts.push(...failoverFacts(service), ...warningFacts(service))
   if (service.decision !== null) facts.push({ label: 'decided in', value: quantileText(service.decision) })
   if (service.dual > 0) facts.push(dualFact(service, scenario))
   if (service.shardsDown !== undefined)

@@ -6,6 +6,13 @@ import type { DomainIndex, NodeIndex, SourceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { endWithin } from './hours.js'
 
+declare module '../world/part.js' {
+  interface Hooks {
+    /** The lifetime of fault source `source` has a new end, or no longer passes. */
+    ageingChanged(world: World, source: SourceIndex): void
+  }
+}
+
 /** Returns how fast the lifetime of a source passes. One that ages `while-up` needs its node or domain to be up. */
 export function ageingRate(world: World, s: SourceIndex): number {
   const { aging, node, domain } = world.plan.sources[s]
@@ -15,10 +22,10 @@ export function ageingRate(world: World, s: SourceIndex): number {
 }
 
 /** The speed at which a lifetime passes while it does. It is below 1 on a dormant member of a standby. */
-export function speedOf({ plan, state: { ageingSpeeds } }: World, s: SourceIndex): number {
+export function speedOf({ plan, state: { ageingSpeeds, sources } }: World, s: SourceIndex): number {
   if (ageingSpeeds === undefined) return 1
   const { aging, node } = plan.sources[s]
-  return aging === 'while-up' && node >= 0 ? ageingSpeeds[node] : 1
+  return aging === 'while-up' && node >= 0 ? (sources[s].keptSpeed ?? ageingSpeeds[node]) : 1
 }
 
 /** Changes the speed of the `while-up` lifetimes of a node. What has passed of them stays. */
@@ -59,6 +66,7 @@ export function refreshAgeing(world: World, s: SourceIndex): void {
     state.stage = 'ageing'
     state.due = world.now + state.left / speedOf(world, s)
     state.handle = world.scheduleWithin(state.due, STRIKE, s, FAULTS_FIRST)
+    world.hooks.ageingChanged?.(world, s)
   } else if (state.stage === 'ageing' && ageingRate(world, s) === 0) {
     suspendAgeing(world, s)
   }
@@ -70,6 +78,7 @@ function suspendAgeing(world: World, s: SourceIndex): void {
   state.stage = 'suspended'
   if (state.handle >= 0) world.sim.cancel(state.handle)
   state.handle = -1
+  world.hooks.ageingChanged?.(world, s)
 }
 
 /** What remains of the lifetime of a source that ages or is suspended, at full speed. */

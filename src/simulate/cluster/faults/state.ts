@@ -38,6 +38,8 @@ export interface SourceState {
   victims: readonly NodeIndex[]
   /** Index of the first entry of `times` that is not yet scheduled. */
   next: number
+  /** The speed of a lifetime whose end is announced. A change of the node's dormancy does not move that end. */
+  keptSpeed?: number
   /** Only for a source with `hits`. It is never `repairing`, and `victims` has the nodes that are struck now. */
   readonly shock?: ShockState
 }

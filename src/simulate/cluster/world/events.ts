@@ -129,6 +129,15 @@ export const FORWARDED = 71
 /** A service without nodes gives answer `a` to attempt `b` of request `target`. */
 export const ANSWERED = 72
 
+/** The failure of fault source `target` is announced. */
+export const WARN = 84
+/** A false alarm of the monitor of fault source `target` begins. */
+export const FALSE_ALARM = 85
+/** Such an alarm ends, unless a later one prolongs it. */
+export const ALARM_ENDS = 86
+/** Services act on the warnings of their members. */
+export const PREVENT = 87
+
 /** Sampled traffic decides whether requests arrive from now on. */
 export const WINDOW = 90
 

@@ -266,6 +266,9 @@ class PackedService implements ServiceSummary {
   get failoverData(): ServiceSummary['failoverData'] {
     return this.read('failoverData')
   }
+  get warnings(): ServiceSummary['warnings'] {
+    return this.read('warnings')
+  }
   get decisions(): ServiceSummary['decisions'] {
     return this.read('decisions')
   }

@@ -1,0 +1,62 @@
+/**
+ * A running primary passes its role on. It stops serving for the time of the hand-over, and then names its heir in its
+ * heartbeats. Until the heir answers it stays the primary, so its failure in between is an ordinary one.
+ */
+import type { Effects } from '../contract.js'
+import type { PrimaryBackupConfig } from './config.js'
+import type { PrimaryBackupMessage } from './messages.js'
+import { broadcastHeartbeat } from './send.js'
+import { isWarned, type PrimaryBackupState } from './state.js'
+
+type Out = Effects<PrimaryBackupMessage>
+
+export function setWarned(state: PrimaryBackupState, member: number, warned: boolean): void {
+  if (warned !== isWarned(state, member)) state.warned = (state.warned ?? 0) ^ (1 << member)
+}
+
+/** A warning of this member's own failure begins or ends. */
+export function onWarning(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, warned: boolean): void {
+  setWarned(state, state.self, warned)
+  broadcastHeartbeat(config, state, out)
+  considerHandOver(config, state, out)
+}
+
+const isReady = (state: PrimaryBackupState, peer: number): boolean =>
+  state.suspected[peer] === 0 && state.peerReady[peer] === 1 && state.peerEpoch[peer] === state.epoch
+
+/** The member that should replace this primary, or -1. */
+function heirOf(config: PrimaryBackupConfig, state: PrimaryBackupState): number {
+  const among = isWarned(state, state.self) ? config.members : config.failback === true ? state.self : 0
+  const rankOf = (peer: number): number => state.election?.peerRank[peer] ?? 0
+  let heir = -1
+  for (let peer = 0; peer < among; peer++)
+    if (isReady(state, peer) && !isWarned(state, peer) && (heir < 0 || rankOf(peer) < rankOf(heir))) heir = peer
+  return heir
+}
+
+/** Begins a hand-over if there is a reason and an heir. A primary whose heir is lost serves again. */
+export function considerHandOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  if (state.part !== 'primary') return
+  if (state.handOver !== undefined) {
+    if (isReady(state, state.handOver.heir)) return
+    endHandOver(state, out)
+    out.note('serving', state.epoch)
+  }
+  const heir = heirOf(config, state)
+  if (heir < 0) return
+  state.handOver = { heir, isDone: false }
+  out.note('hand-over', heir)
+  out.after('hand-over', config.handOver ?? config.promotion)
+}
+
+export function onHandOverDone(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  if (state.handOver === undefined) return
+  state.handOver.isDone = true
+  broadcastHeartbeat(config, state, out)
+}
+
+export function endHandOver(state: PrimaryBackupState, out: Out): void {
+  if (state.handOver === undefined) return
+  delete state.handOver
+  out.cancel('hand-over')
+}
