@@ -3,6 +3,9 @@ export type Operator = '>=' | '<=' | '>' | '<'
 
 export type Unit = 'unavailability' | 'duration' | 'share' | 'count' | 'nines'
 
+/** The upper end of a time that may be infinite, and the time until something that never happens. */
+export const NO_UPPER_BOUND = Number.MAX_VALUE
+
 const MIRROR = { '>=': '<=', '<=': '>=', '>': '<', '<': '>' } as const
 
 /**

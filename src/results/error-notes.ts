@@ -23,4 +23,4 @@ export function notesOnErrors({ services, expectations }: WithErrors): Note[] {
   })
 }
 
-const OF_TIME = ['availability', 'nines', 'downtime', 'months-broken', 'years-broken']
+const OF_TIME = ['availability', 'nines', 'downtime', 'months-broken', 'years-broken', 'first-outage', 'reliability']

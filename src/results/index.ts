@@ -25,7 +25,7 @@ export type {
   VariantCost,
 } from './compared.js'
 export { INFINITE_LATENCY } from './compared.js'
-export { type AsWritten, asWritten, keeps, type Operator, type Unit } from './comparison.js'
+export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
 export type { CausingFault, EqualCauses } from './equal-causes.js'
 export { notesOnErrors } from './error-notes.js'
 export type {

@@ -304,6 +304,10 @@ export interface ExpectationResult {
   readonly subject: string
   /** Of `good-minutes`: the share of failures that makes a minute bad. */
   readonly errorShare?: number
+  /** Of `first-outage`: the chance of a year without such an outage. */
+  readonly yearWithoutOutage?: Estimate
+  /** Of `first-outage` and `reliability` of a service with failovers: the same if those do not count. */
+  readonly withoutFailovers?: Estimate
   /** Present if maintenance is left out. */
   readonly unplanned?: true
   /** `>=`, `>`, `<=` or `<`. */

@@ -56,6 +56,8 @@ const expectation = z.strictObject({
   metric: z.string(),
   subject: z.string(),
   errorShare: number.optional(),
+  yearWithoutOutage: estimate.optional(),
+  withoutFailovers: estimate.optional(),
   unplanned: z.literal(true).optional(),
   op: z.string(),
   threshold: number,

@@ -22,6 +22,7 @@ export {
   repairSteps,
   serviceStruck,
 } from './fault-kinds.js'
+export { firstOutageMeasures, firstOutageText, isAboutFirstOutage } from './first-outage.js'
 export { scenarioJsonSchema } from './json-schema.js'
 export { hasLeader, keepsLog, needsQuorum } from './keeps-log.js'
 export { helpAt, keyUses } from './key-help.js'
@@ -52,7 +53,7 @@ export { missingPeriod, periodBoundaries } from './periods.js'
 export { printResolved } from './print.js'
 export { type ProcessSettings, type Restart, type Supervisor, strikesProcess, usualProcess } from './processes.js'
 export type * from './requests.js'
-export { horizonOf } from './resolve/warmup.js'
+export { horizonOf, longestOf } from './resolve/warmup.js'
 export {
   longestBackOff,
   longestRequest,

@@ -18,7 +18,8 @@ export interface Metric<N extends string = string> {
 }
 
 /** Whether a higher value in the metric's unit is better. Availabilities are stored as unavailabilities. */
-export const isHigherBetter = (name: string): boolean => name === 'nines' || name === 'mean-up' || name === 'goodput'
+export const isHigherBetter = (name: string): boolean =>
+  ['nines', 'mean-up', 'goodput', 'first-outage', 'reliability'].includes(name)
 
 function metric<N extends string>(
   name: N,
@@ -42,6 +43,20 @@ const known = [
   metric('longest-outage', ['service'], 'duration', 'longest outage of all trials', '15m'),
   metric('mean-outage', ['service'], 'duration', 'mean length of an outage', '5m'),
   metric('mean-up', ['service'], 'duration', 'mean time up between outages', '30d'),
+  metric(
+    'first-outage',
+    ['service'],
+    'duration',
+    'mean time from all up and new to the first outage; `first-outage(shop, 1m)` counts only outages of at least that length',
+    '1y',
+  ),
+  metric(
+    'reliability',
+    ['service'],
+    'share',
+    'chance of a year from all up and new without an outage; `reliability(shop, 5w, 1m)` takes the period and the least length',
+    '90%',
+  ),
   metric('outage-length', ['service'], 'duration', 'quantile of the length of outages', '15m', true),
   metric(
     'failover',

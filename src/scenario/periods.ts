@@ -1,5 +1,5 @@
 import { say, words } from '../base/diagnostics/index.js'
-import { formatDuration, MINUTE, parseDate, windowBoundaries } from '../base/units/index.js'
+import { formatDuration, MINUTE, parseDate, printDuration, windowBoundaries, yearLength } from '../base/units/index.js'
 import type { Root } from './language/root.js'
 import { type Period, periodOf } from './metrics.js'
 import type { Scenario } from './scenario.js'
@@ -24,9 +24,15 @@ const longEnough = { minute: '1m', month: '31d', year: '366d' } as const
 
 /** Warns of expectations about periods that are longer than a trial. */
 export function warnOfShortTrials({ expect }: Root, scenario: Scenario, reading: Reading): void {
-  for (const [i, { metric, subject }] of scenario.expectations.entries()) {
+  for (const [i, { metric, subject, period: asked }] of scenario.expectations.entries()) {
     const period = missingPeriod(scenario, metric)
     const line = expect[i].line
+    const needed = asked ?? yearLength(scenario.calendar)
+    if (metric === 'reliability' && line !== null && needed > scenario.horizon) {
+      const message = say`a trial of ${formatDuration(scenario.horizon)} cannot show ${formatDuration(needed)} without an outage`
+      const help = [say`for ${'nines run'}, write ${`horizon: ${printDuration(needed)}`} or longer`]
+      report(reading, 'S360', line.place, message, { help }, 'warning')
+    }
     if (period === null || line === null) continue
     const { horizon, calendar } = scenario
     const whole = period === 'minute' ? period : `${period} of the ${calendar} calendar`

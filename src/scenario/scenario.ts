@@ -58,7 +58,7 @@ export interface Scenario {
   readonly restarts?: readonly Restart[]
   readonly kubernetes?: Kubernetes
   readonly expectations: readonly Expectation[]
-  /** Metrics by month or minute that a comparison asks for. Trials count only those that are asked for. */
+  /** Metrics that a comparison asks for, by month, by minute or on the first outage. Trials count only those that are asked for. */
   readonly compared?: readonly Measure[]
   /** Absent if there are none, like the next two. */
   readonly differences?: readonly DifferenceExpectation[]
@@ -224,6 +224,10 @@ export interface Expectation {
   readonly quantile: number
   /** Of `good-minutes`: a minute is bad if at least this share fails. */
   readonly errorShare?: number
+  /** Of `reliability`: the time without an outage; absent for a year. */
+  readonly period?: number
+  /** Of `first-outage` and `reliability`: shorter outages do not count; absent if all do. */
+  readonly minLength?: number
   /** True if the metric applies to services and workloads, and the subject is a workload. */
   readonly ofWorkload?: true
   /** True if maintenance counts neither as downtime nor as part of the period. */
@@ -240,7 +244,10 @@ export interface Expectation {
 }
 
 /** A metric with its subject. */
-export type Measure = Pick<Expectation, 'metric' | 'subject' | 'quantile' | 'errorShare' | 'ofWorkload' | 'unplanned'>
+export type Measure = Pick<
+  Expectation,
+  'metric' | 'subject' | 'quantile' | 'errorShare' | 'period' | 'minLength' | 'ofWorkload' | 'unplanned'
+>
 
 /**
  * An expectation on the metric of one variant minus that of another. For an availability the threshold is a difference

@@ -20,6 +20,7 @@ const ORDER = [
   'kubernetes',
   'leap',
   'sampling',
+  'first-outages',
 ]
 
 /** Fields that a part uses although a later part declares them. This list may only become shorter. */

@@ -5,6 +5,7 @@ import { comparingPages, variantPages, winnerPages } from './codes-comparing.js'
 import { crewPages } from './codes-crews.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
+import { firstOutagePages } from './codes-first-outage.js'
 import { historyPages } from './codes-histories.js'
 import { importingPages } from './codes-importing.js'
 import { incidentPages } from './codes-incidents.js'
@@ -37,6 +38,7 @@ const internal = errorPage(
 export const pages: readonly CodePage[] = [
   ...expressionPages,
   ...faultTreePages,
+  ...firstOutagePages,
   ...historyPages,
   ...runningPages,
   ...solvingPages,

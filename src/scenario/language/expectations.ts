@@ -16,7 +16,7 @@ export interface ExpectationLine {
 const longest = 400
 
 /** The parts of an expectation by name. Their allowed values depend on the names in the file. */
-const MEASURE = String.raw`(?<metric>[\w\-]+)\s*\(\s*(?<subject>[^\s\(\),]+)\s*(?:,\s*(?<argument>[^\s\(\),]+)\s*)?\)`
+const MEASURE = String.raw`(?<metric>[\w\-]+)\s*\(\s*(?<subject>[^\s\(\),]+)\s*(?:,\s*(?<argument>[^\s\(\),]+)\s*(?:,\s*(?<length>[^\s\(\),]+)\s*)?)?\)`
 const BOUND = String.raw`\s*(?<op>[<>]=?|[≤≥])\s*(?<value>[^\s<>=](?:.*?[^\s])??)(?:\s+at\s+(?<level>\S+))?\s*$`
 const FORM = String.raw`^\s*${MEASURE}${BOUND}`
 const DIFFERENCE = String.raw`^\s*difference\s*\(\s*(?:cost|${MEASURE})\s*(?<variants>(?:,[^\(\),]+){0,2})\)${BOUND}`

@@ -1,6 +1,14 @@
 import { protocolFor, traitsFor } from '../../algorithms/protocols/index.js'
 import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
-import { type Parsed, parseDuration, parseRatio, printRatio, type Refusal } from '../../base/units/index.js'
+import {
+  type Parsed,
+  parseDuration,
+  parseMeanDuration,
+  parseRatio,
+  printRatio,
+  type Refusal,
+} from '../../base/units/index.js'
+import { isAboutFirstOutage } from '../first-outage.js'
 import { differenceParts, type ExpectationLine, measureParts, partsOf } from '../language/expectations.js'
 import { unplannedMetrics, unplannedTargets } from '../maintenance.js'
 import { COST, type Metric, metrics, periodOf, type SubjectKind } from '../metrics.js'
@@ -150,6 +158,15 @@ export function resolveMeasure(tree: ScalarTree, subjects: Subjects, reading: Re
 function measureOf(line: Line, metric: Metric, subjects: Subjects, broken: boolean): Measure | null {
   const subject = metric === COST ? '' : subjectOf(line, metric, subjects, broken)
   const ofWorkload = subject !== null && namesWorkload(metric, subject, subjects) && { ofWorkload: true as const }
+  const extra = metric.name === 'reliability' ? null : line.piece('length')
+  if (extra !== null) {
+    const help = [say`write ${metric.example}`]
+    return reportPiece(line, 'S209', extra, say`${metric.name} does not support a third argument`, null, help)
+  }
+  if (isAboutFirstOutage({ metric: metric.name }) && !isAboutMaintenance(line)) {
+    const times = timesOf(line, metric)
+    return subject === null || times === null ? null : { metric: metric.name, subject, quantile: 0, ...times }
+  }
   if (metric.name === 'good-minutes') {
     const errorShare = errorShareOf(line)
     if (subject === null || errorShare === null) return null
@@ -158,6 +175,28 @@ function measureOf(line: Line, metric: Metric, subjects: Subjects, broken: boole
   if (!metric.quantile && isAboutMaintenance(line)) return unplannedMeasureOf(line, metric, subject, subjects)
   const quantile = quantileOf(line, metric)
   return subject === null || quantile === null ? null : { metric: metric.name, subject, quantile, ...ofWorkload }
+}
+
+/** The `5w` and the `1m` of `reliability(shop, 5w, 1m)`. */
+function timesOf(line: Line, metric: Metric): Pick<Measure, 'period' | 'minLength'> | null {
+  const hasPeriod = metric.name === 'reliability'
+  const help = [
+    hasPeriod
+      ? say`${'reliability(shop, 5w, 1m)'} is the chance of 5 weeks without an outage of at least a minute`
+      : say`${'first-outage(shop, 1m)'} counts only outages of at least a minute`,
+  ]
+  const read = (piece: Piece | null, what: 'period' | 'length'): number | null => {
+    if (piece === null) return 0
+    const parsed = parseDuration(piece.text)
+    if (parsed.ok && (parsed.value > 0 || what === 'length')) return parsed.value
+    const reason = parsed.ok ? 'it must be above zero' : parsed.reason
+    const meant = parsed.ok ? null : (parsed.suggestion?.replaceAll(' ', '') ?? null)
+    return reportPiece(line, 'S285', piece, say`${piece.text} is not a ${words(what)}: ${words(reason)}`, meant, help)
+  }
+  const period = hasPeriod ? read(line.piece('argument'), 'period') : 0
+  const minLength = read(line.piece(hasPeriod ? 'length' : 'argument'), 'length')
+  if (period === null || minLength === null) return null
+  return { ...(period > 0 && { period }), ...(minLength > 0 && { minLength }) }
 }
 
 const isAboutMaintenance = (line: Line): boolean => /plan|schedul|maint/i.test(line.piece('argument')?.text ?? '')
@@ -241,13 +280,18 @@ function reportPiece(
   return null
 }
 
+const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
+  ...['mttff', 'mttdl', 'first-failure', 'time-to-first-outage'].map(name => [name, 'first-outage'] as const),
+  ['survival', 'reliability'],
+])
+
 function metricOf(line: Line): Metric | null {
   const piece = line.piece('metric')
   if (piece === null) return COST
   const found = metrics.find(metric => metric.name === piece.text)
   if (found !== undefined) return found
   const names = metrics.map(metric => metric.name)
-  const meant = suggest(piece.text, names)
+  const meant = OTHER_NAMES.get(piece.text.toLowerCase()) ?? suggest(piece.text, names)
   return reportPiece(
     line,
     'S208',
@@ -336,7 +380,7 @@ function readSigned(metric: Metric, text: string): Parsed<number> {
 export function readThreshold(metric: Metric, text: string): Parsed<number> {
   switch (metric.unit) {
     case 'duration':
-      return parseDuration(text)
+      return metric.name === 'first-outage' ? parseMeanDuration(text) : parseDuration(text)
     case 'unavailability': {
       const parsed = parseRatio(text)
       return parsed.ok ? { ok: true, value: parsed.value.complement } : parsed

@@ -1,6 +1,7 @@
 import { controllers } from './controllers/part.js'
 import { crews } from './crews/part.js'
 import { faults } from './faults/part.js'
+import { firstOutages } from './first-outages/part.js'
 import { fleet } from './fleet/part.js'
 import { kubernetes } from './kubernetes/part.js'
 import { leap } from './leap/part.js'
@@ -37,4 +38,5 @@ export const parts = new Parts([
   kubernetes,
   leap,
   sampling,
+  firstOutages,
 ])

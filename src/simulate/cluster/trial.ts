@@ -100,6 +100,7 @@ export function summarise(world: World): TrialSummary {
       // Balancers have seen only a part of sampled traffic.
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
       const { shards, maintenance } = state.services[s]
+      const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
       // After a leading spread, V8 would give each summary a hidden class of its own.
       return Object.assign(summariseLedger(ledger), {
         failovers,
@@ -110,6 +111,7 @@ export function summarise(world: World): TrialSummary {
         ...(firstDual !== undefined && { firstDual }),
         ...(shards !== undefined && { shardDowntime: shards.downtime }),
         ...(state.prevention?.services[s] !== undefined && { warnings: state.prevention.services[s].tally }),
+        ...(first !== undefined && { firstOutages: first.tallies.map(({ counts }) => counts) }),
         ...(attempts !== null && { attempts }),
         ...(health !== undefined && { health: health.tally }),
         ...(maintenance !== undefined && { unplanned: summariseUnplanned(maintenance.unplanned, maintenance.planned) }),

@@ -1,6 +1,8 @@
 import { inPercent, monthLength, yearLength } from '../../base/units/index.js'
 import type { ComparedMetric } from '../../results/index.js'
 import {
+  firstOutageText,
+  isAboutFirstOutage,
   isOfWorkload,
   keepsLog,
   type Measure,
@@ -37,6 +39,7 @@ export function failuresBeside(measure: Measure, { services, workloads }: Scenar
 export function textOf(measure: Measure): string {
   const { metric, subject, quantile, errorShare } = measure
   if (errorShare !== undefined) return slaText(measure)
+  if (isAboutFirstOutage(measure)) return firstOutageText(measure)
   if (subject === '') return metric
   if (metric === MEAN_LATENCY.name) return `latency(${subject}, mean)`
   if (measure.unplanned) return `${metric}(${subject}, unplanned)`
@@ -59,15 +62,19 @@ export function requireMeasure(name: string, scenario: Scenario, measure: Measur
 
 export const needsRequests = (measure: Measure): boolean => measure.metric === 'imbalance' || isOfWorkload(measure)
 
-/** The scenario whose trials count the months and minutes of these measures too. */
+/** The scenario whose trials count the months, minutes and first outages of these measures too. */
 function counting(scenario: Scenario, measures: readonly Measure[]): Scenario {
-  const compared = measures.filter(needsCounting).map(({ metric, subject, quantile, errorShare, ofWorkload }) => ({
-    metric,
-    subject,
-    quantile,
-    ...(errorShare !== undefined && { errorShare }),
-    ...(ofWorkload && { ofWorkload }),
-  }))
+  const compared = measures
+    .filter(one => needsCounting(one) || isAboutFirstOutage(one))
+    .map(({ metric, subject, quantile, errorShare, period, minLength, ofWorkload }) => ({
+      metric,
+      subject,
+      quantile,
+      ...(errorShare !== undefined && { errorShare }),
+      ...(period !== undefined && { period }),
+      ...(minLength !== undefined && { minLength }),
+      ...(ofWorkload && { ofWorkload }),
+    }))
   return compared.length === 0 ? scenario : { ...scenario, compared }
 }
 

@@ -7,12 +7,13 @@ import {
 } from '../../base/statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
 import { nines, SECOND, yearLength } from '../../base/units/index.js'
-import type { Measure, MetricName } from '../../scenario/index.js'
+import { isAboutFirstOutage, type Measure, type MetricName } from '../../scenario/index.js'
 import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import { byPeriod, objectiveOf, slaObserverOf, subjectOf, unplannedOf, unplannedPlanOf } from '../study/index.js'
 import { type ServiceSummary, type TrialSummary, timeInOutages } from '../tallies/index.js'
+import { firstOutageEstimator, firstOutageObserver } from './first-outage.js'
 import { countingFailed, HALF_BUCKET, withFailed } from './latencies.js'
 
 /** Reduces a trial to what it says about one metric. */
@@ -40,7 +41,9 @@ const buckets = (histogram: Histogram): TrialObservation =>
   bucketsOf(histogram).flatMap(({ value, count }) => [value, count])
 
 /** One observer for each metric. A metric without an entry does not compile. */
-const observers: { readonly [M in Exclude<MetricName, 'good-minutes'>]: (subject: Subject) => Observer } = {
+const observers: {
+  readonly [M in Exclude<MetricName, 'good-minutes' | 'first-outage' | 'reliability'>]: (subject: Subject) => Observer
+} = {
   availability: downShare,
   nines: downShare,
   downtime: ofService((s, years) => [s.downtime, years, s.outages]),
@@ -86,6 +89,7 @@ const observers: { readonly [M in Exclude<MetricName, 'good-minutes'>]: (subject
 export function observerOf(plan: Plan, measure: Measure): Observer {
   if (measure.metric === 'cost') return totalCost(plan)
   if (measure.metric === MEAN_LATENCY.name) return meanLatency(plan, measure)
+  if (isAboutFirstOutage(measure)) return firstOutageObserver(plan, measure)
   const ofSla = slaObserverOf(plan, measure)
   if (ofSla !== null) return ofSla
   if (measure.unplanned) return withoutMaintenance(plan, measure)
@@ -146,6 +150,7 @@ function totalCost({ scenario }: Plan): Observer {
 }
 
 export function estimatorOf({ metric, quantile }: Measure): Estimator {
+  if (isAboutFirstOutage({ metric })) return firstOutageEstimator(metric)
   const estimator: Estimator = trials => {
     const found = quantile > 0 && quantile < 1 ? pooledQuantile(trials, quantile) : pooledRatio(trials)
     if (found === null) return null

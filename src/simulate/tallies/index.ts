@@ -20,6 +20,14 @@ export { closeComponent, observeComponent, openComponent } from './component-led
 export type { DetectionTally, PairCondition, PairTally } from './detection.js'
 export { closePair, observePair, openDetection, openPair } from './detection.js'
 export type { Exposure } from './exposure.js'
+export {
+  closeFirstOutage,
+  type FirstOutageCounts,
+  type FirstOutageQuestion,
+  type FirstOutageTally,
+  observeFirstOutage,
+  openFirstOutage,
+} from './first-outage.js'
 export type { HealthTally, HealthWatch } from './health.js'
 export { closeHealth, countSent, observeHealth, openHealth, openHealthWatch } from './health.js'
 export type { LedgerOptions, OutageRecord, ServiceCondition, ServiceLedger } from './ledger.js'

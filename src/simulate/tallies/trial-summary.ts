@@ -3,6 +3,7 @@ import type { ChargePhase } from '../../base/units/index.js'
 import type { BalancerTally } from './balancing.js'
 import type { SampledPath } from './change-record.js'
 import type { Exposure } from './exposure.js'
+import type { FirstOutageCounts } from './first-outage.js'
 import type { HealthTally } from './health.js'
 import type { OutageRecord } from './ledger.js'
 import type { WindowCounts } from './minutes.js'
@@ -91,6 +92,8 @@ export interface ServiceSummary extends LedgerSummary {
   readonly attempts?: BalancerTally
   /** Reactions of health checks; absent without them. */
   readonly health?: HealthTally
+  /** Samples of the time to its first outage; absent unless a target asks for it. */
+  readonly firstOutages?: readonly FirstOutageCounts[]
   /** Its outages without maintenance; absent if nothing is planned. */
   readonly unplanned?: LedgerSummary
 }

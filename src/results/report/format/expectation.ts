@@ -1,4 +1,5 @@
 import type { Estimate, ExpectationResult, Verdict } from '../../index.js'
+import { firstOutageInterval, reliabilityInterval } from './first-outage.js'
 import {
   atLeast,
   availabilityInterval,
@@ -20,6 +21,8 @@ export function observed(e: ExpectationResult): string {
 const YEARLY = ['downtime', 'outages', 'false-suspicions']
 
 export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'metric' | 'threshold'>): string {
+  if (e.metric === 'first-outage') return firstOutageInterval(value)
+  if (e.metric === 'reliability') return reliabilityInterval(value)
   switch (e.unit) {
     case 'unavailability':
       if (value.value === 0)

@@ -104,7 +104,7 @@ function swingScale(result: InfluenceResult, values: readonly number[]): Scale {
 /** A bar below this share of the longest could not be seen. */
 const THINNEST = 0.01
 
-const HIGHER_IS_BETTER = ['nines', 'mean-up', 'goodput']
+const HIGHER_IS_BETTER = ['nines', 'mean-up', 'goodput', 'first-outage', 'reliability']
 
 /** Null where no input moves the metric, and for results without the ends of the ranges. */
 function tornadoChart(result: InfluenceResult): Content {

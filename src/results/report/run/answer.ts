@@ -1,6 +1,7 @@
 import type { ExpectationResult, Note, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { observed, shortfall } from '../format/expectation.js'
+import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
 import { byUrgency, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsText, withFewPasses } from './brief.js'
 import { type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
@@ -22,7 +23,11 @@ const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' i
 /** The first screen of a run: each target, the causes of those that are missed, and what would help. */
 export function answerOf(result: RunResult, format: ReportFormat, details: boolean): { blocks: Blocks; brief: Brief } {
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
-  const rows = format === 'html' ? entries.map(({ row }) => row) : explained(entries, { result, format, details })
+  const plain = format === 'html' ? entries.map(({ row }) => row) : explained(entries, { result, format, details })
+  const rows = plain.map((row, i) => {
+    const lines = entries[i].target === undefined ? [] : firstOutageLines(entries[i].target)
+    return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
+  })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))
   const others = format === 'text' && !details ? firstOf(othersOf(result, shown), LIST_COLUMNS) : ''
   return {

@@ -105,6 +105,7 @@ const FOR_SHARDS = 'Repair sooner, or keep more replicas; more nodes alone do no
 
 /** Without advice from formulas: the setting that owns a slow failover, or else the remedy for the longest phase. */
 function remedyOf(service: ServiceResult, { metric, op, unit }: ExpectationResult): Block | false {
+  if (metric === 'first-outage' || metric === 'reliability') return false
   const isHigherBetter = unit === 'unavailability' || unit === 'nines' || metric === 'mean-up'
   // A target may also demand that a design is bad, and no remedy helps with that.
   if (op.startsWith('>') !== isHigherBetter) return false

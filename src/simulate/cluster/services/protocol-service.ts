@@ -125,6 +125,10 @@ function canElect(service: Service, state: ServiceState, view: View): boolean {
   return (electorsIn(service, state, view) & view.reachable & commit & leadersOf(service)) !== 0
 }
 
+/** Whether a service without a leader can get one without a repair. */
+export const isElectable = (world: World, s: ServiceIndex, service: Service): boolean =>
+  canElect(service, world.state.services[s], withoutRecovering(viewOf(world, s), statusesOf(world, s, service)))
+
 function leadersOf(service: Service): number {
   return service.members.reduce((mask, _, m) => (mayLead(service, m) ? mask | (1 << m) : mask), 0)
 }

@@ -9,6 +9,7 @@ import { summariesOf } from '../run/packed-trials.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
 import { causes, exposureOf, isLacking, reachOf } from '../unseen/index.js'
+import { firstOutage } from './first-outage.js'
 import { initialTransientOf } from './initial-transient.js'
 import { shardsDown } from './shards.js'
 import { badMinutes, judgesPeriods, periodsMissing } from './slas.js'
@@ -45,6 +46,8 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   },
   'mean-outage': (study, { level }, s) => estimates.meanOutage(service(study, s), level),
   'mean-up': (study, { level }, s) => estimates.meanUp(service(study, s), level, initialTransientOf(study.plan, s)),
+  'first-outage': firstOutage,
+  reliability: firstOutage,
   'outage-length': (study, e, s) => estimates.outageLength(service(study, s), e.quantile, e.level),
   failover: (study, e, s) =>
     estimates.quantileOf(

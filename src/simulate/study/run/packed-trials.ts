@@ -215,6 +215,9 @@ class PackedService implements ServiceSummary {
   get unplanned(): ServiceSummary['unplanned'] {
     return this.read('unplanned')
   }
+  get firstOutages(): ServiceSummary['firstOutages'] {
+    return this.read('firstOutages')
+  }
   get spared(): ServiceSummary['spared'] {
     return this.read('spared')
   }

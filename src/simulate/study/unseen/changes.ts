@@ -125,6 +125,9 @@ const changes: { readonly [M in MetricName]: Change } = {
   'outage-length': { causes: of('outages'), form: lengths },
   'mean-outage': { causes: of('outages'), form: { kind: 'mean', of: 'outage' } },
   'mean-up': { causes: of('outages'), form: { kind: 'mean', of: 'up' } },
+  // These are about new systems, and their intervals allow for outages that did not occur.
+  'first-outage': { causes: () => [], form: share },
+  reliability: { causes: () => [], form: share },
   failover: { causes: of('failovers'), form: lengths },
   'two-at-once': { causes: of('twoLeaders'), form: lengths },
   'time-to-decide': { causes: of('decisions'), form: lengthsByTime },

@@ -1,7 +1,15 @@
 import { inPercent } from '../../../base/units/index.js'
 import { type Estimate, type ExpectationResult, judge } from '../../../results/index.js'
-import { type Expectation, hasUncertainFaults, metrics, missingPeriod, needsCounting } from '../../../scenario/index.js'
+import {
+  type Expectation,
+  hasUncertainFaults,
+  isAboutFirstOutage,
+  metrics,
+  missingPeriod,
+  needsCounting,
+} from '../../../scenario/index.js'
 import { subjectOf } from '../estimates/subject.js'
+import { withFirstOutage } from '../metrics/first-outage.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
@@ -26,6 +34,8 @@ export function verdictOn(study: StudyTrials, expectation: Expectation): JudgedE
     return { result: { ...result, unplanned: true }, open }
   }
   const judged = withStoredInterval(study, expectation, withUnseenFaults(study, expectation))
+  if (isAboutFirstOutage(expectation) && study.trials.length > 0)
+    return { ...judged, result: withFirstOutage(study, expectation, judged.result) }
   if (judged.result.verdict === 'unknown' && isLeftOpenBySample(study, expectation)) {
     const why = 'the sample of requests is too small; lower the `precision` and `floor` of `traffic`'
     return { ...judged, result: { ...judged.result, why, moreTrials: null } }

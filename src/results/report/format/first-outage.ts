@@ -1,0 +1,49 @@
+import { formatRounded, YEAR } from '../../../base/units/index.js'
+import { type Estimate, type ExpectationResult, NO_UPPER_BOUND } from '../../index.js'
+import { durationInterval, grouped, levelText, shareInterval } from './numbers.js'
+
+/** A mean time, which may be far longer than anything that is simulated. */
+export function longTime(us: number): string {
+  if (us >= NO_UPPER_BOUND) return 'never'
+  const years = us / YEAR
+  if (years < 10) return formatRounded(us)
+  return years < 1e9 ? `${grouped(Number(years.toPrecision(3)))}y` : `${years.toExponential(1).replace('e+', 'e')}y`
+}
+
+export function firstOutageInterval(e: Estimate): string {
+  if (e.low >= NO_UPPER_BOUND) return 'never'
+  return e.high < NO_UPPER_BOUND ? durationInterval(e) : `at least ${longTime(e.low)} (${levelText(e.level)} bound)`
+}
+
+/** Without a whole period in a trial only the upper end is known. */
+export function reliabilityInterval(e: Estimate): string {
+  if (e.low > 0 || e.value === 0) return shareInterval(e)
+  if (e.high === 1) return 'unknown'
+  return `at most ${Math.ceil(1000 * e.high) / 10}% (${levelText(e.level)} bound)`
+}
+
+/** Whether most first outages are failovers, from a figure with and without them. */
+export function dominateFailovers(metric: string, value: number, without: number): boolean {
+  return metric === 'reliability' ? value < without * without || (value === 0 && without > 0) : without > 2 * value
+}
+
+export const WITHOUT_FAILOVERS = 'not counting failovers'
+export const OF_A_YEAR = 'chance of a year without one'
+
+/** What stands under a target on the first outage. */
+export function firstOutageLines({
+  metric,
+  observed,
+  yearWithoutOutage,
+  withoutFailovers,
+}: ExpectationResult): string[] {
+  const text = metric === 'reliability' ? reliabilityInterval : firstOutageInterval
+  const isOpen = withoutFailovers?.high === NO_UPPER_BOUND && observed?.high !== NO_UPPER_BOUND
+  const differs =
+    observed && withoutFailovers && (isOpen || dominateFailovers(metric, observed.value, withoutFailovers.value))
+  const year = yearWithoutOutage && reliabilityInterval(yearWithoutOutage)
+  return [
+    ...(year ? [`${OF_A_YEAR}: ${year === 'unknown' ? 'needs a horizon of a year' : year}`] : []),
+    ...(differs ? [`${WITHOUT_FAILOVERS}: ${text(withoutFailovers)}`] : []),
+  ]
+}

@@ -1,0 +1,78 @@
+/** Whether a system that is all up again has the same future as a new one. What these rules do not cover has not. */
+import { byText } from '../../../base/numerics/index.js'
+import { hasLeader, mayLead, processFaultsOn, servicesNeeded } from '../../../scenario/index.js'
+import type { Source } from '../faults/source.js'
+import type { ServiceIndex, SourceIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
+
+/** With fewer shards, the outage rates of the placements of two trials may differ noticeably. */
+const MANY_SHARDS = 20
+
+/** What the system remembers, as a clause; null for nothing. */
+export function memoryOf(plan: Plan, needed: readonly ServiceIndex[], sources: readonly SourceIndex[]): string | null {
+  const { scenario } = plan
+  const { services, nodes, operations = [], restarts = [], crews = [] } = scenario
+  const own = sources.map(f => plan.sources[f])
+  for (const { label, lifetime, begins } of own) {
+    if (lifetime === null || begins !== undefined) return `${label} follows the calendar`
+    if (lifetime.kind !== 'exponential') return `the lifetimes of ${label} are not exponential`
+  }
+  const operation = [...operations, ...restarts].find(({ service }) => needed.includes(service))
+  if (operation !== undefined) return `${operation.id} follows the calendar`
+  const crew = crews.find(({ hours }) => hours !== undefined)
+  if (crew !== undefined) return `the crew ${crew.id} has hours`
+  if (scenario.spares !== undefined) return 'spares may be on order'
+  for (const s of needed) {
+    const { id, members, pods, replacement, sharding } = services[s]
+    if (pods !== undefined || replacement !== undefined) return `members of ${id} move`
+    if (processFaultsOn(scenario, members).length > 0 && members.some(n => nodes[n].process?.supervisor))
+      return `supervisors of ${id} count restarts`
+    if (sharding !== undefined && sharding.copysets === undefined && sharding.shards < MANY_SHARDS)
+      return `each trial places the shards of ${id} anew`
+    if (new Set(leadersOf(plan, s).map(leader => failuresOf(plan, leader, needed, own))).size > 1)
+      return `it matters which member of ${id} leads`
+  }
+  return null
+}
+
+/** The nodes of a member that may lead, and its services if it is one. */
+interface Leader {
+  readonly nodes: readonly number[]
+  readonly services: readonly ServiceIndex[]
+}
+
+/** None if the first member always takes the lead back. */
+function leadersOf({ scenario: { services } }: Plan, s: ServiceIndex): Leader[] {
+  const service = services[s]
+  const { redundancy, standby, of = [], members } = service
+  if (standby?.failback || (redundancy.kind === 'standby' && redundancy.config.failback)) return []
+  if (standby === undefined)
+    return hasLeader(service)
+      ? members.flatMap((n, m) => (mayLead(service, m) ? [{ nodes: [n], services: [] }] : []))
+      : []
+  return of.map(member => {
+    const found = new Set([member])
+    for (const one of found) for (const next of servicesNeeded(services[one])) found.add(next)
+    return { nodes: [...found].flatMap(one => services[one].members), services: [...found] }
+  })
+}
+
+/** Equal for leaders that fail equally often, and together with as many others. */
+function failuresOf(
+  { scenario }: Plan,
+  leader: Leader,
+  needed: readonly ServiceIndex[],
+  all: readonly Source[],
+): string {
+  const inside = new Set(leader.nodes)
+  const members = new Set(needed.flatMap(s => scenario.services[s].members))
+  const texts = all.flatMap(({ lifetime, repair, effect, hits, nodes, services }) => {
+    const struck = nodes.filter(n => inside.has(n)).length
+    if (struck === 0 && !services.some(s => leader.services.includes(s))) return []
+    const share = 'share' in effect && effect.share
+    return [
+      JSON.stringify([lifetime, repair, effect.kind, share, hits, struck, nodes.filter(n => members.has(n)).length]),
+    ]
+  })
+  return texts.sort(byText).join()
+}
