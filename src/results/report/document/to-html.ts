@@ -108,9 +108,9 @@ function rankingContent(ranking: Ranking): Content {
   return figure({ finding: chart.finding, key, ...cells }, bars(chart.bars, chart.full))
 }
 
-const expectationCells = ({ verdict, name, text, value, why }: ExpectationRow): Content[] => [
+const expectationCells = ({ verdict, name, text, value, why, lines = [] }: ExpectationRow): Content[] => [
   verdict !== 'none' && badge(verdict),
   html`${name !== '' && name !== text && `${name}: `}<code>${text}</code>`,
-  value,
+  [value, ...lines].join('; '),
   why.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`)),
 ]

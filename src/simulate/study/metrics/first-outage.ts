@@ -53,9 +53,13 @@ function shareSurvived(all: readonly FirstOutageCounts[], level: number): Estima
   return { ...most, low: clopperPearson(survived, count, level).low, method: `${most.method}, ${censored} censored` }
 }
 
+/** The number of outages if censored samples end with one as often as other failures did. */
+export const outagesWith = (censored: number, outages: number, excursions: number): number =>
+  outages + (censored * outages) / Math.max(outages, excursions - censored)
+
 /**
  * All time divided by all outages, as in regenerative simulation. A sample that is censored has a failed part. At worst
- * its outage follows at once, and at best it goes on like a new one. The estimate lets it end as others did.
+ * its outage follows at once, and at best it goes on like a new one.
  */
 function meanOfRenewals(all: readonly FirstOutageCounts[], level: number): Estimate {
   const [time, outages, censored] = [total(all, t => t.time), total(all, t => t.outages), total(all, t => t.censored)]
@@ -63,8 +67,13 @@ function meanOfRenewals(all: readonly FirstOutageCounts[], level: number): Estim
   const low = 1 / poissonRateInterval(outages + censored, time, level).high
   const method = `Garwood, ${outages} first outages from all up${censored === 0 ? '' : `, ${censored} censored`}`
   if (outages === 0) return { value: low, low, high: NO_UPPER_BOUND, level, method }
-  const ended = Math.max(outages, total(all, t => t.excursions) - censored)
-  const value = time / (outages + (censored * outages) / ended)
+  const value =
+    time /
+    outagesWith(
+      censored,
+      outages,
+      total(all, t => t.excursions),
+    )
   return { value, low, high: 1 / poissonRateInterval(outages, time, level).low, level, method }
 }
 
