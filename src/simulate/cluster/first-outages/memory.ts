@@ -21,7 +21,6 @@ export function memoryOf(plan: Plan, needed: readonly ServiceIndex[], sources: r
   if (operation !== undefined) return `${operation.id} follows the calendar`
   const crew = crews.find(({ hours }) => hours !== undefined)
   if (crew !== undefined) return `the crew ${crew.id} has hours`
-  if (scenario.spares !== undefined) return 'spares may be on order'
   for (const s of needed) {
     const { id, members, pods, replacement, sharding } = services[s]
     if (pods !== undefined || replacement !== undefined) return `members of ${id} move`

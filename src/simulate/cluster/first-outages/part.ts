@@ -67,7 +67,8 @@ function firstState({ scenario: { horizon } }: Plan, { questions, margin }: Firs
 /** A steady start is a new one only without memory, and only if all is up. */
 function begin(world: World, asked: FirstOutagePlan, state: FirstOutageState): void {
   const startsNew = world.plan.scenario.start === 'new'
-  if (asked.memory === null && !hasFaults(world, state) && isAllUp(world, asked)) state.newFrom = 0
+  if (asked.memory === null && !hasFaults(world, state) && isAllUp(world, asked) && restockedAt(world) === 0)
+    state.newFrom = 0
   if (startsNew || state.newFrom === 0) for (const tally of state.tallies) tally.began = 0
   state.stage = startsNew ? 'starting' : 'started'
   observeNow(world, asked, state)
@@ -82,7 +83,7 @@ function observeNow(world: World, asked: FirstOutagePlan, state: FirstOutageStat
   state.needsRepair =
     isDown && (state.needsRepair || world.state.services[asked.service].up || !canServe(world, asked.service))
   if (asked.memory !== null || isFaulty || !isAllUp(world, asked)) state.newFrom = -1
-  else if (state.newFrom < 0) state.newFrom = now + asked.settling
+  else if (state.newFrom < 0) state.newFrom = Math.max(now + asked.settling, restockedAt(world))
   for (const tally of state.tallies)
     observeFirstOutage(tally, now, tally.counts.withFailovers ? isDown : state.needsRepair, state.newFrom)
 }
@@ -98,6 +99,12 @@ function close({ plan }: World, _: FirstOutagePlan, { stage, tallies }: FirstOut
 function hasFaults({ state: { sources } }: World, state: FirstOutageState): boolean {
   if (state.changed.length > 0) state.changed = state.changed.filter(source => hasFault(sources[source]))
   return state.changed.length > 0
+}
+
+/** When the last spare on order arrives, from the start of measuring; 0 without one. */
+function restockedAt({ plan, state }: World): number {
+  const last = (state.workshop?.stocks ?? []).map(({ deliveries }) => Math.ceil(deliveries.at(-1) ?? 0) - plan.from)
+  return Math.min(plan.scenario.horizon + 1, Math.max(0, ...last))
 }
 
 function isAllUp({ plan, state }: World, { needed }: FirstOutagePlan): boolean {

@@ -8,6 +8,7 @@ import {
   type Measure,
   type Scenario,
   servicesNeeded,
+  warningsOf,
 } from '../../../scenario/index.js'
 import type { FirstOutageQuestion } from '../../tallies/index.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
@@ -58,7 +59,16 @@ export function firstOutagesOf(plan: Plan): FirstOutagePlan[] {
     // Any fault may occupy a crew or take a spare.
     const isShared = scenario.crews !== undefined || spares.length > 0
     const sources = [...plan.sources.keys()].filter(f => isShared || plan.sources[f].services.some(s => found.has(s)))
-    const settling = sum(needed.map(s => plan.settle[s] + timesIn([services[s].redundancy, services[s].standby])))
+    // A hand-over comes before the failure that it is for.
+    const leads = new Set(
+      needed.flatMap(s =>
+        services[s].members.flatMap(n => warningsOf(scenario.nodes[n]).map(({ lead }) => timesIn(lead))),
+      ),
+    )
+    const settling = sum([
+      ...leads,
+      ...needed.map(s => plan.settle[s] + timesIn([services[s].redundancy, services[s].standby])),
+    ])
     const repair = sources.reduce(
       (most, f) => Math.max(most, sum(plan.sources[f].repair.map(({ law }) => mean(law)))),
       0,
