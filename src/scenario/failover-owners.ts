@@ -29,15 +29,21 @@ export function presetOf(service: Service): (Preset & { readonly name: string })
 
 /** The settings that own the steps of a service's failover. */
 export function ownersOf(service: Service): Owners {
-  const { redundancy, members, standby } = service
+  const { redundancy, members, standby, manual } = service
+  // With a crew the step includes the wait for it, which no single setting owns.
+  const byHand = manual !== undefined &&
+    manual.crew === undefined && { agree: { setting: 'manual', value: mean(manual.time) } }
   if (standby !== undefined)
     return {
       detect: { setting: 'detector', value: detectorOwner(standby.monitor, 1).value },
+      ...byHand,
       promote: { setting: 'promotion', value: mean(standby.promotion) },
     }
   if (redundancy.kind === 'k-of-n') return service.pods?.waits ?? {}
   const owners = describedOf(service)?.owners?.(redundancy.config) ?? {}
-  return 'monitor' in redundancy ? { detect: detectorOwner(redundancy.monitor, members.length - 1), ...owners } : owners
+  return 'monitor' in redundancy
+    ? { detect: detectorOwner(redundancy.monitor, members.length - 1), ...byHand, ...owners }
+    : owners
 }
 
 /** Whether the setting that owns a step has the value of its default; for a distribution, the same mean. */

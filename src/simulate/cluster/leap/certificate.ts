@@ -9,6 +9,7 @@ import { monitorOf } from '../processes/peers.js'
 import { hasRefusals } from '../processes/refusals.js'
 import type { PeerState } from '../processes/state.js'
 import { listeningOf } from '../services/listening.js'
+import { hasJob } from '../services/manual-failover.js'
 import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum } from '../services/service-quorum.js'
 import { hasBit, type View, viewOf } from '../services/views.js'
@@ -79,11 +80,21 @@ function steadyService(world: World, group: LeapGroup): number | null {
   if (hasRefusals(world, group.index)) return null
   const statuses = statusesOf(world, group.index, service)
   const leader = leaderOf(view, statuses)
-  if (leader < 0 || !willRemain(world, service, view, leader)) return null
+  if (leader < 0) return awaitsPerson(world, group, view, statuses) ? view.live : null
+  if (!willRemain(world, service, view, leader)) return null
   const together = view.peers[leader]
   if (together !== view.live && !isIsolated(world, group.index, view, together)) return null
   if (!areInSync(view, statuses, leader)) return null
   return areDetectorsCorrect(world, group, together) ? together : null
+}
+
+/** Whether the backups of a standby only wait for a manual failover: they hear each other, and the old primary is down. */
+function awaitsPerson(world: World, group: LeapGroup, view: View, statuses: readonly (Status | null)[]): boolean {
+  const { manual, leader } = world.state.services[group.index]
+  if (!hasJob(manual) || hasBit(view.live, leader)) return false
+  const isIdle = (status: Status | null, m: number): boolean =>
+    status === null || (status.pending === 0 && view.peers[m] === view.live)
+  return statuses.every(isIdle) && areDetectorsCorrect(world, group, view.live)
 }
 
 /** Returns the serving member with the highest term, or -1. */

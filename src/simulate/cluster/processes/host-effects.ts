@@ -10,6 +10,7 @@ import { transmit, transmitOn } from '../network/sending.js'
 import type { LinkState } from '../network/state.js'
 import { noteDecision, noteHandOver } from '../services/decisions.js'
 import { noteData } from '../services/failover-steps.js'
+import { takesOver } from '../services/manual-failover.js'
 import { configOf, type HostedProtocol, protocolOf } from '../services/protocols.js'
 import { CLOCK, MESSAGE, SYNCED } from '../world/events.js'
 import type { GroupIndex, MemberIndex, NodeIndex, ProcessIndex } from '../world/indices.js'
@@ -187,6 +188,10 @@ export class HostEffects implements Effects<Plain> {
 
   clock(): number {
     return monotonic(this.world, this.node, this.world.now)
+  }
+
+  takesOver(isChosen: boolean): boolean {
+    return takesOver(this.world, this.process.service, this.process.member, isChosen)
   }
 
   private arm(timer: TimerState): void {

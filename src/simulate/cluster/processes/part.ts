@@ -1,3 +1,5 @@
+import { isPaused } from '../fleet/nodes.js'
+import { nodesOf } from '../fleet/placement.js'
 import { assertSame } from '../world/assert-same.js'
 import { CLOCK, MESSAGE, PEER_CHECK, REFUSAL, SYNC_SEEN, SYNCED, TIMER } from '../world/events.js'
 import type { Part } from '../world/part.js'
@@ -7,6 +9,7 @@ import { leaderOf } from './leader.js'
 import { haltProcess, startProcess } from './lifecycle.js'
 import { nodeOfProcess, processesOf, processesOn } from './plan.js'
 import { firstProcess } from './state.js'
+import { stepProcess } from './step.js'
 
 /** Processes that run protocols: their timers, disks, messages and failure detectors. */
 export const processes: Part = {
@@ -29,6 +32,14 @@ export const processes: Part = {
     },
     nodeStopped(world, n) {
       for (const p of processesOn(world, n)) haltProcess(world, p)
+    },
+    failedOverByHand(world, s) {
+      // Any input makes a waiting member ask again. A paused one asks when it resumes.
+      for (const [m, n] of nodesOf(world, s).entries()) {
+        const p = world.plan.firstProcess[s] + m
+        if (world.state.processes[p].status?.role === 'waiting' && !isPaused(world, n))
+          stepProcess(world, p, { kind: 'timer', name: 'take-over' })
+      }
     },
     findLeader(world, service, found) {
       const leader = leaderOf(world, service)

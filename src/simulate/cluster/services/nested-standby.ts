@@ -4,7 +4,7 @@
  * returns is heard at once.
  */
 import { sample } from '../../../base/random/index.js'
-import type { OutagePhase } from '../../../base/units/index.js'
+import type { ChargePhase } from '../../../base/units/index.js'
 import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, disjunction } from '../../tallies/index.js'
 import { SWITCH } from '../world/events.js'
@@ -13,6 +13,7 @@ import type { World } from '../world/world.js'
 import { type OwnCondition, startUp } from './charges.js'
 import { beginFailover, endFailover } from './decisions.js'
 import { enterStep } from './failover-steps.js'
+import { allowStart, awaitPerson, dismissPerson, tryFailover } from './manual-failover.js'
 import type { StandbyState } from './standby-state.js'
 import type { ServiceState } from './state.js'
 
@@ -36,6 +37,7 @@ export function standbyCondition(world: World, s: ServiceIndex, standby: NestedS
   for (const [m, { up }] of members.entries()) if (!up) group.own.copiedAt[m] = -1
   if (group.own.history !== undefined) noteStarts(group, group.own.history.upSince)
   const sets = replaceLost(group) ?? finishPromotion(group) ?? serve(group)
+  if (state.manual !== undefined && sets.length === 0) dismissPerson(world, s, 'open')
   return { up: sets.length === 0, sets }
 }
 
@@ -52,7 +54,7 @@ const isStarting = ({ state, plan }: World, { charges }: ServiceState): boolean 
 
 /** Detects an outage of the active member, and promotes another one. Returns null if the active member is then up. */
 function replaceLost(group: Group): ChargeSets | null {
-  const { world, standby, state, own, members } = group
+  const { world, s, standby, state, own, members } = group
   const active = members[own.active]
   if (active.up) {
     own.suspectedAt = -1
@@ -65,15 +67,21 @@ function replaceLost(group: Group): ChargeSets | null {
     const sinceHeartbeat = streamOf(group, 'detection').unit() * standby.monitor.heartbeat
     own.suspectedAt = Math.round(world.now + horizonOf(standby.monitor) - sinceHeartbeat)
     if (state.ownUp) beginFailover(world, state)
+    if (state.ownUp && state.manual !== undefined) state.lostAt = world.now
     enterStep(world, state, 'detect')
   }
   const candidates = candidatesOf(group)
   if (candidates.length === 0) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
+    if (state.manual !== undefined) allowStart(world, s)
     return disjunction(...members.flatMap(({ charges }, m) => (mayServe(group, m) ? [charges] : [])))
   }
   if (!hasCome(group, own.suspectedAt)) return inPhase(own.causes, 'detect')
+  if (state.manual !== undefined && !tryFailover(world, s)) {
+    enterStep(world, state, 'agree')
+    return inPhase(own.causes, awaitPerson(world, s, state.lostAt)!)
+  }
   own.movedBy = own.causes
   promote(group, elect(group, candidates))
   return null
@@ -171,5 +179,5 @@ function hasCome({ world, s, own }: Group, time: number): boolean {
   return false
 }
 
-const inPhase = (sets: ChargeSets, phase: OutagePhase): ChargeSets =>
+const inPhase = (sets: ChargeSets, phase: ChargePhase): ChargeSets =>
   sets.map(set => ascending(set.map(({ cause }) => cause)).map(cause => ({ cause, phase })))

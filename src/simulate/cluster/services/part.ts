@@ -1,7 +1,7 @@
 import { closeLedger } from '../../tallies/index.js'
 import { nodesOf, servicesOn } from '../fleet/placement.js'
 import { assertSame } from '../world/assert-same.js'
-import { SWITCH } from '../world/events.js'
+import { MANUAL_DONE, SWITCH } from '../world/events.js'
 import type { NodeIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
@@ -9,6 +9,7 @@ import { causes, noteDisturbance } from './charges.js'
 import { observeNow, settleServices } from './conditions.js'
 import { markDirty } from './dirty.js'
 import { findWakeUps } from './dormancy.js'
+import { beginManualWork, nextManualStep, onManualDone } from './manual-failover.js'
 import { servicesOf } from './plan.js'
 import { noteReplicas, tallyShards } from './sharded-service.js'
 import { settleSplitBrain } from './split-brain.js'
@@ -22,7 +23,10 @@ export const services: Part = {
   channels: ({ scenario }) => scenario.services.map(({ id }) => ['service', id] as const),
   state: plan => ({ services: plan.scenario.services.map(service => firstService(plan, service)) }),
   tools: ({ plan }) => ({ views: [], placements: [], dirty: plan.scenario.services.map(() => false) }),
-  events: { [SWITCH]: (world, { target }) => markDirty(world, target) },
+  events: {
+    [SWITCH]: (world, { target }) => markDirty(world, target),
+    [MANUAL_DONE]: (world, { target }) => onManualDone(world, target),
+  },
   hooks: {
     start(world) {
       for (const s of world.plan.scenario.services.keys()) markDirty(world, s)
@@ -60,7 +64,16 @@ export const services: Part = {
         markDirty(world, s)
       }
     },
-    findBoundaries: findWakeUps,
+    personArrived(world, s) {
+      beginManualWork(world, s)
+      markDirty(world, s)
+    },
+    findBoundaries(world, group, at) {
+      findWakeUps(world, group, at)
+      if (group.kind === 'service') at.push(nextManualStep(world, group.index))
+      // Sampled traffic asks for the whole world.
+      else if (group.index < 0) for (const s of world.state.services.keys()) at.push(nextManualStep(world, s))
+    },
     repairStep(world, source) {
       for (const s of world.plan.sources[source].services) markDirty(world, s)
     },

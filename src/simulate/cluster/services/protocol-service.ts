@@ -1,5 +1,5 @@
 import { type FailoverStep, traitsFor } from '../../../algorithms/protocols/index.js'
-import type { OutagePhase } from '../../../base/units/index.js'
+import type { ChargePhase } from '../../../base/units/index.js'
 import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario/index.js'
 import { ascending } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
@@ -9,6 +9,7 @@ import type { World } from '../world/world.js'
 import { chargeFor, falseSuspicion, type OwnCondition, startUp } from './charges.js'
 import { beginFailover, endFailover } from './decisions.js'
 import { enterStep, reportedStep } from './failover-steps.js'
+import { allowStart, awaitPerson, noteServing } from './manual-failover.js'
 import { minimalSets } from './minimal-sets.js'
 import { commits, inQuorum, learnQuorums, type Statuses, withoutRecovering } from './service-quorum.js'
 import { noteSplitBrain } from './split-brain.js'
@@ -38,6 +39,7 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   const electable = leader < 0 && canElect(service, state, view)
   if (leader >= 0 || (electable && !hasLeader(service))) {
     endFailover(world, state)
+    if (state.manual !== undefined) noteServing(world, s, statuses)
     if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators
     state.leader = leader
     state.everUp = true
@@ -57,6 +59,8 @@ function outageCondition(
   const service = world.plan.scenario.services[s]
   const state = world.state.services[s]
   if (state.ownUp) state.lostAt = world.now
+  if (state.manual !== undefined && (!electable || hasSteppedDown(world, state, statuses))) allowStart(world, s)
+  const byHand = state.manual === undefined ? null : awaitPerson(world, s, state.lostAt)
   if (!electable) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
@@ -77,10 +81,15 @@ function outageCondition(
   }
   const electors = electorsIn(service, state, view)
   const step = reportedStep(statuses, electors) ?? stepByRoles(service, electors, statuses, state.termAtStart)
-  enterStep(world, state, step)
-  const phase: OutagePhase = step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore'
+  const waitsFor = step === 'promote' ? null : byHand
+  enterStep(world, state, waitsFor === null ? step : 'agree')
+  const phase: ChargePhase = waitsFor ?? (step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore')
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase }))] }
 }
+
+/** Whether the primary of a standby has given up its role in this event, for a preferred member. */
+const hasSteppedDown = ({ now }: World, { handedOverAt, leader }: ServiceState, statuses: Statuses): boolean =>
+  handedOverAt === now && statuses[leader]?.role === 'backup'
 
 /**
  * Returns the condition of a service that no repair can restore, because too many members lost their state at once. The

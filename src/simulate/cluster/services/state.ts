@@ -2,6 +2,7 @@ import type { Quorum } from '../../../algorithms/quorum/index.js'
 import { errorSharesOf, firstQuorums, type Service } from '../../../scenario/index.js'
 import { type Charge, type DataTally, openLedger, openMinutes, type ServiceLedger } from '../../tallies/index.js'
 import type { Plan } from '../world/plan.js'
+import { firstManual, type ManualState } from './manual-failover.js'
 import type { PartialOutage } from './partial-outages.js'
 import { firstStandby, type StandbyState } from './standby-state.js'
 
@@ -70,6 +71,8 @@ export interface ServiceState {
   firstDual?: number
   /** Of a standby between services. */
   readonly standby?: StandbyState
+  /** Of a standby whose failovers can fail. */
+  readonly manual?: ManualState
   charges: readonly (readonly Charge[])[]
   /** The share of shards that are down, since when, and its integral over the measured time before that. */
   readonly shards?: { share: number; since: number; downtime: number }
@@ -117,6 +120,7 @@ export function firstService(plan: Plan, service: Service): ServiceState {
       },
     }),
     ...(service.standby !== undefined && { standby: firstStandby(service) }),
+    ...(service.manual !== undefined && { manual: firstManual() }),
     ...(service.sharding !== undefined && { shards: { share: 0, since: 0, downtime: 0 } }),
   }
 }

@@ -129,6 +129,9 @@ export const FORWARDED = 71
 /** A service without nodes gives answer `a` to attempt `b` of request `target`. */
 export const ANSWERED = 72
 
+/** A person finishes the failover of service `target`. */
+export const MANUAL_DONE = 73
+
 /** The failure of fault source `target` is announced. */
 export const WARN = 84
 /** A false alarm of the monitor of fault source `target` begins. */
