@@ -64,6 +64,7 @@ const wholeService = z.strictObject({
       length: rate,
       unavailability: share,
       terms: z.array(z.strictObject({ what: z.string(), mean: number })),
+      handOvers: z.strictObject({ perYear: rate, falseAlarms: rate, length: rate }).optional(),
     })
     .nullable(),
   unreplaced: z.strictObject({ unavailability: share, most: share }).optional(),

@@ -126,6 +126,18 @@ export interface SolvedFailover {
   readonly unavailability: number
   /** Phases of a failover, with their mean lengths. */
   readonly terms: readonly { readonly what: string; readonly mean: number }[]
+  /** Absent without warnings. `unavailability` includes them. */
+  readonly handOvers?: SolvedHandOvers
+}
+
+/** Preventive failovers: a warned leader or primary hands over before it fails. */
+export interface SolvedHandOvers {
+  /** Number per year, without failbacks. */
+  readonly perYear: number
+  /** Those of them that follow false alarms. */
+  readonly falseAlarms: number
+  /** Mean downtime of one. */
+  readonly length: number
 }
 
 export interface Importance {

@@ -1,4 +1,4 @@
-import { type CodePage, errorPage, warningPage } from './page.js'
+import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const pair = (warning: string, service = 'standby: { promotion: 30s, hand-over: 5s }'): string =>
   `nodes:\n  db:\n    count: 2\n    mtbf: 60d\n    mttr: 1h\n    warning: { share: 70%, ${warning} }\nservices:\n  db: { on: db, ${service} }`
@@ -24,6 +24,12 @@ export const failureWarningPages: readonly CodePage[] = [
     'a warning that comes too late',
     'A hand-over needs the old primary until its end. If that fails first, the others must detect the failure and promote a member as usual. The warning then only makes the outage begin sooner.',
     pair('lead: 2s'),
+    pair('lead: 10m'),
+  ),
+  notePage(
+    'R474',
+    'hand-overs are added to first order',
+    '`nines solve` replaces the failover of an announced failure by a hand-over, and adds one for each false alarm of the leader. If members are warned for much of the time, a leader often finds no heir. The bounds allow for that, and `nines run` simulates it.',
     pair('lead: 10m'),
   ),
 ]

@@ -41,8 +41,10 @@ export const neededBy = {
   'no-calendar': ['complete-fault-tree'],
   /** Only faults stop members. */
   'no-restarts': ['complete-fault-tree', 'pooling', 'sampled-traffic'],
-  /** Failures come unannounced. */
-  'no-warnings': ['complete-fault-tree', 'sampled-traffic'],
+  /** What requests meet depends only on the members that run. */
+  'no-warnings': ['sampled-traffic'],
+  /** Few warnings begin before a trial and last into it. */
+  'brief-warnings': ['steady-start'],
   /** Any member can answer any request. */
   'undivided-data': ['sampled-traffic'],
   /** Requests change the state of no node. */

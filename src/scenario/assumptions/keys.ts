@@ -9,6 +9,7 @@ import {
   autoscalers,
   type BreachFinder,
   changedVoters,
+  earlyWarnings,
   faultsWithHours,
   gracefulStops,
   hangsEndedEarly,
@@ -47,7 +48,7 @@ const ofFailureMode: Rules<keyof FailureMode> = {
   effect: [hangsEndedEarly],
   factor: null,
   aging: null,
-  warning: [warnedMembers],
+  warning: [warnedMembers, earlyWarnings],
   crew: [waitingRepairs],
   spares: [waitingRepairs],
 }

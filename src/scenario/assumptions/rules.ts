@@ -4,7 +4,7 @@ import { isAutoscaled, machinesOf } from '../controllers.js'
 import type { RepairNeeds } from '../crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
 import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
-import { preventionOf } from '../warnings.js'
+import { type FailureWarning, preventionOf, warningsOf } from '../warnings.js'
 import type { Assumption, Breach } from './assumptions.js'
 
 type Found = Omit<Breach, 'assumption'>
@@ -55,8 +55,21 @@ export const warnedMembers: BreachFinder = {
     scenario.services.flatMap(service =>
       preventionOf(scenario, service) === null
         ? []
-        : [{ reason: `${service.id} acts on warnings`, of: service.id, nodes: service.members, onlyDisturbs: true }],
+        : [{ reason: `${service.id} acts on warnings`, of: service.id, nodes: service.members }],
     ),
+}
+
+/** A trial begins without warnings, so it is out of equilibrium for about one lead. This is the most, as a share of it. */
+const MOST_LEAD = 0.02
+
+export const earlyWarnings: BreachFinder = {
+  breaks: 'brief-warnings',
+  find: scenario =>
+    warnedMembers.find(scenario).flatMap(({ of, nodes }) => {
+      const isEarly = ({ lead }: FailureWarning): boolean => mean(lead) > MOST_LEAD * scenario.horizon
+      const reason = `warnings of ${of} have a lead of more than 2% of the horizon`
+      return nodes.some(n => warningsOf(scenario.nodes[n]).some(isEarly)) ? [{ reason, of, nodes }] : []
+    }),
 }
 
 /** The machines that fulfil a condition on the faults of their processes, as one breach. */

@@ -90,6 +90,9 @@ function advisedBy(Formulas: typeof Model, result: RunResult, scenario: Scenario
   return { ...result, services }
 }
 
+const hasHandOvers = (found: ReturnType<Model['failover']>): boolean =>
+  found !== null && 'estimate' in found && found.estimate.handOvers !== undefined
+
 function adviceOnRun(
   service: ServiceResult,
   { s, target }: Omit<Goal, 'rest'>,
@@ -105,6 +108,8 @@ function adviceOnRun(
   const { low, value, high } = service.unavailability
   const formula = start.unavailability
   const known = new Set(model.unmerged.map(({ id }) => id))
+  if (model.needed(s).some(n => hasHandOvers(model.failover(n))))
+    known.add('hand-over/warning').add('hand-over/false-alarm')
   const others = service.causes.filter(({ id }) => !known.has(id))
   const [reason] = leftOutOf(start.model, s, start.topEvent)
   const uncovered = others.reduce((sum, { downtime }) => sum + downtime, 0) / Math.max(1, service.measured)

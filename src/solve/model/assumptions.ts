@@ -118,10 +118,12 @@ function failovers(model: Model): Note[] {
   return model.scenario.services.flatMap(({ id, standby }, s) => {
     const failover = model.failover(s)
     if (failover === null || 'why' in failover) return []
-    const { terms, handBack, cutOff } = failover.estimate
+    const { terms, handBack, cutOff, handOvers } = failover.estimate
     const length = terms.reduce((sum, term) => sum + term.mean, 0)
     const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
     const alone = `${id}: its leader is cut off from the clients alone for ${inPercent(cutOff, 2)} % of the time; the other members still hear it, and none takes over`
+    const warned = (length: number): string =>
+      `${id}: a warning or a false alarm costs a hand-over of ${formatRounded(length)}, and an announced failure no failover; another member is assumed to be up and not warned`
     const back = handBack === 0 ? '' : `, and ${formatRounded(handBack)} when it hands back`
     const made = terms.map(term => `${term.what} ${formatRounded(term.mean)}`).join(' + ')
     return [
@@ -129,6 +131,7 @@ function failovers(model: Model): Note[] {
         'R425',
         `${id}: a failover of ${formatRounded(length)} (${made}) whenever ${standby === undefined ? 'its leader stops' : 'its active member is down for longer than the notice'}${sooner}${back}, to first order; verdicts allow for half and twice that duration`,
       ),
+      ...(handOvers === undefined ? [] : [note('R474', warned(handOvers.length))]),
       ...(cutOff > 0 ? [note('R427', alone)] : []),
     ]
   })

@@ -2,6 +2,7 @@ import { byText, nearly } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import type { CausingFault, SolvedCause } from '../../results/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
+import type { HandOverDowntime, HandOvers } from './hand-overs.js'
 import { componentImportances } from './importance.js'
 import type { Model } from './model.js'
 import type { CompiledTopEvent } from './top-event.js'
@@ -111,6 +112,14 @@ function faultOf(
   return failure && { effect: failure.effect, name: failure.name, ...parts }
 }
 
+function handOverCauses(id: string, { warned, falseAlarms }: HandOverDowntime, year: number): SolvedCause[] {
+  const causeOf = (name: string, label: string, { rate, unavailability }: HandOvers): SolvedCause => ({
+    ...{ ids: [`${id}/hand-over/${name}`], singlePoint: false, label: `hand-overs of ${id} after ${label}` },
+    ...{ share: unavailability, outagesPerYear: rate * year },
+  })
+  return [causeOf('warning', 'warnings', warned), causeOf('false-alarm', 'false alarms', falseAlarms)]
+}
+
 /** Their `share` is an unavailability, like that of the other causes before all are divided by their sum. */
 function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
   const causeOfFailovers = (n: number, share: number, rate: number): SolvedCause => {
@@ -127,7 +136,10 @@ function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
   const causes = model.inSeries(s).flatMap(n => {
     const failover = model.failover(n)
     if (failover === null || 'why' in failover) return []
-    return [causeOfFailovers(n, failover.estimate.unavailability, failover.estimate.rate)]
+    const { unavailability, rate, handOvers } = failover.estimate
+    const kinds = handOvers === undefined ? [] : handOverCauses(model.scenario.services[n].id, handOvers, year)
+    const [share, perYear] = [sum(kinds.map(one => one.share)), sum(kinds.map(one => one.outagesPerYear))]
+    return [causeOfFailovers(n, Math.max(0, unavailability - share), Math.max(0, rate - perYear / year)), ...kinds]
   })
   const share = model.unelectableTime(s)?.estimate ?? 0
   const label = 'too few members are up to elect a leader'

@@ -9,6 +9,7 @@ import {
   nodesStruck,
   ownersOf,
   presetOf,
+  preventionOf,
   processFaultsOn,
   type Scenario,
   type Service,
@@ -16,6 +17,7 @@ import {
 import type { Component, Tuning } from './component.js'
 import { protocolTerms } from './failover-terms.js'
 import { losesAll } from './fault-effect.js'
+import { type HandOverDowntime, handOverLaw, handOversOf, Warned } from './hand-overs.js'
 import type { Layout } from './layout.js'
 import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
@@ -41,6 +43,8 @@ export interface FailoverDowntime {
   readonly terms: readonly { readonly what: string; readonly mean: number }[]
   /** Mean time without a primary when it hands back to a preferred member; 0 if it does not. */
   readonly handBack: number
+  /** Absent without warnings. They are part of `rate` and `unavailability`, but not of `length`. */
+  readonly handOvers?: HandOverDowntime
   /** The lower of `unavailability` and its mean within the horizon. */
   readonly least: number
   readonly omissions: readonly OmittedCause[]
@@ -76,6 +80,8 @@ export function failoverOf(
   if (why !== '') return { why }
   if (presetOf(service) !== null && processFaultsOn(scenario, service.members).length > 0)
     return { why: 'a process that ends is replaced sooner than a lost machine' }
+  const isWarned = preventionOf(scenario, service) !== null
+  if (isWarned && presetOf(service) !== null) return { why: 'there is no formula for its hand-overs after warnings' }
   const prompt = termsOf(scenario, layout, service)
   if (typeof prompt === 'string') return { why: prompt }
   const terms = [...lateTimers(scenario, service), ...prompt]
@@ -83,8 +89,11 @@ export function failoverOf(
   const whole = factor * terms.reduce((sum, term) => sum + term.mean, 0)
   const rest = factor * prompt.slice(1).reduce((sum, term) => sum + term.mean, 0)
   const silence = silenceOf(service)
-  const succession = faster(withRequests(successionOf(service), scenario, s), factor)
-  const leaderFaults = [...faultsOnMembers(service, succession.candidates, components), ...faultsOnLeader(scenario, s)]
+  const handOver = handOverLaw(service, rest, factor)
+  const succession = withHandOver(faster(withRequests(successionOf(service), scenario, s), factor), service, handOver)
+  const strikes = [...faultsOnMembers(service, succession.candidates, components), ...faultsOnLeader(scenario, s)]
+  const warned = isWarned ? new Warned(scenario, service, succession, handOver, strikes) : null
+  const leaderFaults = warned?.faults ?? strikes
   const leadership = new Leadership(
     succession,
     { notice: whole - rest, rest, period: factor * silence.period },
@@ -100,14 +109,16 @@ export function failoverOf(
   const mistakes = falseSuspicions(scenario, layout, service, silence)
   return {
     estimate: {
-      rate: usual.rate,
+      rate: usual.rate + usual.warned + usual.alarms,
       length: usual.rate === 0 ? whole : usual.failovers / usual.rate,
       unavailability: Math.min(1, downtimeOf(usual)),
       cutOff: Math.min(1, usual.cutOff),
       terms: [...prompt, ...lateTimers(scenario, service)],
       handBack,
-      least,
+      ...(warned !== null && { handOvers: handOversOf(usual, mean(handOver), handBack > 0) }),
+      least: warned?.least(least, usual) ?? least,
       omissions: [
+        ...(warned?.omissions(whole) ?? []),
         ...partial,
         ...omissions,
         { reason: 'lost or late heartbeats look like crashes', most: mistakes * upset },
@@ -123,6 +134,12 @@ function withRequests(succession: Succession, { workloads, services }: Scenario,
   return isBehind ? { ...succession, rejoin: 'election' } : succession
 }
 
+/** A failback is a hand-over. */
+function withHandOver(succession: Succession, { redundancy }: Service, handOver: Law): Succession {
+  const hasOwnTime = redundancy.kind === 'standby' && redundancy.config.handOver !== undefined
+  return hasOwnTime ? { ...succession, handBack: mean(handOver) } : succession
+}
+
 function faster(succession: Succession, factor: number): Succession {
   const { handBack, restart } = succession
   return {
@@ -135,6 +152,8 @@ function faster(succession: Succession, factor: number): Succession {
 /** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
 function unknownLeader({ next, rejoin, ranks }: Succession, leaderFaults: readonly LeaderFault[]): boolean {
   if (next === 'unknown') return true
+  // A warned leader chooses its heir, so the members do not lead in turn.
+  if (next === 'any' && leaderFaults.some(({ warning }) => warning !== undefined)) return true
   if (ranks.length > 1 && new Set(ranks).size === ranks.length) return false
   return leaderFaults.some(({ kind }) => kind === 'partial' || (kind === 'isolate' && rejoin === 'unknown'))
 }
@@ -168,6 +187,24 @@ export function rateOfStops(components: readonly Component[], service: Service, 
   return unknownLeader(succession, leaderFaults)
     ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
     : leadership.over(horizon).rate
+}
+
+/**
+ * The same for a service that acts on warnings: the rates of failovers, and of hand-overs after true warnings and after
+ * false alarms.
+ */
+export function ratesWithWarnings(
+  scenario: Scenario,
+  components: readonly Component[],
+  service: Service,
+): Pick<LeaderLosses, 'rate' | 'warned' | 'alarms'> {
+  const succession = successionOf(service)
+  const strikes = faultsOnMembers(service, succession.candidates, components)
+  const warned = new Warned(scenario, service, succession, handOverLaw(service, 0, 1), strikes)
+  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, warned.faults)
+  const all = unknownLeader(succession, warned.faults) ? leadership.each : [leadership.over(scenario.horizon)]
+  const most = (of: keyof LeaderLosses): number => Math.max(0, ...all.map(one => one[of]))
+  return { rate: most('rate') + warned.rateWithoutHeir(false), warned: most('warned'), alarms: most('alarms') }
 }
 
 /** The nodes of a service without the observers and stores that a preset adds. */

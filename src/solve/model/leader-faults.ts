@@ -9,9 +9,9 @@ export interface LeaderFault {
   readonly label: string
   /**
    * `stop`: members stop. `isolate`: they lose the clients and all other members. `clients`: they lose only the clients,
-   * so no member suspects them. `partial`: any other cut between members.
+   * so no member suspects them. `partial`: any other cut between members. `alarm`: a false alarm.
    */
-  readonly kind: 'stop' | 'isolate' | 'clients' | 'partial'
+  readonly kind: 'stop' | 'isolate' | 'clients' | 'partial' | 'alarm'
   /** The members that it strikes, by their places; null for the one that leads. */
   readonly members: ReadonlySet<number> | null
   /** Whether the others cannot serve, so that the structure function counts its whole length. */
@@ -23,6 +23,14 @@ export interface LeaderFault {
   readonly meanDown: number
   /** E[min(length, t)]. */
   readonly within: (t: number) => number
+  readonly component?: Component
+  /** The shares of strikes that are announced and that need no failover, and the mean lead and downtime of a warning. */
+  readonly warning?: {
+    readonly share: number
+    readonly prevented: number
+    readonly lead: number
+    readonly length: number
+  }
 }
 
 /** The components that stop members of a service or cut their links. Pauses are left out. */
@@ -32,13 +40,15 @@ export function faultsOnMembers(
   all: readonly Component[],
 ): LeaderFault[] {
   const quorums = firstQuorums(service)
-  return all.flatMap(({ label, effect, rate, unavailability: share, meanDown, cycle, shock }): LeaderFault[] => {
+  return all.flatMap((component): LeaderFault[] => {
+    const { label, effect, rate, unavailability: share, meanDown, cycle, shock } = component
     const found = rate === 0 || shock !== undefined ? null : reachOf(service.members, effect)
     if (found === null) return []
     const isSpared = (m: number): boolean => !found.members.has(m)
     const hasQuorum = found.kind === 'clients' || quorums === null || isQuorum(quorums.elect, isSpared)
     const isFatal = !(hasQuorum && candidates.some(isSpared))
-    return [{ label, ...found, isFatal, rate: rate / (1 - share), share, meanDown, within: withBoot(cycle, meanDown) }]
+    const within = withBoot(cycle, meanDown)
+    return [{ label, ...found, isFatal, rate: rate / (1 - share), share, meanDown, within, component }]
   })
 }
 

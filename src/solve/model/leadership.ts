@@ -24,9 +24,15 @@ export interface LeaderLosses {
   readonly returns: number
   /** Time in which the leader has lost only its clients. */
   readonly cutOff: number
+  /** Hand-overs after true warnings and after false alarms, and the downtime of each kind. */
+  readonly warned: number
+  readonly warnedTime: number
+  readonly alarms: number
+  readonly alarmTime: number
 }
 
-export const downtimeOf = ({ failovers, returns, cutOff }: LeaderLosses): number => failovers + returns + cutOff
+export const downtimeOf = ({ failovers, returns, cutOff, warnedTime, alarmTime }: LeaderLosses): number =>
+  failovers + returns + cutOff + warnedTime + alarmTime
 
 type Sums = { -readonly [K in keyof LeaderLosses]: number }
 
@@ -54,7 +60,7 @@ export class Leadership {
       return 1 - 1 / (1 + ratio)
     })
     const each = candidates.map((_, i) => {
-      const sums = { rate: 0, failovers: 0, returns: 0, cutOff: 0 }
+      const sums = { rate: 0, failovers: 0, returns: 0, cutOff: 0, warned: 0, warnedTime: 0, alarms: 0, alarmTime: 0 }
       for (const fault of faults) this.#add(fault, i, sums)
       return sums
     })
@@ -69,17 +75,40 @@ export class Leadership {
     const again = 1 / Math.min(time, FOR_EVER)
     const shares = stationaryDistribution(this.#moves.map(row => row.map((rate, j) => rate + again * first(j))))
     const mean = (of: keyof LeaderLosses): number => this.each.reduce((sum, own, i) => sum + shares[i] * own[of], 0)
-    return { rate: mean('rate'), failovers: mean('failovers'), returns: mean('returns'), cutOff: mean('cutOff') }
+    return {
+      ...{ rate: mean('rate'), failovers: mean('failovers'), returns: mean('returns'), cutOff: mean('cutOff') },
+      ...{
+        warned: mean('warned'),
+        warnedTime: mean('warnedTime'),
+        alarms: mean('alarms'),
+        alarmTime: mean('alarmTime'),
+      },
+    }
   }
 
   #add(fault: LeaderFault, i: number, sums: Sums): void {
     const { kind, members, isFatal, share } = fault
     const isLeader = members?.has(this.#succession.candidates[i]) ?? true
-    if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
+    if (fault.warning !== undefined && isLeader) this.#addWarned(fault, fault.warning, i, sums)
+    else if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
     else if (kind === 'partial') return
     else if (isFatal) this.#addOutage(fault, i, isLeader, sums)
     else if (isLeader) this.#addLoss(fault, i, sums)
     else if (kind === 'isolate') this.#addRejoin(fault, i, sums)
+  }
+
+  /** A hand-over moves the lead as a failover does. The strikes that it does not prevent are ordinary ones. */
+  #addWarned(fault: LeaderFault, warning: NonNullable<LeaderFault['warning']>, i: number, sums: Sums): void {
+    const { share, prevented, lead, length } = warning
+    const isAlarm = fault.kind === 'alarm'
+    sums[isAlarm ? 'alarms' : 'warned'] += fault.rate * share
+    sums[isAlarm ? 'alarmTime' : 'warnedTime'] += fault.rate * share * length
+    if (fault.isFatal) return this.#addOutage(fault, i, true, sums)
+    // The member of a false alarm has nothing to catch up on.
+    const away = isAlarm ? lead - this.#succession.catchUp : lead + fault.meanDown
+    for (const [j, chance] of this.#successors(fault, i).entries())
+      this.#move(i, j, fault.rate * prevented * chance, away)
+    if (!isAlarm) this.#addLoss({ ...fault, rate: fault.rate * (1 - prevented) }, i, sums)
   }
 
   /** The structure function counts the strike itself. A leader that it stops has no advantage in the next election. */

@@ -7,7 +7,7 @@ import { mean } from '../../base/laws/index.js'
 import { exp, expm1, sum } from '../../base/numerics/index.js'
 import { horizonOf, type NestedStandby } from '../../scenario/index.js'
 import type { Component } from './component.js'
-import { type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
+import { type FailoverDowntime, type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
 import { componentImportances } from './importance.js'
 import { type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
@@ -97,7 +97,7 @@ function memberOf(
     const { meanDown } = components[c]
     const one =
       event !== undefined
-        ? ofFailover(meanDown, times)
+        ? ofInterruptions(event.failover, meanDown, times)
         : fatal.has(c)
           ? ofRepair(components[c], times)
           : ofOverlap(meanDown, times)
@@ -140,6 +140,16 @@ function ofOverlap(meanDown: number, times: Times): Losses {
   const cost = costOf(exponentially(meanDown / 2), times)
   const whole = (times.earliest + times.latest) / 2 + times.switching
   return { ...cost, least: 0, most: Math.max(whole, TRUST * cost.estimate) }
+}
+
+/** Many short hand-overs and a few long failovers are noticed otherwise than outages of their mean length. */
+function ofInterruptions({ rate, length, handOvers }: FailoverDowntime, meanDown: number, times: Times): Losses {
+  if (handOvers === undefined) return ofFailover(meanDown, times)
+  const part = (handOvers.warned.rate + handOvers.falseAlarms.rate) / rate
+  const [short, long] = [ofFailover(handOvers.length, times), ofFailover(length, times)]
+  const mixed = (of: keyof Losses): number => part * short[of] + (1 - part) * long[of]
+  // A failback may follow each of them.
+  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') + short.most }
 }
 
 /** A failover within a member may take twice its estimate, or vary as an exponential time does. */

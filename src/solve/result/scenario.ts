@@ -152,8 +152,13 @@ function solvedService(model: Model, s: number, { cutSets, draft, work }: Asked)
 function failoverOf(model: Model, s: number, year: number): SolvedFailover | null {
   const failover = model.failover(s)
   if (failover === null || 'why' in failover) return null
-  const { rate, length, unavailability, terms } = failover.estimate
-  return { perYear: rate * year, length, unavailability, terms }
+  const { rate, length, unavailability, terms, handOvers } = failover.estimate
+  if (handOvers === undefined) return { perYear: rate * year, length, unavailability, terms }
+  const [warned, falseAlarms] = [handOvers.warned.rate * year, handOvers.falseAlarms.rate * year]
+  return {
+    ...{ perYear: Math.max(0, rate * year - warned - falseAlarms), length, unavailability, terms },
+    handOvers: { perYear: warned + falseAlarms, falseAlarms, length: handOvers.length },
+  }
 }
 
 function componentOf({ components }: Model, importance: ModelImportance, year: number): ComponentImportance {

@@ -56,7 +56,10 @@ export function outagesText({ outages, failover, total, unavailability }: Solved
     `${often(outages.perYear, failovers ? 'other outage' : 'outage')}, MTTR ${duration(outages.meanOutage)}`
   // The failovers of a dependency are in the downtime, but their number is not known here.
   if (others && !failovers && total > unavailability) return `${others}, not counting failovers`
-  return [failovers, others].filter(Boolean).join('; ')
+  const handOvers =
+    failover?.handOvers?.perYear &&
+    `${often(failover.handOvers.perYear, 'hand-over')} of ${duration(failover.handOvers.length)}`
+  return [failovers, handOvers, others].filter(Boolean).join('; ')
 }
 
 export function serviceFacts(service: SolvedService, period: Period): Fact[] {
@@ -72,6 +75,10 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
   if (service.failover !== null && service.failover.perYear > 0) {
     const { perYear, length } = service.failover
     facts.push({ label: 'failovers', value: `${often(perYear)}, about ${duration(length)} each` })
+  }
+  if (service.failover?.handOvers?.perYear) {
+    const { perYear, length } = service.failover.handOvers
+    facts.push({ label: 'hand-overs', value: `${often(perYear)}, about ${duration(length)} each` })
   }
   if (service.shardsDown !== undefined)
     facts.push({ label: 'shards down', value: `${shareInterval(exactly(service.shardsDown))} on average` })

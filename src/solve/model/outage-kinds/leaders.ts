@@ -1,7 +1,14 @@
 import { mean } from '../../../base/laws/index.js'
-import { leaderStruck, natureOf, type Scenario } from '../../../scenario/index.js'
+import {
+  handOverOf,
+  leaderStruck,
+  natureOf,
+  preventionOf,
+  type Scenario,
+  type Service,
+} from '../../../scenario/index.js'
 import type { Component, Effect } from '../component.js'
-import { leadingNodes, rateOfStops, termsOf } from '../failover.js'
+import { leadingNodes, rateOfStops, ratesWithWarnings, termsOf } from '../failover.js'
 import type { Layout } from '../layout.js'
 
 /** Time without a leader, which structure functions do not contain. */
@@ -66,7 +73,10 @@ export function leaderlessOf(
   const unknown = typeof terms === 'string'
   const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
   const onNodes = components.filter(({ set }) => set >= 0)
-  const rates = new Map([[`failover of ${service.id}`, rateOfStops(onNodes, service, scenario.horizon)]])
+  const warned = preventionOf(scenario, service) === null ? null : ratesWithWarnings(scenario, onNodes, service)
+  const rates = new Map([
+    [`failover of ${service.id}`, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon)],
+  ])
   const leading = leadingNodes(service)
   for (const { family, effect, part, rate, set, shock } of components) {
     if (shock !== undefined) continue
@@ -79,7 +89,24 @@ export function leaderlessOf(
       rates.set(family, Math.max(rates.get(family) ?? 0, rate))
     }
   }
-  return [...rates].flatMap(([label, rate]) => (rate > 0 ? [{ label, rate, length, unknown }] : []))
+  const failovers = [...rates].flatMap(([label, rate]) => (rate > 0 ? [{ label, rate, length, unknown }] : []))
+  return warned === null ? failovers : [...failovers, ...handOvers(service, warned, { length, unknown })]
+}
+
+/** A transfer of leadership takes no longer than a failover. A failback follows each hand-over of a standby that has one. */
+function handOvers(
+  service: Service,
+  { warned, alarms }: { readonly warned: number; readonly alarms: number },
+  failover: Pick<Leaderless, 'length' | 'unknown'>,
+): Leaderless[] {
+  const { id, redundancy } = service
+  const own = handOverOf(service)
+  const times = redundancy.kind === 'standby' && redundancy.config.failback === true ? 2 : 1
+  const lasting = own === null ? failover : { length: times * mean(own), unknown: false }
+  return [
+    { label: `hand-over of ${id} after a warning`, rate: warned, ...lasting },
+    { label: `hand-over of ${id} after a false alarm`, rate: alarms, ...lasting },
+  ].filter(({ rate }) => rate > 0)
 }
 
 /** Whether a pause or a cut can depose a leader, and `rateOfStops` does not count it. */
