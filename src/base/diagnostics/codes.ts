@@ -6,6 +6,7 @@ import { crewPages } from './codes-crews.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
 import { firstOutagePages } from './codes-first-outage.js'
+import { fitPages } from './codes-fit.js'
 import { historyPages } from './codes-histories.js'
 import { importingPages } from './codes-importing.js'
 import { incidentPages } from './codes-incidents.js'
@@ -67,6 +68,7 @@ export const pages: readonly CodePage[] = [
   ...failureWarningPages,
   ...importingPages,
   ...incidentPages,
+  ...fitPages,
   ...plausibilityPages,
   ...rolloutPages,
   ...presetWarningPages,

@@ -2,7 +2,7 @@
  * Reads users' records of outages: exports of incident tools, spreadsheets, logs of states, and range queries of
  * Prometheus. What was guessed is part of the result. What cannot be known is refused with the reason.
  */
-export { unitInName } from './column-names.js'
+export { readFailureRecords } from './failure-records.js'
 export type {
   ColumnUse,
   Incident,
@@ -12,5 +12,7 @@ export type {
   Series,
   TimeSpan,
 } from './incident-list.js'
-export { MOST_INCIDENT_BYTES, readDurationColumn, readIncidents, readRecords } from './read-incidents.js'
+export type { LifeData, LifeDataOptions, SampleKind } from './life-data.js'
+export { MOST_INCIDENT_BYTES, readIncidents } from './read-incidents.js'
+export { timeSamplesOf } from './time-samples.js'
 export { fixedZone, printMoment, type TimeZone, UTC, utcOf } from './time-zone.js'

@@ -1,6 +1,5 @@
-import { type CsvTable, readAnyTable } from '../csv/index.js'
+import { readAnyTable } from '../csv/index.js'
 import { listing, type Problem, say, words } from '../diagnostics/index.js'
-import { profilesOf } from './cells.js'
 import { rankOf } from './column-names.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { selectRows } from './filters.js'
@@ -8,7 +7,6 @@ import type { IncidentList, IncidentOptions } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
 import { accepted, attempt, columnNamed, type Reading, refuse } from './reading.js'
 import { readStateLog } from './state-log.js'
-import { readLengths, type Values } from './times.js'
 
 /** A text must fit into one string. */
 export const MOST_INCIDENT_BYTES = 400e6
@@ -22,31 +20,18 @@ export function readIncidents(text: string, file: string, options: IncidentOptio
     const columns = columnsOf(reading.table, options)
     const { start, state, ends, duration } = columns
     if (duration === null && (start === null || (ends.length === 0 && state === null))) refuseColumns(reading, columns)
-    const list =
-      start !== null && state !== null ? readStateLog(reading, columns, start) : readIncidentRows(reading, columns)
-    return { ...list, labels: labelsOf(reading, columns), notes: reading.notes }
+    return listOf(reading, columns)
   })
 }
 
-/** The rows of a file that the filters leave, for callers who choose their own columns. */
-export function readRecords(
-  text: string,
-  file: string,
-  options: IncidentOptions = {},
-): { readonly table: CsvTable; readonly notes: readonly string[] } | Problem {
-  return attempt(() => readingOf(text, file, options))
+export function listOf(reading: Reading, columns: Columns): IncidentList {
+  const { start, state } = columns
+  const list =
+    start !== null && state !== null ? readStateLog(reading, columns, start) : readIncidentRows(reading, columns)
+  return { ...list, labels: labelsOf(reading, columns), notes: reading.notes }
 }
 
-/** The durations in a column, one for each row: null for an empty cell, NaN for one that cannot be read. */
-export function readDurationColumn(
-  table: CsvTable,
-  column: number,
-  options: IncidentOptions = {},
-): { readonly values: Values; readonly as: string } | Problem {
-  return attempt(() => readLengths({ table, options, notes: [] }, profilesOf(table)[column]))
-}
-
-function readingOf(text: string, file: string, options: IncidentOptions): Reading {
+export function readingOf(text: string, file: string, options: IncidentOptions): Reading {
   const notes: string[] = []
   const isHeader = (names: readonly string[]) =>
     names.some(name => (['start', 'time', 'duration'] as const).some(role => rankOf(role, name) < Infinity))

@@ -4,9 +4,11 @@ import type { ColorChoice } from '../appearance.js'
 import type { AlertOptions, BudgetOptions } from '../calc/budgets.js'
 import type { CreditOptions } from '../calc/credit.js'
 import type { DetectorOptions } from '../calc/detector.js'
+import type { FitOptions } from '../calc/fit.js'
 import type { QueueOptions } from '../calc/queues.js'
 import type { ReplicasOptions } from '../calc/replicas.js'
 import type { Environment } from '../environment.js'
+import { addIncidentOptions } from './incident-options.js'
 
 interface Formatted {
   readonly format: 'text' | 'json' | 'markdown'
@@ -104,6 +106,23 @@ export function addForms(calc: Command, environment: Environment, color: () => C
     async ([promise], options: CreditOptions) => {
       const { calcCredit } = await import('../calc/credit.js')
       return calcCredit(promise, options, color(), environment)
+    },
+  )
+
+  answers(
+    addIncidentOptions(
+      form('fit', 'distributions fitted to your failure and repair times', [
+        'failures.csv',
+        'disks.csv --column age --unit h --censored status=0',
+      ])
+        .argument('<file>', 'CSV with lifetimes or repair times, or a list of incidents; - is standard input')
+        .option('--column <name>', 'the column with the times')
+        .option('--censored <column=values>', 'the rows whose time had not ended, e.g. status=0')
+        .addOption(new Option('--as <kind>', 'what the times are').choices(['life', 'repair'])),
+    ),
+    async ([file], options: FitOptions) => {
+      const { calcFit } = await import('../calc/fit.js')
+      return calcFit(file, options, color(), environment)
     },
   )
 

@@ -9,20 +9,24 @@ export interface Answer {
   readonly figure?: readonly string[]
   readonly tables: readonly Table[]
   readonly notes: readonly string[]
+  /** Lines to paste into a scenario. */
+  readonly yaml?: readonly string[]
   /** Plain data. Times are in microseconds; a value that is not finite is null. */
   readonly document: { readonly [key: string]: unknown }
 }
 
 const LABEL = 16
 const WIDTH = 80
+const PASTE = 'for a node in a scenario'
 
 /** For a terminal: at most 80 columns wide where possible, and readable without colour. */
-function renderAnswerText({ facts, figure = [], tables, notes }: Answer): string {
+function renderAnswerText({ facts, figure = [], tables, notes, yaml = [] }: Answer): string {
   const blocks = [
     facts.map(({ label, value }) => `${label.padEnd(LABEL)}${forTerminal(value)}`),
     figure,
     ...tables.map(tableLines),
-    notes.flatMap(note => wrap(note, WIDTH)),
+    notes.flatMap(note => wrap(forTerminal(note), WIDTH)),
+    yaml.length === 0 ? [] : [PASTE, ...yaml.map(line => `  ${line}`)],
   ]
   return `${blocks
     .filter(lines => lines.length > 0)
@@ -37,10 +41,11 @@ function tableLines({ title, titles, rows, bare = false }: Table): string[] {
   return [...(title === undefined ? [] : [title]), ...lines]
 }
 
-function renderAnswerMarkdown({ facts, figure = [], tables, notes }: Answer): string {
+function renderAnswerMarkdown({ facts, figure = [], tables, notes, yaml = [] }: Answer): string {
   const list = facts.map(({ label, value }) => `- **${label}**: ${forMarkdown(value)}`)
   const drawing = figure.length === 0 ? '' : ['```text', ...figure, '```'].join('\n')
   const blocks = [list.join('\n'), drawing, ...tables.flatMap(markdownTable), ...notes.map(forMarkdown)]
+  if (yaml.length > 0) blocks.push(`${PASTE}:`, ['```yaml', ...yaml, '```'].join('\n'))
   return `${blocks.filter(block => block !== '').join('\n\n')}\n`
 }
 

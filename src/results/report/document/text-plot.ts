@@ -9,6 +9,10 @@ const TICK = 4
 /** Values over an input. `at` is an index into the labels of the axis. */
 interface Plot {
   readonly points: readonly Readonly<Record<'value' | 'low' | 'high' | 'at', number>>[]
+  /** A second value for each label, which is drawn behind the points. */
+  readonly curve?: readonly number[]
+  /** Values that the vertical axis covers in any case. */
+  readonly covers?: readonly number[]
   readonly axis: { readonly name: string; readonly labels: readonly string[] }
   /** The place of each label, from 0 to 1; evenly spaced by default. */
   readonly places?: readonly number[]
@@ -22,10 +26,15 @@ interface Plot {
 
 export function addPlot(
   page: Page,
-  { points, axis, places, limit = null, height = ROWS, lowestOnTop, label: tickText }: Plot,
+  { points, curve = [], covers = [], axis, places, limit = null, height = ROWS, lowestOnTop, label: tickText }: Plot,
 ): void {
   if (points.length === 0) return
-  const values = [...points.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])]
+  const values = [
+    ...points.flatMap(({ low, high }) => [low, high]),
+    ...curve,
+    ...covers,
+    ...(limit === null ? [] : [limit.value]),
+  ]
   const ends = [Math.max(...values), Math.min(...values)]
   const [top, bottom] = lowestOnTop ? ends.reverse() : ends
   const rows = top === bottom ? 1 : height
@@ -47,6 +56,7 @@ export function addPlot(
     const text = `-- ${page.safe(limit.text)} --`.slice(0, width)
     cells[row] = [...(left > right ? text.padEnd(width, '-') : text.padStart(width, '-'))]
   }
+  for (const [at, value] of curve.entries()) cells[rowOf(value)][columnOf(at)] = page.paint.faint(page.glyphs.dot)
   for (const { low, high, at } of points) {
     const [from, to] = [rowOf(low), rowOf(high)].sort((a, b) => a - b)
     for (let r = from; r <= to; r++) cells[r][columnOf(at)] = page.paint.faint(page.glyphs.gone)

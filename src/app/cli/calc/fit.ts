@@ -1,0 +1,55 @@
+import { problem, say } from '../../../base/diagnostics/index.js'
+import { type LifeDataOptions, readFailureRecords, timeSamplesOf } from '../../../base/incidents/index.js'
+import { fitSample } from '../../../base/statistics/fit/index.js'
+import { type Answer, fitAnswer } from '../../../results/report/index.js'
+import { type ColorChoice, glyphsFor } from '../appearance.js'
+import type { IncidentFlags } from '../commands/incident-options.js'
+import type { Environment } from '../environment.js'
+import { usageError } from '../failure.js'
+import { nameOf } from '../input.js'
+import { type IncidentCommand, incidentOptionsOf, orExit, periodOf, readIncidentText } from './incident-file.js'
+import { refuse } from './reading.js'
+
+export interface FitOptions extends IncidentFlags {
+  readonly column?: string
+  readonly censored?: string
+  readonly as?: 'life' | 'repair'
+  readonly format: string
+}
+
+/** `nines calc fit failures.csv` */
+export async function calcFit(
+  file: string,
+  flags: FitOptions,
+  color: ColorChoice,
+  environment: Environment,
+): Promise<Answer> {
+  const command: IncidentCommand = { form: 'fit', flags, color, environment }
+  const options: LifeDataOptions = {
+    ...incidentOptionsOf(command),
+    column: flags.column,
+    censored: flags.censored === undefined ? undefined : readCensored(flags.censored, environment),
+    kind: flags.as && ({ life: 'up-time', repair: 'repair-time' } as const)[flags.as],
+  }
+  const name = nameOf(file)
+  const records = orExit(readFailureRecords(await readIncidentText(file, command), name, options), command)
+  if (!('list' in records) && (flags.from ?? flags.to ?? flags.by) !== undefined) {
+    const help = 'name the column of starts with --start-column, or select rows with --only'
+    throw usageError(environment, '--from, --to and --by need the times at which failures start', help)
+  }
+  const data = 'list' in records ? timeSamplesOf(records, periodOf(records.list, command)) : records
+  const samples = data.samples.map(sample => ({ kind: sample.kind, ...fitSample(sample) }))
+  if (samples.every(({ total }) => total === 0)) {
+    const help = [say`a fit needs a duration above zero, or two failures of one part at different times`]
+    orExit(problem('S148', 'error', say`${name} has no times to fit`, { help }), command)
+  }
+  // A document has the same bytes in every locale.
+  return fitAnswer({ ...data, file: name, samples }, glyphsFor(flags.format === 'text' ? environment.env : {}))
+}
+
+function readCensored(text: string, environment: Environment): LifeDataOptions['censored'] {
+  const at = text.indexOf('=')
+  if (at < 1)
+    refuse('this must be a column and its values, such as status=0', { before: ' fit --censored', text }, environment)
+  return { column: text.slice(0, at), values: text.slice(at + 1).split(',') }
+}

@@ -1,0 +1,183 @@
+import type { LifeData, SampleKind } from '../../../base/incidents/index.js'
+import { cdf, coefficientOfVariation, type Law, mean, quantile } from '../../../base/laws/index.js'
+import { FEWEST_FOR_SHAPE, type FittedDistribution, type FittedSample } from '../../../base/statistics/fit/index.js'
+import type { Fact, Table } from '../document/blocks.js'
+import type { Glyphs } from '../document/glyphs.js'
+import { Page } from '../document/page.js'
+import { addPlot } from '../document/text-plot.js'
+import { counted, grouped, threeDigits } from '../format/numbers.js'
+import type { Answer } from './answer.js'
+import { inOneUnit } from './facts.js'
+import { plainNumber } from './numbers.js'
+
+type Sample = FittedSample & { readonly kind: SampleKind }
+
+export interface FitFacts extends Pick<LifeData, 'uses' | 'notes'> {
+  readonly file: string
+  readonly samples: readonly Sample[]
+}
+
+const TITLES = { 'up-time': 'up time', 'repair-time': 'repair time', 'between-starts': 'time between starts' }
+const NAMES = { exponential: 'exponential', weibull: 'Weibull', lognormal: 'lognormal' }
+
+/** With a smaller share of ended times, the data says little about the mean. */
+const MOSTLY_ENDED = 0.8
+
+export function fitAnswer({ file, uses, notes, samples }: FitFacts, glyphs: Glyphs): Answer {
+  const fitted = samples.filter(({ fits }) => fits.length > 0)
+  // `mtbf` runs from the end of a repair, so the time between starts only stands in for it.
+  const hasUpTimes = samples.some(({ kind }) => kind === 'up-time')
+  const isPasted = ({ kind }: Sample): boolean => kind !== 'between-starts' || !hasUpTimes
+  const pasted = fitted.filter(isPasted)
+  const yaml = pasted.flatMap(yamlLines)
+  return {
+    facts: [{ label: 'file', value: file }, ...uses.map(useFact)],
+    figure: figureOf(pasted, glyphs),
+    tables: fitted.map(tableOf),
+    notes: [...samples.filter(isPasted).flatMap(cautionsOf), ...notes],
+    yaml,
+    document: {
+      form: 'fit',
+      file,
+      columns: uses,
+      samples: samples.map(sample => ({ ...sample, fits: sample.fits.map(fitFields) })),
+      yaml: yaml.join('\n'),
+      notes: [...samples.flatMap(cautionsOf), ...notes],
+    },
+  }
+}
+
+const useFact = ({ role, columns, as }: FitFacts['uses'][number]): Fact => ({
+  label: role,
+  value: [columns.join(' + '), as].filter(text => text !== '').join(', '),
+})
+
+function fitFields({ law, ...rest }: FittedDistribution): Record<string, unknown> {
+  const { kind, ...parameters } = law
+  const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
+  return { distribution: kind, ...parameters, mean: mean(law), median, p99, ...rest, yaml: yamlOf(law) }
+}
+
+/** A time in one unit, as a scenario takes it. */
+function timeText(us: number, digits = 3): string {
+  const [amount, unit = ''] = inOneUnit(us).split(' ')
+  if (unit === '') return amount
+  const [value, name] = unit === 'd' && Number(amount) >= 730 ? [Number(amount) / 365, 'y'] : [Number(amount), unit]
+  return `${Number(value.toPrecision(digits))}${name === 'min' ? 'm' : name}`.replace('e+', 'e')
+}
+
+function yamlOf(law: FittedDistribution['law']): string {
+  if (law.kind === 'exponential') return `{ exponential: ${timeText(law.mean, 4)} }`
+  if (law.kind === 'weibull')
+    return `{ weibull: { shape: ${plainNumber(law.shape)}, scale: ${timeText(law.scale, 4)} } }`
+  const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
+  // Four digits would lose a small spread.
+  const digits = law.sigma < 0.05 ? 6 : 4
+  return `{ lognormal: { median: ${timeText(median, digits)}, p99: ${timeText(p99, digits)} } }`
+}
+
+/**
+ * The best fit's mean over the time observed for each end; null if the two agree. Censoring makes the second differ from
+ * the true mean, so it widens the tolerance, and much of it leaves nothing to compare.
+ */
+function meanRatio({ ended, censored, total, fits }: Sample): number | null {
+  const ratio = mean(fits[0].law) / (total / ended)
+  const share = censored / (ended + censored)
+  return 1 - share >= MOSTLY_ENDED && Math.abs(ratio - 1) > 0.1 + 2 * share ? ratio : null
+}
+
+function yamlLines(sample: Sample): string[] {
+  const key = sample.kind === 'repair-time' ? 'mttr' : 'mtbf'
+  const [{ law }] = sample.fits
+  const best = `${key}: ${yamlOf(law)}`
+  if (meanRatio(sample) === null) return [best]
+  const shape =
+    law.kind === 'weibull' ? `shape: ${plainNumber(law.shape)}` : `cv: ${plainNumber(coefficientOfVariation(law))}`
+  const observed = `{ ${law.kind}: { mean: ${timeText(sample.total / sample.ended, 4)}, ${shape} } }`
+  return [best, `# ${key}: ${observed}   # the observed mean`]
+}
+
+function parametersOf({ law, interval }: FittedDistribution): string {
+  if (law.kind === 'exponential') return `mean ${interval.map(time => timeText(time)).join(' to ')}`
+  const [name, value] = law.kind === 'weibull' ? ['shape', law.shape] : ['sigma', law.sigma]
+  return `${name} ${threeDigits(value)} (${interval.map(end => threeDigits(end)).join(' to ')})`
+}
+
+function tableOf({ kind, ended, censored, zeros, total, median, p99, fits }: Sample): Table {
+  const counts = [
+    counted(ended, 'time'),
+    ...(censored > 0 ? [`${grouped(censored)} censored`] : []),
+    ...(zeros > 0 ? [`${grouped(zeros)} of zero left out`] : []),
+  ]
+  const times = (law: Law): string[] => [mean(law), quantile(law, 0.5), quantile(law, 0.99)].map(time => timeText(time))
+  const observed = [censored === 0 ? total / ended : null, median, p99].map(time =>
+    time === null ? '' : timeText(time),
+  )
+  return {
+    title: `${TITLES[kind]}: ${counts.join(', ')}`,
+    titles: ['distribution', 'AIC', 'mean', 'median', 'p99', '95% CI'],
+    rows: [
+      ...fits.map((fit, i) => [
+        NAMES[fit.law.kind],
+        i === 0 ? 'best' : `+${(fit.aic - fits[0].aic).toFixed(fit.aic - fits[0].aic < 100 ? 1 : 0)}`,
+        ...times(fit.law),
+        parametersOf(fit),
+      ]),
+      ...(observed.some(text => text !== '') ? [['the data', '', ...observed, '']] : []),
+    ],
+  }
+}
+
+function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {
+  const page = new Page({ glyphs })
+  for (const { kind, curve, fits } of samples.filter(sample => sample.fits.length > 1)) {
+    page.addGap()
+    page.addLine(`${TITLES[kind]}: share that has ended, * in the data, ${glyphs.dot} by ${NAMES[fits[0].law.kind]}`)
+    addPlot(page, {
+      points: curve.map(({ share }, at) => ({ value: share, low: share, high: share, at })),
+      curve: curve.map(({ time }) => cdf(fits[0].law, time)),
+      axis: { name: 'logarithmic scale', labels: curve.map(({ time }) => timeText(time, 2)) },
+      covers: [0, curve[curve.length - 1].share < MOSTLY_ENDED ? 0 : 1],
+      height: 9,
+      lowestOnTop: false,
+      label: (share, digits) => `${Number((100 * share).toPrecision(digits - 1))}%`,
+    })
+  }
+  const lines = page.toString().trimEnd()
+  return lines === '' ? [] : lines.split('\n')
+}
+
+/** AIC only ranks. These say when the best of three is not good, or not certain. */
+function cautionsOf(sample: Sample): string[] {
+  const { kind, ended, censored, total, curve, fits } = sample
+  const subject = `the ${TITLES[kind]}`
+  const [best, second] = fits
+  if (best === undefined) {
+    // One-sided bound of a Poisson count of zero: ln 20 = 3.0.
+    const bound = total > 0 ? ` With a constant rate its mean is above ${timeText(total / 3)} (95%).` : ''
+    return [`No ${TITLES[kind]} above zero has ended, so there is no fit.${bound}`]
+  }
+  if (second === undefined) {
+    return [
+      ended < FEWEST_FOR_SHAPE
+        ? `The shape of ${subject} needs at least ${FEWEST_FOR_SHAPE} times that have ended, so only the exponential is fitted.`
+        : `Every ${TITLES[kind]} that ended is equally long, so the exponential fits badly. Write \`{ constant: … }\`.`,
+    ]
+  }
+  const [name, seen] = [NAMES[best.law.kind], curve[curve.length - 1]]
+  const ratio = meanRatio(sample)
+  // The 5% point of the Kolmogorov statistic. It is lenient, because the parameters come from the same data.
+  const isPoor = best.distance > Math.max(0.05, 1.36 / Math.sqrt(ended))
+  const remedy = censored === 0 ? ' `empirical` in a scenario draws from the data itself.' : ''
+  const percent = (share: number): string => `${Math.round(100 * share)}%`
+  const cautions = [
+    second.aic - best.aic < 2 && `For ${subject}, ${NAMES[second.law.kind]} fits about as well as ${name}.`,
+    isPoor &&
+      `None fits ${subject} well: ${name} is up to ${Math.round(100 * best.distance)} percentage points from the data.${remedy}`,
+    seen.share < MOSTLY_ENDED &&
+      `The data on ${subject} ends at ${timeText(seen.time)}, when ${percent(seen.share)} have ended. Means and later quantiles are extrapolated.`,
+    ratio !== null &&
+      `The fitted mean of ${subject} is ${threeDigits(ratio)} times the observed one. Availability depends mostly on the mean, so prefer the line with the observed one.`,
+  ]
+  return cautions.filter(caution => caution !== false)
+}

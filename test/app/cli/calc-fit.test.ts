@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest'
+import { mean } from '../../../src/base/laws/index.js'
+import { HOUR } from '../../../src/base/units/index.js'
+import { parseScenario } from '../../../src/index.js'
+import { fake, nines } from './fake-environment.js'
+
+async function fitted(text: string, options = '') {
+  const on = fake({ files: { 'a.csv': text } })
+  const code = await nines(`calc fit a.csv ${options}`.trim(), on)
+  return { code, out: on.out(), err: on.err() }
+}
+
+/** For each kind of time: how many ended, how many are censored, and their sum in hours. */
+async function totals(text: string, options = '') {
+  const { out, err } = await fitted(text, `--format json ${options}`)
+  expect(err).toBe('')
+  return Object.fromEntries(JSON.parse(out).samples.map(one => [one.kind, [one.ended, one.censored, one.total / HOUR]]))
+}
+
+const outages = `host,start,end
+a,2025-01-01 00:00,2025-01-01 02:00
+a,2025-01-01 01:00,2025-01-01 03:00
+b,2025-01-01 05:00,2025-01-01 06:00
+a,2025-01-01 10:00,
+`
+
+describe('nines calc fit', () => {
+  it.each([
+    ['hours,status\n10,1\n20,0\n30,1\n', ''],
+    ['time,status\n10,1\n20,0\n30,1\n', '--unit h'],
+    ['id;life (h);censored\n7;10,0;no\n8;20,0;yes\n9;30,0;no\n', ''],
+    ['Time,State\n10h,F\n20h,S\n30h,F\n', ''],
+    ['hours\n10\n20+\n30\n', ''],
+    ['10\n30\n>20\n', '--unit h'],
+    ['failure,hours_since_last\n1,10\n2,30\n3,-20\n', ''],
+    ['x,y,status\n10,3,2\n20,4,1\n30,5,2\n', '--column x --unit h --censored status=1'],
+    [
+      'serial,installed,failed\nA,2025-01-01 00:00,2025-01-01 10:00\nB,2025-01-01 10:00,\nC,2025-01-01 00:00,2025-01-02 06:00\n',
+      '',
+    ],
+  ])('finds two failures and a survivor in %j', async (text, options) => {
+    expect(await totals(text, options)).toEqual({ 'up-time': [2, 1, 60] })
+  })
+
+  it('repeats rows by their count, and fits lives and repairs of one table', async () => {
+    expect(await totals('hours,quantity,category\n10,2,F\n20,3,C\n')).toEqual({ 'up-time': [2, 3, 80] })
+    expect(await totals('TBF (h),TTR (min)\n10,30\n20,90\n')).toEqual({
+      'up-time': [2, 0, 30],
+      'repair-time': [2, 0, 2],
+    })
+  })
+
+  it('takes up times for each part, merges overlaps, and censors at the end of the period', async () => {
+    expect(await totals(outages, '--to 2025-01-01T12:00')).toEqual({
+      'up-time': [1, 1, 7 + 6],
+      'repair-time': [3, 1, 5 + 2],
+      'between-starts': [2, 2, 1 + 9 + 2 + 7],
+    })
+    expect((await totals(outages, '--by none'))['up-time']).toEqual([2, 0, 2 + 4])
+  })
+
+  it('fits the gaps between dates alone', async () => {
+    expect(await totals('date\n2025-01-04\n2025-01-01\n2025-01-02\n')).toEqual({ 'between-starts': [2, 0, 72] })
+  })
+
+  it('prints lines that a scenario reads as the fitted distributions, within 80 columns', async () => {
+    const text = `ttf_hours,repair_minutes\n${[3, 5, 8, 9, 11, 12, 14].map((t, i) => `${t}00,${4 ** i}\n`).join('')}`
+    const { samples, yaml } = JSON.parse((await fitted(text, '--format json')).out)
+    const node = yaml.replace(/^/gm, '    ')
+    const { nodes } = parseScenario(`version: 1\nhorizon: 1y\nnodes:\n  n:\n${node}\nservices: { s: { on: n } }\n`)
+    const [{ lifetime, repair }] = nodes[0].failures
+    expect(mean(lifetime) / samples[0].fits[0].mean).toBeCloseTo(1, 3)
+    expect(mean(repair.repair) / samples[1].fits[0].mean).toBeCloseTo(1, 2)
+    const { out } = await fitted(text)
+    expect(out).toContain('# the observed mean')
+    expect(out.split('\n').filter(line => line.length > 80)).toEqual([])
+  })
+
+  it('bounds the mean where nothing has failed', async () => {
+    expect((await fitted('days,failed\n100,0\n200,0\n')).out.replace(/\n/g, ' ')).toContain('mean is above 100d (95%)')
+  })
+
+  it.each([
+    ['time\n10\n20\n', 'S140'],
+    ['a_hours,b_hours\n10,5\n20,6\n', 'S146'],
+    ['name\nx\ny\n', 'S146'],
+    ['hours,count\n10,99999999999\n', 'S146'],
+    ['hours,cens\n10,1\n20,0\n', 'S147'],
+    ['hours,status\n10,1\n20,2\n', 'S147'],
+    ['hours\n10\n-20\n30\n', 'S138'],
+    ['hours\n0\n0\n', 'S148'],
+  ])('refuses %j with %s', async (text, expected) => {
+    const { code, out, err } = await fitted(text)
+    expect([code, out]).toEqual([2, ''])
+    expect(err).toContain(`error[${expected}]`)
+  })
+})
