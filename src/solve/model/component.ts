@@ -84,6 +84,8 @@ export interface Tuning {
   readonly families: Readonly<Record<string, { readonly up: number; readonly down: number }>>
   /** Factor on the length of a failover, by service id. */
   readonly failover: Readonly<Record<string, number>>
+  /** Cycles that take the place of those in the file, by the id of their mode. They contain waits and dormancy. */
+  readonly cycles?: ReadonlyMap<string, ModeCycle>
 }
 
 export const noTuning: Tuning = { families: {}, failover: {} }

@@ -1,12 +1,19 @@
 import type { Law } from '../../base/laws/index.js'
-import { type FailureMode, natureOf, repairSteps, type Scenario, thinned } from '../../scenario/index.js'
+import {
+  type FailureMode,
+  natureOf,
+  type RepairNeeds,
+  repairSteps,
+  type Scenario,
+  thinned,
+} from '../../scenario/index.js'
 import type { Effect, FailingPart, Tuning } from './component.js'
 import { cycleOf, type ModeCycle } from './cycles.js'
 import { faultEffect, sparesMachine, stopOf } from './fault-effect.js'
 import type { Layout } from './layout.js'
 
 /** A failure mode with its name and effect. */
-export interface Mode {
+export interface Mode extends RepairNeeds {
   readonly id: string
   readonly label: string
   readonly family: string
@@ -63,15 +70,17 @@ export function nodeModes(
 
 /** The mode of a fault in the file; none if it takes nothing down, strikes on schedule or is a shock. */
 export function faultModes(scenario: Scenario, layout: Layout, f: number, tuning: Tuning): Mode[] {
-  const { id, when, effect, probability, hits } = scenario.faults[f]
+  const { id, when, effect, probability, hits, crew } = scenario.faults[f]
   const does = faultEffect(scenario, effect, layout)
   if (does === null || when.kind !== 'law' || hits !== undefined) return []
-  const cycle = cycleOf(thinned(when.law, probability), repairSteps(scenario.faults[f]), factors(tuning, id))
-  return [{ id, label: id, family: id, part: { kind: 'fault', index: f }, cycle, effect: does }]
+  const cycle =
+    tuning.cycles?.get(id) ??
+    cycleOf(thinned(when.law, probability), repairSteps(scenario.faults[f]), factors(tuning, id))
+  return [{ id, label: id, family: id, part: { kind: 'fault', index: f }, cycle, effect: does, crew }]
 }
 
 function modeOf(
-  { name, lifetime, repair }: FailureMode,
+  { name, lifetime, repair, crew, spares }: FailureMode,
   owner: string,
   kind: string,
   part: FailingPart,
@@ -80,8 +89,9 @@ function modeOf(
 ): Mode {
   const family = `${kind}: ${name}`
   const steps: Law[] = [repair.detect, repair.diagnose, repair.repair, repair.restore]
-  const cycle = cycleOf(lifetime, steps, factors(tuning, family))
-  return { id: `${owner}/${name}`, label: `${owner}: ${name}`, family, part, cycle, effect }
+  const id = `${owner}/${name}`
+  const cycle = tuning.cycles?.get(id) ?? cycleOf(lifetime, steps, factors(tuning, family))
+  return { id, label: `${owner}: ${name}`, family, part, cycle, effect, crew, spares }
 }
 
 export function factors({ families }: Tuning, family: string): { readonly up: number; readonly down: number } {

@@ -85,7 +85,7 @@ export class VictimClasses {
 }
 
 /** Members with equal numbers are interchangeable. */
-function rolesIn(service: Service): number[] {
+export function rolesIn(service: Service): number[] {
   const { members, sharding } = service
   const roles = members.map(() => -1)
   const groups =

@@ -1,0 +1,149 @@
+/** Parts that depend on each other through a crew, a stock of spares or dormancy. */
+import type { Law } from '../../../base/laws/index.js'
+import { groupBy } from '../../../base/numerics/index.js'
+import { type Crew, nodesByMember, type Scenario, type SpareStock } from '../../../scenario/index.js'
+import { NO_TIME, type Part, type PartMode } from './parts.js'
+
+/** One failure mode of a class of equal parts. */
+export interface Kind {
+  /** The index of the class. */
+  readonly of: number
+  readonly family: string
+  readonly life: Law
+  /** Failures per microsecond of a part that is up and not dormant. */
+  readonly rate: number
+  readonly detect: Law
+  /** The steps that a crew does, after its response. */
+  readonly work: readonly Law[]
+  /** A factor on `detect` and `work`. */
+  readonly scale: number
+  readonly boot: Law
+  readonly response: Law
+  /** Indices into the crews and stocks of the group; null if it never queues for one. */
+  readonly crew: number | null
+  readonly stock: number | null
+}
+
+export interface Standby {
+  readonly id: string
+  readonly dormancy: number
+  readonly failback: boolean
+  readonly elect: string
+  /** The classes of its members, in their order. */
+  readonly classes: readonly number[]
+  /** True if it has further members, which never fail. */
+  readonly isPartial: boolean
+}
+
+/** All that the chain of a group depends on, as plain data. */
+export interface Group {
+  /** The number of parts in each class. */
+  readonly sizes: readonly number[]
+  readonly kinds: readonly Kind[]
+  readonly crews: readonly Crew[]
+  readonly stocks: readonly SpareStock[]
+  readonly standbys: readonly Standby[]
+}
+
+export interface GroupOfParts {
+  readonly group: Group
+  readonly classes: readonly (readonly Part[])[]
+}
+
+/** Work for a crew that no part stands for: victims of shocks, faults at given times, and manual failovers. */
+export function otherJobsOf({ faults, services, nodes }: Scenario, crew: number): { id: string; most: number }[] {
+  return [
+    ...faults.flatMap(({ id, when, hits, crew: own }) =>
+      own === crew && (hits !== undefined || when.kind === 'at') ? [{ id, most: hits ? nodes.length : 1 }] : [],
+    ),
+    ...services.flatMap(({ id, manual }) => (manual?.crew === crew ? [{ id: `failovers of ${id}`, most: 1 }] : [])),
+  ]
+}
+
+/** The crews for which a job may have to queue. The others have a person for every job, at all times. */
+export function queuedCrews(scenario: Scenario, parts: readonly Part[]): Set<number> {
+  const { crews = [] } = scenario
+  const jobsOf = (crew: number): number =>
+    otherJobsOf(scenario, crew).reduce(
+      (jobs, { most }) => jobs + most,
+      parts.filter(({ modes }) => modes.some(mode => mode.crew === crew)).length,
+    )
+  return new Set([...crews.keys()].filter(c => crews[c].hours !== undefined || crews[c].count < jobsOf(c)))
+}
+
+/** Divides parts into sets that are independent of each other. */
+export function dependentSets(parts: readonly Part[], queued: ReadonlySet<number>): Part[][] {
+  const linksOf = ({ modes, member }: Part): string[] => [
+    ...modes.flatMap(({ crew }) => (crew !== undefined && queued.has(crew) ? [`crew ${crew}`] : [])),
+    ...modes.flatMap(({ spares }) => (spares === undefined ? [] : [`stock ${spares}`])),
+    ...(member === undefined ? [] : [`standby ${member.standby}`]),
+  ]
+  const joined = new Map<string, string>()
+  const rootOf = (link: string): string => (joined.has(link) ? rootOf(joined.get(link)!) : link)
+  for (const [first, ...others] of parts.map(linksOf))
+    for (const link of others) if (rootOf(link) !== rootOf(first)) joined.set(rootOf(link), rootOf(first))
+  return [...groupBy(parts, part => linksOf(part).map(rootOf)[0] ?? part).values()]
+}
+
+/** @param roleOf differs for parts that are equal, but must be told apart */
+export function groupOf(
+  scenario: Scenario,
+  parts: readonly Part[],
+  queued: ReadonlySet<number>,
+  roleOf: (part: Part) => string = () => '',
+): GroupOfParts {
+  const { crews = [], spares = [], services } = scenario
+  const keys = new Map(parts.map(part => [part, `${part.member?.standby} ${roleOf(part)} ${timesOf(part)}`]))
+  const members = [...groupBy(parts, ({ member }) => member?.standby)].filter(([s]) => s !== undefined)
+  for (const [s, own] of members) {
+    if (own.every(part => keys.get(part) === keys.get(own[0])) && !servesOthers(scenario, s!)) continue
+    for (const part of own) keys.set(part, `${s} ${part.member!.place}`)
+  }
+  const classes = [...groupBy(parts, part => keys.get(part)).values()]
+  const modes = classes.flatMap(([first]) => first.modes)
+  const ownCrews = [...queued].filter(c => modes.some(({ crew }) => crew === c))
+  const ownStocks = [...new Set(modes.flatMap(mode => mode.spares ?? []))]
+  const kindOf = ({ family, cycle, crew, spares }: PartMode, { boot }: Part, of: number): Kind => {
+    const steps = cycle.laws.repair
+    const [detect, ...work] = steps.length === 1 ? [NO_TIME, ...steps] : steps
+    return {
+      ...{ of, family, life: cycle.laws.life, rate: 1 / cycle.meanUp, detect, work, scale: cycle.factors.down, boot },
+      response: (crew !== undefined && crews[crew].response) || NO_TIME,
+      crew: crew !== undefined && queued.has(crew) ? ownCrews.indexOf(crew) : null,
+      stock: spares === undefined ? null : ownStocks.indexOf(spares),
+    }
+  }
+  const standbys = members.map(([s, own]): Standby => {
+    const { id, dormancy, standby, redundancy } = services[s!]
+    const rules = standby ?? (redundancy.kind === 'standby' ? redundancy.config : undefined)
+    const inOrder = own.toSorted((a, b) => a.member!.place - b.member!.place)
+    return {
+      ...{ id, dormancy: dormancy!, failback: rules?.failback === true, elect: rules?.elect ?? 'order' },
+      classes: [...new Set(inOrder.map(part => classes.findIndex(equal => equal.includes(part))))],
+      isPartial: own.length < nodesByMember(services, s!).length,
+    }
+  })
+  return {
+    classes,
+    group: {
+      sizes: classes.map(({ length }) => length),
+      kinds: classes.flatMap(([first], of) => first.modes.map(mode => kindOf(mode, first, of))),
+      crews: ownCrews.map(c => crews[c]),
+      stocks: ownStocks.map(i => spares[i]),
+      standbys,
+    },
+  }
+}
+
+const timesOf = ({ modes, boot }: Part): string =>
+  JSON.stringify([boot, modes.map(({ cycle, crew, spares }) => [cycle.laws, cycle.factors, crew, spares])])
+
+/** Whether it matters to another service which members of a standby are down. */
+function servesOthers({ services }: Scenario, standby: number): boolean {
+  const { of = [] } = services[standby]
+  const nodes = nodesByMember(services, standby).flat()
+  return services.some(({ members }, s) => {
+    const shared = members.filter(n => nodes.includes(n)).length
+    return !of.includes(s) && shared > 0 && shared < nodes.length
+  })
+}

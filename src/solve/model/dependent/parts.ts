@@ -1,0 +1,78 @@
+/** A scenario as parts that have at most one failure at a time. */
+import { constant, type Law } from '../../../base/laws/index.js'
+import { nodesByMember, type RepairNeeds, repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
+import type { FailingPart, Tuning } from '../component.js'
+import { cycleOf, type ModeCycle } from '../cycles.js'
+import type { Layout } from '../layout.js'
+import { domainModes, factors, nodeModes } from '../modes.js'
+
+export interface PartMode extends RepairNeeds {
+  /** That of its component. A mode that only slows something down has none, but may occupy a crew. */
+  readonly id: string
+  readonly family: string
+  readonly cycle: ModeCycle
+}
+
+export interface Part {
+  readonly of: FailingPart
+  readonly modes: readonly PartMode[]
+  /** It follows each repair, and the part does not age meanwhile. */
+  readonly boot: Law
+  /** The standby with dormancy whose member it is, and its place there. */
+  readonly member?: { readonly standby: number; readonly place: number }
+}
+
+export const NO_TIME = constant(0)
+
+export function partsOf(scenario: Scenario, layout: Layout, tuning: Tuning): Part[] {
+  const members = dormantMembersOf(scenario)
+  const ofDomains = scenario.domains.flatMap((_, index) => {
+    const { agesWhileUp, always } = domainModes(scenario, layout, index, tuning)
+    return [agesWhileUp, ...apart(always)].map(
+      modes => ({ of: { kind: 'domain', index }, modes, boot: NO_TIME }) as const,
+    )
+  })
+  const ofNodes = scenario.nodes.flatMap(({ id, group, failures, boot }, index): Part[] => {
+    const { crashes, pauses } = nodeModes(scenario, index, tuning)
+    const slow = failures
+      .filter(({ effect, crew, spares }) => effect === 'slow' && (crew ?? spares) !== undefined)
+      .map(({ name, lifetime, repair, crew, spares }): PartMode => {
+        const family = `${group}: ${name}`
+        const cycle = cycleOf(lifetime, repairSteps({ duration: NO_TIME, repair }), factors(tuning, family))
+        return { id: `${id}/${name}`, family, cycle, crew, spares }
+      })
+    const ageing = [crashes.agesWhileUp, ...apart(pauses.agesWhileUp)].filter(modes => modes.length > 0)
+    return [...ageing, ...apart([...crashes.always, ...pauses.always, ...slow])].map(modes => ({
+      of: { kind: 'node', index },
+      modes,
+      boot: modes === crashes.agesWhileUp ? boot : NO_TIME,
+      member: modes === ageing[0] ? members.get(index) : undefined,
+    }))
+  })
+  const ofFaults = scenario.faults.flatMap((fault, index): Part[] => {
+    const { id, when, probability, hits, crew } = fault
+    if (when.kind !== 'law' || hits !== undefined) return []
+    const cycle = cycleOf(thinned(when.law, probability), repairSteps(fault), factors(tuning, id))
+    return [{ of: { kind: 'fault', index }, modes: [{ id, family: id, cycle, crew }], boot: NO_TIME }]
+  })
+  return [...ofDomains, ...ofNodes, ...ofFaults].filter(({ modes }) => modes.length > 0)
+}
+
+const apart = (modes: readonly PartMode[]): PartMode[][] => modes.map(mode => [mode])
+
+/** The standbys with dormancy that a chain can follow: each member is one node, and is in no other such standby. */
+export function followedStandbys({ services }: Scenario): number[] {
+  const dormant = [...services.keys()].filter(s => services[s].dormancy !== undefined)
+  const all = dormant.flatMap(s => nodesByMember(services, s).flat())
+  return dormant.filter(s =>
+    nodesByMember(services, s).every(own => own.length === 1 && all.indexOf(own[0]) === all.lastIndexOf(own[0])),
+  )
+}
+
+function dormantMembersOf(scenario: Scenario): Map<number, Part['member']> {
+  return new Map(
+    followedStandbys(scenario).flatMap(standby =>
+      nodesByMember(scenario.services, standby).map(([n], place) => [n, { standby, place }] as const),
+    ),
+  )
+}

@@ -1,0 +1,86 @@
+/** The way of a failure through a repair, as exponential stages and queues. */
+import { type Law, mean, variance } from '../../../base/laws/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import type { Kind } from './group.js'
+
+export interface Step {
+  /** A stage passes at its rate, also without a person or with one. The others are queues. */
+  readonly is: 'delay' | 'work' | 'spare' | 'crew'
+  readonly rate: number
+  /** The chance that the stage after it is skipped. */
+  readonly skips: number
+  /** The share of its time that is a wait for a person or a spare. */
+  readonly waiting: number
+}
+
+/** How closely a chain follows the distributions. */
+export interface Detail {
+  /** The most stages for the work of a crew. */
+  readonly work: number
+  /** Whether the other times have their own stages. If not, each is one stage with its mean. */
+  readonly delays: boolean
+  /** Whether queues keep the order of failure. If not, any job is next with equal chances. */
+  readonly order: boolean
+}
+
+/** An Erlang distribution with more stages is approximated. */
+export const MOST_STAGES = 16
+/** Larger squared coefficients of variation are cut to this. */
+const MOST_VARIATION = 50
+
+/** The number of exponential stages that a distribution consists of; null if it is no Erlang distribution. */
+export function stageCountOf(law: Law): number | null {
+  if (mean(law) === 0) return 0
+  if (law.kind === 'exponential' || (law.kind === 'weibull' && law.shape === 1) || mean(law) === Infinity) return 1
+  return law.kind === 'gamma' && Number.isInteger(law.shape) && law.shape <= MOST_STAGES ? law.shape : null
+}
+
+/** A distribution, a factor on it, and whether it is a wait. */
+export type Time = readonly [law: Law, scale: number, isWait?: boolean]
+
+export const workOf = ({ response, work, scale }: Kind): Time[] => [
+  [response, 1, true],
+  ...work.map((law): Time => [law, scale]),
+]
+
+export const meanOf = (times: readonly Time[]): number => sum(times.map(([law, scale]) => scale * mean(law)))
+
+export function stepsOf(kind: Kind, detail: Detail): Step[] {
+  const { detect, scale, boot, crew, stock } = kind
+  const delay = (...times: Time[]): Step[] => stagesOf('delay', times, detail.delays ? MOST_STAGES : 1, false)
+  const queue = (is: Step['is']): Step => ({ is, rate: 0, skips: 0, waiting: 1 })
+  const work = crew === null ? [] : [queue('crew'), ...stagesOf('work', workOf(kind), detail.work, true)]
+  const rest: Time[] = [...(crew === null ? workOf(kind) : []), [boot, 1]]
+  if (stock !== null) return [...delay([detect, scale]), queue('spare'), ...work, ...delay(...rest)]
+  // The shares of time do not depend on the order in which a part passes the stations of its cycle.
+  return detail.delays
+    ? [...delay([detect, scale]), ...work, ...delay(...rest)]
+    : [...delay([detect, scale], ...rest), ...work]
+}
+
+/** Their own stages if they have at most `most`. Otherwise stages with their mean, and with their variance if `fits`. */
+function stagesOf(is: Step['is'], all: readonly Time[], most: number, fits: boolean): Step[] {
+  const times = all.filter(([law]) => mean(law) > 0)
+  const counts = times.map(([law]) => stageCountOf(law) ?? Infinity)
+  if (!counts.includes(Infinity) && sum(counts) <= most) {
+    return times.flatMap((time, i) =>
+      new Array(counts[i]).fill({ is, rate: counts[i] / meanOf([time]), skips: 0, waiting: Number(time[2] === true) }),
+    )
+  }
+  const whole = meanOf(times)
+  const stage = (rate: number, skips = 0): Step => {
+    return { is, rate, skips, waiting: meanOf(times.filter(time => time[2])) / whole || 0 }
+  }
+  if (!fits || most === 1 || whole === Infinity) return [stage(1 / whole)]
+  const variation = sum(times.map(([law, scale]) => scale * scale * variance(law))) / (whole * whole)
+  if (variation >= 1) {
+    const wide = Math.min(variation, MOST_VARIATION)
+    return [stage(2 / whole, 1 - 1 / (2 * wide)), stage(1 / (wide * whole))]
+  }
+  // A mixture of Erlang distributions with k − 1 and k stages.
+  const narrow = Math.max(variation, 1 / most)
+  const k = Math.min(most, Math.ceil(1 / narrow))
+  const root = Math.sqrt(Math.max(0, k * (1 + narrow) - k * k * narrow))
+  const fewer = Math.max(0, (k * narrow - root) / (1 + narrow))
+  return Array.from({ length: k }, (_, i) => stage((k - fewer) / whole, i === k - 2 ? fewer : 0))
+}
