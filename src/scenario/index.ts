@@ -52,6 +52,8 @@ export { timetablesOf } from './operations.js'
 export { missingPeriod, periodBoundaries } from './periods.js'
 export { printResolved } from './print.js'
 export { type ProcessSettings, type Restart, type Supervisor, strikesProcess, usualProcess } from './processes.js'
+export { flawOfQuery, isSloName } from './prometheus/indicator.js'
+export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
 export type * from './requests.js'
 export { horizonOf, longestOf } from './resolve/warmup.js'
 export {

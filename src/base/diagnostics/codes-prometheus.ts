@@ -12,4 +12,9 @@ export const prometheusPages: readonly CodePage[] = [
     'invalid PromQL',
     'The expression of a rule has a syntax error, or an argument of the wrong type. For example, `rate(requests_total)` lacks a range such as `[5m]`. Prometheus refuses the whole file in this case, so none of its alerts would fire. `promtool check rules` finds the same mistakes.',
   ),
+  errorPage(
+    'S133',
+    'an OpenSLO file that gives no alerts',
+    '`nines calc alert` reads SLOs of the versions `openslo/v1` and `openslo/v1alpha`. Each needs a name, an objective with a target, and a window of more than 3 days. `1m` is a minute and `1M` a month; `--window` replaces the window. Rules of Prometheus also need queries in PromQL; `--total` and `--failed` replace the queries.',
+  ),
 ]

@@ -1,17 +1,14 @@
 import { type Labels, type PromRule, parsePromDuration, parsePromql } from '../../algorithms/alerts/index.js'
-import { type Phrase, type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
+import { type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
 import { failedSince, report } from '../shape/reading.js'
 import { parseTrees } from '../text/parse.js'
-import { entryOf, isNull, type Place, type ScalarTree, type Tree } from '../text/tree.js'
+import { entryOf, type Place, type ScalarTree, type Tree } from '../text/tree.js'
+import { listAt, type Reporting, refuse, scalarAt, valueAt } from './fields.js'
 
 /** The rules of a file, and for each the place of its name. */
 export interface RuleFile {
   readonly rules: readonly PromRule[]
   readonly places: readonly Place[]
-}
-
-interface Reporting {
-  readonly problems: Problem[]
 }
 
 const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations']
@@ -22,7 +19,7 @@ const GROUP_KEYS = ['name', 'rules', 'interval', 'query_offset', 'limit', 'label
  * Returns null after an error.
  */
 export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile | null {
-  const [reporting, before] = [{ problems }, problems.length]
+  const [reporting, before] = [{ problems, code: 'S131' }, problems.length]
   const documents = parseTrees(source, problems)
   if (documents === null) return null
   const groups = documents.flatMap(document => groupsOf(document, reporting))
@@ -33,32 +30,10 @@ export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile 
       ? 'name a file that its `rule_files` lists'
       : 'a rule file begins with `groups:`, or is a `PrometheusRule` resource'
     const start = { source, start: 0, end: 0, byDefault: false }
-    report(reporting, 'S131', start, words('the file has no rules of Prometheus'), { help: [words(help)] })
+    refuse(reporting, start, words('the file has no rules of Prometheus'), help)
   }
   if (failedSince(reporting, before)) return null
   return { rules: found.map(([rule]) => rule), places: found.map(([, place]) => place) }
-}
-
-function valueAt(tree: Tree | undefined, key: string): Tree | undefined {
-  const value = tree && entryOf(tree, key)?.value
-  return value === undefined || isNull(value) ? undefined : value
-}
-
-function refuse(reporting: Reporting, place: Place, message: Phrase, help = ''): undefined {
-  report(reporting, 'S131', place, message, { help: help === '' ? [] : [words(help)] })
-}
-
-function listAt(tree: Tree | undefined, key: string, reporting: Reporting): readonly Tree[] {
-  const value = valueAt(tree, key)
-  if (value?.kind === 'list') return value.items
-  if (value !== undefined) refuse(reporting, value.place, say`${key} must be a list`, 'begin each item with `- `')
-  return []
-}
-
-function scalarAt(tree: Tree, key: string, reporting: Reporting): ScalarTree | undefined {
-  const value = valueAt(tree, key)
-  if (value === undefined || value.kind === 'scalar') return value
-  return refuse(reporting, value.place, say`${key} must be text`, 'put it in quotes')
 }
 
 function groupsOf(document: Tree, reporting: Reporting): readonly Tree[] {

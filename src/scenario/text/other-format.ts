@@ -12,7 +12,7 @@ const formats: readonly Format[] = [
   {
     marks: [/^apiVersion:\s*['"]?openslo\//m],
     is: 'an OpenSLO document',
-    help: '`nines calc alert 99.5% --window 28d` shows the alerts for a target and a window',
+    help: '`nines calc alert FILE` shows the burn-rate alerts of its SLOs',
   },
   {
     marks: [/^apiVersion:/m, /^kind:/m],

@@ -67,10 +67,18 @@ export interface AlertOptions {
 
 /** `nines calc alert 99.9% --window 28d --burn 10` */
 export function calcAlert(promise: string, options: AlertOptions, io: CliIo): Answer {
-  const allowed = readBudget({ before: ' alert', text: promise }, io)
+  return alertsFor(readBudget({ before: ' alert', text: promise }, io), readAlertWindow(options, io), options, io)
+}
+
+export function readAlertWindow(options: AlertOptions, io: CliIo): number {
   const written = { before: ' alert --window', text: options.window }
   const window = readDuration(written, io)
-  if (window <= 3 * DAY) refuse('the window must be longer than the 3 days of the slowest alert', written, io)
+  return window > 3 * DAY
+    ? window
+    : refuse('the window must be longer than the 3 days of the slowest alert', written, io)
+}
+
+export function alertsFor(allowed: number, window: number, options: AlertOptions, io: CliIo): Answer {
   const burn = burnAsked(allowed, options, io)
   const requests =
     options.requests === undefined ? null : readRate({ before: ' alert --requests', text: options.requests }, io)

@@ -1,13 +1,14 @@
 import { type Command, Option } from 'commander'
 import type { Answer } from '../../../results/report/index.js'
 import type { ColorChoice } from '../appearance.js'
-import type { AlertOptions, BudgetOptions } from '../calc/budgets.js'
+import type { BudgetOptions } from '../calc/budgets.js'
 import type { CreditOptions } from '../calc/credit.js'
 import type { DetectorOptions } from '../calc/detector.js'
 import type { FitOptions } from '../calc/fit.js'
 import type { QueueOptions } from '../calc/queues.js'
 import type { ReplicasOptions } from '../calc/replicas.js'
 import type { Environment } from '../environment.js'
+import { ALERT_EXAMPLES, completeAlertForm } from './alert-form.js'
 import { addIncidentOptions } from './incident-options.js'
 
 interface Formatted {
@@ -16,6 +17,19 @@ interface Formatted {
 
 export const formatOption = () =>
   new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text')
+
+/** The option of `calc` itself. It also parses that of a form, so the choices are those of the command that runs. */
+export function sharedFormatOption(calc: Command): Option {
+  calc.hook('preAction', (_, command) => {
+    const format = calc.getOptionValue('format')
+    const { flags, argChoices = [] } = command.options.find(({ long }) => long === '--format')!
+    if (!argChoices.includes(format))
+      command.error(
+        `error: option '${flags}' argument '${format}' is invalid. Allowed choices are ${argChoices.join(', ')}.`,
+      )
+  })
+  return formatOption().argParser(text => text)
+}
 
 export const calendarOption = () =>
   new Option('--calendar <name>', 'plain: 30-day months, 365-day years; julian: 365.25; gregorian')
@@ -77,22 +91,8 @@ export function addForms(calc: Command, environment: Environment, color: () => C
     },
   )
 
-  answers(
-    form('alert', 'burn-rate alerts for a budget, and when they fire', [
-      '99.9%',
-      '99.9% --window 28d --burn 10',
-      '99.9% --errors 5% --requests 10/h',
-    ])
-      .argument('<target>', 'the target: 99.9%, 3 nines, 8.76h/y')
-      .option('--window <duration>', 'window of the budget', '30d')
-      .option('--burn <rate>', 'an incident with this burn rate')
-      .option('--errors <share>', 'an incident in which this share of requests fails')
-      .option('--requests <rate>', 'request rate, e.g. 10/h: shows how many failures fire an alert'),
-    async ([promise], options: AlertOptions) => {
-      const { calcAlert } = await import('../calc/budgets.js')
-      return calcAlert(promise, options, environment)
-    },
-  )
+  const alert = form('alert', 'burn-rate alerts for a budget, and when they fire', ALERT_EXAMPLES)
+  completeAlertForm(alert, () => optionsOf(calc, alert), environment, color)
 
   answers(
     form('credit', 'the credit that a provider owes for a missed SLA', [

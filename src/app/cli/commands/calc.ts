@@ -3,7 +3,7 @@ import { suggest } from '../../../base/diagnostics/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { CalcOptions } from '../calc/reading.js'
 import type { Environment } from '../environment.js'
-import { addForms, calendarOption, formatOption, startOption } from './calc-forms.js'
+import { addForms, calendarOption, sharedFormatOption, startOption } from './calc-forms.js'
 
 const EXAMPLES = `Examples:
   $ nines calc 99.95%                  downtime allowed a day, month, year
@@ -35,6 +35,7 @@ is solved for --target: an availability, mtbf ?, mttr ? or takes ?.`
  */
 export function calcCommand(environment: Environment, color: () => ColorChoice): Command {
   const calc = new Command('calc')
+  calc
     .summary('availabilities, budgets, replicas and queues by formula')
     .description(
       'Calculates downtime budgets, the availability of combined components, and the values that reach a target.',
@@ -48,7 +49,7 @@ export function calcCommand(environment: Environment, color: () => ColorChoice):
     .option('--target <availability>', 'the availability to reach with every ? of an expression')
     .addOption(calendarOption())
     .addOption(startOption())
-    .addOption(formatOption())
+    .addOption(sharedFormatOption(calc))
     .addHelpText('before', EXAMPLES)
     .addHelpText('after', NOTES)
     .helpCommand(false)

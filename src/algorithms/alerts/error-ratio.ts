@@ -1,0 +1,70 @@
+import { promDurationOf } from './duration.js'
+import { type Syntax, syntaxOf } from './syntax.js'
+
+/** A service level indicator, as queries in PromQL. A query may have `{{.window}}` in place of its range. */
+export type Indicator = (
+  | {
+      readonly kind: 'good' | 'bad'
+      readonly query: string
+      readonly total: string
+      /** Otherwise each sample counts the events since the one before. */
+      readonly isCounter: boolean
+    }
+  /** The query is a share itself. */
+  | { readonly kind: 'success' | 'failure'; readonly query: string }
+  /** A moment is good if the query satisfies the comparison, such as `< bool 0.3`. */
+  | { readonly kind: 'threshold'; readonly query: string; readonly comparison: string }
+) & {
+  /** Time is counted in slices. A slice is bad above the allowed share of errors; without one, by its share. */
+  readonly slices?: { readonly length: number; readonly allowed: number | null }
+}
+
+const PLACEHOLDER = /\{\{\s*\.[wW]indow\s*\}\}/g
+
+export const withWindow = (query: string, window: number): string =>
+  query.trim().replace(PLACEHOLDER, promDurationOf(window))
+
+/** A query as the operand of an operator. A comment must not swallow the parenthesis. */
+const enclosed = (query: string): string => (/[\n#]/.test(query) ? `(\n${query}\n)` : `(${query})`)
+
+/** The PromQL for the share of errors in a window. The queries must be valid. */
+export function errorRatioOf(indicator: Indicator, window: number): string {
+  const { slices, ...plain } = indicator
+  const meanOf = (query: string, step = ''): string =>
+    `avg_over_time(${enclosed(query)}[${promDurationOf(window)}:${step}])`
+  if (slices !== undefined) {
+    const ratio = enclosed(errorRatioOf(plain, slices.length))
+    // A slice without requests has the ratio NaN, for which a comparison is false.
+    const bad = slices.allowed === null ? `${ratio} >= 0` : `${ratio} > bool ${slices.allowed}`
+    return meanOf(bad, promDurationOf(slices.length))
+  }
+  const query = withWindow(plain.query, window)
+  if (plain.kind === 'threshold') return `1 - ${meanOf(`${enclosed(query)} ${plain.comparison}`)}`
+  const share =
+    'total' in plain
+      ? [plain.query, plain.total].map(one => eventsOf(one, window, plain.isCounter)).join('\n/\n')
+      : query === plain.query.trim()
+        ? meanOf(query)
+        : enclosed(query)
+  return plain.kind === 'good' || plain.kind === 'success' ? `1 - ${share}` : share
+}
+
+const allOf = (node: Syntax, name: string): Syntax[] =>
+  node.name === name ? [node] : node.children.flatMap(child => allOf(child, name))
+
+/** A query that counts events, changed so that it counts those of the window. */
+function eventsOf(written: string, window: number, isCounter: boolean): string {
+  const query = withWindow(written, window)
+  if (query !== written.trim()) return enclosed(query)
+  const range = promDurationOf(window)
+  const syntax = syntaxOf(query)
+  const counted = ({ text }: Syntax): string => `${isCounter ? 'rate' : 'sum_over_time'}(${text}[${range}])`
+  if (syntax.name === 'VectorSelector') return `sum(${counted(syntax)})`
+  const ranges = allOf(syntax, 'MatrixSelector').map(({ children }) => ({ ...children[1], text: range }))
+  const changes =
+    ranges.length === 0
+      ? allOf(syntax, 'VectorSelector').map(node => ({ ...node, text: counted(node) }))
+      : [...ranges, ...allOf(syntax, 'Irate').map(node => ({ ...node, text: 'rate' }))]
+  const lastFirst = changes.sort((a, b) => b.from - a.from)
+  return enclosed(lastFirst.reduce((all, { from, to, text }) => all.slice(0, from) + text + all.slice(to), query))
+}
