@@ -43,6 +43,7 @@ const namesRepair = (column: Profile): boolean =>
   isLength(column) && !namesUpTime(column) && rankOf('duration', column.name) <= 2
 
 export function readLifeData(written: Reading, options: LifeDataOptions): LifeData {
+  if (written.table.rows.length === 0) refuse('S148', say`${written.table.file} has no rows below its header`)
   const marked = withoutMarks(written)
   const { reading } = marked
   const all = profilesOf(reading.table)
@@ -70,9 +71,11 @@ export function readLifeData(written: Reading, options: LifeDataOptions): LifeDa
   return { samples, uses, notes: reading.notes }
 }
 
-/** Papers mark a censored time as `120+`, and Musa's data sets end with a negative one. */
+/** Papers mark a censored time as `120+`, and Musa's data sets end with a negative one. Rows of dashes go too. */
 function withoutMarks(reading: Reading): { readonly reading: Reading; readonly cells: ReadonlySet<string> } {
-  const { rows } = reading.table
+  const isFilled = reading.table.rows.map(row => !row.every(text => isNothing(text.trim())))
+  const rows = reading.table.rows.filter((_, row) => isFilled[row])
+  const lines = reading.table.lines.filter((_, row) => isFilled[row])
   const cells = new Set<string>()
   const unmarked = (text: string, row: number, column: number): string => {
     const isNegative = row === rows.length - 1 && /^\s*-\d/.test(text)
@@ -81,7 +84,11 @@ function withoutMarks(reading: Reading): { readonly reading: Reading; readonly c
     if (isNegative) cells.add(`${row} ${column}-`)
     return text.replace(/^\s*[->]|[+*]\s*$/, '')
   }
-  const table = { ...reading.table, rows: rows.map((all, row) => all.map((text, at) => unmarked(text, row, at))) }
+  const table = {
+    ...reading.table,
+    lines,
+    rows: rows.map((all, row) => all.map((text, at) => unmarked(text, row, at))),
+  }
   return { reading: { ...reading, table }, cells }
 }
 
@@ -163,7 +170,7 @@ function flagOf(
   return refuse(
     'S147',
     say`it is unclear which values of ${unclear.name} in ${table.file} mean that a time had not ended`,
-    say`it has ${valuesIn(table, unclear.index)}`,
+    unclear.kind === 'empty' ? words('it is empty') : say`it has ${valuesIn(table, unclear.index)}`,
     say`name them with ${`--censored '${unclear.name}=VALUE'`}, or write ${`--censored '${unclear.name}=none'`}`,
   )
 }

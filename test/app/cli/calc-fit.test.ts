@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mean } from '../../../src/base/laws/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
-import { parseScenario } from '../../../src/index.js'
+import { loadScenario } from '../../../src/index.js'
 import { fake, nines } from './fake-environment.js'
 
 async function fitted(text: string, options = '') {
@@ -67,7 +67,8 @@ describe('nines calc fit', () => {
     const text = `ttf_hours,repair_minutes\n${[3, 5, 8, 9, 11, 12, 14].map((t, i) => `${t}00,${4 ** i}\n`).join('')}`
     const { samples, yaml } = JSON.parse((await fitted(text, '--format json')).out)
     const node = yaml.replace(/^/gm, '    ')
-    const { nodes } = parseScenario(`version: 1\nhorizon: 1y\nnodes:\n  n:\n${node}\nservices: { s: { on: n } }\n`)
+    const file = `version: 1\nname: Fitted\nhorizon: 1y\nnodes:\n  n:\n${node}\nservices: { s: { on: n } }\n`
+    const { nodes } = loadScenario(file, 'a.yaml').scenario!
     const [{ lifetime, repair }] = nodes[0].failures
     expect(mean(lifetime) / samples[0].fits[0].mean).toBeCloseTo(1, 3)
     expect(mean(repair.repair) / samples[1].fits[0].mean).toBeCloseTo(1, 2)
@@ -89,6 +90,7 @@ describe('nines calc fit', () => {
     ['hours,status\n10,1\n20,2\n', 'S147'],
     ['hours\n10\n-20\n30\n', 'S138'],
     ['hours\n0\n0\n', 'S148'],
+    ['hours,status\n', 'S148'],
   ])('refuses %j with %s', async (text, expected) => {
     const { code, out, err } = await fitted(text)
     expect([code, out]).toEqual([2, ''])
