@@ -7,9 +7,11 @@ type Statistic = (values: readonly number[], parameter: number) => number
 
 const mean = (values: readonly number[]): number => summaryOf(values).sum / values.length
 
+/** Relative to the first value, so that equal values give exactly 0. */
 function variance(values: readonly number[]): number {
-  const middle = mean(values)
-  return mean(values.map(value => (value - middle) * (value - middle)))
+  const differences = values.map(value => value - values[0])
+  const middle = mean(differences)
+  return mean(differences.map(value => (value - middle) * (value - middle)))
 }
 
 /** NaN comes first. */

@@ -1,4 +1,4 @@
-import { pow } from '../../base/numerics/index.js'
+import { groupBy, pow } from '../../base/numerics/index.js'
 import type { BinaryExpression } from './expression.js'
 import { distinctOf, groupOf, type Labels, labelOf, NAME, withLabels, withoutName } from './labels.js'
 import { EvaluationFailure, isEmpty, relabelled, type Vector } from './vector.js'
@@ -88,14 +88,14 @@ function bindPairs(
   const isSwapped = many?.side === 'right'
   const [several, one] = isSwapped ? [right, left] : [left, right]
   const [ofSeveral, ofOne] = groupsOf(expression, several, one)
-  const members = new Map<number, number[]>()
-  for (const [j, group] of ofOne.entries()) members.set(group, [...(members.get(group) ?? []), j])
+  const members = groupBy(ofOne.keys(), j => ofOne[j])
   const pairs: (readonly [number, number])[] = []
   for (const [i, group] of ofSeveral.entries()) {
     for (const j of members.get(group) ?? []) pairs.push([i, j])
     if (pairs.length > MOST_PAIRS) throw new EvaluationFailure('it matches many series with many')
   }
   const crowded = [...members.values()].filter(group => group.length > 1)
+  const rivals = many === null ? [...groupBy(pairs, ([, j]) => j).values()].filter(group => group.length > 1) : []
   const labelsOf = ([i, j]: readonly [number, number]): Labels => {
     const own = named(several.labels[i])
     if (many !== null) return withLabels(own, Object.fromEntries(many.copied.map(l => [l, labelOf(one.labels[j], l)])))
@@ -110,6 +110,8 @@ function bindPairs(
         throw new EvaluationFailure(
           `several series on one side of ${expression.operator} have the same matching labels`,
         )
+      if (rivals.some(group => group.filter(([i, j]) => a[i] !== null && b[j] !== null).length > 1))
+        throw new EvaluationFailure(`${expression.operator} matches several series with one, which needs group_left`)
       return pairs.map(([i, j]) =>
         a[i] === null || b[j] === null ? null : isSwapped ? compute(b[j], a[i]) : compute(a[i], b[j]),
       )

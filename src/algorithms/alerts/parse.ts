@@ -16,6 +16,9 @@ export type ParsedPromql =
   /** Prometheus would not load it. `from` and `to` are offsets in the text. */
   | { readonly kind: 'invalid'; readonly reason: string; readonly from: number; readonly to: number }
 
+/** Functions that some version of Prometheus has. */
+const NOT_IN_GRAMMAR = ['holt_winters', 'min_of', 'max_of']
+
 /** Reads the expression of a rule, and checks its types. */
 export function parsePromql(text: string): ParsedPromql {
   try {
@@ -27,8 +30,8 @@ export function parsePromql(text: string): ParsedPromql {
     if (error instanceof Unsupported) return { kind: 'unsupported', reason: error.message }
     if (!(error instanceof InvalidPromql)) throw error
     const { from, to } = error.at
-    // Prometheus 2 has this function, and the grammar of version 3 does not.
-    if (text.slice(from, to) === 'holt_winters') return { kind: 'unsupported', reason: 'it uses holt_winters' }
+    const word = text.slice(from, to)
+    if (NOT_IN_GRAMMAR.includes(word)) return { kind: 'unsupported', reason: `it uses ${word}` }
     return { kind: 'invalid', reason: error.message, from, to }
   }
 }

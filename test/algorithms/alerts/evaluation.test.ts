@@ -79,7 +79,9 @@ describe('an expression', () => {
     ['(g - 5) / 0 > 0', {}],
     ['label_replace(b, "team", "$1-$1.s", "job", "(.+)")', { '{job="x",team="x-x.s"}': 4 }],
     ['b / on (job) a', 'several series on one side of / have the same matching labels'],
-    ['a / on (job) b', 'its result has two series with the same labels'],
+    ['a > on (job) b', '> matches several series with one, which needs group_left'],
+    ['label_replace(a, "code", "", "job", ".*")', 'its result has two series with the same labels'],
+    ['stddev(a * 0 + 0.1)', { '{}': 0 }],
   ])('%s', (text, expected) => expect(query(text, data)).toEqual(expected))
 })
 
