@@ -18,6 +18,7 @@ const EXTENSIONS: ReadonlyMap<string, string> = new Map([
   ['.svg', 'svg'],
   ['.yaml', 'yaml'],
   ['.yml', 'yaml'],
+  ['.om', 'openmetrics'],
   ['.mmd', 'mermaid'],
   ['.jsonl', 'jsonl'],
   ['.tsv', 'tsv'],

@@ -240,7 +240,9 @@ function addTrace(program: Command, environment: Environment, report: Report, co
     .addOption(fidelity())
     .addOption(traffic())
     .option('--time-only', TIME_ONLY)
-    .addOption(format(['text', 'json', 'html', 'svg', 'perfetto']))
+    .addOption(format(['text', 'json', 'html', 'svg', 'perfetto', 'openmetrics']))
+    .option('--start <date>', 'for openmetrics: the date of the first sample (default: 2024-01-01T00:00Z)')
+    .option('--step <time>', 'for openmetrics: the time between samples (default: at most 1m, if they fit)', moment)
     .option('--details', 'print every event of the outage, instead of one screen with those that led to it')
     .addOption(light())
     .addOption(output())
@@ -251,6 +253,7 @@ function addTrace(program: Command, environment: Environment, report: Report, co
   $ nines trace shop.yaml --trial 17 --outage 2
   $ nines trace lock-service --from 0s --to 2s     messages between members
   $ nines trace shop.yaml -o outage.html
+  $ nines trace shop.yaml --format openmetrics     series for Prometheus
 `,
     )
     .action(async (file: string, options) => {

@@ -1,7 +1,12 @@
 import { type CodePage, errorPage } from './page.js'
 
-/** S13x: rule files of Prometheus, and OpenSLO files. */
+/** R478 and S13x: series and rule files of Prometheus, and OpenSLO files. */
 export const prometheusPages: readonly CodePage[] = [
+  errorPage(
+    'R478',
+    'too many samples',
+    '`nines trace --format openmetrics` writes at most a million samples, which are about 70 MB. Shorten the time with `--from` and `--to`, lengthen `--step`, or choose one `--service`. The series of a pager keep its `scrape_interval`, whatever the step.',
+  ),
   errorPage(
     'S131',
     'an invalid rule file',

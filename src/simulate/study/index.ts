@@ -20,6 +20,7 @@ export { VersionCount } from './run/version-count.js'
 export { eventsOfPiece } from './run/worker-pool.js'
 export { unseenFailures } from './sampled/index.js'
 export { type Downtimes, type Progress, runStudy, type StudyOptions } from './study.js'
+export { MOST_SAMPLES, type RecordedSeries, recordSeries } from './trace/record-series.js'
 export {
   outagesOfTrial,
   recordTimeline,

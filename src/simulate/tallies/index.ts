@@ -31,7 +31,7 @@ export {
 export type { HealthTally, HealthWatch } from './health.js'
 export { closeHealth, countSent, observeHealth, openHealth, openHealthWatch } from './health.js'
 export type { LedgerOptions, OutageRecord, ServiceCondition, ServiceLedger } from './ledger.js'
-export { closeLedger, observe, openLedger } from './ledger.js'
+export { closeLedger, downtimeUpTo, observe, openLedger } from './ledger.js'
 export type { MinuteTally, SlotTally, WindowCounts } from './minutes.js'
 export {
   closeMinutes,

@@ -163,6 +163,10 @@ export function closeLedger(ledger: ServiceLedger, end: number): void {
   ledger.closed = true
 }
 
+/** The downtime up to `now` (absolute), without changing the ledger. */
+export const downtimeUpTo = ({ downtime, start, since, condition }: ServiceLedger, now: number): number =>
+  downtime + Math.floor(Math.max(0, now - start - since) * shareIn(condition))
+
 function settle(ledger: ServiceLedger, now: number): void {
   const from = ledger.since
   const to = now - ledger.start

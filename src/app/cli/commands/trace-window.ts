@@ -24,7 +24,10 @@ export interface TraceCommandOptions {
   readonly fidelity?: Scenario['fidelity']
   readonly traffic?: TrafficMode
   readonly timeOnly?: boolean
-  readonly format: 'text' | 'json' | 'html' | 'svg' | 'perfetto'
+  readonly format: 'text' | 'json' | 'html' | 'svg' | 'perfetto' | 'openmetrics'
+  /** Of series: the date of the first sample as written, and microseconds between samples. */
+  readonly start?: string
+  readonly step?: number
   readonly details?: boolean
   readonly light?: boolean
   readonly output?: string

@@ -33,11 +33,18 @@ export async function trace(file: string, options: TraceCommandOptions, environm
     const help = `${size} sizes the run that finds the worst outage; --trial <n> names one trial`
     throw usageError(environment, `${size} cannot be combined with ${isStretch ? '--from and --to' : '--trial'}`, help)
   }
+  const isSeries = options.format === 'openmetrics'
+  if (!isSeries && (options.start ?? options.step) !== undefined)
+    throw usageError(environment, `--${options.start === undefined ? 'step' : 'start'} needs --format openmetrics`)
   await checkOutput(environment, options.output ?? null)
   if (isStretch) {
     if (options.outage !== undefined) throw usageError(environment, '--outage cannot be combined with --from and --to')
     if (isText(options)) await traceStretch(file, scenario, options, environment)
     else await draw(loaded, stretchOf(options, scenario, environment), options, environment)
+    return EXIT.ok
+  }
+  if (isSeries && size === null && options.outage === undefined) {
+    await (await import('./trace-series.js')).traceSeries(loaded, null, options, environment)
     return EXIT.ok
   }
   const { trial, outage = 'worst' } = options
@@ -51,8 +58,11 @@ export async function trace(file: string, options: TraceCommandOptions, environm
 
 const isText = ({ format }: TraceCommandOptions): boolean => format === 'text' || format === 'json'
 
-/** Only pictures load the code that draws. */
-const draw: typeof tracePicture = async (...all) => (await import('./trace-picture.js')).tracePicture(...all)
+/** Only pictures load the code that draws. Series take the same stretches as they do. */
+const draw: typeof tracePicture = async (...all) =>
+  all[2].format === 'openmetrics'
+    ? (await import('./trace-series.js')).traceSeries(...all)
+    : (await import('./trace-picture.js')).tracePicture(...all)
 
 /** Runs all trials to find the longest outage. */
 async function traceWorst(

@@ -17,11 +17,13 @@ const RESOLUTIONS = [
 ]
 const FEWEST_INTERVALS = 20
 
+export const roundLengthFrom = (least: number): number =>
+  ROUND_LENGTHS.find(length => length >= least) ?? Math.ceil(least / DAY) * DAY
+
 /** A round length of interval for a time with this many requests. */
 export function intervalFor(time: number, requests: number): number {
   const counts = RESOLUTIONS.map(one => Math.min(one.intervals, requests / one.requests))
-  const least = time / Math.max(FEWEST_INTERVALS, ...counts)
-  return ROUND_LENGTHS.find(length => length >= least) ?? Math.ceil(least / DAY) * DAY
+  return roundLengthFrom(time / Math.max(FEWEST_INTERVALS, ...counts))
 }
 
 /** The fields of a `TrafficSeries` that are counted. */
