@@ -50,6 +50,7 @@ export { faultTreeResultSchema, writeFaultTreeResult } from './fault-tree-schema
 export type { FidelityResult, GroupFidelity } from './fidelity.js'
 export type { Forecast } from './forecast.js'
 export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './history.js'
+export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
 export { type JudgeContext, judge, type Threshold } from './judge.js'
 export { withLaterFields } from './later-fields.js'
 export { UNPLANNED_FIELDS, unplannedMark } from './maintenance.js'

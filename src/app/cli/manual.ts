@@ -10,6 +10,7 @@ const PAGES: Readonly<Record<string, string>> = {
   check: 'protocols/check.md',
   trace: 'guides/timeline.md',
   calc: 'guides/calculator.md',
+  history: 'guides/incident-history.md',
   report: 'guides/html-reports.md',
   studio: 'guides/studio.md',
   merge: 'guides/shards.md',

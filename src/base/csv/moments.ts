@@ -106,5 +106,6 @@ function atTimeOfDay(midnight: number, text: string, toUtc: ToUtc): number | nul
     return sign === '-' ? local + offset : local - offset
   }
   const ahead = name === undefined ? undefined : ZONES.get(name.toUpperCase())
-  return ahead === undefined ? toUtc(local, name) : local - ahead * HOUR
+  if (ahead !== undefined) return local - ahead * HOUR
+  return name === undefined || /^[A-Z]+[TK]$/.test(name) ? toUtc(local, name) : null
 }

@@ -3,7 +3,7 @@ import { cellAt } from './reading.js'
 
 /** What exports write for a value that does not exist, or not yet. */
 const NOTHING =
-  /^(?:[-–—]*|#?n\/?a|nan|nat|null|nil|none|\\N|(?:still )?(?:open|ongoing|down)|active|unresolved|not resolved|in progress|tbd|offen|0000-00-00.*|0001-01-01.*|1970-01-01[T ]00:00.*)$/i
+  /^(?:[-–—]*|#?n\/?a|nan|nat|null|nil|none|\\N|(?:still )?(?:open|ongoing|down)|active|unresolved|not resolved|in progress|tbd|offen|0000-00-00.*|0001-01-01.*|9999-12-31.*|1970-01-01[T ]00:00.*)$/i
 
 export const isNothing = (text: string): boolean => NOTHING.test(text)
 

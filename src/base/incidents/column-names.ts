@@ -34,6 +34,7 @@ const NAMES = {
     any('resolved|resolve|resolution|resolutiondate|cleared|behoben|gelost'),
     any('fixed|mitigated'),
     any('closed|close|closetime|completed|geschlossen'),
+    any('last status change'),
   ],
   time: [
     any('date|time|datetime|timestamp|ts|when|clock|day|datum|zeit|uhrzeit|zeitpunkt|fecha|hora|heure|data|checked'),
@@ -90,7 +91,7 @@ export function rankOf(role: ColumnRole, name: string): number {
   if ((isTimed && ASIDE.test(text)) || (role === 'duration' && NO_OUTAGE.test(text))) return Infinity
   const rank = NAMES[role].findIndex(pattern => pattern.test(text))
   if (rank < 0) return Infinity
-  // `Outage end` and `Down until` are no starts.
+  // `Outage end` and `Down until` are not starts.
   if (role === 'start' && !any(BEGINS).test(text) && rankOf('end', name) < Infinity) return Infinity
   if (role === 'end' && any(BEGINS).test(text)) return Infinity
   return rank + (isTimed && /^(?!fields\.)\w+\.\w/.test(name) ? 10 : 0)

@@ -26,7 +26,7 @@ export function ranked(all: readonly Profile[], role: ColumnRole, kinds?: readon
     .sort((a, b) => rankOf(role, a.name) - rankOf(role, b.name))
 }
 
-/** Columns that are mostly empty come last: a field that few people fill in is no start, however well it is named. */
+/** Columns that are mostly empty come last: a field that few people fill in is not a start, however well it is named. */
 function fullFirst(columns: readonly Profile[], share: number): Profile[] {
   const least = share * Math.max(...columns.map(({ filled }) => filled))
   return [...columns.filter(({ filled }) => filled >= least), ...columns.filter(({ filled }) => filled < least)]
@@ -60,6 +60,8 @@ export function columnsOf(table: CsvTable, options: IncidentOptions): Columns {
     if (ends.some(end => end.includes(candidate[0]))) continue
     const end = withPartner(candidate, 'end', free, start)
     if (end !== null) ends.push(end)
+    // People leave out the date of an end on the same day.
+    if (end?.length === 2 && start !== null && end[0] !== start[0]) ends.push([start[0], end[1]])
   }
   free = free.filter(column => !ends.some(end => end.includes(column)))
   const duration =
@@ -68,15 +70,16 @@ export function columnsOf(table: CsvTable, options: IncidentOptions): Columns {
     free.find(({ kind }) => kind === 'duration' && !table.sure) ??
     null
   free = free.filter(column => column !== duration)
-  const hasLengths = ends.length > 0 || (duration !== null && !all.some(({ name }) => /monitor.?id/i.test(name)))
+  // With a plain time, a duration may also be that of a check.
+  const isLog =
+    ends.length === 0 && (duration === null || (start !== null && rankOf('start', start[0].name) === Infinity))
   const stateLike = [
     ...ranked(free, 'state', ['text', 'number', 'empty']),
-    ...(hasLengths ? [] : free.filter(({ kind }) => kind === 'text' || kind === 'empty')),
+    ...(isLog && duration === null ? free.filter(({ kind }) => kind === 'text' || kind === 'empty') : []),
   ]
-  const state =
-    givenState[0] ??
-    (start === null ? null : stateLike.find(column => holdsStates(table, column, hasLengths, options))) ??
-    null
+  const holds = (column: Profile) =>
+    holdsStates(table, column, !isLog ? 'lengths' : duration === null ? 'log' : 'either', options)
+  const state = givenState[0] ?? (start === null ? null : stateLike.find(holds)) ?? null
   return { all, start, ends, duration, state }
 }
 

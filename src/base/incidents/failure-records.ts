@@ -5,7 +5,7 @@ import { wordsOf } from './column-names.js'
 import { type Columns, columnsOf, type TimeColumns } from './columns.js'
 import type { IncidentList } from './incident-list.js'
 import { type LifeData, type LifeDataOptions, namesUpTime, readLifeData } from './life-data.js'
-import { listOf, readingOf } from './read-incidents.js'
+import { listOf, readingOf, samplesOf } from './read-incidents.js'
 import { attempt, columnNamed, InvalidRows, type Reading } from './reading.js'
 import { readTimes, timeText } from './times.js'
 
@@ -30,6 +30,7 @@ export function readFailureRecords(
 ): LifeData | FailureList | Problem {
   return attempt(() => {
     const reading = readingOf(text, file, options)
+    if (reading.source.samples !== undefined) return { list: samplesOf(reading), lengths: 'repair-time', parts: [] }
     if (options.column !== undefined) return readLifeData(reading, options)
     const guessed = columnsOf(reading.table, options)
     const lives = options.startColumn === undefined ? livesIn(guessed.all) : null
@@ -74,6 +75,7 @@ function startsOf(reading: Reading, start: TimeColumns): IncidentList {
   })
   invalid.report(reading)
   return {
+    format: reading.source.format,
     kind: 'incidents',
     table: reading.table,
     incidents,

@@ -53,6 +53,9 @@ function applyFilter(reading: Reading, table: CsvTable, { column, values, keep }
 
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|mean):?$/i
 
+/** The line below the header of a table in Markdown. */
+const RULE = /^:?--+:?$/
+
 /** The rows that the options select, without repeated headers, a total, and tickets of other types than incidents. */
 export function selectRows(reading: Reading): CsvTable {
   const { options, table: whole } = reading
@@ -60,7 +63,10 @@ export function selectRows(reading: Reading): CsvTable {
   const filters = options.filters ?? []
   const isTotal = (row: number) =>
     row >= rows.length - 3 && TOTAL.test(rows[row].find(cell => cell.trim() !== '')?.trim() ?? '')
-  const isHeader = (row: number) => whole.sure && header.every((name, i) => cellAt(whole, row, i) === name)
+  const isHeader = (row: number) =>
+    whole.sure &&
+    header.length > 0 &&
+    header.every((name, i) => cellAt(whole, row, i) === name || (row === 0 && RULE.test(cellAt(whole, row, i))))
   for (let row = Math.max(0, rows.length - 3); row < rows.length; row++) {
     if (isTotal(row)) addNote(reading, words(`Left out: row ${whole.lines[row]}, which sums up the others.`))
   }

@@ -38,6 +38,7 @@ export interface ColumnUse {
 }
 
 export interface IncidentList {
+  readonly format: 'CSV' | 'JSON' | 'log' | 'Nagios log' | 'Prometheus range query'
   /** A file with a row for each incident, or with the states of things over time. */
   readonly kind: 'incidents' | 'states'
   /** The rows that the filters leave. JSON and logs become tables too. */
@@ -54,6 +55,8 @@ export interface IncidentList {
   readonly hasLocalTimes: boolean
   /** From the first to the last record of a log; null for a list of incidents. */
   readonly recorded: TimeSpan | null
+  /** From the first to the last start of all rows, if filters left some out. */
+  readonly unfiltered?: TimeSpan
   /** Empty for a list of incidents. */
   readonly series: readonly Series[]
   readonly uses: readonly ColumnUse[]
@@ -62,6 +65,9 @@ export interface IncidentList {
   /** Sentences about what was assumed or left out. They contain text of the file. */
   readonly notes: readonly string[]
 }
+
+/** What a reader of rows finds. */
+export type ReadRows = Omit<IncidentList, 'format' | 'labels' | 'notes'>
 
 /** Keeps or drops the rows with one of these values. Case does not matter, and `*` stands for any text. */
 export interface RowFilter {
@@ -92,7 +98,7 @@ export interface IncidentOptions {
   /** Looks up an IANA name. The rules of zones come from the caller, because they differ between machines. */
   readonly zoneNamed?: (name: string) => TimeZone | null
   readonly filters?: readonly RowFilter[]
-  /** Leaves out rows that are no incidents, instead of refusing the file. */
+  /** Leaves out rows that are not incidents, instead of refusing the file. */
   readonly skipInvalid?: boolean
   /** Leaves out incidents without an end. */
   readonly skipOpen?: boolean

@@ -1,11 +1,11 @@
-import { say } from '../diagnostics/index.js'
+import { type Phrase, say } from '../diagnostics/index.js'
 import { DAY, MILLISECOND } from '../units/index.js'
 import type { Profile } from './cells.js'
 import { unitInName, wordsOf } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
-import type { ColumnUse, Incident, IncidentList } from './incident-list.js'
+import type { ColumnUse, Incident, ReadRows } from './incident-list.js'
 import { addNote, cellAt, counted, InvalidRows, type Reading, refuse } from './reading.js'
-import { UTC, utcOf } from './time-zone.js'
+import { repeated, UTC, utcOf } from './time-zone.js'
 import { readLengths, readTimes, timeText } from './times.js'
 
 const OPEN =
@@ -13,7 +13,7 @@ const OPEN =
 const CLOSED =
   /^(?:closed|resolved|done|completed?|fixed|postmortem|cancell?ed|declined|merged|rejected|geschlossen|behoben|erledigt)$/i
 
-/** Names of times at which somebody wrote a ticket. */
+/** Names of times at which a ticket was written. */
 const TICKET = /\b(?:created|opened|reported|declared|submitted)\b/
 
 /** Which columns give the length of an incident. */
@@ -61,7 +61,7 @@ function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): L
 }
 
 /** Reads a table with an incident in each row. */
-export function readIncidentRows(reading: Reading, columns: Columns): Omit<IncidentList, 'labels' | 'notes'> {
+export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   const { table, options } = reading
   const { start, all } = columns
   const { ends, duration, unit } = lengthsOf(reading, columns)
@@ -72,49 +72,54 @@ export function readIncidentRows(reading: Reading, columns: Columns): Omit<Incid
   const zone = times?.zone ?? UTC
   const invalid = new InvalidRows()
   const incidents: Incident[] = []
-  const standIns = new Set<number>()
+  const used = new Set<number>()
   let overnight = 0
   let blank = 0
-  for (let row = 0; row < table.rows.length; row++) {
+  // The last change of an open incident is not its end.
+  const isChange = ends.map(([{ name }]) => wordsOf(name).includes('status change'))
+  const isOnStartDay = ends.map(end => end.length === 2 && end[0] === start?.[0])
+  /** The incident of a row; null for a row without times; otherwise what is wrong with it. */
+  const read = (row: number): Incident | Phrase | null => {
+    const said = status === undefined ? '' : cellAt(table, row, status.index)
     const from = starts?.[row] ?? null
     const length = lengths?.values[row] ?? null
-    const which = endings.findIndex(values => values[row] !== null)
-    let to = endings[which]?.[row] ?? null
-    const said = status === undefined ? '' : cellAt(table, row, status.index)
+    const which = endings.findIndex((values, i) => values[row] !== null && !(isChange[i] && OPEN.test(said)))
     if (
       from === null &&
-      to === null &&
+      which < 0 &&
       length === null &&
-      (start === null || cellAt(table, row, start[0].index) === '')
+      (start ?? []).every(({ index }) => cellAt(table, row, index) === '')
     )
-      blank++
-    else if (start !== null && from === null)
-      invalid.add(row, () => say`has no start in ${(start[1] ?? start[0]).name}`)
-    else if (start !== null && Number.isNaN(from))
-      invalid.add(row, () => say`has ${timeText(reading, row, start)} where a start belongs`, DATES)
-    else if (Number.isNaN(to))
-      invalid.add(row, () => say`has ${timeText(reading, row, ends[which])} where an end belongs`, DATES)
-    else if (start !== null && from !== null && to !== null) {
-      if (to < from && ends[which].length === 2 && ends[which][0] === start[0]) {
-        to = utcOf(zone, to + zone.offsetAt(to) + DAY)
-        overnight++
+      return null
+    if (start !== null) {
+      if (from === null) return say`has no start in ${start.map(({ name }) => name).join('+')}`
+      if (Number.isNaN(from)) return say`has the start ${timeText(reading, row, start)}, ${NO_TIME}`
+      if (which >= 0) {
+        let to = endings[which][row] as number
+        if (Number.isNaN(to)) return say`has the end ${timeText(reading, row, ends[which])}, ${NO_TIME}`
+        if (to < from && repeated(zone, to) >= from) to = repeated(zone, to)
+        if (to < from && isOnStartDay[which]) {
+          to = utcOf(zone, to + zone.offsetAt(to) + DAY)
+          overnight++
+        }
+        if (to < from)
+          return say`ends at ${timeText(reading, row, ends[which])}, before its start at ${timeText(reading, row, start)}`
+        used.add(which)
+        return { start: from, duration: to - from, open: false, row }
       }
-      if (which > 0) standIns.add(which)
-      if (to >= from) incidents.push({ start: from, duration: to - from, open: false, row })
-      else
-        invalid.add(
-          row,
-          () =>
-            say`ends at ${timeText(reading, row, ends[which])}, before its start at ${timeText(reading, row, start)}`,
-        )
-    } else if (OPEN.test(said)) incidents.push({ start: from, duration: length || null, open: true, row })
-    else if (duration !== null && Number.isNaN(length))
-      invalid.add(row, () => say`has ${cellAt(table, row, duration.index)} where a duration belongs`, DURATIONS)
-    else if (length === null && CLOSED.test(said)) invalid.add(row, () => say`is ${said}, but has no end`)
-    else {
-      if (length !== null) standIns.add(-1)
-      incidents.push({ start: from, duration: length, open: length === null, row })
     }
+    if (OPEN.test(said)) return { start: from, duration: length || null, open: true, row }
+    if (length === null)
+      return CLOSED.test(said) ? say`is ${said}, but has no end` : { start: from, duration: null, open: true, row }
+    if (Number.isNaN(length)) return say`has the duration ${cellAt(table, row, duration?.index ?? 0)}, ${NO_DURATION}`
+    used.add(-1)
+    return { start: from, duration: length, open: false, row }
+  }
+  for (let row = 0; row < table.rows.length; row++) {
+    const result = read(row)
+    if (result === null) blank++
+    else if ('row' in result) incidents.push(result)
+    else invalid.add(row, () => result)
   }
   invalid.report(reading)
   if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
@@ -138,8 +143,8 @@ export function readIncidentRows(reading: Reading, columns: Columns): Omit<Incid
   const standIn = 'where the end is empty'
   const uses = [
     ...(start === null ? [] : [use('start', start, times?.as ?? '')]),
-    ...ends.flatMap((end, i) => (i === 0 || standIns.has(i) ? [use('end', end, i === 0 ? '' : standIn)] : [])),
-    ...(duration !== null && (ends.length === 0 || standIns.has(-1))
+    ...ends.flatMap((end, i) => (i === 0 || used.has(i) ? [use('end', end, i === 0 ? '' : standIn)] : [])),
+    ...(duration !== null && (ends.length === 0 || used.has(-1))
       ? [use('duration', [duration], [lengths?.as, ends.length > 0 && standIn].filter(Boolean).join(', '))]
       : []),
   ]
@@ -158,8 +163,8 @@ export function readIncidentRows(reading: Reading, columns: Columns): Omit<Incid
   }
 }
 
-const DATES = say`times are written as ${'2025-04-03 10:42'}, with a year`
-const DURATIONS = say`durations are numbers from 0, or written as ${'1h 30m'} or ${'0:42:00'}`
+const NO_TIME = say`which is not a time such as ${'2025-04-03 10:42'}`
+const NO_DURATION = say`which is not like ${'42'}, ${'1h 30m'} or ${'0:42:00'}`
 
 /** Exports of audit logs have a row for each change of an incident, and joined exports overlap. The last row counts. */
 function withoutRepeats(

@@ -1,45 +1,85 @@
-import { readAnyTable } from '../csv/index.js'
 import { listing, type Problem, say, words } from '../diagnostics/index.js'
-import { rankOf } from './column-names.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { selectRows } from './filters.js'
-import type { IncidentList, IncidentOptions } from './incident-list.js'
+import type { IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
-import { accepted, attempt, columnNamed, type Reading, refuse } from './reading.js'
+import { readSamples } from './prometheus.js'
+import { attempt, columnNamed, type Reading, refuse } from './reading.js'
+import { isHeader, sourceOf } from './source.js'
 import { readStateLog } from './state-log.js'
+import { refuseSummary } from './summary.js'
+import { UTC } from './time-zone.js'
+import { readTimes, type Times } from './times.js'
+import { asLongTable } from './wide-table.js'
 
 /** A text must fit into one string. */
 export const MOST_INCIDENT_BYTES = 400e6
-
-const MOST_ROWS = 2_000_000
 
 /** The incidents in the text of a file, or the reason why it has none to give. */
 export function readIncidents(text: string, file: string, options: IncidentOptions = {}): IncidentList | Problem {
   return attempt(() => {
     const reading = readingOf(text, file, options)
+    if (reading.source.samples !== undefined) return samplesOf(reading)
+    if (reading.table.rows.length === 0) return emptyList(reading)
     const columns = columnsOf(reading.table, options)
-    const { start, state, ends, duration } = columns
-    if (duration === null && (start === null || (ends.length === 0 && state === null))) refuseColumns(reading, columns)
+    refuseSummary(reading, columns)
     return listOf(reading, columns)
   })
 }
 
-export function listOf(reading: Reading, columns: Columns): IncidentList {
-  const { start, state } = columns
-  const list =
-    start !== null && state !== null ? readStateLog(reading, columns, start) : readIncidentRows(reading, columns)
-  return { ...list, labels: labelsOf(reading, columns), notes: reading.notes }
-}
-
 export function readingOf(text: string, file: string, options: IncidentOptions): Reading {
-  const notes: string[] = []
-  const isHeader = (names: readonly string[]) =>
-    names.some(name => (['start', 'time', 'duration'] as const).some(role => rankOf(role, name) < Infinity))
-  const table = accepted('S136', readAnyTable(text, file, isHeader, MOST_ROWS))
-  return { table: selectRows({ table, options, notes }), options, notes }
+  const source = sourceOf(text, file, options)
+  const whole = { source, table: source.table, options, notes: source.notes }
+  return { ...whole, table: selectRows(whole) }
 }
 
-function refuseColumns({ table }: Reading, { start }: Columns): never {
+export function listOf(reading: Reading, columns: Columns): IncidentList {
+  const long = asLongTable(reading, columns)
+  if (long !== null) return listOf(long, columnsOf(long.table, long.options))
+  const { source, options, notes } = reading
+  const { order, unfiltered } = columns.state === null ? startsOfAll(reading, columns) : {}
+  const rows = readRows({ ...reading, options: { ...options, dateOrder: options.dateOrder ?? order } }, columns)
+  return { ...rows, unfiltered, format: source.format, labels: labelsOf(reading, columns), notes }
+}
+
+/** The list of a range query of Prometheus. */
+export function samplesOf(reading: Reading): IncidentList {
+  return { ...readSamples(reading), format: reading.source.format, labels: NO_LABELS, notes: reading.notes }
+}
+
+const NO_LABELS = { group: null, title: null, severity: null }
+
+/** The rows that a filter leaves out still show which time the file covers, and how it writes dates. */
+function startsOfAll(reading: Reading, { start }: Columns): Pick<Times, 'order'> & Pick<IncidentList, 'unfiltered'> {
+  const { table } = reading.source
+  if (start === null || table === reading.table) return {}
+  const times = attempt(() => readTimes({ ...reading, table, notes: [] }, [start]))
+  if ('code' in times) return {}
+  const starts = Float64Array.from(
+    times.values[0].filter((at): at is number => at !== null && !Number.isNaN(at)),
+  ).sort()
+  return {
+    order: times.order,
+    unfiltered: starts.length === 0 ? undefined : { from: starts[0], to: starts[starts.length - 1] },
+  }
+}
+
+function readRows(reading: Reading, columns: Columns): ReadRows {
+  const { start, state, ends, duration } = columns
+  if (start !== null && state !== null) return readStateLog(reading, columns, start)
+  if (duration === null && (start === null || ends.length === 0)) refuseColumns(reading, columns)
+  return readIncidentRows(reading, columns)
+}
+
+/** A header without rows is the export of a time without incidents. */
+function emptyList({ source: { format }, table, options, notes }: Reading): IncidentList {
+  if (format === 'CSV' && (table.header.length < 2 || !isHeader(table.header)))
+    refuse('S136', say`${table.file} is not a table with a header and rows`)
+  const times = { dated: true, wholeDays: false, zone: options.zone ?? UTC, hasLocalTimes: false, recorded: null }
+  return { format, kind: 'incidents', table, incidents: [], ...times, series: [], uses: [], labels: NO_LABELS, notes }
+}
+
+function refuseColumns({ table }: Reading, { start, all }: Columns): never {
   const { file, header } = table
   const names = header.filter(name => name !== '')
   const has = table.sure
@@ -47,6 +87,11 @@ function refuseColumns({ table }: Reading, { start }: Columns): never {
     : words('it has no header, so its columns are called 1, 2 and so on')
   if (start === null)
     refuse('S137', say`no column of ${file} has the starts of incidents`, has, say`name it with ${'--start-column'}`)
+  const bits = all.find(({ sample }) => sample.length > 0 && sample.every(text => text === '0' || text === '1'))
+  if (bits !== undefined) {
+    const help = say`say which: ${`--state-column ${bits.name} --down 0`}, or ${'--down 1'}`
+    refuse('S137', say`${bits.name} of ${file} has 0 and 1, and either may mean down`, help)
+  }
   return refuse(
     'S137',
     say`${file} has times in ${start[0].name}, but no end, duration or state`,

@@ -1,13 +1,28 @@
 import { type CsvRefusal, type CsvTable, findColumn } from '../csv/index.js'
 import { type Phrase, type Problem, plain, problem, say, words } from '../diagnostics/index.js'
-import type { IncidentOptions } from './incident-list.js'
+import type { IncidentList, IncidentOptions } from './incident-list.js'
 
 /** What the steps of reading one file share. */
 export interface Reading {
+  readonly source: Source
+  /** The rows that the filters leave. */
   readonly table: CsvTable
   readonly options: IncidentOptions
   readonly notes: string[]
 }
+
+/** A whole file as a table. */
+export interface Source {
+  readonly table: CsvTable
+  readonly notes: string[]
+  /** The time of the last line of a log, which need not have a state. */
+  readonly lastRecord?: number
+  readonly format: IncidentList['format']
+  /** For a range query, the samples of each row as Prometheus wrote them. */
+  readonly samples?: readonly (readonly unknown[])[]
+}
+
+export const MOST_ROWS = 2_000_000
 
 /** Ends the reading of a file. It never leaves this folder. */
 class Unreadable extends Error {
@@ -85,3 +100,8 @@ export class InvalidRows {
     refuse('S138', say`${row} of ${table.file} ${why}`, ...help, ...skip)
   }
 }
+
+export type JsonObject = { readonly [key: string]: unknown }
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,9 +1,10 @@
 import { say, words } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
 import { tallyOf } from './cells.js'
+import { unitInName } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
-import type { ColumnUse, Incident, IncidentList, Series, TimeSpan } from './incident-list.js'
-import { cellAt, columnNamed, InvalidRows, type Reading } from './reading.js'
+import type { ColumnUse, Incident, ReadRows, Series, TimeSpan } from './incident-list.js'
+import { cellAt, columnNamed, InvalidRows, type Reading, refuse } from './reading.js'
 import { type State, stateOf } from './states.js'
 import { readLengths, readTimes, timeText } from './times.js'
 
@@ -12,6 +13,8 @@ export interface StateChange {
   readonly at: number
   readonly state: State
   readonly row: number
+  /** Whether the file gives this time as the end of the state before. */
+  readonly isEnd?: boolean
 }
 
 /**
@@ -29,7 +32,7 @@ export function seriesOf(name: string, changes: readonly StateChange[], end: num
   for (const [i, change] of changes.entries()) {
     const { at, state } = change
     if (state === last.state || (state === 'unknown' && changes[i + 1]?.at === at)) continue
-    leave(at, state === 'unknown')
+    leave(at, state === 'unknown' && !change.isEnd)
     if (last.state === 'unknown') knownSince = at
     if (state === 'unknown') known.push({ from: knownSince, to: at })
     last = change
@@ -40,23 +43,19 @@ export function seriesOf(name: string, changes: readonly StateChange[], end: num
 }
 
 /** Reads a table with a time and a state in each row. A row may also say how long its state lasted. */
-export function readStateLog(
-  reading: Reading,
-  columns: Columns,
-  start: TimeColumns,
-): Omit<IncidentList, 'labels' | 'notes'> {
+export function readStateLog(reading: Reading, columns: Columns, start: TimeColumns): ReadRows {
   const { table, options } = reading
   const state = columns.state as NonNullable<Columns['state']>
   const [end] = columns.ends
   const times = readTimes(reading, end === undefined ? [start] : [start, end])
   const [starts, ends] = times.values
-  // Numbers without a unit are something else, such as the time that a check took.
+  // Uptime Kuma's duration, which has no unit, is the time since the row before.
+  const { duration } = columns
   const isTimed =
     end === undefined &&
-    columns.duration !== null &&
-    (options.durationColumn !== undefined ||
-      (columns.duration.kind === 'duration' && state.name.toLowerCase() === 'event'))
-  const lengths = isTimed && columns.duration !== null ? readLengths(reading, columns.duration).values : undefined
+    duration !== null &&
+    (options.durationColumn !== undefined || duration.kind === 'duration' || unitInName(duration.name) !== null)
+  const lengths = isTimed ? readLengths(reading, duration).values : undefined
   const free = columns.all.filter(column => column !== state)
   const named = ranked(free, 'series', ['text', 'number'])[0]
   const by = options.by === undefined ? named?.index : columnNamed(table, options.by)
@@ -86,10 +85,17 @@ export function readStateLog(
     else changes.push({ at, state: meant, row, until })
   }
   invalid.report(reading)
+  if (changes.every(change => change.state !== 'up' && change.until === null)) {
+    const help = say`the file needs the rows that say up, or a column with ends or durations`
+    refuse('S137', say`no row of ${table.file} says up in ${state.name}, so no outage has an end`, help)
+  }
   // Of two rows with the same time, the lower one is the later, unless the newest row is on top.
   if (changes.length > 0 && changes[0].at > changes[changes.length - 1].at) changes.reverse()
   changes.sort((a, b) => a.at - b.at)
-  const recorded = { from: changes[0].at, to: changes.reduce((most, { at, until }) => Math.max(most, until ?? at), 0) }
+  const recorded = {
+    from: changes[0].at,
+    to: changes.reduce((most, { at, until }) => Math.max(most, until ?? at), reading.source.lastRecord ?? 0),
+  }
   const nameOf = ({ row }: StateChange) =>
     keys
       .map(key => cellAt(table, row, key))
@@ -101,7 +107,7 @@ export function readStateLog(
       // Durations are rounded, so only an end leaves a gap before the next row.
       const next = own[i + 1]?.at ?? Infinity
       return until !== null && until < next && (ends !== undefined || next === Infinity)
-        ? [change, { at: until, state: 'unknown', row }]
+        ? [change, { at: until, state: 'unknown', row, isEnd: until < recorded.to && next < Infinity }]
         : [change]
     })
     return seriesOf(name, withEnds, recorded.to)

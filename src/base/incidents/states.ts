@@ -43,24 +43,26 @@ export function stateOf(text: string, column: string, { down }: IncidentOptions)
   return name === 'status' && word === '2' ? 'up' : name === 'status' && word === '3' ? 'unknown' : null
 }
 
+const MOST_STATES = 50
+
 /**
- * Whether a column has states. If rows have ends or durations, some state must plainly say up. Otherwise the rows are
- * incidents, and `critical` and `warning` are their severities.
+ * Whether a column has states. `rows` says whether the other columns give lengths of incidents, make a log, or allow
+ * either. With lengths, some state must plainly say up: otherwise `critical` and `warning` are severities.
  */
 export function holdsStates(
   table: CsvTable,
-  { index, name }: Profile,
-  hasLengths: boolean,
+  { index, name, sample }: Profile,
+  rows: 'lengths' | 'log' | 'either',
   options: IncidentOptions,
 ): boolean {
+  if (new Set(sample).size > MOST_STATES) return false
   const values = tallyOf(table, index).filter(([text]) => text !== '')
-  if (values.length > 50) return false
+  if (values.length > MOST_STATES) return false
   const has = (pattern: RegExp) => values.some(([text]) => pattern.test(wordsOf(text)))
   if (options.down !== undefined) return values.some(([text]) => stateOf(text, name, options) === 'down')
-  if (hasLengths) return has(/^(?:up|online|operational|available)$/) || (has(/^ok$/) && has(/^(?:down|critical)$/))
+  if (rows === 'lengths') return has(/^(?:up|online|operational|available)$/)
   const known = values.reduce((sum, [text, count]) => sum + (stateOf(text, name, options) === null ? 0 : count), 0)
-  return (
-    known > table.rows.length / 2 &&
-    !values.every(([text]) => /^(?:critical|warning|error|normal|resolved|pending)$/.test(wordsOf(text)))
-  )
+  if (known <= table.rows.length / 2) return false
+  if (rows === 'either') return has(/^(?:up|online|operational|available|ok|success|passed|pass|1|true|200)$/)
+  return !values.every(([text]) => /^(?:critical|warning|error|normal|resolved|pending)$/.test(wordsOf(text)))
 }

@@ -27,6 +27,12 @@ export function utcOf({ offsetAt }: TimeZone, local: number): number {
   return offsetAt(local - after) === after ? local - after : local - before
 }
 
+/** The later time at which the clocks show the same again, because they were put back; otherwise the time itself. */
+export function repeated({ offsetAt }: TimeZone, utc: number): number {
+  const later = utc + offsetAt(utc) - offsetAt(utc + DAY)
+  return later > utc && offsetAt(later) === offsetAt(utc + DAY) ? later : utc
+}
+
 /** `2025-01-03 10:42` on the clocks of a zone, with seconds unless they are zero. */
 export function printMoment(utc: number, zone: TimeZone): string {
   const local = utc + zone.offsetAt(utc)

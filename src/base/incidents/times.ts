@@ -13,6 +13,7 @@ import { DAY, formatDuration, HOUR, MILLISECOND, MINUTE, SECOND, WEEK, YEAR } fr
 import { isNothing, type Profile } from './cells.js'
 import { unitInName } from './column-names.js'
 import type { TimeColumns } from './columns.js'
+import type { IncidentOptions } from './incident-list.js'
 import { addNote, cellAt, type Reading, refuse } from './reading.js'
 import { fixedZone, printMoment, type TimeZone, UTC, utcOf } from './time-zone.js'
 
@@ -26,6 +27,8 @@ export interface Times {
   readonly dated: boolean
   readonly zone: TimeZone
   readonly hasLocalTimes: boolean
+  /** The order of day and month, if the dates leave a choice. */
+  readonly order?: IncidentOptions['dateOrder']
 }
 
 const UNITS = new Map([
@@ -51,6 +54,8 @@ const FORMATS: Readonly<Record<CellFormat, readonly [option: string, words: stri
   'decimal-comma': ['--decimal comma', ''],
 }
 
+const inWords = (format: CellFormat | undefined): string => (format === undefined ? '' : FORMATS[format][1])
+
 /** The text of a time in a row; empty if there is none. */
 export function timeText({ table }: Reading, row: number, [first, second]: TimeColumns): string {
   const text = cellAt(table, row, first.index)
@@ -59,6 +64,7 @@ export function timeText({ table }: Reading, row: number, [first, second]: TimeC
   if (isNothing(time)) return ''
   // An end may have a date of its own, and a start a time.
   if (time.length > 12 && readMoment(time).length > 0) return time
+  if (text === '') return ''
   return `${first.kind === 'moment' ? text.replace(/[T ]+\d+:.*/, '') : text} ${time}`.trim()
 }
 
@@ -71,7 +77,7 @@ function settled(
   read: (text: string) => readonly CellReading[],
   preferred: CellFormat | undefined,
   show: (value: number) => string,
-): { readonly values: Values[]; readonly format: string } {
+): { readonly values: Values[]; readonly format: CellFormat | undefined } {
   const { rows, lines, file } = reading.table
   const cells: Cell[] = []
   const values = columns.map(column =>
@@ -108,7 +114,7 @@ function settled(
   const format = decisive ?? preferred
   return {
     values: values.map(places => places.map(place => (place === null ? null : result.values[place]))),
-    format: format === undefined ? '' : FORMATS[format][1],
+    format,
   }
 }
 
@@ -149,7 +155,7 @@ export function readTimes(reading: Reading, columns: readonly TimeColumns[]): Ti
     return isYearLast && meanings.length > 1 ? meanings.filter(({ as }) => as !== 'y/m/d') : meanings
   }
   const { values, format } = settled(reading, columns, read, order, value => printMoment(value, zone))
-  return { values, as: format, dated: true, zone, hasLocalTimes }
+  return { values, as: inWords(format), dated: true, zone, hasLocalTimes, order: format as Times['order'] }
 }
 
 /** `20250103` and `20250103104200` */
@@ -251,6 +257,6 @@ export function readLengths(
   const { values, format } = settled(reading, [[column]], read, clock ?? options.decimal, formatDuration)
   return {
     values: values[0].map(value => (value === null ? null : Math.round(value))),
-    as: hasNumbers ? (UNITS.get(unit as number) ?? '') : format,
+    as: hasNumbers ? (UNITS.get(unit as number) ?? '') : inWords(format),
   }
 }

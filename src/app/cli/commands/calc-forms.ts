@@ -5,6 +5,7 @@ import type { BudgetOptions } from '../calc/budgets.js'
 import type { CreditOptions } from '../calc/credit.js'
 import type { DetectorOptions } from '../calc/detector.js'
 import type { FitOptions } from '../calc/fit.js'
+import type { HistoryOptions } from '../calc/history.js'
 import type { QueueOptions } from '../calc/queues.js'
 import type { ReplicasOptions } from '../calc/replicas.js'
 import type { Environment } from '../environment.js'
@@ -93,6 +94,26 @@ export function addForms(calc: Command, environment: Environment, color: () => C
 
   const alert = form('alert', 'burn-rate alerts for a budget, and when they fire', ALERT_EXAMPLES)
   completeAlertForm(alert, () => optionsOf(calc, alert), environment, color)
+
+  answers(
+    addIncidentOptions(
+      form('history', 'availability by month, MTTR and budget from your incidents', [
+        'incidents.csv --target 99.9%',
+        'incidents.csv --from 2025-01-01 --to 2026-01-01',
+        'incidents.csv --only impact=major,critical',
+        'up.json --zone Europe/Berlin',
+      ])
+        .argument(
+          '<file>',
+          'CSV or JSON of incidents, a log of states, or a range query of Prometheus; - is standard input',
+        )
+        .option('--target <availability>', 'the SLO: adds the error budget'),
+    ),
+    async ([file], options: HistoryOptions) => {
+      const { calcHistory } = await import('../calc/history.js')
+      return calcHistory(file, options, color(), environment)
+    },
+  )
 
   answers(
     form('credit', 'the credit that a provider owes for a missed SLA', [

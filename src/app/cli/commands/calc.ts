@@ -15,6 +15,7 @@ const EXAMPLES = `Examples:
   $ nines calc '2 of 3 (?) and 99.99%' --target 99.95%
                                        the value that each ? needs
   $ nines calc budget 99.9% --spent 20m --elapsed 10d
+  $ nines calc history incidents.csv   availability by month, from your records
   $ nines calc erlang-c 14 10          (add --help to a command for more)
 `
 

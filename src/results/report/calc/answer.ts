@@ -1,6 +1,7 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { forMarkdown, forTerminal } from '../format/escape.js'
-import { wrap } from '../format/width.js'
+import { padEnd, wrap } from '../format/width.js'
 
 /** An answer of the calculator: facts, tables and remarks for people, and a document for programs. */
 export interface Answer {
@@ -36,8 +37,8 @@ function renderAnswerText({ facts, figure = [], tables, notes, yaml = [] }: Answ
 
 function tableLines({ title, titles, rows, bare = false }: Table): string[] {
   const cells = (bare ? rows : [titles, ...rows]).map(row => row.map(forTerminal))
-  const widths = titles.map((_, i) => Math.max(...cells.map(row => row[i].length)))
-  const lines = cells.map(row => `  ${row.map((cell, i) => cell.padEnd(widths[i])).join('  ')}`.trimEnd())
+  const widths = titles.map((_, i) => Math.max(...cells.map(row => displayWidth(row[i]))))
+  const lines = cells.map(row => `  ${row.map((cell, i) => padEnd(cell, widths[i])).join('  ')}`.trimEnd())
   return [...(title === undefined ? [] : [title]), ...lines]
 }
 

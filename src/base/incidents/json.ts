@@ -1,0 +1,137 @@
+import { say, words } from '../diagnostics/index.js'
+import { prometheusSource } from './prometheus.js'
+import { addNote, isObject, type JsonObject, MOST_ROWS, refuse, type Source, tableOf } from './reading.js'
+
+/** One document, or one on each line. */
+function parsed(text: string, file: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    const lines = text.split('\n')
+    return lines.flatMap((line, i) => {
+      try {
+        return line.trim() === '' ? [] : [JSON.parse(line)]
+      } catch {
+        const where = words(i === 0 ? '' : ` in line ${i + 1}`)
+        return refuse(
+          'S136',
+          say`${file} begins like JSON, but is not valid JSON${where}`,
+          words('the file may be cut off'),
+        )
+      }
+    })
+  }
+}
+
+const objectsIn = (value: unknown): JsonObject[] => (Array.isArray(value) ? value.filter(isObject) : [])
+
+/** The keys under which tools list incidents, the best first. */
+const LISTS = ['incidents', 'outages', 'issues', 'states', 'alerts', 'problems', 'logs', 'events', 'result', 'data']
+
+const DEPTH = 3
+
+/** The lists of objects in a document, with their keys. */
+function listsIn(value: JsonObject, depth = 1): [key: string, list: JsonObject[]][] {
+  return Object.entries(value).flatMap(([key, inner]): [string, JsonObject[]][] => {
+    if (Array.isArray(inner))
+      return inner.every(isObject) && (inner.length > 0 || LISTS.includes(key)) ? [[key, inner]] : []
+    return isObject(inner) && depth < DEPTH ? listsIn(inner, depth + 1) : []
+  })
+}
+
+/** The types of entries in the logs of UptimeRobot. */
+const ROBOT_STATES: Readonly<Record<string, string>> = { 1: 'down', 2: 'up', 98: 'started', 99: 'paused' }
+
+/** The records of a document, which UptimeRobot and Uptime Kuma keep under each monitor; null if it has none. */
+function recordsOf(document: unknown): JsonObject[] | null {
+  if (Array.isArray(document)) return document.every(isObject) ? document : null
+  if (!isObject(document)) return null
+  const monitors = objectsIn(document.monitors).filter(({ logs }) => Array.isArray(logs))
+  if (monitors.length > 0) {
+    return monitors.flatMap(({ logs, friendly_name, id }) =>
+      objectsIn(logs).map(({ type, datetime, duration, reason }) => ({
+        monitor: friendly_name ?? id,
+        time: datetime,
+        state: ROBOT_STATES[String(type)] ?? type,
+        duration_seconds: duration,
+        reason: isObject(reason) ? reason.detail : reason,
+      })),
+    )
+  }
+  if (isObject(document.heartbeatList)) {
+    return Object.entries(document.heartbeatList).flatMap(([monitor, beats]) =>
+      objectsIn(beats).map(beat => ({ monitor, ...beat })),
+    )
+  }
+  const rank = (key: string) => LISTS.indexOf(key) >>> 0
+  const [best] = listsIn(document).sort((a, b) => rank(a[0]) - rank(b[0]) || b[1].length - a[1].length)
+  return best?.[1] ?? null
+}
+
+/** An object as text: its name. */
+const textOf = (value: unknown): string => {
+  const plain = isObject(value)
+    ? (value.name ?? value.title ?? value.summary ?? value.display_value ?? value.value)
+    : value
+  return plain === null || plain === undefined || typeof plain === 'object' ? '' : String(plain)
+}
+
+/** Calls `add` for each value of a record. Nested keys are joined by dots, and the items of a list by commas. */
+function flatten(record: JsonObject, prefix: string, depth: number, add: (name: string, text: string) => void): void {
+  for (const key in record) {
+    const value = record[key]
+    if (key === 'incident_timestamp_values') {
+      // incident.io lets each company name its times.
+      for (const entry of objectsIn(value)) add(textOf(entry.incident_timestamp), textOf(entry.value))
+    } else if (Array.isArray(value)) add(prefix + key, value.map(textOf).filter(Boolean).join(', '))
+    else if (!isObject(value) || (key !== 'fields' && textOf(value) !== '')) add(prefix + key, textOf(value))
+    else if (depth < DEPTH) flatten(value, key === 'fields' ? prefix : `${prefix}${key}.`, depth + 1, add)
+  }
+}
+
+const MOST_COLUMNS = 1000
+
+/** The list of records in a text of JSON as a table. */
+export function jsonSource(text: string, file: string): Source {
+  const document = parsed(text, file)
+  const prometheus = prometheusSource(document, file)
+  if (prometheus !== null) return prometheus
+  const records = recordsOf(document)
+  if (records === null) {
+    const said = isObject(document)
+      ? [document.error, document.message, document.errorMessages]
+          .flat()
+          .map(one => (isObject(one) ? one.message : one))
+          .find(one => typeof one === 'string')
+      : undefined
+    refuse(
+      'S136',
+      say`${file} is JSON without a list of incidents`,
+      said === undefined ? words('it must have a list of objects, one for each incident') : say`it says ${said}`,
+    )
+  }
+  if (records.length > MOST_ROWS) refuse('S136', say`${file} has more than ${MOST_ROWS} rows`)
+  const places = new Map<string, number>()
+  const rows = records.map(record => {
+    const row: string[] = []
+    flatten(record, '', 1, (name, cell) => {
+      if (!places.has(name) && places.size < MOST_COLUMNS) places.set(name, places.size)
+      const place = places.get(name)
+      if (place === undefined) return
+      while (row.length < place) row.push('')
+      row[place] = cell
+    })
+    return row
+  })
+  const notes: string[] = []
+  if (
+    isObject(document) &&
+    (document.more === true ||
+      document.isLast === false ||
+      Number(document.total) > rows.length ||
+      (isObject(document.paging) && document.paging.next))
+  ) {
+    addNote({ notes }, words('The file is one page of a longer list. The incidents of the other pages are missing.'))
+  }
+  return { format: 'JSON', table: tableOf(file, [...places.keys()], rows), notes }
+}

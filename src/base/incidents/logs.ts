@@ -1,0 +1,109 @@
+import { readMoment } from '../csv/index.js'
+import { say, words } from '../diagnostics/index.js'
+import { SECOND } from '../units/index.js'
+import type { IncidentOptions } from './incident-list.js'
+import { addNote, counted, MOST_ROWS, refuse, type Source, tableOf } from './reading.js'
+
+function linesOf(text: string, file: string): string[] {
+  const lines = text.split(/\r\n?|\n/, MOST_ROWS + 2)
+  return lines.length > MOST_ROWS + 1 ? refuse('S136', say`${file} has more than ${MOST_ROWS} rows`) : lines
+}
+
+const NAGIOS_LINE = /^\[(\d{9,10})(?:\.\d+)?\] (.*)/
+const NAGIOS_STATE = /^(?:(?:CURRENT|INITIAL) (HOST|SERVICE) STATE|(HOST|SERVICE) ALERT): (.*)/
+
+/** The hard states in a log of Nagios, Icinga or Naemon; null for another text. */
+export function nagiosSource(text: string, file: string): Source | null {
+  if (!NAGIOS_LINE.test(text.slice(0, 200).trimStart()) || !/\] (?:\w+ )?(?:HOST|SERVICE) (?:STATE|ALERT): /.test(text))
+    return null
+  const rows: string[][] = []
+  const lines: number[] = []
+  let [lastRecord, soft] = [0, 0]
+  for (const [i, line] of linesOf(text, file).entries()) {
+    const [, time, entry = ''] = NAGIOS_LINE.exec(line.trim()) ?? []
+    if (time !== undefined) lastRecord = Math.max(lastRecord, Number(time) * SECOND)
+    const found = NAGIOS_STATE.exec(entry)
+    if (found === null) continue
+    const kind = (found[1] ?? found[2]).toLowerCase()
+    const [host, ...rest] = found[3].split(';')
+    const [service, state = '', type, , ...output] = kind === 'host' ? ['', ...rest] : rest
+    if (type === 'SOFT' && state !== 'UP' && state !== 'OK') soft++
+    else {
+      rows.push([time, kind, host, service, state, output.join(';')])
+      lines.push(i + 1)
+    }
+  }
+  const notes: string[] = []
+  if (soft > 0) addNote({ notes }, say`Left out: ${counted(soft, 'soft state')}. An outage begins with its hard state.`)
+  if (text.includes(' DOWNTIME ALERT: ')) addNote({ notes }, words('Outages in scheduled downtime count like others.'))
+  if (rows.some(row => row[1] !== rows[0][1]))
+    addNote({ notes }, say`Hosts and services both count; ${'--only kind=host'} keeps the hosts.`)
+  return {
+    format: 'Nagios log',
+    table: tableOf(file, ['time', 'kind', 'host', 'service', 'state', 'message'], rows, lines),
+    notes,
+    lastRecord,
+  }
+}
+
+/** A date, a time of day and a zone take at most this many words. */
+const MOST_WORDS = 7
+
+const STATE_WORD =
+  /^(?:up|down|online|offline|ok|critical|reachable|unreachable|connected|disconnected|failed|fail|recovered|restored)$/i
+const FILLER =
+  /^(?:is|was|went|goes|has|came|now|back|again|still|status|state|to|changed|info|warn|warning|error|debug|notice|alert|[-=>|]*)$/i
+
+/** The time, name and state in a line such as `2025-01-03 10:00:00 web-1 is DOWN`; null if it lacks time or state. */
+function entryOf(line: string, down: readonly string[]): string[] | null {
+  const parts = line
+    .trim()
+    .split(/ +/, 40)
+    .map(part => part.replace(/^[[(]+|[\]):,.!]{1,3}$/g, ''))
+  const at = parts.findIndex((part, i) => i > 0 && (STATE_WORD.test(part) || down.includes(part)))
+  for (let count = Math.min(at, MOST_WORDS); count > 0; count--) {
+    const time = parts.slice(0, count).join(' ')
+    if (readMoment(time, local => local).length === 0) continue
+    const before = parts.slice(count, at)
+    const isDenied = before.some(part => /^not$/i.test(part))
+    const name = before.filter(part => !FILLER.test(part) && !/^not$/i.test(part)).join(' ')
+    return [time, name, isDenied ? `not ${parts[at]}` : parts[at]]
+  }
+  return null
+}
+
+/** A text without separators, most of whose lines have a time and then a word such as up or down; null for another. */
+export function plainLogSource(text: string, file: string, { down = [] }: IncidentOptions): Source | null {
+  const first = text
+    .slice(0, 4000)
+    .split(/[\r\n]+/)
+    .filter(line => line.trim() !== '' && !line.startsWith('#'))
+    .slice(0, 20)
+  if (first.filter(line => entryOf(line, down) !== null).length <= first.length / 2) return null
+  const rows: string[][] = []
+  const lines: number[] = []
+  let others = 0
+  for (const [i, line] of linesOf(text, file).entries()) {
+    const entry = entryOf(line, down)
+    if (entry !== null) {
+      rows.push(entry)
+      lines.push(i + 1)
+    } else if (line.trim() !== '') others++
+  }
+  const notes: string[] = []
+  if (others > 0) addNote({ notes }, say`Left out: ${counted(others, 'line')} without a time and a state.`)
+  // If no name ever changes its state, the words before the state are prose.
+  const states = new Map<string, string>()
+  const hasNames = rows.some(
+    ([, name, state]) => name !== '' && (states.get(name) ?? (states.set(name, state) && state)) !== state,
+  )
+  const table = hasNames
+    ? tableOf(file, ['time', 'name', 'state'], rows, lines)
+    : tableOf(
+        file,
+        ['time', 'state'],
+        rows.map(([time, , state]) => [time, state]),
+        lines,
+      )
+  return { format: 'log', table, notes }
+}

@@ -1,0 +1,64 @@
+import type { TimeSpan } from '../base/incidents/index.js'
+
+/** Downtime within a time whose state is known. Times are in microseconds. */
+export interface RecordedDowntime {
+  /** The time that counts. A log leaves out its gaps. */
+  readonly known: number
+  /** The time with at least one incident. */
+  readonly downtime: number
+  /** The number of incidents. One that spans months counts in the first. */
+  readonly incidents: number
+}
+
+/** The incidents of one cause or service, or one series of a log. */
+export interface RecordedGroup extends RecordedDowntime {
+  /** The text of the file. */
+  readonly name: string
+}
+
+/** A whole month, of which the period may cover a part. */
+export interface RecordedMonth extends RecordedDowntime, TimeSpan {
+  /** `2025-01`, or `days 31-60` without dates. */
+  readonly name: string
+}
+
+/** What a list of incidents says about the period between `from` and `to`. */
+export interface IncidentHistory extends RecordedDowntime, TimeSpan {
+  /** From the first to the last time in the file; null if it has no rows. */
+  readonly recorded: TimeSpan | null
+  /** The number of incidents outside the period. */
+  readonly outside: number
+  /** The number of incidents without an end. */
+  readonly open: number
+  /** The downtime that only those explain. */
+  readonly openDowntime: number
+  /** The downtime if overlaps counted for each incident. */
+  readonly summed: number
+  /** The number of separate times with at least one incident. */
+  readonly outages: number
+  /** The whole durations of the closed incidents; null if there is none. */
+  readonly repair: { readonly mean: number; readonly median: number; readonly longest: number } | null
+  /** All months that the period touches. */
+  readonly months: readonly RecordedMonth[]
+  /** The largest downtime first. */
+  readonly groups: readonly RecordedGroup[]
+  /** The time in which no series is up; null unless the file is a log of several. */
+  readonly allDown: number | null
+  /** The incidents with the most downtime within the period. */
+  readonly largest: readonly RecordedIncident[]
+}
+
+export interface RecordedIncident {
+  /** It may lie before the period. */
+  readonly start: number
+  /** Its time within the period. */
+  readonly downtime: number
+  /** Whether its end is not in the file. */
+  readonly open: boolean
+  /** Its line in the file, or its place in a list of JSON. */
+  readonly row: number
+  /** Its description; empty if the file has none. */
+  readonly title: string
+  /** The name of its group or series; empty if there is none. */
+  readonly group: string
+}

@@ -1,0 +1,90 @@
+import { type IncidentList, printMoment } from '../../../../base/incidents/index.js'
+import {
+  DAY,
+  formatAvailability,
+  formatDuration,
+  formatRounded,
+  HOUR,
+  MINUTE,
+  printDuration,
+  SECOND,
+  WEEK,
+} from '../../../../base/units/index.js'
+import type { IncidentHistory, RecordedDowntime, RecordedMonth } from '../../../index.js'
+
+export interface HistoryFacts {
+  readonly list: IncidentList
+  readonly history: IncidentHistory
+  /** The unavailability that the target allows; null without a target. */
+  readonly allowed: number | null
+  /** Which ends of the period the user gave. */
+  readonly asked: { readonly from: boolean; readonly to: boolean }
+}
+
+export const unavailabilityOf = ({ downtime, known }: Pick<RecordedDowntime, 'downtime' | 'known'>): number =>
+  downtime / known
+
+/** Four decimals show seconds of a month. */
+export const percentOf = (unavailability: number): string => formatAvailability(unavailability, 4)
+
+export const minutesOf = (us: number): string => String(Number((us / MINUTE).toFixed(2)))
+
+/** `2h 59m (178.61 min)` */
+export const withMinutes = (us: number): string =>
+  us < HOUR ? formatRounded(us) : `${formatRounded(us)} (${minutesOf(us)} min)`
+
+export function timeText(time: number, { dated, zone }: IncidentList): string {
+  return dated ? printMoment(time, zone) : formatDuration(time)
+}
+
+/** The error budget that is left; negative if it is overspent. */
+export const budgetLeft = ({ known, downtime }: RecordedDowntime, allowed: number): number =>
+  Math.round(known * allowed) - downtime
+
+/** The column by which incidents are grouped; null for a log, or if there is none. */
+export function groupColumnOf({ kind, labels, table }: IncidentList): string | null {
+  const column = labels.group ?? labels.severity
+  return kind === 'states' || column === null ? null : table.header[column]
+}
+
+/** A list of incidents does not say when its export begins and ends. Without the period, its outer months may lack some. */
+export function mayBePartial(
+  month: RecordedMonth,
+  { list, history: { recorded, months }, asked }: HistoryFacts,
+): boolean {
+  if (list.kind === 'states' || !list.dated || recorded === null) return false
+  const isFirst = !asked.from && month === months[0] && recorded.from - month.from >= DAY
+  return isFirst || (!asked.to && month === months[months.length - 1] && month.to - recorded.to >= DAY)
+}
+
+export const meanOfSeries = ({ groups }: IncidentHistory): number =>
+  groups.reduce((sum, group) => sum + unavailabilityOf(group), 0) / groups.length
+
+/** Mean up time and mean outage, which together give the availability; null without outages. */
+export function cycleOf({
+  known,
+  downtime,
+  outages,
+}: IncidentHistory): { readonly meanUp: number; readonly meanOutage: number } | null {
+  return outages === 0 ? null : { meanUp: (known - downtime) / outages, meanOutage: downtime / outages }
+}
+
+/** A duration for a scenario, to about a thousandth, in days and not in weeks. */
+function pasted(us: number): string {
+  const unit = [HOUR, MINUTE, SECOND, 1000].find(length => us >= 500 * length) ?? 1
+  const rounded = Math.max(1, Math.round(us / unit) * unit)
+  if (rounded < WEEK) return printDuration(rounded)
+  return `${Math.floor(rounded / DAY)}d${rounded % DAY === 0 ? '' : printDuration(rounded % DAY)}`
+}
+
+/** The keys of nodes that fail as recorded: one for each series of a log, otherwise one for the whole. */
+export function yamlOf({ list, history }: HistoryFacts): string[] {
+  const isFleet = list.kind === 'states' && history.groups.length > 1
+  const known = isFleet ? history.groups.reduce((sum, group) => sum + group.known, 0) : history.known
+  const [downtime, outages] = isFleet ? [history.summed, history.incidents] : [history.downtime, history.outages]
+  if (downtime === 0 || downtime === known) return []
+  const [mtbf, mttr] = [known - downtime, downtime].map(time => pasted(time / outages))
+  const count = isFleet ? [`count: ${history.groups.length}`] : []
+  const merged = !isFleet && outages < history.incidents ? '  # the mean outage, with overlapping incidents merged' : ''
+  return [...count, `mtbf: ${mtbf}`, `mttr: ${mttr}${merged}`]
+}

@@ -1,0 +1,72 @@
+import { printMoment, UTC } from '../../../../base/incidents/index.js'
+import type { RecordedDowntime } from '../../../index.js'
+import type { Answer } from '../answer.js'
+import { availabilityFields } from '../numbers.js'
+import {
+  budgetLeft,
+  cycleOf,
+  groupColumnOf,
+  type HistoryFacts,
+  mayBePartial,
+  meanOfSeries,
+  unavailabilityOf,
+  yamlOf,
+} from './figures.js'
+
+/** Durations are microseconds. Times are ISO 8601 in UTC, or microseconds since the start if the file has no dates. */
+export function historyDocument(facts: HistoryFacts, notes: readonly string[]): Answer['document'] {
+  const { list, history, allowed } = facts
+  const { known, downtime, incidents, open, outages, repair, allDown } = history
+  const time = (at: number) => (list.dated ? `${`${printMoment(at, UTC).replace(' ', 'T')}:00`.slice(0, 19)}Z` : at)
+  const figures = (part: RecordedDowntime) => ({
+    availability: 1 - unavailabilityOf(part),
+    known: part.known,
+    downtime: part.downtime,
+    incidents: part.incidents,
+  })
+  const cycle = cycleOf(history)
+  return {
+    form: 'history',
+    ...availabilityFields(unavailabilityOf(history)),
+    from: time(history.from),
+    to: time(history.to),
+    known,
+    downtime,
+    downtimeWithOverlaps: history.summed,
+    incidents,
+    open,
+    outages,
+    mttr: repair?.mean ?? null,
+    medianRepair: repair?.median ?? null,
+    longestRepair: repair?.longest ?? null,
+    meanUp: cycle?.meanUp ?? null,
+    meanOutage: cycle?.meanOutage ?? null,
+    meanOfSeries: allDown === null ? null : 1 - meanOfSeries(history),
+    anySeriesUp: allDown === null ? null : 1 - allDown / known,
+    budget:
+      allowed === null
+        ? null
+        : { target: 1 - allowed, allowed: Math.round(allowed * known), left: budgetLeft(history, allowed) },
+    months: history.months.map(month => ({
+      month: month.name,
+      ...figures(month),
+      budgetLeft: allowed === null ? null : budgetLeft(month, allowed),
+      partial: month.known < month.to - month.from,
+      mayBePartial: mayBePartial(month, facts),
+    })),
+    groupedBy: list.kind === 'states' ? 'series' : groupColumnOf(list),
+    groups: history.groups.map(group => ({ name: group.name, ...figures(group) })),
+    largest: history.largest.map(incident => ({ ...incident, start: time(incident.start) })),
+    reading: {
+      format: list.format,
+      rows: list.table.rows.length,
+      columns: list.uses,
+      zone: list.dated ? list.zone.name : null,
+    },
+    notes,
+    yaml:
+      yamlOf(facts)
+        .map(line => `${line}\n`)
+        .join('') || null,
+  }
+}

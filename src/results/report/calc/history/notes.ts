@@ -1,0 +1,64 @@
+import { listing, type Phrase, plain, say, words } from '../../../../base/diagnostics/index.js'
+import { formatRounded } from '../../../../base/units/index.js'
+import { counted } from '../../format/numbers.js'
+import { type HistoryFacts, mayBePartial, timeText } from './figures.js'
+
+/** What the figures assume, the most weighty first. */
+export function notesOf(facts: HistoryFacts): string[] {
+  const { list, history } = facts
+  const sharesOverlap = history.groups.reduce((sum, { downtime }) => sum + downtime, 0) > history.downtime
+  const own = [
+    openNote(facts),
+    severityNote(facts),
+    periodNote(facts),
+    history.outside > 0 && words(`Outside the period: ${counted(history.outside, 'incident')}.`),
+    list.wholeDays && words('Starts have no time of day, so the incidents of one day are assumed not to overlap.'),
+    !list.dated && words('The file has no dates, so a month is 30 days.'),
+    sharesOverlap && words('Shares add up to more than the whole, because an overlap counts for each part.'),
+  ]
+  return [...own.filter(note => note !== false).map(plain), ...list.notes]
+}
+
+function openNote({ list, history: { open, openDowntime }, asked }: HistoryFacts): Phrase | false {
+  if (open === 0) return false
+  const until = list.kind === 'states' ? 'the end of the period or of the data' : 'the end of the period'
+  const remedy =
+    list.kind === 'states'
+      ? []
+      : asked.to
+        ? say` ${'--skip-open'} leaves such rows out.`
+        : say` Set ${'--to'} to the time of the export, or add ${'--skip-open'}.`
+  return say`${words(`${counted(open, 'open incident')} ${open === 1 ? 'counts' : 'count'} to ${until}. That adds ${formatRounded(openDowntime)} of downtime, and nothing to the MTTR.`)}${remedy}`
+}
+
+const SEVERITIES = 6
+
+function severityNote({ list: { kind, labels, table, incidents } }: HistoryFacts): Phrase | false {
+  const column = labels.severity
+  if (kind === 'states' || column === null) return false
+  const values = new Set<string>()
+  for (const { row } of incidents) if (values.size <= SEVERITIES) values.add((table.rows[row][column] ?? '').trim())
+  values.delete('')
+  if (values.size < 2) return false
+  const name = table.header[column]
+  const named = values.size > SEVERITIES ? [] : say` (${listing([...values], 'or')})`
+  return say`Every incident counts as a full outage, whatever its ${name}${named}, so the downtime is an upper bound. ${`--only ${/\s/.test(name) ? `'${name}=…'` : `${name}=…`}`} selects some.`
+}
+
+function periodNote(facts: HistoryFacts): Phrase | false {
+  const { list, history, asked } = facts
+  const { recorded, months, to } = history
+  if (recorded === null) return false
+  const [first, last] = [recorded.from, recorded.to].map(time => words(timeText(time, list)))
+  if (list.kind === 'states') {
+    const lasts = list.series.some(({ known }) => known.at(-1)?.to === Infinity)
+    if (lasts && !asked.to)
+      return say`The period ends with the last line of the log. With ${'--to'}, the last state lasts until then.`
+    return lasts && to > recorded.to && say`The log ends at ${last}. Its last state is assumed to last.`
+  }
+  if (months.some(month => mayBePartial(month, facts))) {
+    return say`The incidents run from ${first} to ${last}. The rest of these months counts as up; ${'--from'} and ${'--to'} set the period.`
+  }
+  const isBeyond = months[0].to <= recorded.from || months[months.length - 1].from > recorded.to
+  return isBeyond && say`The incidents run from ${first} to ${last}. The rest of the period counts as up.`
+}

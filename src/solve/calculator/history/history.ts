@@ -1,0 +1,209 @@
+import { type Phrase, type Problem, problem, say, words } from '../../../base/diagnostics/index.js'
+import { type Incident, type IncidentList, printMoment, type TimeSpan } from '../../../base/incidents/index.js'
+import { byText, groupBy, lowerBound } from '../../../base/numerics/index.js'
+import { formatDuration, YEAR } from '../../../base/units/index.js'
+import type { IncidentHistory, RecordedGroup } from '../../../results/index.js'
+import { monthAt, monthsOf } from './months.js'
+import { clipped, coverOf, lengthOf, unionOf, without } from './spans.js'
+
+/** The ends of a period that the user gave. */
+interface Asked {
+  readonly from: number | null
+  readonly to: number | null
+}
+
+/** An incident with its time within the period. */
+interface Counted extends TimeSpan {
+  readonly incident: Incident
+  readonly start: number
+  /** The index of its series in a log. */
+  readonly series: number
+}
+
+const LONGEST_PERIOD = 100 * YEAR
+const LARGEST = 5
+
+const refusal = (code: string, message: Phrase, ...help: readonly Phrase[]): Problem =>
+  problem(code, 'error', message, { help })
+
+/** The figures of a list of incidents for a period. Time in which several incidents overlap counts once. */
+export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | Problem {
+  const { table, dated, zone } = list
+  if (list.incidents.some(({ start }) => start === null)) {
+    return refusal(
+      'S137',
+      say`${table.file} has durations, but no column with the starts of incidents`,
+      say`name it with ${'--start-column'}`,
+      words('without starts, `nines calc fit` gives the repair times'),
+    )
+  }
+  const starts = startsOf(list)
+  const recorded = list.recorded ?? extentOf(list, starts)
+  const whole = list.recorded ?? (recorded && widened(recorded, list))
+  const [from, to] = [asked.from ?? whole?.from, asked.to ?? whole?.to]
+  if (from === undefined || to === undefined)
+    return refusal(
+      'S143',
+      say`${table.file} has no incidents, so its period is unknown`,
+      say`give it with ${'--from'} and ${'--to'}`,
+    )
+  const period = { from, to }
+  const show = (time: number) => words(dated ? printMoment(time, zone) : formatDuration(time))
+  const covers = recorded === null ? [] : [say`its records run from ${show(recorded.from)} to ${show(recorded.to)}`]
+  if (to - from > LONGEST_PERIOD)
+    return refusal(
+      'S143',
+      say`the period of ${table.file} is longer than 100 years`,
+      ...covers,
+      say`correct the time or its unit, or set ${'--from'} and ${'--to'}`,
+    )
+  const knownOf = list.series.map(({ known }) => known.map(span => clipped(span, period)))
+  const known = unionOf(list.kind === 'states' ? knownOf.flat() : [period])
+  if (known.length === 0)
+    return refusal(
+      'S143',
+      say`${table.file} covers no time of the period`,
+      ...covers,
+      say`set ${'--from'} and ${'--to'}`,
+    )
+
+  const counted = countedIn(list, starts, period)
+  const outages = unionOf(counted)
+  const closed = counted.filter(({ incident }) => !incident.open)
+  const repairs = Float64Array.from(closed, ({ incident }) => incident.duration ?? 0).sort()
+  const months = monthsOf(period, list)
+  const [knownIn, downIn] = [coverOf(known, months), coverOf(outages, months)]
+  const begins = Float64Array.from(counted, ({ from }) => from).sort()
+  const groups = list.kind === 'states' ? seriesIn(list, counted, knownOf) : groupsIn(list, counted, period)
+  const downtime = lengthOf(outages)
+  const cell = (row: number, column: number | null) => (column === null ? '' : (table.rows[row][column] ?? '').trim())
+  return {
+    ...period,
+    recorded,
+    known: lengthOf(known),
+    downtime,
+    incidents: counted.length,
+    outside: list.incidents.length - counted.length,
+    open: counted.length - closed.length,
+    openDowntime: counted.length === closed.length ? 0 : downtime - lengthOf(unionOf(closed)),
+    summed: lengthOf(counted),
+    outages: outages.length,
+    repair:
+      repairs.length === 0
+        ? null
+        : {
+            mean: repairs.reduce((a, b) => a + b) / repairs.length,
+            median: (repairs[(repairs.length - 1) >> 1] + repairs[repairs.length >> 1]) / 2,
+            longest: repairs[repairs.length - 1],
+          },
+    months: months.map((month, i) => ({
+      ...month,
+      known: knownIn[i],
+      downtime: downIn[i],
+      incidents: lowerBound(begins, month.to) - lowerBound(begins, month.from),
+    })),
+    groups: groups.sort((a, b) => b.downtime - a.downtime || byText(a.name, b.name)),
+    allDown: list.series.length < 2 ? null : allDownIn(counted, knownOf, known),
+    largest: largestOf(counted).map(({ incident: { row, open }, start, from, to, series }) => ({
+      start,
+      downtime: to - from,
+      open,
+      row: table.lines[row],
+      title: cell(row, list.labels.title),
+      group: list.series[series]?.name ?? cell(row, groupColumnOf(list)),
+    })),
+  }
+}
+
+/** Without a time of day, the incidents of a day follow each other from midnight, because nothing shows an overlap. */
+function startsOf({ incidents, wholeDays }: IncidentList): number[] {
+  const taken = new Map<number, number>()
+  return incidents.map(({ start, duration }) => {
+    const day = start as number
+    if (!wholeDays) return day
+    const before = taken.get(day) ?? 0
+    taken.set(day, before + (duration ?? 0))
+    return day + before
+  })
+}
+
+/** From the first start to the last end. */
+function extentOf({ incidents, unfiltered }: IncidentList, starts: readonly number[]): TimeSpan | null {
+  const from = starts.reduce((least, start) => Math.min(least, start), unfiltered?.from ?? Infinity)
+  const to = starts.reduce(
+    (most, start, i) => Math.max(most, start + (incidents[i].duration || 1)),
+    (unfiltered?.to ?? 0) + 1,
+  )
+  return from === Infinity ? null : { from, to }
+}
+
+/** An export covers whole months, as far as anything shows. Without dates it begins at zero. */
+const widened = ({ from, to }: TimeSpan, list: IncidentList): TimeSpan =>
+  list.dated ? { from: monthAt(from, list).from, to: monthAt(to - 1, list).to } : { from: 0, to }
+
+/** An open incident lasts to the end of the period, or in a log until its state is unknown. */
+function countedIn(list: IncidentList, starts: readonly number[], period: TimeSpan): Counted[] {
+  const counted: Counted[] = []
+  const add = (incident: Incident, start: number, series: number, lasts: boolean) => {
+    const end = lasts ? Infinity : start + (incident.duration ?? 0)
+    if (start >= period.to || (end <= period.from && start < period.from)) return
+    counted.push({ from: Math.max(start, period.from), to: Math.min(end, period.to), incident, start, series })
+  }
+  if (list.kind === 'incidents')
+    for (const [i, incident] of list.incidents.entries()) add(incident, starts[i], -1, incident.open)
+  for (const [series, { incidents, known }] of list.series.entries()) {
+    const last = known[known.length - 1]
+    for (const incident of incidents) {
+      const start = incident.start as number
+      add(incident, start, series, incident.open && last.to === Infinity && start >= last.from)
+    }
+  }
+  return counted
+}
+
+const groupColumnOf = ({ labels }: IncidentList): number | null => labels.group ?? labels.severity
+
+function groupsIn(list: IncidentList, counted: readonly Counted[], { from, to }: TimeSpan): RecordedGroup[] {
+  const column = groupColumnOf(list)
+  if (column === null) return []
+  const groups = groupBy(counted, ({ incident }) => (list.table.rows[incident.row][column] ?? '').trim())
+  return [...groups].map(([name, own]) => ({
+    name,
+    incidents: own.length,
+    downtime: lengthOf(unionOf(own)),
+    known: to - from,
+  }))
+}
+
+function seriesIn(
+  { series }: IncidentList,
+  counted: readonly Counted[],
+  knownOf: readonly TimeSpan[][],
+): RecordedGroup[] {
+  const outages = groupBy(counted, one => one.series)
+  return series
+    .map(({ name }, i) => ({
+      name,
+      incidents: outages.get(i)?.length ?? 0,
+      downtime: lengthOf(outages.get(i) ?? []),
+      known: lengthOf(knownOf[i]),
+    }))
+    .filter(({ known }) => known > 0)
+}
+
+/** The time in which the state of some series is known, and none is up. */
+function allDownIn(counted: readonly Counted[], knownOf: readonly TimeSpan[][], known: readonly TimeSpan[]): number {
+  const outages = groupBy(counted, one => one.series)
+  const up = unionOf(knownOf.flatMap((own, i) => without(own, outages.get(i) ?? [])))
+  return lengthOf(known) - lengthOf(up)
+}
+
+/** The longest few, without sorting all. */
+function largestOf(counted: readonly Counted[]): Counted[] {
+  const lengths = Float64Array.from(counted, ({ from, to }) => to - from).sort()
+  const least = lengths[Math.max(0, lengths.length - LARGEST)]
+  return counted
+    .filter(({ from, to }) => to - from >= least)
+    .sort((a, b) => b.to - b.from - (a.to - a.from) || a.start - b.start)
+    .slice(0, LARGEST)
+}

@@ -1,0 +1,2 @@
+/** What a list of incidents says about a period: availability by month, repair times, and causes. */
+export { historyOf } from './history.js'

@@ -1,0 +1,48 @@
+import type { TimeSpan } from '../../../base/incidents/index.js'
+
+/** The times that at least one span covers, in order. Spans that touch become one, and empty ones are dropped. */
+export function unionOf(spans: readonly TimeSpan[]): TimeSpan[] {
+  const union: { from: number; to: number }[] = []
+  for (const { from, to } of spans.filter(span => span.to > span.from).sort((a, b) => a.from - b.from)) {
+    const last = union[union.length - 1]
+    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to)
+    else union.push({ from, to })
+  }
+  return union
+}
+
+export const lengthOf = (spans: readonly TimeSpan[]): number =>
+  spans.reduce((sum, { from, to }) => sum + (to - from), 0)
+
+/** The part of a span within another one. It is empty if they do not meet. */
+export function clipped({ from, to }: TimeSpan, within: TimeSpan): TimeSpan {
+  const start = Math.max(from, within.from)
+  return { from: start, to: Math.max(start, Math.min(to, within.to)) }
+}
+
+/** How much of each window a union covers. The windows are in order and do not overlap. */
+export function coverOf(union: readonly TimeSpan[], windows: readonly TimeSpan[]): number[] {
+  let first = 0
+  return windows.map(window => {
+    while (first < union.length && union[first].to <= window.from) first++
+    let sum = 0
+    for (let i = first; i < union.length && union[i].from < window.to; i++)
+      sum += Math.min(union[i].to, window.to) - Math.max(union[i].from, window.from)
+    return sum
+  })
+}
+
+/** The parts of the spans of a union that a second union does not cover. */
+export function without(union: readonly TimeSpan[], holes: readonly TimeSpan[]): TimeSpan[] {
+  const rest: TimeSpan[] = []
+  let next = 0
+  for (let { from, to } of union) {
+    for (; next < holes.length && holes[next].from < to; next++) {
+      if (holes[next].from > from) rest.push({ from, to: holes[next].from })
+      from = Math.max(from, holes[next].to)
+      if (from > to) break
+    }
+    if (from < to) rest.push({ from, to })
+  }
+  return rest
+}
