@@ -50,6 +50,7 @@ export {
 export { FAILURE_RATE_PATTERN, isFailureRate, parseFailureRate } from './failure-rate.js'
 export {
   afterOpenTime,
+  closedTimes,
   type Hours,
   hoursFrom,
   hoursOf,

@@ -24,7 +24,7 @@ export const neededBy = {
   /** A node ages at the same speed whichever member serves. */
   'constant-ageing': ['fault-tree', 'steady-start', 'pooling', 'sampled-traffic'],
   /** No failover waits for a person. */
-  'automatic-failovers': ['fault-tree', 'steady-start', 'sampled-traffic'],
+  'automatic-failovers': ['steady-start', 'sampled-traffic'],
   /** The same members vote all the time. */
   'fixed-quorums': ['fault-tree'],
   /** The time of one fault says nothing about that of another. */

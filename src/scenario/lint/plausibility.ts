@@ -27,6 +27,7 @@ import { warnOfIdleWarnings } from './failure-warnings.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfProtocols } from './protocol-warnings.js'
 import { warnOfRetries } from './retry-warnings.js'
+import { warnOfStandbys } from './standby-warnings.js'
 import type { Warn } from './warn.js'
 
 /** With fewer outages an interval is too wide to be useful. */
@@ -54,6 +55,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfControllers(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
+  warnOfStandbys(root, scenario, warn)
   warnOfLateFaults(root, scenario, warn)
   warnOfCalendar(root, scenario, warn)
   warnOfShortTrials(root, scenario, reading)

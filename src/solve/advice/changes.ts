@@ -1,3 +1,4 @@
+import { mean } from '../../base/laws/index.js'
 import { byText } from '../../base/numerics/index.js'
 import type { FailureTime } from '../../scenario/index.js'
 import type { Component, Model } from '../model/index.js'
@@ -12,6 +13,7 @@ import {
 } from './design.js'
 import { failingLess, failingOverFaster, namesIn, repairingFaster } from './instructions.js'
 import { moreMembers } from './more-members.js'
+import { saferFailover } from './safer-failover.js'
 import { smallerIncidents } from './smaller-incidents.js'
 
 /**
@@ -57,7 +59,7 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
   const byGain = services.map(structural).sort((a, b) => (b[0]?.mostGain ?? 0) - (a[0]?.mostGain ?? 0))
   return [
     ...byGain.flat(),
-    ...services.flatMap(n => fasterFailover(design, model, n)),
+    ...services.flatMap(n => [...fasterFailover(design, model, n), ...saferFailover(design, model, n)]),
     ...[...shares.keys()].flatMap(c => smallerIncidents(design, model.components[c], gainOf([c], HALF))),
     ...familiesOf(model, [...shares.keys()]).flatMap(family =>
       (['down', 'up'] as const).map(time => ({
@@ -130,11 +132,12 @@ function fasterFailover(design: TunedScenario, model: Model, s: number): LazyCha
   const { id } = design.scenario.services[s]
   const { failover } = design.tuning
   const before = Object.hasOwn(failover, id) ? failover[id] : 1
+  const byHand = found.estimate.manual && before * mean(design.scenario.services[s].manual!.time)
   const change: CandidateChange = {
     kind: 'failover',
     names: [id],
     what: `${id}: failover in half the time`,
-    instruction: failingOverFaster(id, before * found.estimate.terms.reduce((sum, { mean }) => sum + mean, 0)),
+    instruction: failingOverFaster(id, before * found.estimate.terms.reduce((sum, { mean }) => sum + mean, 0), byHand),
     design: { ...design, tuning: { ...design.tuning, failover: { ...failover, [id]: before / 2 } } },
   }
   return [

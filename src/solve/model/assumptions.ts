@@ -1,5 +1,6 @@
 import { formatRounded, inPercent } from '../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../results/index.js'
+import type { ManualDowntime } from './manual-failover.js'
 import type { Model } from './model.js'
 import { unelectableTimeOf } from './unelectable.js'
 
@@ -114,11 +115,16 @@ function unelectable(model: Model): Note[] {
   })
 }
 
+function byHand(id: string, { fails, length }: ManualDowntime): string {
+  const which = fails === 1 ? 'every failover waits' : `${inPercent(fails, 2)} % of failovers wait`
+  return `${id}: ${which} for a person, for ${formatRounded(length)} on average or until the old primary is back`
+}
+
 function failovers(model: Model): Note[] {
   return model.scenario.services.flatMap(({ id, standby }, s) => {
     const failover = model.failover(s)
     if (failover === null || 'why' in failover) return []
-    const { terms, handBack, cutOff, handOvers } = failover.estimate
+    const { terms, handBack, cutOff, handOvers, manual } = failover.estimate
     const length = terms.reduce((sum, term) => sum + term.mean, 0)
     const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
     const alone = `${id}: its leader is cut off from the clients alone for ${inPercent(cutOff, 2)} % of the time; the other members still hear it, and none takes over`
@@ -132,6 +138,7 @@ function failovers(model: Model): Note[] {
         `${id}: a failover of ${formatRounded(length)} (${made}) whenever ${standby === undefined ? 'its leader stops' : 'its active member is down for longer than the notice'}${sooner}${back}, to first order; verdicts allow for half and twice that duration`,
       ),
       ...(handOvers === undefined ? [] : [note('R474', warned(handOvers.length))]),
+      ...(manual === undefined ? [] : [note('R472', byHand(id, manual))]),
       ...(cutOff > 0 ? [note('R427', alone)] : []),
     ]
   })

@@ -136,8 +136,21 @@ function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
   const causes = model.inSeries(s).flatMap(n => {
     const failover = model.failover(n)
     if (failover === null || 'why' in failover) return []
-    const { unavailability, rate, handOvers } = failover.estimate
+    const { unavailability, rate, handOvers, manual } = failover.estimate
     const kinds = handOvers === undefined ? [] : handOverCauses(model.scenario.services[n].id, handOvers, year)
+    if (manual !== undefined) {
+      const { id } = model.scenario.services[n]
+      const failovers = Math.max(0, rate * year - sum(kinds.map(one => one.outagesPerYear)))
+      const label = `${manual.fails === 1 ? 'manual' : 'failed'} failovers of ${id}`
+      const outagesPerYear = manual.fails * failovers
+      kinds.push({
+        ids: [`${id}/failover/manual`],
+        singlePoint: false,
+        label,
+        share: manual.unavailability,
+        outagesPerYear,
+      })
+    }
     const [share, perYear] = [sum(kinds.map(one => one.share)), sum(kinds.map(one => one.outagesPerYear))]
     return [causeOfFailovers(n, Math.max(0, unavailability - share), Math.max(0, rate - perYear / year)), ...kinds]
   })

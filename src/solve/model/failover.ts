@@ -21,6 +21,7 @@ import { type HandOverDowntime, handOverLaw, handOversOf, Warned } from './hand-
 import type { Layout } from './layout.js'
 import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
+import type { DelaysOf, ManualDowntime } from './manual-failover.js'
 import { type Succession, successionOf } from './succession.js'
 
 /**
@@ -45,6 +46,8 @@ export interface FailoverDowntime {
   readonly handBack: number
   /** Absent without warnings. They are part of `rate` and `unavailability`, but not of `length`. */
   readonly handOvers?: HandOverDowntime
+  /** Absent if no failover fails. They are part of `length` and `unavailability`, but not of `terms`. */
+  readonly manual?: ManualDowntime
   /** The lower of `unavailability` and its mean within the horizon. */
   readonly least: number
   readonly omissions: readonly OmittedCause[]
@@ -73,6 +76,7 @@ export function failoverOf(
   components: readonly Component[],
   s: number,
   tuning: Tuning,
+  delaysOf: DelaysOf,
 ): FailoverEstimate | null {
   const service = scenario.services[s]
   if (!hasLeader(service)) return null
@@ -96,7 +100,7 @@ export function failoverOf(
   const leaderFaults = warned?.faults ?? strikes
   const leadership = new Leadership(
     succession,
-    { notice: whole - rest, rest, period: factor * silence.period },
+    { notice: whole - rest, rest, period: factor * silence.period, delaysOf },
     leaderFaults,
   )
   const { usual, least, omissions } = weighed(leadership, unknownLeader(succession, leaderFaults), scenario.horizon)

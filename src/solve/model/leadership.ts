@@ -4,6 +4,7 @@
  */
 import { stationaryDistribution } from '../../base/numerics/index.js'
 import type { LeaderFault } from './leader-faults.js'
+import type { DelaysOf } from './manual-failover.js'
 import type { Succession } from './succession.js'
 
 /** Mean times of a failover, in microseconds. */
@@ -13,6 +14,8 @@ export interface FailoverTiming {
   readonly period: number
   /** From then until a leader serves. */
   readonly rest: number
+  /** What a failover that fails adds to `notice`. */
+  readonly delaysOf?: DelaysOf
 }
 
 /** Rates per microsecond, and shares of time. */
@@ -45,6 +48,8 @@ export class Leadership {
   readonly #moves: number[][]
   /** For each candidate, the share of time in which it cannot take over. */
   readonly #unready: readonly number[]
+  /** The part of that in which it is down. */
+  readonly #down: readonly number[]
   /** For each candidate, the share of time that it spends away after it has lost the lead. */
   readonly #away: number[]
 
@@ -54,11 +59,14 @@ export class Leadership {
     this.#timing = timing
     this.#moves = candidates.map(() => candidates.map(() => 0))
     this.#away = candidates.map(() => 0)
-    this.#unready = candidates.map(m => {
-      const own = faults.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
-      const ratio = own.reduce((sum, { rate, meanDown }) => sum + rate * (meanDown + catchUp), 0)
-      return 1 - 1 / (1 + ratio)
-    })
+    const awayFor = (after: number) =>
+      candidates.map(m => {
+        const own = faults.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
+        const ratio = own.reduce((sum, { rate, meanDown }) => sum + rate * (meanDown + after), 0)
+        return 1 - 1 / (1 + ratio)
+      })
+    this.#unready = awayFor(catchUp)
+    this.#down = awayFor(0)
     const each = candidates.map((_, i) => {
       const sums = { rate: 0, failovers: 0, returns: 0, cutOff: 0, warned: 0, warnedTime: 0, alarms: 0, alarmTime: 0 }
       for (const fault of faults) this.#add(fault, i, sums)
@@ -124,14 +132,31 @@ export class Leadership {
 
   #addLoss(fault: LeaderFault, i: number, sums: Sums): void {
     const { restart } = this.#succession
-    const { notice, rest } = this.#timing
+    const { rest } = this.#timing
     const early = fault.kind === 'isolate' ? { downtime: 0, keepsLead: true } : restart
-    const noticed = early === null ? 1 : this.#noticed(fault)
-    const until = early === null ? notice : fault.within(notice)
+    const successors = this.#successors(fault, i)
     sums.rate += fault.rate
-    sums.failovers += fault.rate * (until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0))
-    const rate = fault.rate * (early?.keepsLead ? noticed : 1)
-    for (const [j, chance] of this.#successors(fault, i).entries()) this.#move(i, j, rate * chance, fault.meanDown)
+    for (const { chance, time } of this.#delays(fault, i)) {
+      const notice = this.#timing.notice + time
+      const noticed = early === null ? 1 : this.#noticed(fault, notice)
+      const until = early === null ? notice : fault.within(notice)
+      sums.failovers += chance * fault.rate * (until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0))
+      // A primary that returns before a person has finished serves again.
+      const rate = chance * fault.rate * (early?.keepsLead || time > 0 ? noticed : 1)
+      for (const [j, share] of successors.entries()) this.#move(i, j, rate * share, fault.meanDown)
+    }
+  }
+
+  /** No failover fails while no other member is up. The structure function counts that time. */
+  #delays({ component, members }: LeaderFault, i: number): ReturnType<DelaysOf> {
+    const [atOnce = { chance: 1, time: 0 }, ...later] = this.#timing.delaysOf?.(component) ?? []
+    if (later.length === 0) return [atOnce]
+    const { candidates } = this.#succession
+    const alone = this.#down.reduce((all, down, j) => (j === i || members?.has(candidates[j]) ? all : all * down), 1)
+    return [
+      { chance: 1 - (1 - atOnce.chance) * (1 - alone), time: 0 },
+      ...later.map(({ chance, time }) => ({ chance: chance * (1 - alone), time })),
+    ]
   }
 
   #addRejoin(fault: LeaderFault, i: number, sums: Sums): void {
@@ -154,8 +179,8 @@ export class Leadership {
   }
 
   /** The probability that a strike outlasts the time-out, at any phase of the heartbeats. */
-  #noticed({ within }: LeaderFault): number {
-    const { notice, period } = this.#timing
+  #noticed({ within }: LeaderFault, notice = this.#timing.notice): number {
+    const { period } = this.#timing
     if (period === 0) return 1
     const from = Math.max(0, notice - period / 2)
     return Math.min(1, (within(from + period) - within(from)) / period)

@@ -43,6 +43,9 @@ export interface WithFailovers {
 
 export const lengthOf = ({ terms }: FailoverDowntime): number => sum(terms.map(({ mean }) => mean))
 
+/** What the failovers that fail add to the mean length of one. */
+const byHandOf = ({ manual, rate }: FailoverDowntime): number => (manual && manual.unavailability / rate) || 0
+
 export function withFailovers(model: NestedModel, services: readonly number[]): WithFailovers {
   const components = [...model.components]
   const firstSet = components.reduce((last, { set }) => Math.max(last, set), -1) + 1
@@ -100,7 +103,9 @@ export function memberFailoversOf(model: NestedModel, s: number): MemberFailover
   }
   // A fault that strikes several services may take one member down while it makes the others fail over.
   const together = sharedFaults(model, s, events).map(({ c, struck }) => {
-    const longest = Math.max(...struck.map(({ failover }) => lengthOf(failover) + failover.handBack))
+    const longest = Math.max(
+      ...struck.map(({ failover }) => lengthOf(failover) + failover.handBack + byHandOf(failover)),
+    )
     return { struck, share: components[c].rate * longest * added(event => Number(struck.includes(event)), c) }
   })
   const byCommonCause = sum(together.map(({ share }) => share))

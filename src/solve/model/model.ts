@@ -6,6 +6,7 @@ import { type Component, noTuning, type Tuning } from './component.js'
 import { componentsOf } from './components.js'
 import { type FailoverEstimate, failoverOf } from './failover.js'
 import { type Layout, layoutOf } from './layout.js'
+import { withManual } from './manual-failover.js'
 import { type MemberFailovers, memberFailoversOf } from './member-failovers.js'
 import { inSeries, neededBy } from './needed.js'
 import { activeOf, nestedFailoverOf } from './nested-failover.js'
@@ -68,10 +69,11 @@ export class Model {
 
   failover(s: number): FailoverEstimate | null {
     const { standby } = this.scenario.services[s]
-    this.#failovers[s] ??=
+    this.#failovers[s] ??= withManual(this, s, delaysOf =>
       standby === undefined
-        ? failoverOf(this.scenario, this.layout, this.components, s, this.tuning)
-        : nestedFailoverOf(this, s, standby)
+        ? failoverOf(this.scenario, this.layout, this.components, s, this.tuning, delaysOf)
+        : nestedFailoverOf(this, s, standby, delaysOf),
+    )
     return this.#failovers[s]
   }
 

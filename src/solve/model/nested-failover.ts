@@ -9,13 +9,16 @@ import { horizonOf, type NestedStandby } from '../../scenario/index.js'
 import type { Component } from './component.js'
 import { type FailoverDowntime, type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
 import { componentImportances } from './importance.js'
-import { type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
+import type { Delay, DelaysOf, ManualDowntime } from './manual-failover.js'
+import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
 /** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */
 interface Times {
   readonly earliest: number
   readonly latest: number
   readonly switching: number
+  /** What failovers that fail add to the detection. */
+  readonly delays: readonly Delay[]
 }
 
 /** What the outages of a member cost while it is active: promotions per microsecond, and shares of time. */
@@ -36,7 +39,12 @@ interface Member extends Losses {
 /** A chain of n members takes n² diagrams. Of more members, the first two are assumed to take turns. */
 const MOST_IN_CHAIN = 6
 
-export function nestedFailoverOf(model: NestedModel, s: number, standby: NestedStandby): FailoverEstimate {
+export function nestedFailoverOf(
+  model: NestedModel,
+  s: number,
+  standby: NestedStandby,
+  delaysOf: DelaysOf,
+): FailoverEstimate {
   const { id, of = [] } = model.scenario.services[s]
   if (mean(standby.promotion) === Infinity) return { why: 'its promotion has no mean' }
   const factor = Object.hasOwn(model.tuning.failover, id) ? model.tuning.failover[id] : 1
@@ -45,7 +53,9 @@ export function nestedFailoverOf(model: NestedModel, s: number, standby: NestedS
   const handBack = standby.failback ? promotion : 0
   const times = { earliest: latest - factor * standby.monitor.heartbeat, latest, switching: promotion + handBack }
   const tree = withFailovers(model, model.needed(s).slice(1))
-  const members = of.map(m => memberOf(model, tree, { s, m }, times, mean(standby.resync)))
+  const members = of.map(m =>
+    memberOf(model, tree, { s, m }, one => ({ ...times, delays: delaysOf(one) }), mean(standby.resync)),
+  )
   const active = activeShares(members, standby, model.scenario.horizon)
   const isChain = !standby.failback && of.length > 2 && of.length <= MOST_IN_CHAIN
   const chain = isChain ? [longRunShares(movesOf(model, tree, of, members))] : []
@@ -83,7 +93,7 @@ function memberOf(
   model: NestedModel,
   tree: WithFailovers,
   { s, m }: { readonly s: number; readonly m: number },
-  times: Times,
+  timesOf: (component: Component) => Times,
   resync: number,
 ): Member {
   const { structure, components, probabilities, events } = tree
@@ -95,6 +105,7 @@ function memberOf(
   const losses = componentImportances(replaced, components, probabilities).map(({ component: c, rate }): Losses => {
     const event = events.find(one => one.c === c)
     const { meanDown } = components[c]
+    const times = timesOf(components[c])
     const one =
       event !== undefined
         ? ofInterruptions(event.failover, meanDown, times)
@@ -117,11 +128,17 @@ function memberOf(
 }
 
 /** The chance of a promotion and the downtime of one outage. `within(t)` is the mean of its length, cut at t. */
-function costOf(within: (t: number) => number, { earliest, latest, switching }: Times): Omit<Losses, 'least' | 'most'> {
-  const [first, last] = [within(earliest), within(latest)]
-  // The slope of `within` is the chance that the outage lasts longer.
-  const rate = Math.min(1, Math.max(0, (last - first) / (latest - earliest)))
-  return { rate, estimate: (first + 4 * within((earliest + latest) / 2) + last) / 6 + rate * switching }
+function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'least' | 'most'> {
+  const cost = { rate: 0, estimate: 0 }
+  for (const { chance, time } of times.delays) {
+    const [earliest, latest] = [times.earliest + time, times.latest + time]
+    const [first, last] = [within(earliest), within(latest)]
+    // The slope of `within` is the chance that the outage lasts longer.
+    const rate = Math.min(1, Math.max(0, (last - first) / (latest - earliest)))
+    cost.rate += chance * rate
+    cost.estimate += chance * ((first + 4 * within((earliest + latest) / 2) + last) / 6 + rate * times.switching)
+  }
+  return cost
 }
 
 const constantly = (length: number) => (t: number) => Math.min(t, length)
@@ -138,18 +155,33 @@ function ofRepair({ cycle, meanDown }: Component, times: Times): Losses {
 /** An outage that needs several components ends with the first repair. Only its mean length is roughly known. */
 function ofOverlap(meanDown: number, times: Times): Losses {
   const cost = costOf(exponentially(meanDown / 2), times)
-  const whole = (times.earliest + times.latest) / 2 + times.switching
+  const waiting = sum(times.delays.map(({ chance, time }) => chance * Math.min(time, TRUST * meanDown)))
+  const whole = (times.earliest + times.latest) / 2 + times.switching + waiting
   return { ...cost, least: 0, most: Math.max(whole, TRUST * cost.estimate) }
 }
 
 /** Many short hand-overs and a few long failovers are noticed otherwise than outages of their mean length. */
-function ofInterruptions({ rate, length, handOvers }: FailoverDowntime, meanDown: number, times: Times): Losses {
+function ofInterruptions(failover: FailoverDowntime, meanDown: number, times: Times): Losses {
+  const { rate, length, handOvers, manual } = failover
+  if (manual !== undefined) return withFailed(failover, manual, times)
   if (handOvers === undefined) return ofFailover(meanDown, times)
   const part = (handOvers.warned.rate + handOvers.falseAlarms.rate) / rate
   const [short, long] = [ofFailover(handOvers.length, times), ofFailover(length, times)]
   const mixed = (of: keyof Losses): number => part * short[of] + (1 - part) * long[of]
   // A failback may follow each of them.
   return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') + short.most }
+}
+
+/** The failovers within a member that fail end with a person or with a repair, so only their mean length is known. */
+function withFailed(failover: FailoverDowntime, { fails, unavailability }: ManualDowntime, times: Times): Losses {
+  const automatic = (failover.unavailability - unavailability) / failover.rate || 0
+  const short = ofInterruptions({ ...failover, manual: undefined, length: lengthOf(failover) }, automatic, times)
+  const { handOvers, rate } = failover
+  const planned = handOvers === undefined ? 0 : handOvers.warned.rate + handOvers.falseAlarms.rate
+  const part = fails * (1 - planned / rate || 0)
+  const long = ofOverlap(2 * (automatic + (unavailability / rate / part || 0)), times)
+  const mixed = (of: keyof Losses): number => part * long[of] + (1 - part) * short[of]
+  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') }
 }
 
 /** A failover within a member may take twice its estimate, or vary as an exponential time does. */

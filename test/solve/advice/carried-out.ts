@@ -32,6 +32,7 @@ export function carriedOut(loaded: Loaded, what: string): string {
     const [, service, change] = /^([^:]+): (.+)$/.exec(what) as RegExpExecArray
     const wider = /^over \d+ (.+)s instead of \d+(?:, moving (.+))?$/.exec(change)
     if (change === 'failover in half the time') halveFailover(file, service)
+    else if (/^(automatic failover|half as many failovers fail)$/.test(change)) failLess(file.services[service], change)
     else if (wider !== null) widen(file, loaded, service, wider[1], moved(loaded, wider[2] ?? ''))
     else if ('shards' in file.services[service]) reshard(file.services[service], change)
     else grow(file, file.services[service], change)
@@ -40,6 +41,11 @@ export function carriedOut(loaded: Loaded, what: string): string {
 }
 
 const halvedShare = (share: Value): string => `${Number.parseFloat(share as string) / 2}%`
+
+function failLess({ standby }: Body, change: string): void {
+  const settings = standby as Body
+  settings.fails = change === 'automatic failover' ? '0%' : halvedShare(settings.fails)
+}
 
 function halveRisk(fault: Body, ofShare: boolean): void {
   const { errors, repair } = fault as { [key: string]: Body }

@@ -26,6 +26,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
       service.sharding && placementText(service.sharding),
       balancerOf(service),
       ...failoverOf(service),
+      ...standbyOf(scenario, service),
       errorsOf(service),
       ...risksOf(scenario, s),
     ].filter(text => text !== undefined),
@@ -50,6 +51,28 @@ function failoverOf({ standby }: Service): string[] {
     `detected within ${formatRounded(horizonOf(standby.monitor))}`,
     ...(promotion > 0 && promotion < Infinity ? [`promoted in ${formatRounded(promotion)}`] : []),
     ...(standby.failback ? ['with failback'] : []),
+  ]
+}
+
+const ELECTED = { newest: 'the newest data', oldest: 'the oldest member', random: 'a random member' } as const
+
+/** The keys that a standby between nodes and one between services have in common. */
+function standbyOf(
+  { crews = [] }: Scenario,
+  { dormancy, manual, standby, redundancy }: Service,
+): (string | undefined)[] {
+  const elect = redundancy.kind === 'standby' ? redundancy.config.elect : standby?.elect
+  const length = manual && mean(manual.time) < Infinity ? ` in ${formatRounded(mean(manual.time))}` : ''
+  const who = manual?.crew === undefined ? 'hand' : crews[manual.crew].id
+  return [
+    dormancy === undefined
+      ? undefined
+      : dormancy === 0
+        ? 'cold standby'
+        : `warm standby, ages at ${printRatio(dormancy)}`,
+    manual && manual.fails < 1 ? `${printRatio(manual.fails)} of failovers fail` : undefined,
+    manual && `${manual.fails < 1 ? 'then' : 'failover'} by ${who}${length}`,
+    elect && `promotes ${ELECTED[elect]}`,
   ]
 }
 

@@ -16,6 +16,7 @@ import {
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { bySize, scheduledByChance } from './by-chance.js'
+import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
 import type { FaultImpact, Harm } from './harm.js'
 import { type Harms, harms } from './harms.js'
@@ -217,7 +218,10 @@ export const causes = {
     ...withPlacements(
       plan,
       neededBy(plan.scenario, s),
-      ofFormulas(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
+      withDormancy(
+        plan,
+        ofFormulas(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
+      ),
     ),
     ...bounded(plan, harming(plan, 'downtime', neededBy(plan.scenario, s))),
     ...lateOperations(plan, neededBy(plan.scenario, s), 'downtime'),
@@ -249,7 +253,10 @@ export const causes = {
       ...withPlacements(
         plan,
         asked,
-        ofFormulas(plan, kinds => kinds.ofRequests(s)),
+        withDormancy(
+          plan,
+          ofFormulas(plan, kinds => kinds.ofRequests(s)),
+        ),
       ),
       ...bounded(plan, [...pools, ...harming(plan, 'downtime', uncalled)]),
       ...overlaps(plan, pools),

@@ -1,6 +1,6 @@
 /** Kinds of outages of services with redundant services as members. Counting does not cover what those share. */
 import { mean, quantile } from '../../../base/laws/index.js'
-import { sum } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import { horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Component } from '../component.js'
@@ -9,6 +9,7 @@ import { Structure } from '../structure.js'
 import { CompiledTopEvent } from '../top-event.js'
 import { never, plus, type ShareAndRate } from './chance.js'
 import { type CutKind, choicesOf, rounding } from './cut-kinds.js'
+import type { Loss } from './failed-failovers.js'
 import type { OutageKind } from './outage-kind.js'
 
 /** Every run needs these kinds, so it compiles no larger diagram. */
@@ -92,6 +93,24 @@ export function standbyKinds(
     }
   }
   return [...found.values(), ...staleKinds(id, standby, ofMembers)]
+}
+
+/** The ways in which a standby between services loses its active member. Equal members count once. */
+export function lossesOfMembers(
+  standby: Standby,
+  ofMembers: readonly (readonly OutageKind[])[],
+  horizon: number,
+): Loss[] {
+  const active = activeAtMost(standby, ofMembers, horizon)
+  const all = ofMembers.flatMap((kinds, m) =>
+    kinds.map(({ label, rate, unavailability, longest, failover }) => ({
+      ...{ label, rate: active[m] * rate },
+      ...(failover ? { length: Infinity, longest: Infinity } : { length: unavailability / rate, longest }),
+    })),
+  )
+  return [...groupBy(all, ({ label }) => label).values()].map(equal =>
+    equal.reduce((most, loss) => (loss.rate * loss.length > most.rate * most.length ? loss : most)),
+  )
 }
 
 type Standby = NonNullable<Service['standby']>

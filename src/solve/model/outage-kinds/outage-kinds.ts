@@ -11,10 +11,11 @@ import { coincidencesOf, withRandomTimes } from './by-chance.js'
 import { asWritten, overlapFactor, withWaits } from './calendar.js'
 import { never, type ShareAndRate } from './chance.js'
 import { type CutKind, cutKinds } from './cut-kinds.js'
+import { failedFailovers, type Loss, lossesOnNodes } from './failed-failovers.js'
 import { failuresOf } from './failures.js'
 import { inStep, type JoinedComponents } from './in-step.js'
 import { leaderlessOf, strikesOnLeaders } from './leaders.js'
-import { activeAtMost, anyDown, diagramKinds, standbyKinds } from './nested.js'
+import { activeAtMost, anyDown, diagramKinds, lossesOfMembers, standbyKinds } from './nested.js'
 import type { OutageKind } from './outage-kind.js'
 import { type PartKinds, partKindsOf } from './part-kinds.js'
 import { scheduledOf } from './scheduled.js'
@@ -160,10 +161,19 @@ export class OutageKinds {
   /** The changes of leader of a service alone. */
   failoversOf(s: number): OutageKind[] {
     const service = this.#scenario.services[s]
-    if (service.standby !== undefined) return standbyKinds(service, this.#totalOfMembers(s), this.#scenario.horizon)
+    const withFailed = (kinds: readonly OutageKind[], losses: () => readonly Loss[]): OutageKind[] => [
+      ...kinds,
+      ...(service.manual === undefined ? [] : failedFailovers(this.#scenario, this.#failing, s, losses())),
+    ]
+    if (service.standby !== undefined) {
+      const [ofMembers, { horizon }] = [this.#totalOfMembers(s), this.#scenario]
+      return withFailed(standbyKinds(service, ofMembers, horizon), () =>
+        lossesOfMembers(service.standby!, ofMembers, horizon),
+      )
+    }
     if (!hasLeader(service)) return []
     const components = this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
-    return leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
+    const kinds = leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
       return {
         label,
         parts: [],
@@ -173,6 +183,8 @@ export class OutageKinds {
         failover: unknown,
       }
     })
+    const most = kinds.reduce((all, { rate }) => all + rate, 0)
+    return withFailed(kinds, () => lossesOnNodes(service.members, components, this.#longOfFailing, most))
   }
 
   /** @param once the services that a request passes only once. It may call the others often, and then fails for sure. */

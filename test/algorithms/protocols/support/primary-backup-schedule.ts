@@ -103,6 +103,7 @@ export function runPrimaryBackupSchedule(
   seed: string,
   quiet: boolean,
   protocol: PrimaryBackup = primaryBackup,
+  elect?: PrimaryBackupConfig['elect'],
 ): Outcome {
   const stream = new SeedTree(seed).stream('schedule')
   const members = 1 + stream.below(4)
@@ -114,6 +115,7 @@ export function runPrimaryBackupSchedule(
     resync: { kind: 'uniform', low: 1000, high: 20_000 },
     failback: stream.below(2) === 0,
     stale: stream.below(2) === 0 ? 'allow' : 'refuse',
+    ...(elect && { elect, failback: false }),
   }
   const calmNetwork = { latency: { kind: 'constant', value: 500 }, sync: { kind: 'constant', value: 300 } } as const
   const options = { seed, loss: 0, duplicate: 0, ...(quiet ? calmNetwork : hostileNetwork(stream)) }

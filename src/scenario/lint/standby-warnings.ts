@@ -1,0 +1,48 @@
+import { say, words } from '../../base/diagnostics/index.js'
+import { mean } from '../../base/laws/index.js'
+import type { Root } from '../language/root.js'
+import { keysOf } from '../resolve/standby.js'
+import { horizonOf } from '../resolve/warmup.js'
+import type { Scenario } from '../scenario.js'
+import { nodesByMember, servicesWithin } from '../standby.js'
+import type { Place } from '../text/tree.js'
+import type { Warn } from './warn.js'
+
+export function warnOfStandbys(root: Root, scenario: Scenario, warn: Warn): void {
+  for (const [s, { dormancy, manual }] of scenario.services.entries()) {
+    if (dormancy === undefined && manual === undefined) continue
+    const keys = keysOf(root.services[s].value.standby!)
+    if (dormancy !== undefined) warnOfDormancy(scenario, s, keys.dormancy!.place, warn)
+    if (manual?.crew !== undefined) warnOfSharedCrew(scenario, s, manual.crew, keys.crew!.place, warn)
+  }
+}
+
+function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, warn: Warn): void {
+  const { id } = services[s]
+  const slowed = nodesByMember(services, s)
+    .flat()
+    .filter(n => nodes[n].failures.some(({ aging }) => aging === 'while-up') || nodes[n].disk.stallEvery !== null)
+  if (slowed.length === 0) {
+    const message = say`${'dormancy'} changes nothing, because no node of ${id} has a failure that ages while it is up`
+    return warn('S354', place, message, [
+      words('give the nodes `mtbf` and `mttr`; domains and `faults` are not slowed'),
+    ])
+  }
+  const [dormant, within] = [new Set(slowed), servicesWithin(services, s)]
+  const other = services.find(({ members }, o) => !within.includes(o) && members.some(n => dormant.has(n)))
+  if (other === undefined) return
+  warn('S355', place, say`${other.id} also runs on nodes of ${id}, which fail less while they are dormant`, [
+    words('a node that does other work is hot: remove `dormancy`, or give it its own nodes'),
+  ])
+}
+
+function warnOfSharedCrew({ services, nodes, crews }: Scenario, s: number, crew: number, place: Place, warn: Warn) {
+  const { id, standby, redundancy } = services[s]
+  const monitor = 'monitor' in redundancy ? redundancy.monitor : standby!.monitor
+  const modes = nodesByMember(services, s).flatMap(own => own.flatMap(n => nodes[n].failures))
+  const isFirst = modes.some(mode => mode.crew === crew && mean(mode.repair.detect) <= horizonOf(monitor))
+  if (crews![crew].count > 1 || !isFirst) return
+  warn('S353', place, say`the only person of ${crews![crew].id} repairs the primary of ${id} before its failover`, [
+    words('give the failover a crew of its own, or write `count: 2`'),
+  ])
+}

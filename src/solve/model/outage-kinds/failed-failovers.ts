@@ -1,0 +1,65 @@
+/** Failovers that fail are far rarer and longer than the others, so they are kinds of their own. */
+import type { Scenario } from '../../../scenario/index.js'
+import type { Component } from '../component.js'
+import { busyChanceOf, personTimeOf } from '../manual-failover.js'
+import type { OutageKind } from './outage-kind.js'
+
+/** A way to lose the primary: its rate, and the mean and a long time until that primary is back. */
+export interface Loss {
+  readonly label: string
+  readonly rate: number
+  readonly length: number
+  readonly longest: number
+}
+
+/** Each lasts until a person has finished or the old primary is back. If no person is free, the latter is assumed. */
+export function failedFailovers(
+  scenario: Scenario,
+  components: readonly Component[],
+  s: number,
+  losses: readonly Loss[],
+): OutageKind[] {
+  const { id, manual } = scenario.services[s]
+  if (manual === undefined) return []
+  const { usual, long } = personTimeOf(scenario, manual)
+  const busy = busyChanceOf(scenario, components, s)
+  const name = manual.fails === 1 ? 'manual' : 'failed'
+  const finite = (time: number): number => (time < Infinity ? time : scenario.horizon)
+  return losses.flatMap(({ label, length, longest, ...loss }) => {
+    const rate = manual.fails * loss.rate
+    if (!(rate > 0)) return []
+    return {
+      ...{ label: `${name} failover of ${id} after ${label}`, parts: [], rate, failover: false },
+      unavailability: Math.min(1, rate * finite(Math.min(length, usual + busy * finite(length)))),
+      longest: finite(busy > 0 ? longest : Math.min(longest, long)),
+    }
+  })
+}
+
+/**
+ * The losses of a primary between nodes, one for each family of components that strike a member. Only one member leads
+ * at a time, so no family exceeds its most frequent component, nor `most`, the rate of all failovers.
+ */
+export function lossesOnNodes(
+  nodes: readonly number[],
+  components: readonly Component[],
+  longRepairs: readonly number[],
+  most: number,
+): Loss[] {
+  const losses = new Map<string, Loss>()
+  for (const [c, { family, effect, rate, meanDown, shock, set }] of components.entries()) {
+    const strikes = (n: number): boolean =>
+      effect.kind === 'stop' ? effect.nodes.includes(n) : effect.separates(-1, n)
+    const struck = nodes.filter(strikes).length
+    if (shock !== undefined || struck === 0 || struck === nodes.length) continue
+    const known = losses.get(family) ?? { rate: 0, length: 0, longest: 0 }
+    losses.set(family, {
+      label: family,
+      // A fault of the current leader is divided among the members.
+      rate: Math.min(most, set < 0 ? known.rate + rate : Math.max(known.rate, rate)),
+      length: Math.max(known.length, meanDown),
+      longest: Math.max(known.longest, longRepairs[c]),
+    })
+  }
+  return [...losses.values()]
+}
