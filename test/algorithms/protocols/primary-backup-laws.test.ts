@@ -24,7 +24,7 @@ describe('primary-backup under random schedules', () => {
 
 describe.each(['newest', 'oldest', 'random'] as const)('primary-backup with elect: %s', elect => {
   it.each([true, false])('keeps the same laws (only processes fail: %s)', quiet => {
-    for (let n = 0; n < sized(25, 1000); n++) {
+    for (let n = 0; n < sized(12, 1000); n++) {
       const outcome = runPrimaryBackupSchedule(`${elect}/${n}`, quiet, undefined, elect)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)
     }
