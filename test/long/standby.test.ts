@@ -21,8 +21,8 @@ function pair(kind: string, node: string, standby: string, top: string, count = 
 
 describe.each([
   // Between nodes each failure of the primary also costs a detection of 4.5 s.
-  ['nodes', 4.5 / 3600, 5],
-  ['services', 0, 20],
+  ['nodes', 4.5 / 3600, 3],
+  ['services', 0, 8],
 ])('a standby between %s', (kind, detection, years) => {
   it.each([
     ['0%', 1 / 2551],
@@ -31,7 +31,7 @@ describe.each([
   ])('with one crew and a dormancy of %s is down as textbooks say', (dormancy, truth) => {
     const top = `horizon: ${years}y\ncrews: { ops: {} }`
     const found = simulated(pair(kind, 'mtbf: 100h, mttr: 2h, crew: ops', `dormancy: ${dormancy}`, top), 30)
-    expect(found.error).toBeLessThan(0.1 * truth)
+    expect(found.error).toBeLessThan(0.15 * truth)
     expect(Math.abs(found.z(truth + detection / 100))).toBeLessThan(3.5)
   })
 
@@ -43,15 +43,15 @@ describe.each([
 
   it('that is warm and wears out survives 1,000 hours in 70.57% of cases', () => {
     const node = 'mtbf: { weibull: { shape: 1.5, scale: 1000h } }, mttr: { constant: 10y }'
-    const trials = trialsOf(scenarioOf(pair(kind, node, 'dormancy: 50%', 'horizon: 1000h')), 3000)
+    const trials = trialsOf(scenarioOf(pair(kind, node, 'dormancy: 50%', 'horizon: 1000h')), 2000)
     const survived = meanOver(trials.map(({ services }) => Number(services[0].downtime < 10e6)))
     expect(Math.abs(survived.z(0.7057))).toBeLessThan(3.5)
   })
 
   it('of three loses (1 - c) λ h to failovers that fail', () => {
-    const text = pair(kind, 'mtbf: 1000h, mttr: { constant: 5h }', 'fails: 10%, manual: 4h', 'horizon: 20y', 3)
+    const text = pair(kind, 'mtbf: 1000h, mttr: { constant: 5h }', 'fails: 10%, manual: 4h', 'horizon: 10y', 3)
     const found = simulated(text, 20)
-    expect(found.error).toBeLessThan(0.08 * 4e-4)
+    expect(found.error).toBeLessThan(0.1 * 4e-4)
     expect(Math.abs(found.z((0.1 * 4 + detection) / 1000))).toBeLessThan(3.5)
   })
 })

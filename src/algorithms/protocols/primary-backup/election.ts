@@ -42,6 +42,11 @@ export function comesFirst({ election, self }: PrimaryBackupState, peer: number)
   return election.peerRank[peer] < election.rank
 }
 
+/** Whether a peer may still follow the primary. Its copy could then become the best one, even if it is not ready yet. */
+export const awaitsRanks = ({ election, self, suspected }: PrimaryBackupState): boolean =>
+  election?.rule === 'newest' &&
+  election.peerRank.some((rank, peer) => rank === UNKNOWN && peer !== self && suspected[peer] === 0)
+
 export const rankToSend = ({ follows, rank }: Election): number => (follows === 1 ? UNKNOWN : rank)
 
 /** Draws the lot for a new epoch, and returns the write that keeps it. */

@@ -1,5 +1,5 @@
 import type { PrimaryBackupConfig } from './config.js'
-import { comesFirst } from './election.js'
+import { awaitsRanks, comesFirst } from './election.js'
 import type { PrimaryBackupState } from './state.js'
 
 /** Whether this member is a backup that knows of no live primary. */
@@ -14,6 +14,7 @@ export function lacksPrimary(state: PrimaryBackupState): boolean {
 /** Whether this member knows of no better candidate. */
 export function isNext(config: PrimaryBackupConfig, state: PrimaryBackupState): boolean {
   if (state.epoch === 0 && !knowsOfAll(state)) return false
+  if (awaitsRanks(state)) return false
   return state.ready === 1 ? isPreferred(state) : isBestLeft(config, state)
 }
 
