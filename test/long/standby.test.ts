@@ -85,15 +85,6 @@ describe('solve bounds what run finds on generated standbys', () => {
     const text = generated(seed)
     const { observed, low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)
-    if (process.env.SHOW)
-      console.log(
-        seed,
-        [low, observed, high, mean, error].map(x => (x / observed).toFixed(2)).join(' '),
-        /crew: ops \}/.test(text) ? 'C' : '',
-        /dormancy/.test(text) ? 'D' : '',
-        /of:/.test(text) ? 'N' : '',
-        process.env.SHOW == seed ? text : '',
-      )
     expect(mean + 4 * error).toBeGreaterThanOrEqual(low)
     expect(mean - 4 * error).toBeLessThanOrEqual(high!)
   })
