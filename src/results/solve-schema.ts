@@ -68,6 +68,8 @@ const wholeService = z.strictObject({
     })
     .nullable(),
   unreplaced: z.strictObject({ unavailability: share, most: share }).optional(),
+  range: z.strictObject({ low: share, high: share.nullable() }).optional(),
+  waiting: share.optional(),
   degraded: share.nullable(),
   shardsDown: share.optional(),
   outages: z.strictObject({ perYear: rate, meanUp: rate, meanOutage: rate }).nullable(),

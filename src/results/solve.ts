@@ -61,6 +61,12 @@ export interface SolvedService {
   readonly total: number
   /** Causes of unavailability that no figure contains; empty if the figures are complete. */
   readonly leftOut: readonly string[]
+  /**
+   * Bounds of `unavailability`, with null for none. Present if that is an estimate because of crews, spares or dormancy.
+   */
+  readonly range?: { readonly low: number; readonly high: number | null }
+  /** Share of `total` in which its cause waits for a person or a spare; absent if nothing waits. */
+  readonly waiting?: number
   /** Failovers; null for a service without a leader to replace. */
   readonly failover: SolvedFailover | null
   /**

@@ -10,6 +10,7 @@ import { fitPages } from './codes-fit.js'
 import { historyPages } from './codes-histories.js'
 import { importingPages } from './codes-importing.js'
 import { incidentPages } from './codes-incidents.js'
+import { markovPages } from './codes-markov.js'
 import { meaningPages } from './codes-meaning.js'
 import { nestingPages } from './codes-nesting.js'
 import { partialOutagePages } from './codes-partial-outages.js'
@@ -48,6 +49,7 @@ export const pages: readonly CodePage[] = [
   ...winnerPages,
   ...shardingNotePages,
   ...shockNotePages,
+  ...markovPages,
   ...retryNotePages,
   ...samplingPages,
   ...syntaxPages,

@@ -72,6 +72,7 @@ export function afterOpenTime(hours: Hours, start: number, length: number): numb
   return (weeks + 1) * WEEK + hours.windows[0][0]
 }
 
+/** The lengths of the closed periods of a week. */
 export const closedTimes = ({ windows }: Hours): number[] =>
   windows.map(([, to], i) => (windows[i + 1]?.[0] ?? WEEK + windows[0][0]) - to)
 

@@ -20,9 +20,9 @@ export const neededBy = {
   /** A member is down for the length of its own fault, whatever happens to others. */
   'independent-repairs': ['fault-tree', 'rare-outages', 'pooling', 'sampled-traffic'],
   /** A repair waits for no crew and no spare. */
-  'no-waiting': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
+  'no-waiting': ['rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
   /** A node ages at the same speed whichever member serves. */
-  'constant-ageing': ['fault-tree', 'steady-start', 'pooling', 'sampled-traffic'],
+  'constant-ageing': ['steady-start', 'pooling', 'sampled-traffic'],
   /** No failover waits for a person. */
   'automatic-failovers': ['steady-start', 'sampled-traffic'],
   /** The same members vote all the time. */

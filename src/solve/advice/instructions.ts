@@ -34,7 +34,9 @@ export function namesIn(component: Component): string[] {
 /** @param family the components of one family */
 export function repairingFaster(family: readonly Component[]): string {
   const [first] = family
-  const means = new Set(family.flatMap(({ cycle }) => cycle?.meanRepair ?? []))
+  const means = new Set(
+    family.flatMap(({ cycle, meanWait = 0 }) => (cycle ? Math.round(cycle.meanRepair - meanWait) : [])),
+  )
   const when = means.size === 1 ? halved([...means][0]) : 'in half the time'
   if (first.part.kind === 'fault') return `End ${first.family} ${when}`
   const [owner, name] = partsOf(first)

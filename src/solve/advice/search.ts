@@ -12,6 +12,8 @@ const FEW = 20
 
 /** The work of the steps of a search. A unit is about ten microseconds. */
 const WORK = { read: 20, part: 0.5, model: 30, component: 2, diagramNode: 0.3, shares: 100, leader: 10, service: 5 }
+/** The same for a state of a Markov chain, and for a cell of a diagram with counts. */
+const WORK_OF_GROUPS = { state: 10, cell: 0.01 }
 
 /** Reading a whole file takes as long as resolving it this many times. */
 export const REREAD = 8
@@ -64,12 +66,13 @@ export class Search {
    * @param same the top event of a design with the same structure
    */
   solve(design: TunedScenario, like: Model, same?: CompiledTopEvent): SolvedDesign | null {
-    const known = like.cache.size
+    const { size: known, states } = like.cache
     const model = like.changed(design.scenario, design.tuning)
     this.#left -= modelWork(design.scenario) + WORK.shares * (model.cache.size - known)
+    this.#left -= WORK_OF_GROUPS.state * (model.cache.states - states)
     // Other times may separate components that struck together, and change how many victims of a shock are down.
-    const topEvent =
-      (like.periodic.size < 2 && model.periodic.size < 2 && same?.shocks === null && same) || this.ask(model, this.#s)
+    const isSame = like.periodic.size < 2 && model.periodic.size < 2 && same?.shocks === null && !model.hasDependence
+    const topEvent = isSame ? same : this.ask(model, this.#s)
     return topEvent && { design, model, topEvent, unavailability: model.total(this.#s, topEvent) }
   }
 
@@ -152,8 +155,10 @@ const readWork = ({ nodes, domains, services, faults }: Scenario): number =>
   WORK.read + riskWork(faults) + WORK.part * (nodes.length + domains.length) + WORK.service * services.length
 
 /** The search for an order of variables takes longer than in proportion to their number. Shards need none. */
-const diagramWork = ({ components: { length }, size, hasShards, shocks }: CompiledTopEvent): number =>
-  WORK.component * length * (hasShards ? 1 : 1 + length / 200) + WORK.diagramNode * size * (shocks?.states ?? 1)
+const diagramWork = ({ components: { length }, size, work, hasShards, shocks }: CompiledTopEvent): number =>
+  WORK.component * length * (hasShards ? 1 : 1 + length / 200) +
+  WORK.diagramNode * size * (shocks?.states ?? 1) +
+  WORK_OF_GROUPS.cell * (work - size) * (shocks?.states ?? 1)
 
 /** The work of a model without its diagram. */
 export function modelWork({ nodes, domains, services, faults }: Scenario): number {

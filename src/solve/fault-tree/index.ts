@@ -2,7 +2,7 @@
 
 export { binomial, binomialTail } from './binomial.js'
 export { type BoundLimits, type ProbabilityBounds, probabilityBounds } from './bounds.js'
-export { type AnalysisLimits, compileDiagram, type Diagram } from './compile.js'
+export { type AnalysisLimits, compileDiagram, type Diagram, type DiagramModule } from './compile.js'
 export { type Conditionals, conditionals } from './conditionals.js'
 export { type CutSet, type CutSets, minimalCutSets, mostProbable, primeImplicants, rareEvent } from './cut-sets.js'
 export type { BasicEvent, FaultTree, Gate, GateOp } from './fault-tree.js'

@@ -1,5 +1,6 @@
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { Component } from './component.js'
+import { marginsOfGroups } from './dependent/bounds.js'
 import { domainUnavailability } from './domains.js'
 import { earlyFactors } from './early-failures.js'
 import { type FailoverDowntime, TRUST } from './failover.js'
@@ -99,13 +100,27 @@ export function partBounds(model: Model, id: string): BoundedEstimate {
   const periodic = causes.filter(cause => model.periodic.has(cause.id)).map(({ repairing }) => repairing)
   return widened(value, [
     ['omitted events', 0, isScheduled(model, d) ? Infinity : 0],
+    ...ofDependentDomain(model, value, causes),
     [FIRST_YEARS, 0, (early - 1) * value],
     [PERIODIC, sumOf(periodic) - Math.max(0, ...periodic), 0],
   ])
 }
 
 const FIRST_YEARS = 'early failures'
+const GROUPS = 'waits and dormancy'
 const PERIODIC = 'the times of periodic faults'
+
+/** The figure of a domain takes its causes as independent, which causes that share a crew are not. */
+function ofDependentDomain(model: Model, value: number, causes: readonly Component[]): Margin[] {
+  if (causes.every(({ dependence }) => dependence === undefined)) return []
+  const { builder } = model.structure
+  const events = causes.flatMap(cause => (model.components.includes(cause) ? [model.components.indexOf(cause)] : []))
+  const topEvent = model.ask(builder.or(events.map(c => builder.event(c))))
+  const [less, more] = marginsOfGroups(model, topEvent)
+  const together = topEvent.probability(model.probabilities)
+  const isOne = new Set(causes.map(({ set }) => set)).size === 1
+  return [[GROUPS, less + (isOne ? 0 : Math.max(0, value - together)), more]]
+}
 
 /** Whether a fault at given times strikes a domain or an enclosing one. */
 function isScheduled({ scenario, layout }: Model, d: number): boolean {
@@ -136,6 +151,7 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
       topEvent.shocks === null ? 'uncounted failures of shards' : 'overlaps of shocks',
       ...topEvent.margins(model.probabilities),
     ],
+    [GROUPS, ...marginsOfGroups(model, topEvent)],
     [FIRST_YEARS, 0, fastest === 1 ? 0 : changeBy((_, i) => early[i]) + (fastest - 1) * failovers],
     ...(isSuspended
       ? [['parts that do not age', changeBy(ageingShare), changeBy(part => 1 / ageingShare(part))] as const]

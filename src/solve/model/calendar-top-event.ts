@@ -70,7 +70,10 @@ export class CalendarTopEvent extends CompiledTopEvent {
         weighted(states, (state, j) => [weightOf(state), each[j][i].atStart ?? difference(j)])
       if (k < 0) {
         const down = weighted(states, ({ share }, j) => [share, each[j][i].down])
-        return { up, down, atStart: effect(({ share }) => share) }
+        const meanOf = (of: 'never' | 'whileWaiting'): number | undefined =>
+          each[0][i][of] === undefined ? undefined : weighted(states, ({ share }, j) => [share, each[j][i][of]!])
+        const atStart = effect(({ share }) => share)
+        return { up, down, atStart, never: meanOf('never'), whileWaiting: meanOf('whileWaiting') }
       }
       const during = weighted(states, ({ active, share }, j) => [active.includes(k) ? share : 0, difference(j)])
       const down = Math.min(1, up + during)

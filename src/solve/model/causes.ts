@@ -33,7 +33,7 @@ export function causesOf(
   importances = componentImportances(topEvent, model.components, model.probabilities),
 ): SolvedCause[] {
   const year = yearLength(model.scenario.calendar)
-  const parts = partsOf(model, topEvent)
+  const parts = partsOfUnavailability(model, topEvent)
   const alone = topEvent.eachDownAndUp(new Float64Array(model.components.length))
   const blamed = topEvent.components.map((c, i) => ({
     c,
@@ -56,7 +56,7 @@ const sum = (values: readonly number[]): number => values.reduce((all, value) =>
  * all probabilities grow from 0. Components that must fail together share their downtime equally. Fussell–Vesely
  * importances would count it for each of them.
  */
-function partsOf(model: Model, topEvent: CompiledTopEvent): number[] {
+export function partsOfUnavailability(model: Model, topEvent: CompiledTopEvent): number[] {
   const { probabilities } = model
   const points = QUADRATURE.map(([at]) => topEvent.eachDownAndUp(probabilities.map(p => at * p)))
   const parts = topEvent.components.map(

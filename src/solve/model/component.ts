@@ -1,4 +1,5 @@
 import type { ModeCycle } from './cycles.js'
+import type { Dependence } from './dependent/dependence.js'
 import type { Shock } from './shocks/shock.js'
 
 /**
@@ -40,6 +41,10 @@ export interface Component {
   readonly shock?: Shock
   /** True for one node of such a fault. Victims depend on each other, so no top event lists them. */
   readonly isVictim?: true
+  /** The part of `meanDown` in which it waits for a person or a spare. It is the last step of its `cycle`. */
+  readonly meanWait?: number
+  /** Present if it depends on others through a crew, spares or dormancy. */
+  readonly dependence?: Dependence
 }
 
 export const isOfShock = ({ shock, isVictim }: Component): boolean => shock !== undefined || isVictim === true

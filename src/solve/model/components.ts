@@ -91,7 +91,7 @@ interface NodeGroups {
 
 /** Nodes in the same place with the same failures are computed once. */
 function nodesGroups(known: Known): NodeGroups[] {
-  const { scenario, faults } = known
+  const { scenario, faults, tuning } = known
   const kinds = new Map<string, { readonly groups: NodeGroups; readonly first: number }>()
   const numbers = new Map<object, number>()
   const numberOf = (of: object): number => {
@@ -107,7 +107,8 @@ function nodesGroups(known: Known): NodeGroups[] {
   }
   return scenario.nodes.map((node, n) => {
     const kind = [node.group, node.domain, numberOf(node.failures), numberOf(node.boot), ...struck[n].map(numberOf)]
-    const key = kind.join()
+    const cycles = node.failures.flatMap(({ name }) => tuning.cycles?.get(`${node.id}/${name}`) ?? [])
+    const key = [...kind, ...cycles.map(numberOf)].join()
     const alike = kinds.get(key)
     if (alike !== undefined) return sameFor(alike.groups, scenario, alike.first, n)
     const groups = groupsOfNode(known, n, struck[n])

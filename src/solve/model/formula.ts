@@ -1,10 +1,12 @@
 import { type Law, mean } from '../../base/laws/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
+import { marginsOfGroups } from './dependent/bounds.js'
 import { inNines, solvable } from './expectations.js'
 import { componentImportances } from './importance.js'
 import { leftOutOf } from './left-out.js'
@@ -39,13 +41,13 @@ export function formulaFor(whole: Model, measure: Measure): Formula | null {
 }
 
 function costOf(model: Model): Formula | null {
-  let sum: Formula = { value: runningCost(model)?.running ?? 0, exact: true }
+  let all: Formula = { value: runningCost(model)?.running ?? 0, exact: true }
   for (const { s, price } of outagePrices(model.scenario)) {
     const u = unavailabilityOf(model, s)
     if (u === null) return null
-    sum = { value: sum.value + price * u.value, exact: sum.exact && u.exact }
+    all = { value: all.value + price * u.value, exact: all.exact && u.exact }
   }
-  return sum
+  return all
 }
 
 function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
@@ -79,19 +81,19 @@ function unavailabilityOf(model: Model, s: number): Formula | null {
   if (leftOutOf(model, s).length > 0) return null
   const topEvent = model.ask(model.structure.serviceDown(s))
   const value = model.total(s, topEvent)
-  const [less, more] = topEvent.margins(model.probabilities)
+  const off = sum([...topEvent.margins(model.probabilities), ...marginsOfGroups(model, topEvent)])
   const counted = model.needed(s).every(n => {
     const { redundancy, standby } = model.scenario.services[n]
     return redundancy.kind === 'k-of-n' && standby === undefined
   })
-  return { value, exact: counted && bootError(model) + less + more <= TOLERANCE * value }
+  return { value, exact: counted && bootError(model) + off <= TOLERANCE * value }
 }
 
 /** Formulas leave out faults on a schedule and faults that strike a leader. */
 function ofPart(model: Model, subject: string): Formula | null {
-  return model.scenario.faults.length > 0 || model.scenario.restarts !== undefined
-    ? null
-    : { value: partBounds(model, subject).observed, exact: true }
+  if (model.scenario.faults.length > 0 || model.scenario.restarts !== undefined) return null
+  const { observed, low, high } = partBounds(model, subject)
+  return { value: observed, exact: !model.hasDependence || (high ?? 1) - low <= TOLERANCE * observed }
 }
 
 /** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
@@ -99,7 +101,9 @@ function startsSettled({ scenario, components, calendar }: Model): boolean {
   if (calendar.size > 0 || components.some(({ meanDown }) => meanDown === Infinity)) return false
   const laws = lifetimesOf(scenario)
   if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))
-  const brief = components.every(({ meanDown }) => meanDown <= TOLERANCE * scenario.horizon)
+  const deliveries = (scenario.spares ?? []).map(({ restock }) => mean(restock))
+  const times = [...components.map(({ meanDown }) => meanDown), ...deliveries]
+  const brief = times.every(time => time <= TOLERANCE * scenario.horizon)
   return brief && laws.every(({ kind }) => kind === 'exponential')
 }
 

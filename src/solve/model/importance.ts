@@ -44,9 +44,9 @@ export function componentImportances(
   const rates = new Map(whole.map(({ component, rate }) => [component, rate]))
   return topEvent.components.map((c, i) => {
     const { unavailability: q, rate, again, set } = components[c]
-    if (setOf[set].length > 1 && !known.has(classes[i]))
-      known.set(classes[i], amongOthers(topEvent, components, probabilities, c))
-    const { down, up, never } = setOf[set].length === 1 ? { ...each[i], never: each[i].up } : known.get(classes[i])!
+    const isDirect = setOf[set].length === 1 || each[i].never !== undefined
+    if (!isDirect && !known.has(classes[i])) known.set(classes[i], amongOthers(topEvent, components, probabilities, c))
+    const { down, up, never = up } = isDirect ? each[i] : known.get(classes[i])!
     const birnbaum = down - up
     return {
       component: c,

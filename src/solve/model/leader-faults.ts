@@ -48,7 +48,9 @@ export function faultsOnMembers(
     const hasQuorum = found.kind === 'clients' || quorums === null || isQuorum(quorums.elect, isSpared)
     const isFatal = !(hasQuorum && candidates.some(isSpared))
     const within = withBoot(cycle, meanDown)
-    return [{ label, ...found, isFatal, rate: rate / (1 - share), share, meanDown, within, component }]
+    // A member is not dormant while it leads.
+    const awake = rate * (component.dependence?.slowedBy ?? 1)
+    return [{ label, ...found, isFatal, rate: awake / (1 - share), share, meanDown, within, component }]
   })
 }
 

@@ -1,5 +1,6 @@
 import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
 import { hasLeader, type Service, serviceStruck } from '../../scenario/index.js'
+import { waitingShocks } from './dependent/notes.js'
 import { type OmittedCause, TRUST } from './failover.js'
 import type { Model } from './model.js'
 import { NEAR } from './periodic.js'
@@ -47,6 +48,7 @@ export function omissionsOf(model: Model, s: number): OmittedCause[] {
       .filter(breach => failsRequests(model, breach, n) || concerns(breach, services[n]))
       .map(({ reason }) => reason),
     ...endlessReasons(model, n),
+    ...waitingShocks(model, services[n].members),
   ])
   return [
     ...unbounded.map(reason => ({ reason, most: Infinity })),
@@ -56,7 +58,8 @@ export function omissionsOf(model: Model, s: number): OmittedCause[] {
 
 /** Whether something that no figure contains can stop one of these nodes. */
 export const isLeftOut = (model: Model, nodes: readonly number[]): boolean =>
-  unmodelled(model).some(breach => breach.onlyDisturbs !== true && touches(breach, nodes))
+  unmodelled(model).some(breach => breach.onlyDisturbs !== true && touches(breach, nodes)) ||
+  waitingShocks(model, nodes).length > 0
 
 /** Periodic components have a model, and every other breach is left out. */
 const unmodelled = ({ scenario }: Model): Breach[] =>

@@ -4,6 +4,7 @@ import { withRenewals } from './calendar-faults.js'
 import { CalendarTopEvent, calendarCauses } from './calendar-top-event.js'
 import { type Component, noTuning, type Tuning } from './component.js'
 import { componentsOf } from './components.js'
+import { dependentComponents, hasDependence } from './dependent/dependence.js'
 import { type FailoverEstimate, failoverOf } from './failover.js'
 import { type Layout, layoutOf } from './layout.js'
 import { withManual } from './manual-failover.js'
@@ -28,6 +29,8 @@ export class Model {
   readonly periodic: ReadonlySet<string>
   /** Those of them that follow the calendar. */
   readonly calendar: ReadonlySet<string>
+  /** Whether it has crews, spares or dormancy. */
+  readonly hasDependence: boolean
   readonly structure: Structure
   readonly tuning: Tuning
   readonly cache: SharesCache
@@ -45,8 +48,9 @@ export class Model {
     this.layout = layoutOf(scenario)
     this.calendar = new Set(calendarCauses(scenario))
     this.periodic = new Set([...periodicCauses(scenario), ...this.calendar])
-    const independent = componentsOf(scenario, this.layout, tuning, cache)
-    this.unmerged = [...independent, ...shockComponents(scenario, independent, tuning)]
+    this.hasDependence = hasDependence(scenario)
+    const own = (this.hasDependence ? dependentComponents : componentsOf)(scenario, this.layout, tuning, cache)
+    this.unmerged = [...own, ...shockComponents(scenario, own, tuning)]
     this.components = mergeSimultaneous(this.unmerged, new Set([...this.periodic].filter(id => !this.calendar.has(id))))
     this.structure = new Structure(scenario, this.components, undefined, s => activeOf(this, s)[0]?.[0] ?? 1)
   }

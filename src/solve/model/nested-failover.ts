@@ -112,7 +112,8 @@ function memberOf(
         : fatal.has(c)
           ? ofRepair(components[c], times)
           : ofOverlap(meanDown, times)
-    const often = Math.max(0, rate)
+    // A member is not dormant while it is active.
+    const often = Math.max(0, rate) * (components[c].dependence?.slowedBy ?? 1)
     // Omitted failovers of the member, such as false ones, may cost a promotion too.
     const more = event === undefined ? 0 : sum(event.failover.omissions.map(({ most }) => most)) / probabilities[c]
     const most = often && often * (1 + more) * one.most

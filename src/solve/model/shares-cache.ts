@@ -1,6 +1,7 @@
 import type { Law } from '../../base/laws/index.js'
 import type { BootsAfter } from './boots.js'
 import type { ModeShare } from './cycles.js'
+import type { SolvedGroup } from './dependent/solved-group.js'
 import type { ModeGroup } from './interruptions.js'
 import { isStop, type Mode } from './modes.js'
 
@@ -20,6 +21,8 @@ type Inputs = [boot: Law, interruptions: readonly ModeGroup[], crashes: readonly
 
 /** The shares of nodes by their distributions. They take most of the time of a model, and a change concerns few of them. */
 export class SharesCache {
+  /** Markov chains, by all that they depend on. */
+  readonly groups = new Map<string, SolvedGroup>()
   readonly #shares = new Map<string, NodeShares>()
   readonly #byText = new Map<string, number>()
   readonly #byObject = new WeakMap<Law, number>()
@@ -27,6 +30,11 @@ export class SharesCache {
   /** The number of results that were computed. */
   get size(): number {
     return this.#shares.size
+  }
+
+  /** The number of states that were explored for Markov chains. */
+  get states(): number {
+    return [...this.groups.values()].reduce((all, { states }) => all + states, 0)
   }
 
   get(compute: (...inputs: Inputs) => NodeShares, ...inputs: Inputs): NodeShares {

@@ -9,6 +9,8 @@ import {
   topProbability,
 } from '../fault-tree/index.js'
 import { type Component, errorsOf } from './component.js'
+import { hasJointParts, JointDiagram } from './dependent/joint-diagram.js'
+import { togetherFactor } from './dependent/together.js'
 import { isOfShards, ShardedTree } from './shards/sharded-tree.js'
 import { mergedRanks, shareOfSet } from './shocks/cut-sets.js'
 import { ShockMixture } from './shocks/mixture.js'
@@ -28,6 +30,12 @@ export class CompiledTopEvent {
   readonly onClock: CompiledTopEvent
   /** Null if it depends on no victim of a shock. */
   readonly shocks: ShockMixture | null
+  /** Its literal in the structure. */
+  readonly top: number
+  /** Null if its components are independent, or are taken to be because of shards or its size. */
+  readonly #joint: JointDiagram | null
+  /** True if components that depend on each other are taken to be independent. */
+  readonly ignoresGroups: boolean
   readonly #evaluated: Omit<Independent, 'size'>
 
   /** @throws {AnalysisLimitError} if its diagram grows too large */
@@ -45,6 +53,11 @@ export class CompiledTopEvent {
     const { tree, eventOf } = structure.builder.tree(top, events)
     this.#solved = tree.gates.some(isOfShards) ? new ShardedTree(tree, limits) : compileDiagram(tree, limits)
     this.#place = Int32Array.from(eventOf)
+    this.top = top
+    const own = eventOf.map(c => components[c])
+    const isJoint = hasJointParts(own)
+    this.#joint = isJoint && !this.hasShards ? JointDiagram.of(tree, own) : null
+    this.ignoresGroups = isJoint && this.#joint === null
     const plain = this.#independent(eventOf.filter(c => c < components.length).sort((a, b) => a - b))
     const hasVictims = plain.components.some(c => components[c].isVictim)
     this.shocks = hasVictims ? new ShockMixture(structure.scenario, components, plain) : null
@@ -55,20 +68,23 @@ export class CompiledTopEvent {
   }
 
   #independent(components: readonly number[]): Independent {
-    const solved = this.#solved
+    const [solved, joint] = [this.#solved, this.#joint]
     const at = new Map(Array.from(this.#place, (c, i) => [c, i]))
     const places = components.map(c => at.get(c) as number)
     return {
       components,
-      size: solved.nodes,
+      size: this.work,
       probability: probabilities => {
         const own = this.#ofEvents(probabilities)
+        if (joint !== null) return joint.probability(own)
         return solved instanceof ShardedTree ? solved.chance(own).value : topProbability(solved, own)
       },
       margins: probabilities =>
         solved instanceof ShardedTree ? solved.margins(this.#ofEvents(probabilities)) : [0, 0],
       eachDownAndUp: probabilities => {
         const own = this.#ofEvents(probabilities)
+        const each = joint?.eachDownAndUp(own)
+        if (each !== undefined) return places.map(i => each[i])
         const { topIfTrue, topIfFalse } =
           solved instanceof ShardedTree ? solved.conditionals(own) : conditionals(solved, own)
         return places.map(i => ({ down: topIfTrue[i], up: topIfFalse[i] }))
@@ -88,6 +104,11 @@ export class CompiledTopEvent {
   /** Number of nodes of the diagrams. */
   get size(): number {
     return this.#solved.nodes
+  }
+
+  /** About the number of diagram nodes that take as long as one probability. */
+  get work(): number {
+    return this.size + (this.#joint?.cells ?? 0)
   }
 
   get hasShards(): boolean {
@@ -133,14 +154,17 @@ export class CompiledTopEvent {
         if (found.length >= most) break
         const set = literals.map(literal => this.#place[literal - 1])
         const events = set.map(c => components[c].label)
-        found.push({ events, probability: this.shocks === null ? probability : shareOfSet(components, set, shareOf) })
+        const apart = this.shocks === null ? probability : shareOfSet(components, set, shareOf)
+        found.push({ events, probability: apart * togetherFactor(set.map(c => components[c])) })
       }
       return found
     }
     // Victims that are down together are far more probable than the product of their shares.
     const ofVictims = (): RankedSet[] => likeliest(c => (components[c].isVictim ? 0.5 : shareOf(c)))
     const ranked =
-      this.shocks === null ? likeliest(shareOf) : mergedRanks([...likeliest(shareOf), ...ofVictims()], most)
+      this.shocks === null && this.#joint === null
+        ? likeliest(shareOf)
+        : mergedRanks([...likeliest(shareOf), ...(this.shocks === null ? [] : ofVictims())], most)
     const byOrder = sets.countByOrder.flatMap((count, order) => (count > 0n ? [{ order, count: String(count) }] : []))
     return { maxOrder, count: String(sets.count), byOrder, sets: ranked }
   }

@@ -104,9 +104,11 @@ function figuresOf(service: SolvedService, result: SolveResult): Content {
   const exactness =
     leftOut.length > 0
       ? 'without causes that have no formula'
-      : total > unavailability
-        ? 'failovers are estimated'
-        : 'exact in the long run'
+      : service.range !== undefined
+        ? 'waits or dormancy are estimated'
+        : total > unavailability
+          ? 'failovers are estimated'
+          : 'exact in the long run'
   const [cause] = causeGroups(asCausesOfRun(service))
   const failovers = failover !== null && failover.perYear > 0 && failover
   return keyFigures([

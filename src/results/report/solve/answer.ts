@@ -18,7 +18,15 @@ import { shownTargets } from '../run/maintenance.js'
 import { MOST_RISKS, riskRanking, riskTableOf } from '../run/risks.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { changesBlock } from './changes.js'
-import { downtimeText, outagesText, type Period, shortAvailability, solvedShortfall, solvedText } from './facts.js'
+import {
+  downtimeText,
+  outagesText,
+  type Period,
+  shortAvailability,
+  solvedShortfall,
+  solvedText,
+  waitingText,
+} from './facts.js'
 import { solvedMaintenanceFacts } from './maintenance.js'
 
 const MOST_CAUSES = 3
@@ -144,6 +152,7 @@ function explanationOf(
     lines: [
       [down, budgetText(service, result)].filter(Boolean).join(', '),
       outagesText(service),
+      waitingText(service),
       service.shardsDown
         ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(service.shardsDown, periodOf(result))
         : '',

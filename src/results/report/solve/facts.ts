@@ -2,7 +2,15 @@ import { formatAvailability, formatNines, nines } from '../../../base/units/inde
 import type { Change, GroupImportance, SolvedExpectation, SolvedService } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { availabilityAfter, exactly, manyNines } from '../format/exact.js'
-import { availabilityInterval, counted, duration, grouped, numberInterval, shareInterval } from '../format/numbers.js'
+import {
+  availabilityInterval,
+  counted,
+  duration,
+  grouped,
+  numberInterval,
+  percent,
+  shareInterval,
+} from '../format/numbers.js'
 import { qualifierOf } from '../run/maintenance.js'
 
 /** The one period of all downtimes in a report. */
@@ -35,15 +43,24 @@ function inFull(unavailability: number): string {
 const mayUnderflow = (components: SolvedService['components']): boolean =>
   components.reduce((product, { unavailability }) => product * unavailability, 1) < 1e-300
 
+const aboutOf = ({ total, unavailability, range }: SolvedService): string =>
+  total > unavailability || range !== undefined ? 'about ' : ''
+
 /** `at most about 99.95%`: the qualification says what the formulas estimate or leave out. */
-export function shortAvailability({ total, unavailability, leftOut, components }: SolvedService): string {
-  if (total === 0) return leftOut.length > 0 ? 'no formula' : mayUnderflow(components) ? UNDERFLOW : '100%'
-  return `${leftOut.length > 0 ? 'at most ' : total > unavailability ? 'about ' : ''}${availabilityAfter(total)}`
+export function shortAvailability(service: SolvedService): string {
+  const { total, leftOut, components, range } = service
+  if (total === 0)
+    return leftOut.length > 0 || range !== undefined ? 'no formula' : mayUnderflow(components) ? UNDERFLOW : '100%'
+  return `${leftOut.length > 0 ? 'at most ' : aboutOf(service)}${availabilityAfter(total)}`
 }
 
 /** `at least 26m 33s a month` */
-export const downtimeText = ({ total, unavailability, leftOut }: SolvedService, { length, text }: Period): string =>
-  `${leftOut.length > 0 ? 'at least ' : total > unavailability ? 'about ' : ''}${duration(total * length)} ${text}`.trimEnd()
+export const downtimeText = (service: SolvedService, { length, text }: Period): string =>
+  `${service.leftOut.length > 0 ? 'at least ' : aboutOf(service)}${duration(service.total * length)} ${text}`.trimEnd()
+
+/** `62% of the downtime is spent waiting for a person or a spare`; empty if nothing waits. */
+export const waitingText = ({ waiting }: SolvedService): string =>
+  waiting === undefined ? '' : `${percent(waiting, 1)} of the downtime is spent waiting for a person or a spare`
 
 /** `9.03 outages a year, MTTR 35m`, after the failovers if there are any. */
 export function outagesText({ outages, failover, total, unavailability }: SolvedService): string {
@@ -80,6 +97,7 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
     const { perYear, length } = service.failover.handOvers
     facts.push({ label: 'hand-overs', value: `${often(perYear)}, about ${duration(length)} each` })
   }
+  if (service.waiting !== undefined) facts.push({ label: 'waiting', value: waitingText(service) })
   if (service.shardsDown !== undefined)
     facts.push({ label: 'shards down', value: `${shareInterval(exactly(service.shardsDown))} on average` })
   if (service.degraded !== null)
@@ -89,13 +107,20 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
 }
 
 function availabilityFacts(service: SolvedService): Fact[] {
-  const { unavailability, total, leftOut, components } = service
+  const { unavailability, total, leftOut, components, range } = service
   const label = 'availability'
   if (leftOut.length > 0) {
-    const about = total > unavailability ? 'about ' : ''
-    const bound = `at most ${about}${availabilityOf(total)}`
+    const bound = `at most ${aboutOf(service)}${availabilityOf(total)}`
     const value = total === 0 ? 'no bound: every cause of downtime is left out' : bound
     return [{ label, value }]
+  }
+  if (range !== undefined) {
+    const [best, worst] = [range.low, range.high].map(end => (end ? availabilityAfter(end) : '100%'))
+    const bounds = range.high === null ? `at most ${best}` : `${worst} to ${best}`
+    return [
+      { label, value: total === 0 ? 'no estimate' : `${availabilityOf(total)} · estimate` },
+      { label: '', value: total > unavailability ? `${bounds}, without failovers` : bounds },
+    ]
   }
   if (total === 0 && qualifierOf(service) !== '')
     return [{ label, value: '100%: nothing but maintenance takes it down' }]

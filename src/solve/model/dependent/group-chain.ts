@@ -1,5 +1,6 @@
 /** The Markov chain of a group. Equal parts are lumped: a state has the open jobs, and not whose they are. */
 import { mean } from '../../../base/laws/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { meanWait, openShare } from '../../../base/units/index.js'
 import { chainFrom, type LabelledChain, type Move } from '../../markov/index.js'
 import type { Group } from './group.js'
@@ -25,7 +26,7 @@ interface KindStep extends Step {
 }
 
 export interface ChainLimits {
-  /** Failures beyond so many open jobs are ignored. */
+  /** Failures are ignored beyond so many open jobs, or so many more orders than twice the usual number. */
   readonly depth?: number
   readonly most?: number
   /** True for the numbers of failed parts, by kind, at which the chain stops. */
@@ -36,10 +37,15 @@ export class GroupChain {
   readonly steps: readonly KindStep[]
   readonly #group: Group
   readonly #first: readonly number[]
+  readonly #usualOrders: number
 
   constructor(group: Group, detail: Detail) {
     this.#group = group
-    const { kinds } = group
+    const { kinds, sizes, stocks } = group
+    const orders = kinds.map(({ of, rate, stock }) =>
+      stock === null ? 0 : sizes[of] * rate * mean(stocks[stock].restock),
+    )
+    this.#usualOrders = sum(orders)
     const steps = kinds.flatMap((kind, k) => stepsOf(kind, detail).map(step => ({ ...step, kind: k })))
     this.#first = kinds.map((_, k) => steps.findIndex(({ kind }) => kind === k))
     const rivalsOf = (k: number): number =>
@@ -47,7 +53,7 @@ export class GroupChain {
         .length
     this.steps = steps.map((step, i) => {
       const queues = steps.slice(i).some(({ kind, is }) => kind === step.kind && (is === 'crew' || is === 'spare'))
-      const line = group.stocks.length === 0 ? (kinds[step.kind].crew ?? 0) : 0
+      const line = stocks.length === 0 ? (kinds[step.kind].crew ?? 0) : 0
       return { ...step, rank: detail.order && queues && rivalsOf(step.kind) > 1 ? steps.length + line : i }
     })
   }
@@ -66,6 +72,12 @@ export class GroupChain {
     const movesOf = (state: GroupState): Move<GroupState>[] =>
       isFinal?.(this.downIn(state)) ? [] : this.#movesOf(state, depth)
     return chainFrom(start, movesOf, { keyOf, most })
+  }
+
+  /** Whether further failures are ignored. */
+  isFull({ jobs, shelves }: GroupState, depth: number): boolean {
+    const missing = this.#group.stocks.reduce((all, { count }, i) => all + count - shelves[i], 0)
+    return jobs.length >= depth || missing >= depth + 2 * this.#usualOrders
   }
 
   /** The number of failed parts of each kind. */
@@ -104,7 +116,7 @@ export class GroupChain {
   }
 
   #movesOf(state: GroupState, depth: number): Move<GroupState>[] {
-    const failures = state.jobs.length < depth ? this.#failures(state) : []
+    const failures = this.isFull(state, depth) ? [] : this.#failures(state)
     return [...failures, ...this.#progress(state), ...this.#deliveries(state), ...this.#shifts(state)].flatMap(
       ([next, rate]) => (rate > 0 ? this.#settled(next, rate) : []),
     )

@@ -35,19 +35,20 @@ export interface SolvedGroup {
 }
 
 /** A chain of this size takes about a second. */
-export const MOST_STATES = 6000
+const MOST_STATES = 6000
 const MOST_WORK = 1e9
 /** A larger chain follows no more jobs once it ignores less than `NEGLIGIBLE` of the failures. */
 const FEW_STATES = 1500
 const NEGLIGIBLE = 1e-24
 /** A chain that ignores more of the failures gives way to a rough one. */
 const TOLERABLE = 1e-4
+/** Beyond this share, a chain counts as rough itself. */
+const MOST_IGNORED = 1e-3
 
 const ROUGH: Detail = { work: 1, delays: false, order: false }
 /** The stages of work that is only approximated, if several kinds or people multiply them. */
 const FEW_STAGES = 4
 
-/** @throws {AnalysisLimitError} if not even single failures can be followed */
 export function solveGroup(group: Group): SolvedGroup {
   const isProduct = hasProductForm(group)
   const isSimple = group.kinds.length === 1 && group.crews.every(({ count }) => count <= 2)
@@ -55,8 +56,15 @@ export function solveGroup(group: Group): SolvedGroup {
   const fine = deepest(group, isProduct ? ROUGH : { work, delays: true, order: true })
   const rough = isProduct || (fine !== null && fine.ignored <= TOLERABLE) ? null : deepest(group, ROUGH)
   if (rough !== null && (fine === null || rough.ignored < fine.ignored / 10)) return { ...rough.solved, isRough: true }
-  if (fine !== null) return fine.solved
-  throw new AnalysisLimitError('size', MOST_STATES, `the Markov chain has more than the ${MOST_STATES} states allowed`)
+  if (fine !== null && fine.ignored <= MOST_IGNORED) return fine.solved
+  return { ...(fine?.solved ?? unsolved(group)), isRough: true }
+}
+
+/** A chain without failures leaves all parts independent. */
+function unsolved(group: Group): SolvedGroup {
+  const none = group.kinds.map(() => 0)
+  const counts = [{ down: none, share: 1, entries: none, waiting: none }]
+  return { group, counts, up: group.sizes.map(() => 1), states: MOST_STATES, isRough: true, depth: 0, beyond: 1 }
 }
 
 interface Attempt {
@@ -68,24 +76,25 @@ interface Attempt {
 /** The whole chain, or the one with the most open jobs that fits the limits. */
 function deepest(group: Group, detail: Detail): Attempt | null {
   const chain = new GroupChain(group, detail)
-  const attempt = (depth: number, most: number): Attempt | null => {
-    try {
-      return summary(group, chain, chain.explored({ depth, most }), depth)
-    } catch (error) {
-      if (error instanceof AnalysisLimitError) return null
-      throw error
-    }
-  }
-  const parts = sum(group.sizes)
-  let best = attempt(Infinity, FEW_STATES)
+  const parts = sum([...group.sizes, ...group.stocks.map(({ count }) => count)])
+  let best = attemptOf(group, chain, Infinity, FEW_STATES)
   if (best !== null) return best
   for (let depth = 1; ; depth = Math.ceil(1.25 * depth)) {
-    const next = attempt(depth < parts ? depth : Infinity, MOST_STATES)
+    const next = attemptOf(group, chain, depth < parts ? depth : Infinity, MOST_STATES)
     if (next === null) return best
     const { states } = next.solved
     const isLast = (states * states) / (best?.solved.states ?? states) > 2 * MOST_STATES && depth + 1 < parts
     if (depth >= parts || isLast || (states > FEW_STATES && next.ignored < NEGLIGIBLE)) return next
     best = next
+  }
+}
+
+function attemptOf(group: Group, chain: GroupChain, depth: number, most: number): Attempt | null {
+  try {
+    return summary(group, chain, chain.explored({ depth, most }), depth)
+  } catch (error) {
+    if (error instanceof AnalysisLimitError) return null
+    throw error
   }
 }
 
@@ -107,7 +116,7 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
     for (const job of state.jobs) here.waiting[chain.steps[job].kind] += share * chain.steps[job].waiting
     for (const [of, count] of chain.upIn(state).entries()) up[of] += (share * count) / group.sizes[of]
     for (const [k, rate] of chain.failureRates(state).entries()) {
-      if (state.jobs.length >= depth) ignored += share * rate
+      if (chain.isFull(state, depth)) ignored += share * rate
       else if (rate > 0) {
         followed += share * rate
         at(here.down.with(k, here.down[k] + 1)).entries[k] += share * rate
@@ -125,7 +134,7 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
 }
 
 /** The mean time of a job that waits for its own spare and for a whole closed period. */
-function longestMeanOf({ crews, stocks }: Group, kind: Kind): number {
+export function longestMeanOf({ crews, stocks }: Group, kind: Kind): number {
   const hours = kind.crew === null ? undefined : crews[kind.crew].hours
   const delivery = kind.stock === null ? 0 : mean(stocks[kind.stock].restock)
   const own = meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])

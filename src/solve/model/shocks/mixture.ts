@@ -80,15 +80,15 @@ export class ShockMixture {
     // A state takes the first nodes of a class for any of them.
     for (const { own, size, victims } of this.#byChances === null ? classes : []) {
       for (const place of victims.length === 0 ? [] : own[0].keys()) {
-        const [down, up] = (['down', 'up'] as const).map(
-          of => totalOf(own.map(list => sums.get(list[place])![of])) / size,
-        )
-        for (const list of own) sums.set(list[place], { down, up })
+        const all = own.map(list => sums.get(list[place])!)
+        const figures = Object.keys(all[0]) as (keyof DownAndUp)[]
+        const means = Object.fromEntries(figures.map(of => [of, totalOf(all.map(one => one[of]!)) / size]))
+        for (const list of own) sums.set(list[place], { ...all[0], ...means })
       }
     }
     return this.components.map(c => {
       const i = this.shocks.indexOf(c)
-      if (i < 0) return { down: nearOne(sums.get(c)!.down), up: sums.get(c)!.up }
+      if (i < 0) return { ...sums.get(c)!, down: nearOne(sums.get(c)!.down) }
       const atStart = states.mean(i, this.#levels[i].changes) / this.#all[c].rate
       return { down: nearOne(states.mean(i, this.#weightsOf(i, 1))), up: states.mean(i, [1]), atStart }
     })

@@ -7,7 +7,12 @@ export interface DownAndUp {
   readonly up: number
   /** Their difference at the moments at which it fails, if that is not the same as at other times. */
   readonly atStart?: number
+  /** Of a part of a group: the probability if it never fails, and the part of the difference in which it waits. */
+  readonly never?: number
+  readonly whileWaiting?: number
 }
+
+const OF_GROUPS = ['atStart', 'never', 'whileWaiting'] as const
 
 /** A structure function over independent components. */
 export interface Independent {
@@ -53,16 +58,18 @@ export class WeightedStates {
 
   eachDownAndUp(): DownAndUp[] {
     const { components } = this.#plain
-    const sums = components.map(() => ({ down: 0, up: 0 }))
+    const sums = components.map((): { -readonly [K in keyof DownAndUp]: DownAndUp[K] } => ({ down: 0, up: 0 }))
     this.#sum(this.#usual, (state, weight) => {
       const trial = this.#inState(state)
       const each = this.#plain.eachDownAndUp(trial)
       for (let i = 0; i < sums.length; i++) {
         sums[i].down += weight * each[i].down
         sums[i].up += weight * each[i].up
+        if (each[i].never !== undefined)
+          for (const of of OF_GROUPS) sums[i][of] = (sums[i][of] ?? 0) + weight * each[i][of]!
       }
       const first = trial[components[0]]
-      this.#values.set(state, first * each[0].down + (1 - first) * each[0].up)
+      if (each[0].never === undefined) this.#values.set(state, first * each[0].down + (1 - first) * each[0].up)
       return this.#valueOf(state)
     })
     return sums

@@ -1,0 +1,177 @@
+/**
+ * Bounds for a question whose chains are estimates.
+ *
+ * The lower bound has independent parts that never queue. For the upper bound, go back in time from any moment until
+ * the failures since then suffice for an outage. The service can be down only if a repair of that age or older is still
+ * open, and later failures do not prolong such a repair.
+ */
+import { mean, survival, variance } from '../../../base/laws/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { meanWait } from '../../../base/units/index.js'
+import { TOLERANCE } from '../assumptions.js'
+import type { Component } from '../component.js'
+import { earlyFactors } from '../early-failures.js'
+import type { Model } from '../model.js'
+import type { CompiledTopEvent } from '../top-event.js'
+import type { DependentGroup } from './dependence.js'
+import { type Doubts, doubtsOf, groupsIn, timedParts } from './doubts.js'
+import type { Kind } from './group.js'
+import { isExponential } from './insensitivity.js'
+import { GRID, repairTails } from './repair-time.js'
+import { longestMeanOf } from './solved-group.js'
+import { meanOf, workOf } from './steps.js'
+
+type Margins = readonly [less: number, more: number]
+
+const known = new WeakMap<CompiledTopEvent, Margins>()
+
+/** The shares of time by which the truth may be lower and higher than the chains say. */
+export function marginsOfGroups(model: Model, topEvent: CompiledTopEvent): Margins {
+  if (!model.hasDependence) return [0, 0]
+  if (!known.has(topEvent)) known.set(topEvent, computed(model, topEvent))
+  return known.get(topEvent)!
+}
+
+/** A smaller share of a figure is lost in its rounding. */
+const ROUNDING = 1e-12
+
+function computed(model: Model, topEvent: CompiledTopEvent): Margins {
+  const value = topEvent.probability(model.probabilities)
+  const doubts = doubtsOf(model, topEvent)
+  const groups = groupsIn(model, topEvent)
+  const cut = sum(groups.map(group => (doubts?.groups.has(group) ? 0 : group.solved.beyond)))
+  const beyond = cut > ROUNDING * value ? cut : 0
+  // The margin for early failures adds independent ones, which do not queue.
+  const young = groups.filter(group => membersOf(model, topEvent, group).some(c => earlyFactorOf(model, c) > 1))
+  if (doubts === null && young.length === 0) return [beyond, beyond]
+  const loose = new Set([...(doubts?.groups ?? []), ...young])
+  const less = doubts === null ? 0 : value - lowerBound(model, without(model, topEvent, doubts.groups), doubts)
+  const more = upperBound(model, without(model, topEvent, loose), loose) - value
+  return [Math.max(0, less) + beyond, Math.max(0, more) + beyond]
+}
+
+const earlyFactorOf = ({ scenario, components }: Model, c: number): number => earlyFactors(scenario, [components[c]])[0]
+
+const membersOf = ({ components }: Model, topEvent: CompiledTopEvent, group: DependentGroup): number[] =>
+  topEvent.components.filter(c => components[c].dependence?.group === group)
+
+/** The same question, with the components of some groups as independent ones. */
+function without(model: Model, { top }: CompiledTopEvent, groups: ReadonlySet<DependentGroup>): CompiledTopEvent {
+  const components = model.components.map(
+    ({ dependence, ...rest }): Component =>
+      dependence && !groups.has(dependence.group) ? { ...rest, dependence } : rest,
+  )
+  return model.ask(top, { structure: model.structure, components })
+}
+
+/** A life forgets its start if it varies by this many repairs with their longest waits. */
+const FORGETFUL = 10
+
+const isRandom = ({ group }: DependentGroup, kind: Kind): boolean =>
+  isExponential(kind.life) || Math.sqrt(variance(kind.life)) >= FORGETFUL * longestMeanOf(group, kind)
+
+const isAlone = ({ group }: DependentGroup): boolean => sum(group.sizes) === 1
+
+const mayQueue = ({ crew, stock }: Kind): boolean => crew !== null || stock !== null
+
+const ownTimeOf = (kind: Kind): number => meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
+
+/** Whether every failure of a question finds the crews at a random time of the week. */
+const isAnyTime = (model: Model, group: DependentGroup): boolean =>
+  model.periodic.size === 0 && group.group.kinds.every(kind => isRandom(group, kind))
+
+function lowerBound(model: Model, topEvent: CompiledTopEvent, { groups, speeds }: Doubts): number {
+  const hours = new Set([...groups].flatMap(({ group }) => group.crews.flatMap(crew => crew.hours?.text ?? [])))
+  const trial = model.probabilities
+  for (const c of topEvent.components) {
+    const { part, dependence, ageingShare } = model.components[c]
+    const speed = (part.kind === 'node' ? speeds.get(part.index) : undefined) ?? 1
+    if (dependence === undefined || !groups.has(dependence.group)) {
+      trial[c] *= speed
+      continue
+    }
+    const { group } = dependence
+    const { kinds, sizes, crews } = group.group
+    // A failure finds the week at random only while no earlier one is open.
+    const idle = Math.max(0, 1 - sum(kinds.map(kind => sizes[kind.of] * kind.rate * longestMeanOf(group.group, kind))))
+    const ratioOf = (kind: Kind): number => {
+      const open = kind.crew !== null && hours.size === 1 && isAnyTime(model, group) && crews[kind.crew].hours
+      return speed * kind.rate * (ownTimeOf(kind) + (open ? idle * meanWait(open) : 0))
+    }
+    const kind = kinds[dependence.kind]
+    const share = ratioOf(kind) / (1 + sum(kinds.filter(({ of }) => of === kind.of).map(ratioOf))) || 0
+    // A queue can move regular failures apart for good.
+    trial[c] = isAlone(group) || !mayQueue(kind) || isRandom(group, kind) ? share * ageingShare : 0
+  }
+  return Math.max(0, topEvent.probability(trial) - topEvent.margins(trial)[0])
+}
+
+/** The components of one kind that may queue. The arrays have a figure for each point of the grid. */
+interface Queuing {
+  readonly components: readonly number[]
+  /** The chance that one of them has failed within that time, and that its repair takes as long. */
+  readonly failed: readonly number[]
+  readonly tails: readonly number[]
+}
+
+function upperBound(model: Model, topEvent: CompiledTopEvent, groups: ReadonlySet<DependentGroup>): number {
+  const trial = model.probabilities
+  const queuing: Queuing[] = []
+  for (const group of groups) {
+    const members = membersOf(model, topEvent, group)
+    const own = queuingOf(model, group, members)
+    if (own === null) return Infinity
+    queuing.push(...own)
+    for (const c of members) trial[c] = Math.min(1, trial[c] * model.components[c].dependence!.slowedBy)
+  }
+  const probabilityAt = ({ components, failed }: Queuing, i: number): number => {
+    for (const c of components) trial[c] = Math.min(1, failed[i] + bootsOf(model.components[c]))
+    return topEvent.probability(trial)
+  }
+  let bound = queuing.reduce((_, one) => probabilityAt(one, 0), topEvent.probability(trial))
+  let reached = bound
+  for (let i = 1; i < GRID.length && queuing.length > 0; i++) {
+    const older = sum(queuing.map(one => one.components.length * openBeyond(one, i - 1)))
+    const longest = Math.max(...queuing.map(({ tails }) => tails[i])) + older
+    if (longest * (1 - reached) <= (TOLERANCE / 100) * bound) {
+      bound += longest * (1 - reached)
+      break
+    }
+    for (const one of queuing) {
+      const next = probabilityAt(one, i)
+      bound += Math.min(1, one.tails[i] + older) * Math.max(0, next - reached)
+      reached = Math.max(reached, next)
+    }
+  }
+  return bound + topEvent.margins(model.probabilities)[1]
+}
+
+const bootsOf = ({ unavailability, repairing }: Component): number => unavailability - repairing
+
+/** The mean number of open repairs of one part that are older than point `i`. */
+const openBeyond = ({ failed, tails }: Queuing, i: number): number =>
+  sum(tails.map((tail, j) => (j > i ? tail * (failed[j] - failed[j - 1]) : 0)))
+
+/** Null if there is no bound. */
+function queuingOf(model: Model, group: DependentGroup, members: readonly number[]): Queuing[] | null {
+  const { kinds, stocks } = group.group
+  const waiting = kinds.filter(mayQueue)
+  if (waiting.length === 0) return []
+  const unit = Math.max(...waiting.map(kind => longestMeanOf(group.group, kind)))
+  const isRegular = timedParts(model, group).length > 0 || waiting.some(kind => !isRandom(group, kind))
+  if (group.otherJobs.length > 0 || (isRegular && !isAlone(group)) || !Number.isFinite(unit)) return null
+  if (unit === 0 || stocks.some(({ restock }) => mean(restock) === Infinity)) return unit === 0 ? [] : null
+  const ofKind = kinds.map((_, k) => members.filter(c => model.components[c].dependence!.kind === k))
+  const rates = kinds.map(({ life, rate }, k) => {
+    const early = ofKind[k].length === 0 ? 1 : earlyFactorOf(model, ofKind[k][0])
+    // A part that fails again soon after its repair meets the same queue.
+    return (rate * early) / (isExponential(life) || isAlone(group) ? 1 : survival(life, 2 * unit))
+  })
+  const tails = repairTails(group.group, { unit, rates, isAnyTime: isAnyTime(model, group) })
+  if (tails === null) return null
+  return kinds.flatMap((kind, k) =>
+    mayQueue(kind) && ofKind[k].length > 0
+      ? [{ components: ofKind[k], failed: GRID.map(time => time * unit * rates[k]), tails: tails[k] }]
+      : [],
+  )
+}

@@ -1,0 +1,115 @@
+/** The groups of a scenario, and what they change in its components. */
+import { exponential, type Law, mean } from '../../../base/laws/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Component, Tuning } from '../component.js'
+import { componentsOf } from '../components.js'
+import { chained, cycleOf, type ModeCycle } from '../cycles.js'
+import type { Layout } from '../layout.js'
+import type { SharesCache } from '../shares-cache.js'
+import { dependentSets, type GroupOfParts, groupOf, otherJobsOf, queuedCrews } from './group.js'
+import { NO_TIME, type Part, type PartMode, partsOf } from './parts.js'
+import { type SolvedGroup, solveGroup } from './solved-group.js'
+
+export interface DependentGroup extends GroupOfParts {
+  readonly solved: SolvedGroup
+  /** Work for its crews that its chain lacks. */
+  readonly otherJobs: readonly string[]
+}
+
+/** The place of a component in a group. */
+export interface Dependence {
+  readonly group: DependentGroup
+  readonly part: Part
+  readonly kind: number
+  /** Its `probability` by the chain alone, without boots and domains. */
+  readonly probability: number
+  /** The factor by which dormancy prolongs its up times. */
+  readonly slowedBy: number
+}
+
+export const hasDependence = ({ crews, spares, services }: Scenario): boolean =>
+  crews !== undefined || spares !== undefined || services.some(({ dormancy }) => dormancy !== undefined)
+
+/** The components of a scenario, each with its mean waits and its mean speed of ageing. */
+export function dependentComponents(
+  scenario: Scenario,
+  layout: Layout,
+  tuning: Tuning,
+  cache: SharesCache,
+): Component[] {
+  const parts = partsOf(scenario, layout, tuning)
+  const queued = queuedCrews(scenario, parts)
+  const cycles = new Map<string, ModeCycle>()
+  const added = new Map<string, Pick<Component, 'meanWait' | 'dependence'>>()
+  const responseOf = ({ crew }: PartMode): Law => (crew !== undefined && scenario.crews![crew].response) || NO_TIME
+  const waiting = sharedCycles()
+  for (const set of dependentSets(parts, queued)) {
+    const [{ modes, member }] = set
+    if (member === undefined && modes.every(({ crew, spares }) => spares === undefined && !queued.has(crew ?? -1))) {
+      for (const mode of modes.filter(mode => responseOf(mode) !== NO_TIME)) {
+        cycles.set(mode.id, waiting(mode.cycle, responseOf(mode), mean(responseOf(mode)), 1))
+        added.set(mode.id, { meanWait: mean(responseOf(mode)) })
+      }
+      continue
+    }
+    const group = solvedGroupOf(scenario, set, queued, cache)
+    for (const [of, equal] of group.classes.entries()) {
+      const own = marginalsOf(group.solved, of)
+      for (const part of equal) {
+        for (const [m, mode] of part.modes.entries()) {
+          const { meanWait, ...place } = own[m]
+          cycles.set(mode.id, waiting(mode.cycle, responseOf(mode), meanWait, place.slowedBy))
+          added.set(mode.id, { meanWait, dependence: { group, part, ...place } })
+        }
+      }
+    }
+  }
+  const components = componentsOf(scenario, layout, { ...tuning, cycles }, cache)
+  return components.map(component => ({ ...component, ...added.get(component.id) }))
+}
+
+function solvedGroupOf(
+  scenario: Scenario,
+  parts: readonly Part[],
+  queued: ReadonlySet<number>,
+  cache: SharesCache,
+): DependentGroup {
+  const found = groupOf(scenario, parts, queued)
+  const key = JSON.stringify(found.group)
+  if (!cache.groups.has(key)) cache.groups.set(key, solveGroup(found.group))
+  const otherJobs = found.group.crews.flatMap(crew => otherJobsOf(scenario, scenario.crews!.indexOf(crew)))
+  return { ...found, solved: cache.groups.get(key)!, otherJobs: otherJobs.map(({ id }) => id) }
+}
+
+/** The figures of one part of a class, for each of its modes. The mean wait follows from Little's law. */
+function marginalsOf({ group, counts, up }: SolvedGroup, of: number) {
+  const own = [...group.kinds.keys()].filter(k => group.kinds[k].of === of)
+  const perPart = (term: (count: SolvedGroup['counts'][number]) => number): number =>
+    sum(counts.map(term)) / group.sizes[of]
+  const probabilities = chained(own.map(k => perPart(({ share, down }) => share * down[k])))
+  const isDormant = group.standbys.some(({ classes }) => classes.includes(of))
+  return own.map((kind, m) => {
+    const rate = perPart(({ entries }) => entries[kind])
+    return {
+      kind,
+      probability: probabilities[m],
+      meanWait: rate === 0 ? 0 : perPart(({ waiting }) => waiting[kind]) / rate,
+      slowedBy: isDormant && rate > 0 ? (up[of] * group.kinds[kind].rate) / rate : 1,
+    }
+  })
+}
+
+/** Returns a function that gives a cycle a wait and longer lives. Equal modes get one cycle, and are computed once. */
+function sharedCycles(): (cycle: ModeCycle, response: Law, meanWait: number, slowedBy: number) => ModeCycle {
+  const known = new Map<string, ModeCycle>()
+  return ({ laws, factors }, response, meanWait, slowedBy) => {
+    const key = JSON.stringify([laws, factors, response, meanWait, slowedBy])
+    if (!known.has(key)) {
+      const isResponse = meanWait === mean(response) && factors.down === 1
+      const wait = isResponse ? response : meanWait > 0 ? exponential(meanWait / factors.down) : NO_TIME
+      known.set(key, cycleOf(laws.life, [...laws.repair, wait], { ...factors, up: factors.up * slowedBy }))
+    }
+    return known.get(key)!
+  }
+}

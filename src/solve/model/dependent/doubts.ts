@@ -1,0 +1,91 @@
+/** Where the chains of a question are estimates. */
+import { nodesByMember } from '../../../scenario/index.js'
+import type { Component } from '../component.js'
+import type { Model } from '../model.js'
+import type { CompiledTopEvent } from '../top-event.js'
+import type { DependentGroup } from './dependence.js'
+import { sensitiveTimes } from './insensitivity.js'
+import { followedStandbys } from './parts.js'
+
+export interface Doubts {
+  /** The groups whose chains are estimates. */
+  readonly groups: ReadonlySet<DependentGroup>
+  /** The times that matter beyond their means. */
+  readonly times: readonly string[]
+  /** What else the chains lack, each as a clause. */
+  readonly lacks: readonly string[]
+  /** For each node of a standby in doubt, the lowest speed at which it ages. */
+  readonly speeds: ReadonlyMap<number, number>
+}
+
+export const groupsIn = ({ components }: Model, topEvent: CompiledTopEvent): DependentGroup[] => [
+  ...new Set(topEvent.components.flatMap(c => components[c].dependence?.group ?? [])),
+]
+
+/** Null if the figure is exact. */
+export function doubtsOf(model: Model, topEvent: CompiledTopEvent): Doubts | null {
+  if (!model.hasDependence) return null
+  const { services } = model.scenario
+  const asked = topEvent.components.map(c => model.components[c])
+  const dormant = [...services.keys()].filter(s => {
+    const nodes = services[s].dormancy === undefined ? [] : nodesByMember(services, s).flat()
+    return asked.some(({ part }) => part.kind === 'node' && nodes.includes(part.index))
+  })
+  const ofStandbys = new Map(dormant.map(s => [services[s].id, lacksOfStandby(model, s)]))
+  const each = groupsIn(model, topEvent).map(group => {
+    const lacks = [
+      ...lacksOfGroup(model, group),
+      ...group.group.standbys.flatMap(({ id }) => ofStandbys.get(id) ?? []),
+      ...(topEvent.ignoresGroups ? [topEvent.hasShards ? WITH_SHARDS : TOO_LARGE] : []),
+    ]
+    return { group, lacks, times: sensitiveTimes(group.group) }
+  })
+  const doubted = each.filter(({ lacks, times }) => lacks.length + times.length > 0)
+  const lacks = [...new Set([...doubted.flatMap(one => one.lacks), ...[...ofStandbys.values()].flat()])]
+  if (doubted.length + lacks.length === 0) return null
+  const inGroups = new Set(doubted.flatMap(({ group }) => group.group.standbys.map(({ id }) => id)))
+  const speeds = new Map<number, number>()
+  for (const s of dormant) {
+    const { id, dormancy } = services[s]
+    if (!inGroups.has(id) && ofStandbys.get(id)!.length === 0) continue
+    for (const n of nodesByMember(services, s).flat()) speeds.set(n, Math.min(dormancy!, speeds.get(n) ?? 1))
+  }
+  const times = [...new Set(doubted.flatMap(one => one.times))]
+  return { groups: new Set(doubted.map(({ group }) => group)), times, lacks, speeds }
+}
+
+const WITH_SHARDS = 'shards are counted as if their nodes were down independently'
+const TOO_LARGE = 'the diagram is too large to count which parts are down together'
+
+/** The parts that fail at times of their own, and so not at random. */
+export const timedParts = ({ periodic }: Model, { classes }: DependentGroup): string[] =>
+  classes.flat().flatMap(({ modes }) => modes.flatMap(({ id, family }) => (periodic.has(id) ? [family] : [])))
+
+function lacksOfGroup(model: Model, group: DependentGroup): string[] {
+  const { solved, otherJobs } = group
+  const hasOthers = ({ classes, elect }: DependentGroup['group']['standbys'][number]): boolean =>
+    classes.length > 2 && !['order', 'random'].includes(elect)
+  return [
+    ...otherJobs.map(id => `the queue lacks the work for ${id}`),
+    ...timedParts(model, group).map(family => `${family.replace(': ', ' ')} does not fail at random times`),
+    ...(solved.isRough ? ['the exact Markov chain is too large'] : []),
+    ...group.group.standbys.filter(hasOthers).map(({ id }) => `the members of ${id} are assumed to take over in order`),
+    ...group.group.standbys.filter(one => one.isPartial).map(({ id }) => `a member of ${id} never fails by itself`),
+  ]
+}
+
+/** The chain of a standby has only the members' own failures, and each member as one part. */
+function lacksOfStandby({ scenario, components }: Model, s: number): string[] {
+  const { services } = scenario
+  const { id, of = [] } = services[s]
+  if (!followedStandbys(scenario).includes(s)) return [`the members of ${id} are assumed to age at full speed`]
+  const nodes = nodesByMember(services, s).flat()
+  const strikesSome = ({ effect, dependence, shock }: Component): boolean => {
+    if (dependence?.part.member?.standby === s || shock !== undefined) return false
+    if (effect.kind === 'stop' && of.includes(effect.errors?.service ?? -1)) return true
+    const struck = nodes.filter(n => (effect.kind === 'stop' ? effect.nodes.includes(n) : effect.separates(-1, n)))
+    return struck.length > 0 && struck.length < nodes.length
+  }
+  const hasOthers = components.some(strikesSome) || of.some(member => services[member].dependsOn.length > 0)
+  return hasOthers ? [`other failures also wake the members of ${id}`] : []
+}
