@@ -54,6 +54,7 @@ export { printResolved } from './print.js'
 export { type ProcessSettings, type Restart, type Supervisor, strikesProcess, usualProcess } from './processes.js'
 export { flawOfQuery, isSloName } from './prometheus/indicator.js'
 export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
+export { meanWorkOf, type RepairLoad, repairLoadsOf } from './repair-loads.js'
 export type * from './requests.js'
 export { horizonOf, longestOf } from './resolve/warmup.js'
 export {
@@ -63,6 +64,7 @@ export {
   refillTime,
   waitBefore,
 } from './retries.js'
+export { runInOf } from './run-in.js'
 export {
   cycleOfPhases,
   needsWindows,

@@ -1,4 +1,4 @@
-import { type CodePage, errorPage } from './page.js'
+import { type CodePage, errorPage, warningPage } from './page.js'
 
 const web = (keys: string): string => `nodes: { web: { count: 3, ${keys} } }\nservices: { shop: { on: web, needs: 2 } }`
 
@@ -17,5 +17,19 @@ export const crewPages: readonly CodePage[] = [
     '`spare: true` says that the repair of a failure takes a spare part. `spares` of the node says how many there are, and how long a delivery takes.',
     web('failures: { disk: { mtbf: 2y, mttr: 1h, spare: true } }'),
     web('failures: { disk: { mtbf: 2y, mttr: 1h, spare: true } }, spares: { count: 1, restock: 3d }'),
+  ),
+  warningPage(
+    'S350',
+    'a crew that nothing uses',
+    'Defining a crew changes nothing. Only a repair that names it under `crew` waits for it. All others begin at once, however many there are.',
+    `crews: { ops: {} }\n${web('mtbf: 30d, mttr: 1h')}`,
+    `crews: { ops: {} }\n${web('mtbf: 30d, mttr: 1h, crew: ops')}`,
+  ),
+  warningPage(
+    'S351',
+    'a crew that cannot keep up',
+    'Failures bring more work than the crew can begin within its hours. A backlog grows until so many parts are down that few are left to fail. Trials that start new may end before it has reached its size.',
+    `crews: { ops: { hours: Mon 09:00-10:00 } }\n${web('mtbf: 3d, mttr: 2h, crew: ops')}`,
+    `crews: { ops: { hours: Mon-Fri 09:00-17:00 } }\n${web('mtbf: 3d, mttr: 2h, crew: ops')}`,
   ),
 ]

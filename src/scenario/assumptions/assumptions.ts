@@ -20,7 +20,9 @@ export const neededBy = {
   /** A member is down for the length of its own fault, whatever happens to others. */
   'independent-repairs': ['fault-tree', 'rare-outages', 'pooling', 'sampled-traffic'],
   /** A repair waits for no crew and no spare. */
-  'no-waiting': ['rare-outages', 'steady-start', 'pooling', 'sampled-traffic'],
+  'no-waiting': ['pooling', 'sampled-traffic'],
+  /** The past of queues is short enough to be simulated before each trial. */
+  'brief-queues': ['steady-start'],
   /** A node ages at the same speed whichever member serves. */
   'constant-ageing': ['steady-start', 'pooling', 'sampled-traffic'],
   /** No failover waits for a person. */

@@ -3,6 +3,7 @@ import { memoryOf } from '../common-causes.js'
 import { isAutoscaled, machinesOf } from '../controllers.js'
 import type { RepairNeeds } from '../crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
+import { obstacleToRunIn } from '../run-in.js'
 import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
 import { type FailureWarning, preventionOf, warningsOf } from '../warnings.js'
 import type { Assumption, Breach } from './assumptions.js'
@@ -208,6 +209,14 @@ export const waitingRepairs: BreachFinder = {
       ...nodes.flatMap(({ id, failures }, n) => failures.flatMap(mode => waiting(mode, `${id}/${mode.name}`, [n]))),
       ...faults.flatMap(fault => waiting(fault, fault.id, nodesStruck(scenario, fault.effect, inside))),
     ]
+  },
+}
+
+export const lastingQueues: BreachFinder = {
+  breaks: 'brief-queues',
+  find(scenario) {
+    const reason = obstacleToRunIn(scenario)
+    return reason === null ? [] : [{ reason, of: (scenario.crews ?? scenario.spares)![0].id, nodes: [] }]
   },
 }
 

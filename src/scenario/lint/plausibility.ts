@@ -23,6 +23,7 @@ import { requestExpectations } from '../time-only.js'
 import { warnOfExceededBudget } from './beyond-budget.js'
 import { warnOfCalendar } from './calendar-warnings.js'
 import { warnOfControllers } from './controller-warnings.js'
+import { warnOfCrews } from './crew-warnings.js'
 import { warnOfIdleWarnings } from './failure-warnings.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfProtocols } from './protocol-warnings.js'
@@ -53,6 +54,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   })
   warnOfExceededBudget(root, scenario, reading)
   warnOfControllers(root, scenario, warn)
+  warnOfCrews(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
   warnOfStandbys(root, scenario, warn)

@@ -33,7 +33,7 @@ export function checkControllers(root: Root, scenario: Scenario, reading: Readin
 function checkSteadyStart(root: Root, scenario: Scenario, refuse: Refuse): void {
   const [breach] = scenario.start === 'steady' ? breaches(scenario, 'steady-start') : []
   if (breach === undefined) return
-  const entries = [...setEntries(root), ...root.services, ...root.faults]
+  const entries = [...setEntries(root), ...root.services, ...root.faults, ...root.crews, ...root.nodes]
   const { namePlace } = entries.find(({ name }) => name === breach.of) ?? root.nodes[0]
   const message = say`${'start: steady'} is not supported, because ${words(breach.reason)}`
   refuse(namePlace, message, 'write `start: new`, with a horizon of many repairs')

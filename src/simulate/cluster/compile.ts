@@ -1,4 +1,5 @@
 import { plannedCauses, type Scenario, samplesConfigurations } from '../../scenario/index.js'
+import { runInScenarioOf } from './crews/run-in.js'
 import { parts } from './parts.js'
 import { withoutBalancers } from './traffic/plan.js'
 import { merged } from './world/merged.js'
@@ -8,7 +9,12 @@ import type { Cause, ChannelName, Plan } from './world/plan.js'
  * Compiles a scenario for the simulation. The function is pure. Its time is linear in the number of nodes, members and
  * fault sources.
  */
-export function compile(written: Scenario): Plan {
+export function compile(scenario: Scenario): Plan {
+  const past = runInScenarioOf(scenario)
+  return planOf(scenario, past === null ? undefined : planOf(past))
+}
+
+function planOf(written: Scenario, runIn?: Plan): Plan {
   const scenario = samplesConfigurations(written) ? withoutBalancers(written) : written
   const causes: Cause[] = []
   const channels: ChannelName[] = []
@@ -26,5 +32,5 @@ export function compile(written: Scenario): Plan {
   }
   const planned = new Set(plannedCauses(scenario))
   Object.assign(plan, { plannedCauses: new Set(causes.flatMap(({ id }, cause) => (planned.has(id) ? [cause] : []))) })
-  return merged<Plan>([plan])
+  return merged<Plan>([plan, runIn && { runIn }])
 }

@@ -7,6 +7,7 @@ import {
   summariseUnplanned,
   type TrialSummary,
 } from '../tallies/index.js'
+import { inheritFrom } from './crews/run-in.js'
 import { checkNow } from './leap/leap.js'
 import { parts } from './parts.js'
 import { weighRequests } from './sampling/weights.js'
@@ -19,7 +20,13 @@ import { World, type WorldSnapshot } from './world/world.js'
 /** Creates the world of trial `trial` at time 0. All nodes are running and no fault is active. */
 export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace = NO_TRACE): World {
   const sim = new Simulation({ maxEvents: plan.scenario.limits.eventsPerTrial })
-  const state = mergedForTrial<WorldState>([{ trial, stage: 'warm-up' }, ...parts.list.map(part => part.state?.(plan))])
+  const pastSeed = `${seed}/run-in`
+  const past = plan.runIn && inheritFrom(startWorld(plan.runIn, pastSeed, trial), pastSeed, plan.from)
+  const state = mergedForTrial<WorldState>([
+    { trial, stage: 'warm-up' },
+    ...parts.list.map(part => part.state?.(plan)),
+    past,
+  ])
   const world = new World(parts, plan, seed, sim, state, trace)
   world.hooks.start?.(world)
   sim.schedule(plan.from, MEASURE, 0, 0, 0, null, FAULTS_FIRST)

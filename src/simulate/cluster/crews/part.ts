@@ -4,6 +4,7 @@ import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { awaitCrew, countCrew, earliestArrival, onDispatch, releaseCrew } from './crews.js'
 import { countWait } from './queue.js'
+import { resumeQueues } from './run-in.js'
 import { countStock, earliestDelivery, onDelivery, orderSpare, takeSpare } from './spares.js'
 import { firstWorkshop, keyOf, stockSourcesOf } from './state.js'
 
@@ -45,6 +46,7 @@ export const crews: Part = {
       if (what === 'crew') at.push(earliestArrival(world, crew!))
       if (what === 'spare') at.push(earliestDelivery(world, spares!))
     },
+    measure: resumeQueues,
     close: closeQueues,
   },
   check({ state: { workshop }, plan: { scenario } }) {

@@ -1,5 +1,6 @@
 /** Each failure orders a spare, and each repair takes one. */
 import { sample } from '../../../base/random/index.js'
+import { lifeLeft } from '../faults/ageing.js'
 import { nextChangeOf } from '../faults/next-change.js'
 import { earliestWaitEnd, endWait, waitsOf } from '../faults/waits.js'
 import { DELIVERY, FAULTS_FIRST } from '../world/events.js'
@@ -57,8 +58,8 @@ export function earliestDelivery(world: World, stock: number): number {
 }
 
 function earliestOrder(world: World, s: SourceIndex): number {
-  const { stage, left } = world.state.sources[s]
-  if (stage === 'suspended') return world.now + Math.floor(left)
+  // A lifetime that is suspended or slowed may go on at full speed at any time.
+  if (world.state.sources[s].stage !== 'repairing') return world.now + Math.floor(lifeLeft(world, s))
   const [what] = waitsOf(world, s)
   if (what === undefined) return nextChangeOf(world, s)
   return what === 'spare' ? Number.POSITIVE_INFINITY : earliestWaitEnd(world, s, what)

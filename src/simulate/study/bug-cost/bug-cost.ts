@@ -3,7 +3,7 @@ import { sum } from '../../../base/numerics/index.js'
 import { comparePaired, poissonRateBound, ratioInterval } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '../../../results/index.js'
-import { controllersOf, hasLeader, keepsLog, type Scenario } from '../../../scenario/index.js'
+import { controllersOf, hasLeader, keepsLog, repairLoadsOf, type Scenario } from '../../../scenario/index.js'
 import { causes, enoughOutages } from '../unseen/index.js'
 import type { CostTrial } from './cost-trials.js'
 import type { ObservedProtocol } from './observed.js'
@@ -38,6 +38,7 @@ export function bugCost(written: Scenario, service: number, options: BugCostOpti
   if (!(effort > 0 && Number.isFinite(effort))) throw new RangeError(`effort must be a positive number, not ${effort}`)
   const [controller] = controllersOf(written)
   if (controller !== undefined) return { kind: 'unsupported', reason: controller }
+  if (repairLoadsOf(written).length > 0) return { kind: 'unsupported', reason: 'repairs wait for crews or spares' }
   const scenario = isolated(written, service)
   const scheduled =
     scenario.faults.some(({ when }) => when.kind === 'at') ||

@@ -1,6 +1,6 @@
 import { byText } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
-import { shareHit } from '../../../scenario/index.js'
+import { mayWait, shareHit } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 
 /**
@@ -23,7 +23,7 @@ export function kindsOfDomains({ sources, scenario, domainsInside }: Plan): numb
   const marks: string[][] = scenario.domains.map(() => [])
   for (const source of sources) {
     if (!('domain' in source.effect)) continue
-    for (const d of domainsInside[source.effect.domain]) marks[d].push(lawsOf(source))
+    for (const d of domainsInside[source.effect.domain]) marks[d].push(mayWait(source) ? source.id : lawsOf(source))
   }
   return kindsOf(marks)
 }
@@ -40,6 +40,8 @@ export const lawsOf = ({
   probability,
   hits,
   nodes,
+  crew,
+  spares,
 }: Plan['sources'][number]): string =>
   JSON.stringify([
     lifetime,
@@ -49,6 +51,8 @@ export const lawsOf = ({
     aging,
     probability,
     hits && shareHit(hits, nodes.length),
+    crew,
+    spares,
   ])
 
 function kindsOf(marks: readonly string[][]): number[] {

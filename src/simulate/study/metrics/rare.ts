@@ -1,8 +1,9 @@
 import { sum } from '../../../base/numerics/index.js'
 import { awaitsRepair } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
+import { mayWait } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { downtimeOf, type OutageRecord, type ServiceSummary } from '../../tallies/index.js'
+import { type Charge, downtimeOf, type OutageRecord, type ServiceSummary } from '../../tallies/index.js'
 import { type DowntimeData, manyTrials } from '../estimates/index.js'
 import { summariesOf } from '../run/packed-trials.js'
 import { joined, type StudyTrials } from '../run/study-trials.js'
@@ -63,10 +64,13 @@ export function withoutRare(plan: Plan, summaries: readonly ServiceSummary[], { 
 export function commonLengths(plan: Plan, common: readonly Parts[]): (record: OutageRecord) => number {
   const kinds = outageKindsOf(plan)
   const partOf = plan.causes.map(({ id }) => kinds.partKind(id))
+  // Formulas do not say how often queues make a kind occur, so none of its downtime is known to be rare.
+  const mayQueue = ({ cause }: Pick<Charge, 'cause'>): boolean =>
+    cause < plan.sources.length && mayWait(plan.sources[cause])
   const alone = new Set(common.flatMap(({ parts }) => (parts.length === 1 ? parts : [])))
   return record => {
     const plain = record.charges.every(({ cause }) => alone.has(partOf[cause] ?? -1))
-    return plain ? downtimeOf(record) : commonTime(record, common, partOf)
+    return plain || record.charges.some(mayQueue) ? downtimeOf(record) : commonTime(record, common, partOf)
   }
 }
 

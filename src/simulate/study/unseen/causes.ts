@@ -1,6 +1,6 @@
 import { coefficientOfVariation } from '../../../base/laws/index.js'
 import { failuresBy, longRepair, meanRepair } from '../../../base/laws/renewal/index.js'
-import { thinned } from '../../../scenario/index.js'
+import { mayWait, thinned } from '../../../scenario/index.js'
 import {
   askedBy,
   atLeast,
@@ -34,6 +34,7 @@ import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
 import type { Timed } from './timed.js'
+import { ofLongWaits, ofWaitingFault, ofWaitingPart } from './waits/long-waits.js'
 
 type Source = Plan['sources'][number]
 
@@ -60,7 +61,8 @@ function timedOf(plan: Plan): Timed[] {
       if (life === null) return []
       const cycle = { life: thinned(life, source.probability), repair, hours: source.begins?.hours }
       const owner = node >= 0 ? 'node' : domain >= 0 ? 'domain' : `fault ${id}`
-      const kind = [owner, effect.kind, 'factor' in effect && effect.factor, ...[life, ...repair].map(textOf)].join()
+      const laws = [life, ...repair].map(textOf)
+      const kind = [owner, effect.kind, 'factor' in effect && effect.factor, source.crew, source.spares, ...laws].join()
       if (!known.has(kind)) {
         const trials = lifetime === null ? never : chanceOf(scenario, cycle, 'trials')
         const early = Math.max(0, horizon - meanRepair(cycle))
@@ -77,8 +79,22 @@ function timedOf(plan: Plan): Timed[] {
 /** Trials show the whole length of outages if their mean length is this near that of the long run. */
 const WHOLE = 0.9
 
+type Choice = (kinds: OutageKinds) => readonly OutageKind[]
+
 /** Outages by formula. */
-function ofFormulas(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
+const ofFormulas = (plan: Plan, choose: Choice): MissedCause[] => [
+  ...ofIndependentParts(plan, choose),
+  ...ofLongWaits(plan, choose),
+]
+
+/** Those of a node or domain need one fault each, so their long waits need no further formulas. */
+function ofPart(plan: Plan, choose: Choice): MissedCause[] {
+  const kinds = choose(longRunKindsOf(plan))
+  const waits = kinds.flatMap(({ parts: [part], label, rate }) => ofWaitingPart(plan, part, label, rate))
+  return [...ofIndependentParts(plan, choose), ...waits]
+}
+
+function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   const { horizon, restarts = [] } = plan.scenario
   // Trials may have each recurring fault often enough, and still lack times in which two meet.
   const differs =
@@ -206,13 +222,20 @@ const listed =
     lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
 
 const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
-  pools.flatMap(pool => missedOf(causeOf(plan, pool)))
+  pools.flatMap(pool => {
+    const cause = causeOf(plan, pool)
+    const { timed, harm, sources } = pool
+    const waits = mayWait(timed.source)
+      ? ofWaitingFault(plan, timed.source.id, cause.label, sources.length * timed.longRun.rate * harm.part)
+      : []
+    return [...missedOf(cause), ...waits]
+  })
 const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
 
 /** The causes behind each kind of subject, by its index. The largest share of time is first. */
 export const causes = {
-  node: listed('node', (plan, n) => ofFormulas(plan, kinds => kinds.ofNode(n))),
-  domain: listed('domain', (plan, d) => ofFormulas(plan, kinds => kinds.ofDomain(d))),
+  node: listed('node', (plan, n) => ofPart(plan, kinds => kinds.ofNode(n))),
+  domain: listed('domain', (plan, d) => ofPart(plan, kinds => kinds.ofDomain(d))),
   /** Outages of a service and its hard dependencies. */
   outages: listed('outages', (plan, s) => [
     ...withPlacements(

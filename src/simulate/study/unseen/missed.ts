@@ -1,5 +1,6 @@
 import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { withLeastWaits } from './waits/stand-in.js'
 
 /** A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. */
 export const enoughOutages = 10
@@ -84,7 +85,8 @@ export function remembered<T>(): (plan: Plan, key: string, compute: () => T) => 
 const kinds = remembered<OutageKinds>()
 
 /** The kinds of outages of a scenario. They are computed once, and only for requested services. */
-export const outageKindsOf = (plan: Plan): OutageKinds => kinds(plan, 'trials', () => new OutageKinds(plan.scenario))
+export const outageKindsOf = (plan: Plan): OutageKinds =>
+  kinds(plan, 'trials', () => new OutageKinds(withLeastWaits(plan.scenario)))
 
 export const longRunKindsOf = (plan: Plan): OutageKinds =>
-  kinds(plan, 'long run', () => new OutageKinds(plan.scenario, 'long run'))
+  kinds(plan, 'long run', () => new OutageKinds(withLeastWaits(plan.scenario), 'long run'))

@@ -31,7 +31,7 @@ export const slackOf = ({ least, period }: SilenceLimit): number => Math.max(0, 
 /** An upper bound for the probability that a fault lasts longer than this. */
 export function outlasts({ source }: FaultImpact, time: number): number {
   const steps = source.repair.filter(({ law }) => mean(law) > 0)
-  if (time < 0) return 1
+  if (time < 0 || source.repair.some(({ waits }) => waits !== undefined)) return 1
   // One of the steps must take its share of the time.
   return Math.min(
     1,

@@ -57,7 +57,7 @@ const isSettled = (cycle: RenewalCycle, horizon: number): boolean =>
   cycle.life.kind === 'exponential' && meanRepair(cycle) <= atOnce * horizon
 
 /** A part of a mission is not repaired, so its long run says nothing. A constant life is a schedule, not such a risk. */
-function isLostForGood(cycle: RenewalCycle, horizon: number): boolean {
+export function isLostForGood(cycle: RenewalCycle, horizon: number): boolean {
   const down = meanRepair(cycle)
   return cycle.life.kind !== 'constant' && down >= horizon && down >= Math.min(YEAR, mean(cycle.life))
 }

@@ -1,0 +1,166 @@
+/**
+ * What trials may lack of the downtime that queues, closed hours and empty stocks add. Given the hold-up, repairs count
+ * as independent. So the kinds of outages are computed for a series of fixed waits, and weighted by their probabilities.
+ */
+import { repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
+import { isLostForGood, type OutageKind, OutageKinds } from '../../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../../cluster/index.js'
+import { longRunKindsOf, type MissedCause, outageKindsOf, remembered } from '../missed.js'
+import { largestFirst, type Occurrences } from './largest-first.js'
+import { PER_OCTAVE, TIMES, tailOf } from './masses.js'
+import { withHoldUp, withLeastWaits } from './stand-in.js'
+import { type HoldUp, holdUpsOf } from './wait-times.js'
+
+/** Less probable hold-ups are left out. */
+const NEGLIGIBLE = 1e-14
+/** Each level costs one evaluation of the formulas. Fewer levels give a higher bound. */
+const mostLevels = (nodes: number): number => (nodes <= 200 ? 24 : nodes <= 5000 ? 12 : 6)
+
+/** A load with the probability of a hold-up beyond each level, after that of any hold-up. */
+interface LoadTail extends HoldUp {
+  readonly beyond: readonly number[]
+}
+
+interface Levels {
+  /** Ascending. A hold-up counts as the next of them. */
+  readonly waits: readonly number[]
+  readonly loads: readonly LoadTail[]
+  readonly ofCause: ReadonlyMap<string, LoadTail>
+}
+
+const knownLevels = remembered<Levels>()
+
+const levelsOf = (plan: Plan): Levels =>
+  knownLevels(plan, '', () => {
+    const { scenario } = plan
+    const holdUps = holdUpsOf(scenario, repairLoadsOf(scenario))
+    const tails = holdUps.map(({ masses }) => tailOf(masses))
+    const held = tails.filter(tail => tail[0] > NEGLIGIBLE)
+    const low = Math.min(...held.map(tail => tail.findIndex(chance => chance < 0.7 * tail[0])))
+    const high = Math.max(...held.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
+    const step = Math.max(PER_OCTAVE / 2, Math.ceil((high - low) / mostLevels(scenario.nodes.length)))
+    const points: number[] = []
+    for (let at = high; at >= 1 && (at >= low || points.length === 0); at -= step) points.unshift(at)
+    const loads = holdUps.map((one, i) => ({ ...one, beyond: [0, ...points].map(at => tails[i][at]) }))
+    const ofCause = new Map(loads.flatMap(one => one.load.ids.map(id => [id, one] as const)))
+    return { waits: points.map(at => TIMES[at]), loads, ofCause }
+  })
+
+/** The formulas with one fixed wait, and the loads behind each kind of part. */
+interface Level {
+  readonly kinds: OutageKinds
+  readonly loadsOfPart: ReadonlyMap<number, ReadonlySet<LoadTail>>
+}
+
+/** Whether some part is not repaired at all, so that the long run says nothing. */
+const isMission = (plan: Plan): boolean =>
+  levelsOf(plan).loads.some(({ load }) => isLostForGood({ life: load.life, repair: load.work }, plan.scenario.horizon))
+
+/** The formulas for a system that has been in operation, where a wait may be longer than a trial. */
+const inOperation = (plan: Plan, scenario: Scenario): OutageKinds =>
+  new OutageKinds(isMission(plan) ? scenario : { ...scenario, start: 'steady' }, 'long run')
+
+const knownWithoutQueues = remembered<OutageKinds>()
+const knownKinds = remembered<Level>()
+
+const levelOf = (plan: Plan, wait: number): Level =>
+  knownKinds(plan, `${wait}`, () => {
+    const kinds = inOperation(plan, withHoldUp(plan.scenario, levelsOf(plan).loads, wait))
+    return { kinds, loadsOfPart: loadsOfParts(plan, kinds) }
+  })
+
+function loadsOfParts(plan: Plan, kinds: OutageKinds): Level['loadsOfPart'] {
+  const loads = new Map<number, Set<LoadTail>>()
+  for (const [id, load] of levelsOf(plan).ofCause) {
+    const part = kinds.partKind(id)
+    if (part !== undefined) loads.set(part, (loads.get(part) ?? new Set<LoadTail>()).add(load))
+  }
+  return loads
+}
+
+const hasQueues = ({ scenario }: Plan): boolean => scenario.crews !== undefined || scenario.spares !== undefined
+
+/** The probability of a level where any of these loads may be the one that holds up. */
+function chanceOfLevel(loads: readonly LoadTail[], level: number): number {
+  const beyond = (at: number): number => loads.reduce((most, load) => Math.max(most, load.beyond[at]), 0)
+  return Math.max(0, beyond(level) - beyond(level + 1))
+}
+
+const persistenceOf = (loads: readonly LoadTail[]): number => Math.max(...loads.map(({ persistence }) => persistence))
+
+/** A trial that starts with empty queues lacks the hold-ups that would have begun before it. */
+function shareInTrials(plan: Plan, loads: readonly LoadTail[], wait: number): number {
+  const { start, horizon } = plan.scenario
+  if (start === 'steady' || isMission(plan)) return 1
+  const building = wait * persistenceOf(loads)
+  return horizon / (horizon + building)
+}
+
+const labelOf = (label: string): string => `long waits for the repair of ${label}`
+
+/** What long waits add to some kinds of outages. */
+export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
+  if (!hasQueues(plan)) return []
+  const byLabel = (kinds: OutageKinds) => new Map(choose(kinds).map(kind => [kind.label, kind]))
+  const short = byLabel(outageKindsOf(plan))
+  const long = byLabel(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
+  const all = levelsOf(plan).waits.flatMap((wait, level) => {
+    const { kinds, loadsOfPart } = levelOf(plan, wait)
+    const held = choose(kinds).flatMap(kind => {
+      const loads = kind.parts.flatMap(part => [...(loadsOfPart.get(part) ?? [])])
+      const longest = Math.min(kind.longest, wait + (long.get(kind.label)?.longest ?? kind.longest))
+      const rate = Math.max(kind.rate, kind.unavailability / longest)
+      return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
+    })
+    const outages = held.reduce((sum, { kind }) => sum + kind.rate, 0)
+    return held.map(({ kind, loads }): Occurrences => {
+      const { label, longest, failing } = kind
+      const [chance, usual] = [chanceOfLevel(loads, level), long.get(label)]
+      // New parts fail less often than those in operation, or with early failures more often.
+      const young = usual?.rate ? (short.get(label)?.rate ?? 0) / usual.rate : 1
+      const often = chance * Math.max(1, young)
+      const occasions = often * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
+      return {
+        ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
+        parts: short.get(label)?.parts ?? [],
+        ...(failing !== undefined && { failing }),
+        share: often * (kind.unavailability - (usual?.unavailability ?? 0)),
+        rate: Math.max(occasions, often * (kind.rate - (usual?.rate ?? 0))),
+        inTrials: Math.min(1, young) * shareInTrials(plan, loads, wait),
+      }
+    })
+  })
+  return largestFirst(all, plan.scenario.horizon)
+}
+
+/** The same for a cause that lasts as long as one fault, which has this rate. */
+export function ofWaitingFault(plan: Plan, id: string, label: string, rate: number): MissedCause[] {
+  const load = levelsOf(plan).ofCause.get(id)
+  return load === undefined ? [] : ofLoad(plan, load, rate).map(cause => ({ ...cause, label: labelOf(label) }))
+}
+
+const knownParts = remembered<ReadonlyMap<number, ReadonlySet<LoadTail>>>()
+
+/** The same for a kind of part of `longRunKindsOf`. */
+export function ofWaitingPart(plan: Plan, part: number, label: string, rate: number): MissedCause[] {
+  if (!hasQueues(plan)) return []
+  const loads = knownParts(plan, '', () => loadsOfParts(plan, longRunKindsOf(plan))).get(part) ?? []
+  return [...loads].flatMap(({ load }) => ofWaitingFault(plan, load.ids[0], label, rate))
+}
+
+const knownLoads = remembered<readonly MissedCause[]>()
+
+const ofLoad = (plan: Plan, load: LoadTail, rate: number): readonly MissedCause[] =>
+  knownLoads(plan, `${load.load.ids[0]} ${rate}`, () => {
+    const all = levelsOf(plan).waits.map((wait, level): Occurrences => {
+      const chance = chanceOfLevel([load], level)
+      const occasions = chance * Math.min(rate, 1 / (wait * load.persistence))
+      return {
+        ...{ label: '', events: 1, longest: wait, exact: false, parts: [], assumed: 0, occasions },
+        share: chance * Math.min(1, rate * wait),
+        rate: occasions,
+        inTrials: shareInTrials(plan, [load], wait),
+      }
+    })
+    return largestFirst(all, plan.scenario.horizon)
+  })

@@ -1,0 +1,94 @@
+/** Scenarios with independent repairs, which formulas take in place of one with queues. */
+import { constant, type Law, mean, shifted } from '../../../../base/laws/index.js'
+import { expm1 } from '../../../../base/numerics/index.js'
+import {
+  type FailureMode,
+  type Fault,
+  mayWait,
+  type Repair,
+  type RepairLoad,
+  repairLoadsOf,
+  type Scenario,
+} from '../../../../scenario/index.js'
+import { type HoldUp, leastWaitOf } from './wait-times.js'
+
+const none = constant(0)
+
+const later = (law: Law, by: number): Law =>
+  law.kind === 'constant' ? constant(law.value + by) : by === 0 ? law : shifted(law, by)
+
+/** A repair with its mean response, and a further wait. */
+function delayed(repair: Repair, { work: [response] }: RepairLoad, wait: number): Repair {
+  return { ...repair, repair: later(repair.repair, Math.min(Number.MAX_SAFE_INTEGER, mean(response) + wait)) }
+}
+
+/** Repairs have only the waits that need no other failure: the response, and closed hours. */
+export function withLeastWaits(scenario: Scenario): Scenario {
+  const loads = repairLoadsOf(scenario)
+  if (loads.length === 0) return scenario
+  return withRepairs(scenario, loads, (repair, load) => delayed(repair, load, leastWaitOf(scenario, load)))
+}
+
+/** Beyond so many mean lives, a part has failed for all purposes. */
+const MOST_LIVES = 5
+
+/** Every repair is held up by the same time. Faults on schedule become random ones, so that they have kinds of outages. */
+export function withHoldUp(scenario: Scenario, holdUps: readonly HoldUp[], time: number): Scenario {
+  const withWork = new Set(holdUps.flatMap(({ load, includesWork }) => (includesWork ? [load] : [])))
+  const loads = holdUps.map(({ load }) => load)
+  const lives = new Map(loads.map(({ fault, life }) => [fault, life]))
+  const faults = scenario.faults.map((fault): Fault => {
+    const law = fault.when.kind === 'at' ? lives.get(fault) : undefined
+    return law === undefined ? fault : { ...fault, when: { kind: 'law', law }, probability: undefined }
+  })
+  return withRepairs({ ...scenario, faults }, loads, (repair, load) => {
+    // A part is down if it has failed within the hold-up. This wait gives that probability to one that alternates.
+    const life = mean(load.life)
+    const wait =
+      load.mostJobs > 1 || life === Infinity ? time : Math.max(time, life * expm1(Math.min(MOST_LIVES, time / life)))
+    if (!withWork.has(load)) return delayed(repair, load, wait)
+    return { detect: repair.detect, diagnose: none, repair: constant(wait), restore: none }
+  })
+}
+
+function withRepairs(
+  scenario: Scenario,
+  loads: readonly RepairLoad[],
+  change: (repair: Repair, load: RepairLoad) => Repair,
+): Scenario {
+  const { crews: _, spares: __, ...rest } = scenario
+  const loadOf = new Map(loads.flatMap(load => load.ids.map(id => [id, load] as const)))
+  // Equal nodes share their modes, so that each is evaluated once.
+  const known = new Map<readonly FailureMode[], FailureMode[]>()
+  const modesOf = (part: string, modes: readonly FailureMode[]): readonly FailureMode[] => {
+    if (!modes.some(mayWait)) return modes
+    if (!known.has(modes)) {
+      const changed = modes.map(({ crew: _, spares: __, ...mode }) => {
+        const load = loadOf.get(`${part}/${mode.name}`)
+        return load === undefined ? mode : { ...mode, repair: change(mode.repair, load) }
+      })
+      known.set(modes, changed)
+    }
+    return known.get(modes)!
+  }
+  const faultOf = ({ crew: _, ...fault }: Fault): Fault => {
+    const load = loadOf.get(fault.id)
+    if (load === undefined) return fault
+    const repair = change(fault.repair ?? { detect: none, diagnose: none, repair: fault.duration, restore: none }, load)
+    const others = mean(repair.detect) + mean(repair.diagnose) + mean(repair.restore)
+    return {
+      ...fault,
+      duration: later(repair.repair, Math.min(Number.MAX_SAFE_INTEGER, others)),
+      ...(fault.repair && { repair }),
+    }
+  }
+  return {
+    ...rest,
+    domains: scenario.domains.map(domain => ({
+      ...domain,
+      failures: modesOf(`${domain.kind} ${domain.id}`, domain.failures),
+    })),
+    nodes: scenario.nodes.map(node => ({ ...node, failures: modesOf(node.id, node.failures) })),
+    faults: scenario.faults.map(faultOf),
+  }
+}

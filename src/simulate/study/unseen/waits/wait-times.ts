@@ -1,0 +1,207 @@
+/**
+ * How long a repair can be held up, as a distribution that errs on the long side.
+ *
+ * In a queue that serves in order, the open jobs are those that came within the sojourn time of the oldest (the
+ * distributional form of Little's law; Haji and Newell 1971). So the hold-up is what a job waits, and then the time for
+ * which it blocks the jobs behind it.
+ */
+import { cdf, equilibriumSurvival, type Law, mean, survival } from '../../../../base/laws/index.js'
+import { failuresBy } from '../../../../base/laws/renewal/index.js'
+import { gammaP, sum } from '../../../../base/numerics/index.js'
+import { type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../../base/units/index.js'
+import { type Crew, meanWorkOf, type RepairLoad, type Scenario, type SpareStock } from '../../../../scenario/index.js'
+import { chanceOf, poisson, tailsOf, victimsLeft } from '../../../../solve/model/outage-kinds/index.js'
+import { exactly, type Masses, massesOf, NO_TIME, oneOf, plus } from './masses.js'
+
+/** The hold-up of the repairs of one load. */
+export interface HoldUp {
+  readonly load: RepairLoad
+  readonly masses: Masses
+  /** True for a crew of one, whose job blocks the others for all of its length. */
+  readonly includesWork: boolean
+  /** A long hold-up builds up and fades over so many times its length. It is large in a crew without slack. */
+  readonly persistence: number
+}
+
+export function holdUpsOf(scenario: Scenario, loads: readonly RepairLoad[]): HoldUp[] {
+  const { crews = [], spares = [] } = scenario
+  const rates = new Map(loads.map(load => [load, failureRateOf(scenario, load)]))
+  const rateOf = (load: RepairLoad): number => rates.get(load)!
+  const queues = crews.map((crew, c) =>
+    queueOf(
+      crew,
+      loads.filter(load => load.crew === c),
+      rateOf,
+    ),
+  )
+  const stocks = spares.map((stock, i) =>
+    waitForSpare(
+      stock,
+      loads.filter(load => load.spares === i),
+      rateOf,
+    ),
+  )
+  return loads.map(load => {
+    const queue = load.crew === undefined ? null : queues[load.crew]
+    const parts = [
+      ...(load.spares === undefined ? [] : [stocks[load.spares]]),
+      ...(load.crew === undefined ? [] : [waitForOpening(crews[load.crew].hours, load)]),
+      ...(queue === null ? [] : [queue.wait, blockingOf(crews[load.crew!], load)]),
+    ]
+    const includesWork = queue !== null && crews[load.crew!].count === 1
+    return { load, masses: parts.reduce(plus), includesWork, persistence: queue?.persistence ?? 1 }
+  })
+}
+
+/** Of all parts of a load, in the trials or in the long run, whichever is higher. */
+function failureRateOf(scenario: Scenario, load: RepairLoad): number {
+  const repair = load.mostJobs > 1 ? [] : [load.detect, ...load.work]
+  return load.ids.length * chanceOf(scenario, { life: load.life, repair }, 'long run').rate
+}
+
+/** Whether its failures come at any time of the week alike. */
+const ignoresCalendar = ({ fault }: RepairLoad): boolean =>
+  fault === undefined || (fault.when.kind === 'law' && fault.when.hours === undefined)
+
+/** The mean time that the repairs of a load wait for the hours of their crew, at least. */
+export const leastWaitOf = ({ crews = [] }: Scenario, load: RepairLoad): number => {
+  const hours = crews[load.crew ?? -1]?.hours
+  return hours !== undefined && ignoresCalendar(load) ? meanWait(hours) : 0
+}
+
+function waitForOpening(hours: Hours | undefined, load: RepairLoad): Masses {
+  if (hours === undefined) return NO_TIME
+  if (!ignoresCalendar(load)) return exactly(longestClosed(hours))
+  const { windows } = hours
+  const closed = windows.map(([, to], i) => (windows[i + 1]?.[0] ?? WEEK + windows[0][0]) - to)
+  return massesOf(time => sum(closed.map(length => Math.max(0, length - time))) / WEEK)
+}
+
+/** The factor from the work of a job to the time by which it delays the queue: closed hours, and the other people. */
+function paceOf({ hours, count }: Crew, load: RepairLoad): number {
+  return (hours === undefined ? 1 : Math.min(1 / openShare(hours), 1 + longestClosed(hours) / meanWorkOf(load))) / count
+}
+
+const scaled = (law: Law, factor: number): Masses => massesOf(time => survival(law, time / factor))
+
+/** Few shocks have more victims than this. */
+function manyVictimsOf({ fault, mostJobs }: RepairLoad): number {
+  if (fault?.hits === undefined) return 1
+  const tails = tailsOf(victimsLeft(fault.hits, mostJobs))
+  return Math.max(
+    1,
+    tails.findLastIndex(tail => tail > 1e-6 * tails[1]),
+  )
+}
+
+/** The work of the other victims of a shock. */
+const batchOf = (crew: Crew, load: RepairLoad): number => {
+  const others = manyVictimsOf(load) - 1
+  return others === 0 ? 0 : others * meanWorkOf(load) * paceOf(crew, load)
+}
+
+function blockingOf(crew: Crew, load: RepairLoad): Masses {
+  const steps = load.work.filter(law => mean(law) > 0).map(law => scaled(law, paceOf(crew, load)))
+  return steps.reduce(plus, exactly(batchOf(crew, load)))
+}
+
+/** What is left of the work of one failure at a random moment within it. */
+function residualOf(crew: Crew, load: RepairLoad): Masses {
+  const pace = paceOf(crew, load)
+  const steps = load.work.filter(law => mean(law) > 0)
+  const rests = steps.map((law, i) => {
+    const rest = mean(law) < Infinity ? massesOf(time => equilibriumSurvival(law, time / pace)) : exactly(Infinity)
+    return [
+      Math.min(Number.MAX_SAFE_INTEGER, mean(law)),
+      steps
+        .slice(i + 1)
+        .map(later => scaled(later, pace))
+        .reduce(plus, rest),
+    ] as const
+  })
+  const batch = batchOf(crew, load)
+  return plus(
+    oneOf(rests),
+    massesOf(time => (time < batch ? 1 - time / batch : 0)),
+  )
+}
+
+/**
+ * The wait for a free person, after Pollaczek and Khinchine: a geometric number of residual jobs, here at most as many
+ * as can be open. Null if everything that can fail has a person of its own.
+ */
+function queueOf(
+  crew: Crew,
+  all: readonly RepairLoad[],
+  rateOf: (load: RepairLoad) => number,
+): { readonly wait: Masses; readonly persistence: number } | null {
+  const loads = all.filter(load => meanWorkOf(load) > 0)
+  const most = sum(all.map(({ ids, mostJobs }) => ids.length * mostJobs))
+  if (most <= crew.count) return null
+  const shares = loads.map(load => {
+    const work = Math.min(Number.MAX_SAFE_INTEGER, meanWorkOf(load)) * paceOf(crew, load)
+    return Math.min(load.ids.length * load.mostJobs, rateOf(load) * load.jobs * work)
+  })
+  const load = sum(shares)
+  if (load === 0) return { wait: NO_TIME, persistence: 1 }
+  const residuals = loads.map(one => residualOf(crew, one))
+  // Single failures seldom occupy all of several people, as Erlang's C says. A shock does so at once.
+  const allBusy = load < 1 ? Math.min(1, gammaP(crew.count, load * crew.count) / (1 - load)) : 1
+  const blocking = shares.map((share, i) => (loads[i].mostJobs > 1 ? share : (share * allBusy) / load))
+  const first = oneOf([
+    [Math.max(0, 1 - sum(blocking)), NO_TIME],
+    ...blocking.map((share, i) => [share, residuals[i]] as const),
+  ])
+  let further = NO_TIME
+  // The binary digits of a geometric number are independent. A residual is at least half a job on average.
+  let [jobs, odds] = [oneOf(shares.map((share, i) => [share, residuals[i]])), load]
+  for (let count = 1; count < 2 * (most - 1) && odds > 1e-20; count *= 2) {
+    further = plus(
+      further,
+      oneOf([
+        [1, NO_TIME],
+        [odds, jobs],
+      ]),
+    )
+    jobs = plus(jobs, jobs)
+    odds = Math.min(1e20, odds * odds)
+  }
+  const busy = first.map((mass, i) => (i === 0 ? 0 : mass))
+  const wait = plus(busy, further)
+  wait[0] += first[0]
+  return { wait, persistence: 1 / Math.max(1 / most, Math.abs(1 - load)) }
+}
+
+/**
+ * A repair still waits if more of the orders up to its own are open than there are spares, less the later orders that
+ * have overtaken them. The numbers of both are Poisson. Only half of the later orders count, because parts that wait
+ * order nothing.
+ */
+function waitForSpare(
+  { count, restock }: SpareStock,
+  loads: readonly RepairLoad[],
+  rateOf: (load: RepairLoad) => number,
+): Masses {
+  const delivery = mean(restock)
+  if (delivery === Infinity) return exactly(Infinity)
+  if (delivery === 0) return NO_TIME
+  const usual = sum(loads.map(rateOf))
+  const parts = Math.max(...loads.map(({ ids }) => ids.length))
+  // A part with early failures may use up the stock by itself.
+  const early = loads.map(
+    ({ life }) => Math.max(cdf(life, delivery), failuresBy({ life, repair: [] }, delivery)) / delivery - 1 / mean(life),
+  )
+  const rate = usual + count * Math.max(0, ...early)
+  return massesOf(time => {
+    const late = delivery * equilibriumSurvival(restock, time)
+    const own = survival(restock, time)
+    if (own === 0 && late === 0) return 0
+    const overtaking = (usual * (1 - 1 / parts) * Math.max(0, time - delivery + late)) / 2
+    const atLeast = (orders: number): number => (orders <= 0 ? 1 : late === 0 ? 0 : gammaP(orders, rate * late))
+    return sum(
+      poisson(Math.min(overtaking, 2 * parts)).map(
+        (chance, n) => chance && chance * (own * atLeast(count + n) + (1 - own) * atLeast(count + n + 1)),
+      ),
+    )
+  })
+}
