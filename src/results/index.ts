@@ -95,6 +95,7 @@ export type {
   SolvedCause,
   SolvedExpectation,
   SolvedFailover,
+  SolvedFigure,
   SolvedService,
   SolvedUnplanned,
   SolveResult,

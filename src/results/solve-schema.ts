@@ -11,6 +11,9 @@ const share = z.number().min(0).max(1)
 const rate = z.number().nonnegative()
 const verdict = z.enum(['pass', 'unknown', 'fail'])
 
+const figure = z.strictObject({ value: rate, low: rate, high: rate.nullable() })
+const beside = { yearWithoutOutage: figure.optional(), withoutFailovers: figure.optional() }
+
 const expectation = z.strictObject({
   text: z.string(),
   name: z.string(),
@@ -25,6 +28,7 @@ const expectation = z.strictObject({
   low: number.nullable(),
   high: number.nullable(),
   why: z.string(),
+  ...beside,
   asWritten: asWrittenSchema.optional(),
 })
 
@@ -73,6 +77,8 @@ const wholeService = z.strictObject({
   degraded: share.nullable(),
   shardsDown: share.optional(),
   outages: z.strictObject({ perYear: rate, meanUp: rate, meanOutage: rate }).nullable(),
+  firstOutage: z.strictObject({ mean: figure, ...beside }).optional(),
+  monthsBroken: figure.optional(),
   causes: z
     .array(
       equalCausesSchema.element.extend({

@@ -43,6 +43,30 @@ export interface SolvedExpectation
   readonly low: number | null
   /** Upper bound of the true value; null without a bound. */
   readonly high: number | null
+  /** Of `first-outage`: the chance of a year without such an outage. */
+  readonly yearWithoutOutage?: SolvedFigure
+  /** Of `first-outage` and `reliability` of a service with failovers: the same if those do not count. */
+  readonly withoutFailovers?: SolvedFigure
+}
+
+/** An estimate with bounds for the true value. */
+export interface SolvedFigure {
+  /** The estimate. */
+  readonly value: number
+  /** The lower bound, equal to `value` if that is exact. */
+  readonly low: number
+  /** The upper bound; null without one. */
+  readonly high: number | null
+}
+
+/** The first outage of a service, from all up and new. */
+export interface SolvedFirstOutage {
+  /** The mean time until it. */
+  readonly mean: SolvedFigure
+  /** The chance of a year without an outage. */
+  readonly yearWithoutOutage?: SolvedFigure
+  /** The mean time if failovers do not count; absent without failovers. */
+  readonly withoutFailovers?: SolvedFigure
 }
 
 export interface SolvedService {
@@ -80,6 +104,10 @@ export interface SolvedService {
   readonly shardsDown?: number
   /** Outages of the structure alone; null if it never fails. */
   readonly outages: { readonly perYear: number; readonly meanUp: number; readonly meanOutage: number } | null
+  /** Absent where it is expensive to compute, or its bounds are far apart. */
+  readonly firstOutage?: SolvedFirstOutage
+  /** The share of months that miss its availability target; absent without one, or without a cheap formula. */
+  readonly monthsBroken?: SolvedFigure
   /** Causes of `total`, largest first, with equal parts as one. Absent in results of earlier versions. */
   readonly causes?: readonly SolvedCause[]
   /** Importance of each component, largest criticality first. */

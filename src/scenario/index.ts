@@ -44,6 +44,7 @@ export {
   type MetricName,
   type MetricUnit,
   metrics,
+  type Period,
   periodOf,
   type SubjectKind,
 } from './metrics.js'

@@ -9,10 +9,11 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { type Expectation, metrics } from '../../scenario/index.js'
+import { type Expectation, isAboutFirstOutage, metrics, periodOf } from '../../scenario/index.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { overlapsWithDown } from './member-shares.js'
 import type { Model } from './model.js'
+import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
 import { shardsDownBounds } from './shards-down.js'
 import type { UnplannedModel } from './unplanned.js'
 
@@ -51,7 +52,14 @@ export function judged(
     const { verdict, why } = held(known, op, threshold, unit)
     const { observed, low, high } = known
     const found = { value: observed, low, high }
-    return { ...base, verdict, observed, low, high, why, asWritten: asWritten(unit, op, threshold, found) }
+    const beside =
+      isAboutFirstOutage(expectation) &&
+      besideFirstOutage(
+        model,
+        services.findIndex(({ id }) => id === subject),
+        expectation,
+      )
+    return { ...base, verdict, observed, low, high, why, asWritten: asWritten(unit, op, threshold, found), ...beside }
   })
 }
 
@@ -63,8 +71,11 @@ export function overall(expectations: readonly SolvedExpectation[]): Verdict {
 
 function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): BoundedEstimate | string {
   const { metric, subject } = expectation
-  if (!solvable.has(metric)) return NO_FORMULA
   const s = services.findIndex(({ id }) => id === subject)
+  if (isAboutFirstOutage(expectation)) return firstOutageFor(model, s, expectation)
+  if (periodOf(metric) !== null && !expectation.ofWorkload)
+    return model.excluded(s).value > 0 ? NO_FORMULA : periodsBrokenFor(model, s, expectation)
+  if (!solvable.has(metric)) return NO_FORMULA
   if (metric === 'shards-down') return shardsDownBounds(model, s)
   const u = s < 0 ? partBounds(model, subject) : serviceBounds(model, s)
   const excluded = s < 0 ? 0 : model.excluded(s).value
@@ -147,7 +158,7 @@ function held(
   unit: Unit,
 ): { readonly verdict: Verdict; readonly why: string } {
   const holds = keeps(unit, op)
-  const ends = [holds(low, threshold), holds(high ?? Infinity, threshold)]
+  const ends = [holds(low, threshold), holds(high ?? (unit === 'share' ? 1 : Infinity), threshold)]
   if (ends[0] !== ends[1]) return { verdict: 'unknown', why: `${because} decide; use \`nines run\`` }
   const exact = low === high
   if (ends[0]) return { verdict: 'pass', why: exact ? 'exact' : `also with ${because} at their worst` }

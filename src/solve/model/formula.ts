@@ -1,8 +1,9 @@
 import { type Law, mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
+import { NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
-import type { Measure, Scenario } from '../../scenario/index.js'
+import { isAboutFirstOutage, type Measure, type Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
@@ -11,6 +12,7 @@ import { inNines, solvable } from './expectations.js'
 import { componentImportances } from './importance.js'
 import { leftOutOf } from './left-out.js'
 import type { Model } from './model.js'
+import { firstOutageFor } from './over-time/targets.js'
 import { outagePrices, runningCost } from './running-cost.js'
 import { shardsDownBounds } from './shards-down.js'
 import { outlastingService } from './short-store-outages.js'
@@ -27,6 +29,7 @@ export interface Formula {
 export function formulaFor(whole: Model, measure: Measure): Formula | null {
   const model = measure.unplanned ? new UnplannedModel(whole.scenario, whole.tuning, {}, whole.cache) : whole
   if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
+  if (isAboutFirstOutage(measure)) return ofFirstOutage(model, measure)
   try {
     const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
     if (found === null || !Number.isFinite(found.value)) return null
@@ -38,6 +41,18 @@ export function formulaFor(whole: Model, measure: Measure): Formula | null {
     if (error instanceof AnalysisLimitError) return null
     throw error
   }
+}
+
+/** These are about a new system, whatever the start and the horizon of trials. */
+function ofFirstOutage(model: Model, measure: Measure): Formula | null {
+  const found = firstOutageFor(
+    model,
+    model.scenario.services.findIndex(({ id }) => id === measure.subject),
+    measure,
+  )
+  if (typeof found === 'string' || found.high === null || found.observed >= NO_UPPER_BOUND) return null
+  const size = measure.metric === 'reliability' ? Math.min(found.observed, 1 - found.observed) : found.observed
+  return { value: found.observed, exact: found.high - found.low <= TOLERANCE * size }
 }
 
 function costOf(model: Model): Formula | null {

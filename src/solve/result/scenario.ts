@@ -26,6 +26,7 @@ import {
   causesOf,
   componentImportances,
   figuresOfGroups,
+  figuresOverTime,
   groupImportance,
   judged,
   leftOutOf,
@@ -141,6 +142,7 @@ function solvedService(model: Model, s: number, { cutSets, draft, work }: Asked)
       rate === 0 || reason !== null
         ? null
         : { perYear: rate * year, meanUp: (1 - inOutages) / rate, meanOutage: inOutages / rate },
+    ...figuresOverTime(model, s, work / WORK_FOR_CHANGES),
     causes: causesOf(model, s, topEvent, importances),
     components: importances.map(importance => componentOf(model, importance, year)).sort(byCriticality),
     families: groups(model, topEvent, importances, year, familiesOf(model, topEvent)),

@@ -1,6 +1,7 @@
 import { type Calendar, monthLength, yearLength } from '../../../base/units/index.js'
 import { limitsDowntime, type SolvedExpectation, type SolvedService, type SolveResult } from '../../index.js'
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
+import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
@@ -28,6 +29,7 @@ import {
   waitingText,
 } from './facts.js'
 import { solvedMaintenanceFacts } from './maintenance.js'
+import { monthsText, solvedFirstOutageLines } from './over-time.js'
 
 const MOST_CAUSES = 3
 /** More targets without a formula than this are counted. */
@@ -95,7 +97,8 @@ export function answerOf(
     const isWanted = row.verdict === 'fail' || done.size === 0
     if (service === undefined || service.total === 0 || done.has(service) || !isWanted || format === 'html') return row
     done.add(service)
-    return { ...row, ...explanationOf(service, result, format, details) }
+    const { lines = [], blocks } = explanationOf(service, result, format, details)
+    return { ...row, lines: [...(row.lines ?? []), ...lines], blocks }
   })
   const others = result.services.filter(service => !main.includes(service)).sort((a, b) => b.total - a.total)
   const list = firstOf(
@@ -135,6 +138,7 @@ const targetRow = (target: SolvedExpectation): ExpectationRow => ({
   ...target,
   value: solvedText(target) + (target.low !== null && target.low === target.high ? ' (exact)' : ''),
   why: solvedShortfall(target),
+  lines: solvedFirstOutageLines(target),
 })
 
 function explanationOf(
@@ -147,11 +151,14 @@ function explanationOf(
   const down = `down ${downtimeText(service, periodOf(result))}`
   const most = format === 'text' && !details ? MOST_RISKS.brief : MOST_RISKS.whole
   const risks = riskTableOf(service.id, asCausesOfRun(service), service.total, result, most)
+  const isAsked = result.expectations.some(e => e.metric === 'months-broken' && e.subject === service.id)
+  const often = [outagesText(service), isAsked ? '' : monthsText(service)].filter(Boolean)
+  const joined = often.join('; ')
   const omitted = details ? leftOut.join('; ') : firstOf(leftOut, LIST_COLUMNS)
   return {
     lines: [
       [down, budgetText(service, result)].filter(Boolean).join(', '),
-      outagesText(service),
+      ...(joined.length <= COLUMNS - 6 ? [joined] : often),
       waitingText(service),
       service.shardsDown
         ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(service.shardsDown, periodOf(result))

@@ -2,6 +2,7 @@ import { formatAvailability, formatNines, nines } from '../../../base/units/inde
 import type { Change, GroupImportance, SolvedExpectation, SolvedService } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { availabilityAfter, exactly, manyNines } from '../format/exact.js'
+import { longTime } from '../format/first-outage.js'
 import {
   availabilityInterval,
   counted,
@@ -12,6 +13,7 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { qualifierOf } from '../run/maintenance.js'
+import { overTimeFacts } from './over-time.js'
 
 /** The one period of all downtimes in a report. */
 export interface Period {
@@ -98,6 +100,7 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
     facts.push({ label: 'hand-overs', value: `${often(perYear)}, about ${duration(length)} each` })
   }
   if (service.waiting !== undefined) facts.push({ label: 'waiting', value: waitingText(service) })
+  facts.push(...overTimeFacts(service))
   if (service.shardsDown !== undefined)
     facts.push({ label: 'shards down', value: `${shareInterval(exactly(service.shardsDown))} on average` })
   if (service.degraded !== null)
@@ -174,6 +177,9 @@ export function solvedText(e: SolvedExpectation): string {
 
 function valueText(e: SolvedExpectation): string {
   if (e.observed === null) return 'not solved'
+  if (e.metric === 'first-outage' && e.high === null) return e.low === 0 ? 'unknown' : `at least ${inUnit(e.low!, e)}`
+  if (e.low === 0 && e.high !== null && e.high > 0 && (e.metric === 'first-outage' || e.metric === 'reliability'))
+    return `at most ${inUnit(e.high, e)}`
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
     if (e.verdict !== 'unknown' || e.low === null || e.high === null)
@@ -185,14 +191,14 @@ function valueText(e: SolvedExpectation): string {
   return `${bound} ${e.observed === (nines ? e.high : e.low) ? '' : 'about '}${inUnit(e.observed, e)}`
 }
 
-function inUnit(value: number, { unit, threshold, low, high }: SolvedExpectation): string {
+function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExpectation): string {
   const full = low === high
   switch (unit) {
     case 'unavailability':
       if (value === 0) return '100%'
       return full || nines(value) > mostNines ? inFull(value) : availabilityInterval(exactly(value), threshold)
     case 'duration':
-      return duration(value)
+      return metric === 'first-outage' ? longTime(value) : duration(value)
     case 'share':
       return shareInterval(exactly(value))
     default:

@@ -14,7 +14,7 @@ export function withLeadingSolutions(result: SolveResult): SolveResult {
   const services = result.services.map((service): ShownService => {
     const { id, unplanned, total, outages } = service
     if (unplanned === undefined || 'whole' in service || !isUnplannedFirst(targets, id)) return service
-    const { advice: _, changesTruncated: __, ...rest } = service
+    const { advice: _, changesTruncated: __, monthsBroken: _months, firstOutage: _first, ...rest } = service
     return { ...rest, ...unplanned, outages: unplanned.total === total ? outages : null, whole: service }
   })
   return { ...result, services }

@@ -86,7 +86,10 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
       verdict: verdictOf(result),
       name: scenario.name,
       how: 'by formulas, for the long run',
-      lines: [{ text: scenario.description, detail: true }],
+      lines: [
+        { text: uncheckedText(result), warning: true },
+        { text: scenario.description, detail: true },
+      ].filter(({ text }, i) => i > 0 || text !== ''),
     },
     summary: blocks,
     brief,
@@ -100,6 +103,13 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
     ],
     reproduce,
   }
+}
+
+/** A pass does not cover the targets without a formula, and must not be read as if it did. */
+function uncheckedText({ verdict, expectations: all }: SolveResult): string {
+  const open = all.filter(one => one.verdict === 'not-solved').length
+  if (verdict !== 'pass' || open === 0) return ''
+  return `Only ${all.length - open} of ${all.length} targets checked; the ${open === 1 ? 'other needs' : `other ${open} need`} \`nines run\``
 }
 
 function serviceSection(service: SolvedService, period: Period, format: ReportFormat): Section {

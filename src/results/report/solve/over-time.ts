@@ -1,0 +1,72 @@
+/** The first outage and the months over the budget, by formulas. */
+import type { SolvedExpectation, SolvedFigure, SolvedService } from '../../index.js'
+import type { Fact } from '../document/blocks.js'
+import { exactly } from '../format/exact.js'
+import { dominateFailovers, longTime, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
+import { shareInterval, shareText } from '../format/numbers.js'
+
+/** Bounds within this share of the estimate are not printed. */
+const NEAR = 0.1
+
+function figureText({ value, low, high }: SolvedFigure, text: (value: number) => string, isNear: boolean): string {
+  if (low === high) return text(value)
+  if (high === null) return low > 0 ? `at least ${text(low)}` : 'unknown'
+  if (isNear || text(low) === text(high)) return `about ${text(value)}`
+  return low === 0 ? `at most ${text(high)}` : `${text(low)} to ${text(high)}`
+}
+
+export const timeText = (one: SolvedFigure): string =>
+  figureText(one, longTime, (one.high ?? Infinity) - one.low <= NEAR * one.value)
+
+export function chanceText(one: SolvedFigure): string {
+  const width = (one.high ?? 1) - one.low
+  if (width > 0.999) return 'unknown'
+  const isNear = width <= NEAR * Math.min(one.value, 1 - one.value)
+  return figureText(
+    one,
+    share =>
+      share < 1e-6 && share > 0
+        ? '<0.0001%'
+        : isNear || width === 0 || share > 0.99
+          ? shareInterval(exactly(share))
+          : shareText(share),
+    isNear,
+  )
+}
+
+/** What stands under a target on the first outage. */
+export function solvedFirstOutageLines({
+  metric,
+  observed,
+  yearWithoutOutage,
+  withoutFailovers,
+}: SolvedExpectation): string[] {
+  const differs = observed !== null && withoutFailovers && dominateFailovers(metric, observed, withoutFailovers.value)
+  const text = metric === 'reliability' ? chanceText : timeText
+  return [
+    ...(yearWithoutOutage ? [`${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}`] : []),
+    ...(differs ? [`${WITHOUT_FAILOVERS}: ${text(withoutFailovers)}`] : []),
+  ]
+}
+
+/** Wider bounds are left to the details. */
+const WIDEST = 0.25
+
+/** `about 26.2% of months are over the budget`; empty if that is not known well enough. */
+export function monthsText({ monthsBroken: months }: SolvedService, widest = WIDEST): string {
+  if (months === undefined || (months.high ?? 1) - months.low > widest) return ''
+  if (months.high === 0) return ''
+  return `${months.high !== null && months.high < 0.001 ? 'under 0.1%' : chanceText(months)} of months are over the budget`
+}
+
+export function overTimeFacts(service: SolvedService): Fact[] {
+  const { mean, yearWithoutOutage, withoutFailovers } = service.firstOutage ?? {}
+  const months = monthsText(service, 0.9)
+  const differs = mean && withoutFailovers && dominateFailovers('first-outage', mean.value, withoutFailovers.value)
+  return [
+    ...(mean ? [{ label: 'first outage', value: `after ${timeText(mean)} on average, from all up` }] : []),
+    ...(yearWithoutOutage ? [{ label: '', value: `${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}` }] : []),
+    ...(differs ? [{ label: '', value: `${WITHOUT_FAILOVERS}: ${timeText(withoutFailovers)}` }] : []),
+    ...(months === '' ? [] : [{ label: 'months', value: months.replace(' of months', '') }]),
+  ]
+}

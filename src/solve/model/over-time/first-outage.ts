@@ -1,0 +1,277 @@
+/** The time from all up and new to the first outage of a service. */
+import { exp, sum } from '../../../base/numerics/index.js'
+import { dependenciesOf, hasLeader, needsAll, nodesByMember, preventionOf } from '../../../scenario/index.js'
+import { AnalysisLimitError } from '../../bdd/index.js'
+import { type BoundedEstimate, exactly } from '../bounds.js'
+import { isOfShock } from '../component.js'
+import { omissionsOf } from '../left-out.js'
+import type { Model } from '../model.js'
+import { Structure } from '../structure.js'
+import { successionOf } from '../succession.js'
+import { blocksOf } from './blocks.js'
+import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
+import { type Answer, ofBlock, ofSingles } from './of-block.js'
+import { OutageLengths, singlesOf } from './outage-lengths.js'
+import { anyOf, atRates, inSeries, meanTimeOf, type Range, SAME, tightest } from './reliability.js'
+
+export interface OutagesAsked {
+  readonly minLength: number
+  readonly withFailovers: boolean
+  /** The most states of one Markov chain. */
+  readonly mostStates: number
+}
+
+/** Each gives the reason if there is no formula. */
+export interface FirstOutage {
+  /** Infinite if it never comes. */
+  mean(): BoundedEstimate | string
+  reliability(period: number): BoundedEstimate | string
+}
+
+export function firstOutageOf(model: Model, s: number, asked: OutagesAsked): FirstOutage {
+  let answer: Answer | undefined
+  const bounded = (find: (answer: Answer) => Range): BoundedEstimate | string => {
+    try {
+      answer ??= answerTo(model, s, asked)
+      const { low, value, high } = find(answer)
+      if (low === high || high - low <= SAME * low) return exactly(value)
+      return {
+        observed: value,
+        low,
+        high: high < Infinity ? high : null,
+        because: answer.because || 'errors of integration',
+      }
+    } catch (error) {
+      if (error instanceof AnalysisLimitError) return 'the system is too large for its formula; use `nines run`'
+      throw error
+    }
+  }
+  return {
+    mean: () =>
+      bounded(({ mean, reliability }) =>
+        mean === undefined ? meanTimeOf(reliability) : { low: mean, value: mean, high: mean },
+      ),
+    reliability: period => bounded(({ reliability }) => reliability(period)),
+  }
+}
+
+export const hasFailovers = (model: Model, s: number): boolean =>
+  model.needed(s).some(n => hasLeader(model.scenario.services[n]) || model.scenario.services[n].standby !== undefined)
+
+const FAILOVERS = 'failovers'
+
+function answerTo(model: Model, s: number, asked: OutagesAsked): Answer {
+  const omitted = omissionsOf(model, s).filter(({ reason }) => !reason.startsWith('failovers of '))
+  const isLacking =
+    omitted.length > 0 ||
+    model.ask(model.structure.serviceDown(s)).components.some(c => model.calendar.has(model.components[c].id))
+  const answer = withFailovers(model, s, asked)
+  return isLacking ? together([answer, { reliability: atRates(Infinity, 0, 0), because: 'omitted events' }]) : answer
+}
+
+function withFailovers(model: Model, s: number, asked: OutagesAsked): Answer {
+  if (!hasFailovers(model, s)) return ofStructure(model, s, asked, null)
+  const { minLength } = asked
+  const leaders = firstLeaders(model, s)
+  const anyOutage = (): Answer[] => (leaders === null ? [] : [ofAnyOutage(model, s, asked, leaders)])
+  if (asked.withFailovers && minLength === 0 && leaders !== null) return anyOutage()[0]
+  const rates = asked.withFailovers ? ratesOfFailovers(model, s, minLength) : { most: 0, usual: 0, least: 0 }
+  // A leader that cannot be replaced is an outage that the structure function lacks.
+  const most = model.unelectableTime(s) === null ? rates.most : Infinity
+  const structure = ofStructure(model, s, asked, null)
+  if (most === 0) return structure
+  const found = together([structure, { reliability: atRates(most, rates.usual, rates.least), because: FAILOVERS }])
+  // Long outages come no sooner than any.
+  const floors = anyOutage().map(({ reliability }) => (time: number) => ({ ...reliability(time), high: 1 }))
+  return { ...found, reliability: tightest([found.reliability, ...floors]) }
+}
+
+/** The last that is uncertain names the reason. */
+function together(all: readonly Answer[]): Answer {
+  if (all.length === 1) return all[0]
+  return {
+    reliability: inSeries(all.map(one => one.reliability)),
+    because: all.findLast(one => one.because !== '')?.because ?? '',
+  }
+}
+
+/** For each service that serves at the start and has a leader, the place of that member. */
+type Leaders = ReadonlyMap<number, number>
+
+const MOST_CHOICES = 27
+
+/** All choices that the first elections may make; null where the loss of these leaders is not the whole story. */
+function firstLeaders(model: Model, s: number): Leaders[] | null {
+  const { scenario, components } = model
+  if (components.some(isOfShock)) return null
+  const serving = new Set([s])
+  let choices: Leaders[] = [new Map()]
+  for (const n of serving) {
+    const service = scenario.services[n]
+    const { of = [], standby } = service
+    for (const next of [...dependenciesOf(service, 'hard'), ...(standby ? [of[0]] : needsAll(service) ? of : [])])
+      serving.add(next)
+    if (standby === undefined && !hasLeader(service)) continue
+    if (preventionOf(scenario, service) !== null) return null
+    const { candidates, next } = standby ? { candidates: [0], next: 'first' } : successionOf(service)
+    const possible = next === 'any' || next === 'unknown' ? candidates : candidates.slice(0, 1)
+    choices = choices.flatMap(choice => possible.map(m => new Map([...choice, [n, m]])))
+    if (choices.length > MOST_CHOICES) return null
+  }
+  return choices
+}
+
+/** Until the first outage no leader changes. So the first leaders are single points of failure. */
+function ofAnyOutage(model: Model, s: number, asked: OutagesAsked, choices: readonly Leaders[]): Answer {
+  const all = choices.map(leaders => ofStructure(model, s, { ...asked, minLength: 0 }, leaders))
+  const because = all.find(one => one.because !== '')?.because ?? 'the first elections'
+  const found = all.length === 1 ? all[0] : { reliability: anyOf(all.map(one => one.reliability)), because }
+  const rate = rateOfOthers(model, s, () => 1)
+  return rate === 0 ? found : together([found, { reliability: atRates(rate, 0, 0), because: FAILOVERS }])
+}
+
+/** At most the rate of failovers without the loss of a leader, and of those of redundant members. */
+function rateOfOthers(model: Model, s: number, chanceOf: (stream: FailoverStream) => number): number {
+  const { scenario, components } = model
+  const streams = failoverStreams(model, model.needed(s), false)
+  const chance = Math.max(0, ...streams.map(chanceOf))
+  const omitted = omissionsOf(model, s).filter(
+    ({ reason }) => reason.startsWith('failovers of ') && !/first leader|lead in turn|first is active/.test(reason),
+  )
+  if (omitted.some(({ most }) => most === Infinity)) return Infinity
+  const share = sum(omitted.map(({ most }) => most)) + model.memberFailovers(s).most
+  const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
+  // A member that was cut off may depose the leader, and a leader that is cut off from its peers is replaced.
+  const upsets = components.filter(
+    ({ effect }) =>
+      effect.kind === 'cut' &&
+      led.some(service =>
+        service.members.some(
+          a =>
+            service.members.some(b => effect.separates(a, b)) &&
+            (successionOf(service).rejoin !== 'nothing' || !effect.separates(-1, a)),
+        ),
+      ),
+  )
+  const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
+  return chance * ((share && share / shortest) + sum(upsets.map(({ meanUp }) => 1 / meanUp)))
+}
+
+/** A failover may take this much longer than its steps, for messages. */
+const LATE = 0.95
+
+/** The rates of failovers that last for at least `minLength`. */
+function ratesOfFailovers(model: Model, s: number, minLength: number): Record<'most' | 'usual' | 'least', number> {
+  const { scenario, structure, components } = model
+  // Of a length with only a mean, the tail is taken to be exponential at most.
+  const mayReach = ({ most, isKnown, service }: FailoverStream): number =>
+    waitsForCrew(scenario, service)
+      ? 1
+      : isKnown
+        ? most.length.reaches(LATE * minLength)
+        : Math.min(1, exp(1 - minLength / most.length.mean))
+  const rates = { most: rateOfOthers(model, s, mayReach), usual: 0, least: 0 }
+  for (const stream of failoverStreams(model, model.inSeries(s), false)) {
+    const { service: n, usual, least, most } = stream
+    const parts = model.ask(structure.ownDown(n)).components.map(c => components[c])
+    // The rate of the long run holds from the start only without ageing, and if members are mostly up.
+    const isSteady = parts.every(
+      ({ cycle, rate, unavailability }) =>
+        unavailability < 0.25 && (rate === 0 || cycle?.laws.life.kind === 'exponential'),
+    )
+    const found = model.failover(n)
+    const hasOthers =
+      (found !== null && 'estimate' in found && found.estimate.cutOff > 0) ||
+      (scenario.services[n].standby !== undefined && mayReach(stream) === 1)
+    if (hasOthers || (!isSteady && mayReach(stream) > 0)) rates.most = Infinity
+    rates.most +=
+      most.rate * mayReach(stream) * (found !== null && 'estimate' in found && found.estimate.handBack > 0 ? 2 : 1)
+    rates.usual += usual.rate * usual.length.reaches(minLength)
+    rates.least += isSteady ? least.rate * least.length.reaches(minLength) : 0
+  }
+  return rates
+}
+
+function ofStructure(
+  model: Model,
+  s: number,
+  { minLength, mostStates }: OutagesAsked,
+  leaders: Leaders | null,
+): Answer {
+  const { scenario, components } = model
+  const structure: Structure =
+    leaders === null
+      ? model.structure
+      : new Structure(scenario, components, n => {
+          const { members, of } = scenario.services[n]
+          const m = leaders.get(n)
+          return m === undefined
+            ? []
+            : [of === undefined ? structure.nodeDown(members[m]) : structure.totalOutage(of[m])]
+        })
+  const topOf = (within: Structure): number => within.onClock(within.serviceDown(s))
+  const top = topOf(structure)
+  const topEvent = model.ask(top, { structure, components })
+  const singles = singlesOf(model, topEvent)
+  const usual = leaders === null ? singles : singlesOf(model, model.ask(topOf(model.structure)))
+  const ofLeaders = new Set([...singles].filter(c => !usual.has(c)))
+  const dormant = new Set(
+    scenario.services.flatMap(({ dormancy }, n) =>
+      dormancy === undefined
+        ? []
+        : nodesByMember(scenario.services, n)
+            .slice(leaders?.has(n) ? 1 : 0)
+            .flat(),
+    ),
+  )
+  const question = { model, topEvent, singles, minLength, dormant, mostStates }
+  const isKept = (c: number): boolean => c < components.length && !model.calendar.has(components[c].id)
+  const split =
+    topEvent.shocks === null
+      ? blocksOf(model, structure, top, { singles, ofLeaders }, minLength > 0)
+      : {
+          singles: [...singles],
+          blocks: [
+            {
+              components: topEvent.components.filter(c => !singles.has(c)),
+              isDependent: model.scenario.crews !== undefined || model.scenario.spares !== undefined,
+              sharesWithLeader: false,
+            },
+          ],
+        }
+  const blocks = split.blocks.map(block => ({ ...block, components: block.components.filter(isKept) }))
+  const own = split.singles.filter(isKept)
+  const all = [
+    ...(own.length > 0 ? [ofSingles(question, own)] : []),
+    ...blocks.filter(block => block.components.length > 0).map(block => ofBlock(question, block)),
+  ]
+  const joined =
+    minLength === 0
+      ? 0
+      : rateOfJoined(
+          model,
+          s,
+          new OutageLengths(model, topEvent, topEvent.components.filter(isKept), singles),
+          minLength,
+        )
+  return together([
+    ...(joined > 0 ? [{ reliability: atRates(joined, 0, 0), because: 'outages that overlap' }] : []),
+    ...all,
+  ])
+}
+
+/** More outages than this are not taken to overlap. */
+const MOST_JOINED = 4
+
+/** At most the rate of outages that are long enough only with others that they overlap, or with an election at their end. */
+function rateOfJoined(model: Model, s: number, lengths: OutageLengths, minLength: number): number {
+  const long = lengths.rateOf(minLength)
+  const beyond = (length: number): number => Math.max(0, lengths.rateOf(Math.max(0, length)) - long)
+  const election = Math.max(0, ...failoverStreams(model, model.needed(s), false).map(({ most }) => most.length.mean))
+  let rate = election === 0 ? 0 : beyond(minLength - election)
+  for (let count = 2, meets = 1; count <= MOST_JOINED; count++) {
+    meets *= Math.min(1, 2 * lengths.share)
+    rate += meets * beyond(minLength / count)
+  }
+  return rate
+}

@@ -1,0 +1,249 @@
+/** The chance that a month or a year has more downtime than a target allows. */
+import { mean, quantile } from '../../../base/laws/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
+import { monthLength, yearLength } from '../../../base/units/index.js'
+import { type Period, periodBoundaries } from '../../../scenario/index.js'
+import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
+import { errorsOf } from '../component.js'
+import { TRUST } from '../failover.js'
+import type { Model } from '../model.js'
+import { chanceAbove, chancesUpTo, type OutageCounts } from './downtime-in-period.js'
+import { type FailoverStream, failoverStreams, type Stream, waitsForCrew } from './failover-lengths.js'
+import { downtimeOf, isPlain, OutageLengths, singlesOf, workOf } from './outage-lengths.js'
+
+/** A fault that fails a share of the requests. */
+interface Partial extends Stream {
+  readonly share: number
+}
+
+/** Outages that come as Poisson processes, or that the estimate takes for such. */
+interface Outages {
+  readonly total: OutageLengths
+  readonly partial: readonly Partial[]
+  readonly failovers: readonly FailoverStream[]
+}
+
+interface Known {
+  readonly all: Outages
+  /** Those for which the bounds may assume it. */
+  readonly plain: Outages
+  /** The rate and the share of time of the others. */
+  readonly other: { readonly rate: number; readonly share: number; readonly because: string }
+  /** The share by which the rates of plain outages may be lower and higher, and the time that may follow one. */
+  readonly fewer: number
+  readonly more: number
+  readonly after: number
+}
+
+/** The grid has so many cells. More take too long, because the work grows with their square. */
+const CELLS = { least: 16, most: 2048 }
+/** A shorter allowance would leave no digits in the differences between cells. */
+const SHORTEST = 1000
+
+/**
+ * The share of months or years that exceed the unavailability `allowed`, or why there is no formula.
+ *
+ * @param work limits the grid; in nodes of diagrams
+ */
+export function periodsBroken(
+  model: Model,
+  s: number,
+  period: Period,
+  allowed: number,
+  work: number,
+): BoundedEstimate | string {
+  const topEvent = model.ask(model.structure.serviceDown(s))
+  if (topEvent.components.some(c => model.periodic.has(model.components[c].id)))
+    return 'it depends on the times of periodic faults; use `nines run`'
+  const lengths = lengthsOf(model, period)
+  const share = work / lengths.length
+  const cells = Math.floor(Math.min(CELLS.most, Math.sqrt(share), share / workOf(topEvent, model)))
+  if (cells < CELLS.least) return 'the system is too large for its formula; use `nines run`'
+  const u = serviceBounds(model, s, topEvent)
+  if (u.high === 0 || allowed >= 1) return exactly(0)
+  const known = knownOf(model, s, u)
+  const found = lengths.map(({ length, weight }) => ({ weight, ...brokenIn(known, length, allowed * length, cells) }))
+  const [low, usual, high] = (['low', 'usual', 'high'] as const).map(end =>
+    sum(found.map(one => one.weight * one[end])),
+  )
+  const because = found.some(one => one.isOfOthers)
+    ? known.other.because
+    : known.plain.failovers.length > 0
+      ? 'failovers'
+      : 'rounding and overlaps of outages'
+  return {
+    observed: Math.min(high, Math.max(low, usual)),
+    low,
+    high: u.high === null ? null : Math.min(1, high),
+    because,
+  }
+}
+
+/** The lengths of the periods of a trial, with their shares. */
+function lengthsOf({ scenario }: Model, period: Period): { readonly length: number; readonly weight: number }[] {
+  const ends = scenario.calendar === 'gregorian' ? periodBoundaries(scenario, period) : []
+  const all = ends.slice(1).map((end, p) => end - ends[p])
+  if (all.length === 0)
+    return [{ length: (period === 'month' ? monthLength : yearLength)(scenario.calendar), weight: 1 }]
+  return [...groupBy(all, length => length)].map(([length, equal]) => ({ length, weight: equal.length / all.length }))
+}
+
+function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
+  const { scenario, components, structure, probabilities } = model
+  const series = model.inSeries(s)
+  const [weighted, topEvent] = [structure.serviceDown(s), structure.totalOutage(s)].map(top => model.ask(top))
+  const singles = singlesOf(model, topEvent)
+  const total = new OutageLengths(model, topEvent, topEvent.components, singles)
+  const own = topEvent.components.filter(c => isPlain(components[c]))
+  const effects = weighted.eachDownAndUp(probabilities)
+  const partial = weighted.components.flatMap((c, i) => {
+    const errors = errorsOf(components[c])
+    if (errors === undefined || errors.share === 1) return []
+    const isDirect = series.includes(errors.service)
+    const share = isDirect ? errors.share : effects[i].down - effects[i].up
+    const stream = { rate: components[c].rate, length: downtimeOf(model, c), share }
+    return share > 0 ? [{ ...stream, isPlain: isDirect && isPlain(components[c]) }] : []
+  })
+  const failovers = failoverStreams(model, series, true)
+  const isRegular = (n: number): boolean =>
+    !waitsForCrew(scenario, n) &&
+    model
+      .ask(structure.totalOutage(n))
+      .components.every(c => components[c].cycle?.laws.life.kind === 'exponential' || components[c].rate === 0)
+  const plain = {
+    total: own.length === topEvent.components.length ? total : new OutageLengths(model, topEvent, own, singles),
+    partial: partial.filter(one => one.isPlain),
+    failovers: failovers.filter(({ service }) => isRegular(service)),
+  }
+  const all = { total, partial, failovers }
+  const [whole, rest] = [figuresOf(all), figuresOf(plain)]
+  const ofSeveral = (plain.total.rate - plain.total.ofSingles) / plain.total.rate || 0
+  const repeated = plain.total.repeated * ofSeveral
+  // Failovers of members, and the time for which a leader is cut off, have no stream.
+  const unknown = Math.max(
+    0,
+    model.failoverShare(s) - sum(failovers.map(({ usual }) => usual.rate * usual.length.mean)),
+  )
+  const after = Math.max(0, ...failovers.map(({ most }) => most.length.mean)) + sharedBoot(model, s)
+  const margin =
+    (u.high ?? u.observed) -
+    model.structural(weighted).value -
+    TRUST * model.failoverShare(s) -
+    TRUST * after * total.rate
+  const isSmall = margin < 0.1 * u.observed
+  const uncounted = TRUST * unknown + (isSmall ? 0 : margin)
+  const overlaps =
+    plain.total.share * (1 - (plain.total.ofLargest / rest.rate || 0)) +
+    2 * sum(partial.map(one => one.rate * one.length.mean))
+  const unsure = Math.min(1, overlaps + (isSmall ? Math.max(0, margin) / u.observed || 0 : 0))
+  const repeats = { rate: repeated * plain.total.rate, share: repeated * plain.total.share }
+  return {
+    all,
+    plain,
+    other: {
+      rate: uncounted > 1e-3 * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate) + repeats.rate,
+      share: Math.max(0, whole.share - rest.share) + repeats.share + uncounted,
+      because: !isSmall
+        ? u.because
+        : whole.share - rest.share > repeats.share
+          ? 'failures that do not come at a constant rate'
+          : 'outages that come together',
+    },
+    fewer: Math.min(1, unsure + repeated),
+    more: unsure,
+    after,
+  }
+}
+
+/** With the failovers at their worst. */
+function figuresOf({ total, partial, failovers }: Outages): { readonly rate: number; readonly share: number } {
+  const streams = [...partial, ...failovers.map(({ most }) => ({ ...most, share: 1 }))]
+  return {
+    rate: total.rate + sum(streams.map(({ rate }) => rate)),
+    share: total.share + sum(streams.map(({ rate, length, share }) => rate * length.mean * share)),
+  }
+}
+
+/** Nodes that fail together are not back together if their boots vary. */
+function sharedBoot(model: Model, s: number): number {
+  const { nodes, services } = model.scenario
+  if (!model.components.some(({ effect }) => effect.kind === 'stop' && effect.nodes.length > 1)) return 0
+  const boots = [...new Set(model.needed(s).flatMap(n => services[n].members.map(member => nodes[member].boot)))]
+  return (
+    Math.max(0, ...boots.map(boot => quantile(boot, 0.99))) -
+    Math.min(...boots.map(mean), ...(boots.length === 0 ? [0] : []))
+  )
+}
+
+interface Grid {
+  readonly period: number
+  readonly allowance: number
+  readonly cell: number
+  readonly cells: number
+}
+
+function brokenIn({ all, plain, other, fewer, more, after }: Known, period: number, allowance: number, cells: number) {
+  // The allowance is half a cell above the last multiple, so that no rounded sum equals it.
+  const cell = Math.max(SHORTEST, allowance) / (cells + 0.5)
+  const grid = { period, allowance, cell, cells }
+  const usual = countsOf(all, 'usual', grid, totalOn(all.total, grid), 0, 0)
+  const excess = totalOn(plain.total, grid)
+  const least = countsOf(plain, 'least', grid, excess, -1, 0)
+  const most = countsOf(plain, 'most', grid, excess, 1, Math.round(after / cell))
+  const upTo = chancesUpTo(most.longer.map(count => count * (1 + more)))
+  const alone = chanceAbove(upTo, most.left, cells)
+  // The other outages are either absent, or short by Markov's inequality.
+  let high = alone + other.share + (other.share && other.rate * period)
+  for (let k = 1; k <= cells && other.share > 0; k = Math.ceil(1.3 * k))
+    high = Math.min(high, chanceAbove(upTo, most.left, cells - k) + (other.share * period) / (k * cell))
+  // A trial begins with all up, and the long run need not.
+  const low = 1 - chancesUpTo(least.longer.map(count => count * (1 - fewer)))[cells]
+  return {
+    low,
+    usual: chanceAbove(chancesUpTo(usual.longer), usual.left, cells),
+    high,
+    isOfOthers: high - alone > alone - low,
+  }
+}
+
+/** The most cells by which a length is moved down. */
+const SPARE_CELLS = 8
+
+const totalOn = (total: OutageLengths, { cell, cells }: Grid): Float64Array => total.excess(cell, cells + SPARE_CELLS)
+
+/**
+ * With at most the allowance of downtime, the service is up for the rest of the period, and total outages begin in that
+ * time. A partial outage counts with the part that is within the period.
+ *
+ * @param round −1 and 1 round every length down and up. 0 rounds it either way, and keeps its mean.
+ * @param after cells that follow each total outage
+ */
+function countsOf(
+  { total, partial, failovers }: Outages,
+  end: 'usual' | 'least' | 'most',
+  { period, allowance, cell, cells }: Grid,
+  excess: Float64Array,
+  round: number,
+  after: number,
+): OutageCounts {
+  const longer = new Float64Array(cells + 1)
+  /** @param beyond the mean of all downtime beyond k cells of each outage */
+  const add = (count: number, shift: number, beyond: (k: number) => number): void => {
+    for (let k = 0; k <= cells; k++)
+      longer[k] += k < shift ? count : Math.min(count, Math.max(0, beyond(k - shift) - beyond(k - shift + 1)) / cell)
+  }
+  const upTime = period - allowance
+  const exposure = total.share < 1 ? upTime / (1 - total.share) : 0
+  const shift = round * (1 + total.blur) + after
+  add(exposure * total.rate, shift, k => exposure * excess[k])
+  for (const { rate, length } of failovers.map(one => one[end])) {
+    const own = length.excess(cell, cells + SPARE_CELLS)
+    add(upTime * rate, round * (1 + length.blur), k => upTime * rate * own[k])
+  }
+  for (const { rate, length, share } of partial) {
+    const own = length.excess(cell / share, cells + SPARE_CELLS)
+    const beyond = (k: number): number => share * rate * Math.max(0, period - (k * cell) / share) * own[k]
+    add(rate * (period + length.mean), round * (1 + length.blur), beyond)
+  }
+  return { longer, left: longer.map((_, k) => excess[Math.max(0, k - Math.max(0, shift))]) }
+}

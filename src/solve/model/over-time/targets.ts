@@ -1,0 +1,100 @@
+/** The metrics that depend on more than shares of time and rates, for targets and for the figures of a service. */
+import { yearLength } from '../../../base/units/index.js'
+import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService } from '../../../results/index.js'
+import { allowedShare, type Measure, periodOf } from '../../../scenario/index.js'
+import type { BoundedEstimate } from '../bounds.js'
+import type { Model } from '../model.js'
+import { type FirstOutage, firstOutageOf, hasFailovers } from './first-outage.js'
+import { workOf } from './outage-lengths.js'
+import { periodsBroken } from './periods-broken.js'
+
+/** What a target may cost, and what a figure may that nobody has asked for. Work is in nodes of diagrams. */
+const EFFORT = {
+  asked: { mostStates: 4000, work: 3e7 },
+  cheap: { mostStates: 120, work: 3e5 },
+}
+/** The mean time takes about so many evaluations of a top event. */
+const EVALUATIONS = 300
+
+type Found = BoundedEstimate | string
+
+const known = new WeakMap<Model, Map<string, FirstOutage>>()
+
+function firstOutage(
+  model: Model,
+  s: number,
+  minLength: number,
+  withFailovers: boolean,
+  mostStates: number,
+): FirstOutage {
+  const own = known.get(model) ?? known.set(model, new Map()).get(model)!
+  const key = `${s} ${minLength} ${withFailovers} ${mostStates}`
+  if (!own.has(key)) own.set(key, firstOutageOf(model, s, { minLength, withFailovers, mostStates }))
+  return own.get(key)!
+}
+
+/** Results hold no infinite numbers. */
+function finite(found: Found): Found {
+  if (typeof found === 'string') return found
+  const [observed, low] = [found.observed, found.low].map(time => Math.min(NO_UPPER_BOUND, time))
+  return { ...found, observed, low, high: found.high === null ? null : Math.min(NO_UPPER_BOUND, found.high) }
+}
+
+/** `first-outage` or `reliability`, or why there is no formula. */
+export function firstOutageFor(model: Model, s: number, measure: Measure, withFailovers = true): Found {
+  const first = firstOutage(model, s, measure.minLength ?? 0, withFailovers, EFFORT.asked.mostStates)
+  return measure.metric === 'reliability'
+    ? first.reliability(measure.period ?? yearLength(model.scenario.calendar))
+    : finite(first.mean())
+}
+
+/** `months-broken` or `years-broken` of a service, or why there is no formula. */
+export function periodsBrokenFor(model: Model, s: number, { metric }: Measure, work = EFFORT.asked.work): Found {
+  const allowed = allowedShare(model.scenario, { subject: model.scenario.services[s].id })
+  if (allowed === null) return 'there is no formula; use `nines run`'
+  return periodsBroken(model, s, periodOf(metric)!, allowed, work)
+}
+
+const fieldOf = <K extends string>(key: K, found: Found | null): { [key in K]?: SolvedFigure } =>
+  found === null || typeof found === 'string'
+    ? {}
+    : ({ [key]: { value: found.observed, low: found.low, high: found.high } } as { [key in K]: SolvedFigure })
+
+/** The figures that stand beside a target on the first outage. */
+export function besideFirstOutage(
+  model: Model,
+  s: number,
+  measure: Measure,
+): Partial<Record<'yearWithoutOutage' | 'withoutFailovers', SolvedFigure>> {
+  const ofYear =
+    measure.metric === 'reliability' ? null : firstOutageFor(model, s, { ...measure, metric: 'reliability' })
+  return {
+    ...fieldOf('yearWithoutOutage', ofYear),
+    ...fieldOf('withoutFailovers', hasFailovers(model, s) ? firstOutageFor(model, s, measure, false) : null),
+  }
+}
+
+/** Bounds say something if they are within this factor. */
+const TELLING = 2
+
+/** @param share the part of the work for such figures that this service may take */
+export function figuresOverTime(
+  model: Model,
+  s: number,
+  share: number,
+): Pick<SolvedService, 'firstOutage' | 'monthsBroken'> {
+  const { work, mostStates } = EFFORT.cheap
+  const months = periodsBrokenFor(model, s, { metric: 'months-broken', subject: '', quantile: 0 }, work)
+  const isCheap = EVALUATIONS * workOf(model.ask(model.structure.serviceDown(s)), model) <= share * work
+  const telling = (found: Found): Found | null =>
+    typeof found !== 'string' && found.high !== null && found.high <= TELLING * found.low && found.low < Infinity
+      ? found
+      : null
+  const of = (withFailovers: boolean): FirstOutage => firstOutage(model, s, 0, withFailovers, mostStates)
+  const { mean } = fieldOf('mean', isCheap ? telling(of(true).mean()) : null)
+  const beside = () => ({
+    ...fieldOf('yearWithoutOutage', of(true).reliability(yearLength(model.scenario.calendar))),
+    ...fieldOf('withoutFailovers', hasFailovers(model, s) ? telling(of(false).mean()) : null),
+  })
+  return { ...(mean !== undefined && { firstOutage: { mean, ...beside() } }), ...fieldOf('monthsBroken', months) }
+}
