@@ -52,7 +52,7 @@ function ofFirstOutage(model: Model, measure: Measure): Formula | null {
   )
   if (typeof found === 'string' || found.high === null || found.observed >= NO_UPPER_BOUND) return null
   const size = measure.metric === 'reliability' ? Math.min(found.observed, 1 - found.observed) : found.observed
-  return { value: found.observed, exact: found.high - found.low <= TOLERANCE * size }
+  return { value: found.observed, exact: found.high - found.low <= (TOLERANCE / 10) * size }
 }
 
 function costOf(model: Model): Formula | null {

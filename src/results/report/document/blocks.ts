@@ -30,6 +30,8 @@ export type ReportFormat = 'text' | 'markdown' | 'html'
 export interface Headline {
   /** Null if nothing was to be checked. */
   readonly verdict: Verdict | 'error' | null
+  /** Present for a pass that leaves targets unchecked. */
+  readonly isPartial?: true
   /** A figure that stands in place of the verdict. */
   readonly figure?: string
   readonly name: string

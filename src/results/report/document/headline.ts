@@ -3,22 +3,26 @@ import { padStart, wrap } from '../format/width.js'
 import type { Headline } from './blocks.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
 
-const wordOf = (verdict: Headline['verdict']): string => (verdict ?? 'done').toUpperCase()
+type Verdict = Pick<Headline, 'verdict' | 'isPartial'>
+
+export const wordOf = ({ verdict, isPartial }: Verdict): string =>
+  isPartial ? 'PARTIAL PASS' : (verdict ?? 'done').toUpperCase()
 
 /** The verdict with the answer, or with the name if there is no answer. The method stands beside it if it fits. */
 export function addHeadline(page: Page, headline: Headline, withDetails = true): void {
-  const { verdict, figure, name, answer, how = '', lines = [] } = headline
-  if (figure === undefined) addVerdict(page, verdict, answer ?? name, page.safe(how))
+  const { figure, name, answer, how = '', lines = [] } = headline
+  if (figure === undefined) addVerdict(page, headline, answer ?? name, page.safe(how))
   else page.addTitle(`${figure}  ${name}`, how)
-  if (answer !== undefined) page.addText(name, wordOf(verdict).length + 2, page.paint.faint)
+  if (answer !== undefined) page.addText(name, wordOf(headline).length + 2, page.paint.faint)
   for (const { text, strong, warning, detail } of lines) {
     if (text === '' || (detail && !withDetails)) continue
     page.addText(text, 6, warning ? page.paint.warn : strong ? page.paint.strong : page.paint.faint)
   }
 }
 
-export function addVerdict(page: Page, verdict: Headline['verdict'], title: string, aside = ''): void {
-  const word = wordOf(verdict)
+export function addVerdict(page: Page, headline: Verdict, title: string, aside = ''): void {
+  const word = wordOf(headline)
+  const verdict = headline.isPartial ? 'unknown' : headline.verdict
   const indent = word.length + 2
   const lines = wrap(page.safe(title), COLUMNS - indent)
   const room = COLUMNS - indent - displayWidth(lines[lines.length - 1]) - 2
@@ -40,6 +44,6 @@ export function shade({ paint }: Page, verdict: Headline['verdict']): (text: str
 /** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
 export function verdictLine(verdict: Headline['verdict'], text: string, options: TextOptions): string {
   const page = new Page(options)
-  page.addLine(`${shade(page, verdict)(wordOf(verdict))}  ${page.safe(text)}`)
+  page.addLine(`${shade(page, verdict)(wordOf({ verdict }))}  ${page.safe(text)}`)
   return page.toString()
 }

@@ -5,6 +5,7 @@ import type { Fact, Headline, Table } from './blocks.js'
 
 const BADGES = {
   pass: '✓ Pass',
+  partial: 'Partial pass',
   fail: '✗ Fail',
   unknown: '? Unknown',
   error: '✗ Error',
@@ -13,11 +14,11 @@ const BADGES = {
 }
 
 export const badge = (verdict: keyof typeof BADGES): Markup =>
-  html`<span class="badge ${verdict}">${BADGES[verdict]}</span>`
+  html`<span class="badge ${verdict === 'partial' ? 'unknown' : verdict}">${BADGES[verdict]}</span>`
 
 /** The top of a report. `answer` is the sentence that a reader came for. */
 export const header = (
-  verdict: Headline['verdict'],
+  verdict: Headline['verdict'] | 'partial',
   name: string,
   answer: Content,
   asides: readonly string[] = [],

@@ -62,7 +62,7 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
     isFolded ? folded(summaryOf(one), contentOf(one.blocks)) : section(titleOf(one), contentOf(one.blocks)),
   )
   return [
-    header(headline.verdict, headline.name, answer, asides),
+    header(headline.isPartial ? 'partial' : headline.verdict, headline.name, answer, asides),
     extras.figures ?? null,
     contentOf(summary),
     notes(all.filter(note => !late.includes(note))),

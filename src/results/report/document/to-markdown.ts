@@ -15,6 +15,7 @@ import {
   type Table,
   withFactsFirst,
 } from './blocks.js'
+import { wordOf } from './headline.js'
 
 export const SIGN: Readonly<Record<ExpectationRow['verdict'], string>> = {
   pass: '✓ pass',
@@ -58,8 +59,10 @@ export function toShortMarkdown(headline: Headline, { titles, rows }: Table, rem
   return `${lines.join('\n').trimEnd()}\n`
 }
 
-const titleOf = ({ verdict, name, figure }: Headline): string =>
-  [verdict?.toUpperCase(), name, figure].filter(part => part !== undefined).join(': ')
+const titleOf = (headline: Headline): string =>
+  [headline.verdict ? wordOf(headline) : undefined, headline.name, headline.figure]
+    .filter(part => part !== undefined)
+    .join(': ')
 
 const paragraphsOf = (blocks: Blocks): string[] => withFactsFirst(blocks).flatMap(blockParagraphs)
 

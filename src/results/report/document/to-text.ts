@@ -2,7 +2,7 @@ import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { Note } from '../../index.js'
 import { padEnd, wrap } from '../format/width.js'
 import { type Block, type ExpectationRow, type Fact, hasContent, type Report } from './blocks.js'
-import { addHeadline, addVerdict, shade } from './headline.js'
+import { addHeadline, addVerdict, shade, wordOf } from './headline.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
 import { addRanking, addTable } from './text-table.js'
 
@@ -19,8 +19,9 @@ export function toText(report: Report, options: TextOptions = {}): string {
   else addDetails(page, report)
   if (brief !== undefined) {
     page.addGap()
-    const hasRoom = isShort && brief.closing.length + MORE.length <= COLUMNS - 'UNKNOWN    '.length
-    addVerdict(page, headline.verdict, brief.closing, hasRoom ? MORE : '')
+    const hasRoom =
+      isShort && brief.closing.length + MORE.length <= COLUMNS - Math.max('UNKNOWN'.length, wordOf(headline).length) - 4
+    addVerdict(page, headline, brief.closing, hasRoom ? MORE : '')
   }
   return page.toString()
 }

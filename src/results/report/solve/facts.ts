@@ -13,7 +13,7 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { qualifierOf } from '../run/maintenance.js'
-import { overTimeFacts } from './over-time.js'
+import { chanceValue, overTimeFacts } from './over-time.js'
 
 /** The one period of all downtimes in a report. */
 export interface Period {
@@ -200,6 +200,7 @@ function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExp
     case 'duration':
       return metric === 'first-outage' ? longTime(value) : duration(value)
     case 'share':
+      if (metric === 'reliability' || metric.endsWith('-broken')) return chanceValue(value, full ? 4 : 3)
       return shareInterval(exactly(value))
     default:
       return numberInterval(exactly(value))

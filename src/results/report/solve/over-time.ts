@@ -1,9 +1,7 @@
 /** The first outage and the months over the budget, by formulas. */
 import type { SolvedExpectation, SolvedFigure, SolvedService } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { exactly } from '../format/exact.js'
 import { dominateFailovers, longTime, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
-import { shareInterval, shareText } from '../format/numbers.js'
 
 /** Bounds within this share of the estimate are not printed. */
 const NEAR = 0.1
@@ -18,20 +16,19 @@ function figureText({ value, low, high }: SolvedFigure, text: (value: number) =>
 export const timeText = (one: SolvedFigure): string =>
   figureText(one, longTime, (one.high ?? Infinity) - one.low <= NEAR * one.value)
 
+/** A percentage with so many digits of the chance or of its complement, whichever is smaller. */
+export function chanceValue(chance: number, digits: number): string {
+  if (chance === 0 || chance === 1) return `${100 * chance}%`
+  if (chance < 1e-6) return '<0.0001%'
+  const exponent = Number((100 * Math.min(chance, 1 - chance)).toExponential().split('e')[1])
+  return `${(100 * chance).toFixed(Math.min(14, Math.max(0, digits - 1 - exponent)))}%`
+}
+
 export function chanceText(one: SolvedFigure): string {
   const width = (one.high ?? 1) - one.low
   if (width > 0.999) return 'unknown'
-  const isNear = width <= NEAR * Math.min(one.value, 1 - one.value)
-  return figureText(
-    one,
-    share =>
-      share < 1e-6 && share > 0
-        ? '<0.0001%'
-        : isNear || width === 0 || share > 0.99
-          ? shareInterval(exactly(share))
-          : shareText(share),
-    isNear,
-  )
+  const size = Math.min(one.value, 1 - one.value)
+  return figureText(one, chance => chanceValue(chance, width <= 0.01 * size ? 3 : 2), width <= NEAR * size)
 }
 
 /** What stands under a target on the first outage. */
@@ -56,6 +53,7 @@ const WIDEST = 0.25
 export function monthsText({ monthsBroken: months }: SolvedService, widest = WIDEST): string {
   if (months === undefined || (months.high ?? 1) - months.low > widest) return ''
   if (months.high === 0) return ''
+  if (months.low > 0.999) return 'over 99.9% of months are over the budget'
   return `${months.high !== null && months.high < 0.001 ? 'under 0.1%' : chanceText(months)} of months are over the budget`
 }
 

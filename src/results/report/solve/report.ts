@@ -80,16 +80,18 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
   const result = withLeadingSolutions(stored)
   const { scenario, notes, version, reproduce } = result
   const { blocks, brief } = answerOf(result, format, details)
+  const unchecked = uncheckedText(result)
   const services = [...new Set([...mainServices(result), ...result.services])]
   return {
     headline: {
       verdict: verdictOf(result),
       name: scenario.name,
       how: 'by formulas, for the long run',
+      ...(unchecked !== '' && { isPartial: true }),
       lines: [
-        { text: uncheckedText(result), warning: true },
+        ...(unchecked === '' ? [] : [{ text: unchecked, warning: true }]),
         { text: scenario.description, detail: true },
-      ].filter(({ text }, i) => i > 0 || text !== ''),
+      ],
     },
     summary: blocks,
     brief,
@@ -109,7 +111,7 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
 function uncheckedText({ verdict, expectations: all }: SolveResult): string {
   const open = all.filter(one => one.verdict === 'not-solved').length
   if (verdict !== 'pass' || open === 0) return ''
-  return `Only ${all.length - open} of ${all.length} targets checked; the ${open === 1 ? 'other needs' : `other ${open} need`} \`nines run\``
+  return `${open} of ${all.length} targets ${open === 1 ? 'is' : 'are'} not checked, and may be missed; use nines run`
 }
 
 function serviceSection(service: SolvedService, period: Period, format: ReportFormat): Section {

@@ -33,6 +33,8 @@ interface Known {
   readonly fewer: number
   readonly more: number
   readonly after: number
+  /** The share of total outages that may follow another one. */
+  readonly repeated: number
 }
 
 /** The grid has so many cells. More take too long, because the work grows with their square. */
@@ -136,21 +138,18 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     plain.total.share * (1 - (plain.total.ofLargest / rest.rate || 0)) +
     2 * sum(partial.map(one => one.rate * one.length.mean))
   const unsure = Math.min(1, overlaps + (isSmall ? Math.max(0, margin) / u.observed || 0 : 0))
-  const repeats = { rate: repeated * plain.total.rate, share: repeated * plain.total.share }
   return {
     all,
     plain,
     other: {
-      rate: uncounted > 1e-3 * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate) + repeats.rate,
-      share: Math.max(0, whole.share - rest.share) + repeats.share + uncounted,
-      because: !isSmall
-        ? u.because
-        : whole.share - rest.share > repeats.share
-          ? 'failures that do not come at a constant rate'
-          : 'outages that come together',
+      rate: uncounted > 1e-3 * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate),
+      share: Math.max(0, whole.share - rest.share) + uncounted,
+      because:
+        isSmall && uncounted < whole.share - rest.share ? 'failures that do not come at a constant rate' : u.because,
     },
     fewer: Math.min(1, unsure + repeated),
     more: unsure,
+    repeated,
     after,
   }
 }
@@ -182,7 +181,12 @@ interface Grid {
   readonly cells: number
 }
 
-function brokenIn({ all, plain, other, fewer, more, after }: Known, period: number, allowance: number, cells: number) {
+function brokenIn(
+  { all, plain, other, fewer, more, after, repeated }: Known,
+  period: number,
+  allowance: number,
+  cells: number,
+) {
   // The allowance is half a cell above the last multiple, so that no rounded sum equals it.
   const cell = Math.max(SHORTEST, allowance) / (cells + 0.5)
   const grid = { period, allowance, cell, cells }
@@ -190,7 +194,9 @@ function brokenIn({ all, plain, other, fewer, more, after }: Known, period: numb
   const excess = totalOn(plain.total, grid)
   const least = countsOf(plain, 'least', grid, excess, -1, 0)
   const most = countsOf(plain, 'most', grid, excess, 1, Math.round(after / cell))
-  const upTo = chancesUpTo(most.longer.map(count => count * (1 + more)))
+  // Outages that come together are like a further one of twice the length.
+  const alike = countsOf({ ...plain, partial: [], failovers: [] }, 'most', grid, excess, 1, 0).longer
+  const upTo = chancesUpTo(most.longer.map((count, k) => count * (1 + more) + repeated * alike[k >> 1]))
   const alone = chanceAbove(upTo, most.left, cells)
   // The other outages are either absent, or short by Markov's inequality.
   let high = alone + other.share + (other.share && other.rate * period)
