@@ -1,6 +1,6 @@
 /** The reliability of parts of a top event, each by all methods that apply to it. */
 import { cdf, survival } from '../../../base/laws/index.js'
-import { exp, sum } from '../../../base/numerics/index.js'
+import { exp, pow, sum } from '../../../base/numerics/index.js'
 import { isOfShock } from '../component.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
@@ -47,17 +47,14 @@ export function ofSingles({ model, minLength, dormant }: Question, own: readonly
     const ageing = minLength === 0 ? 1 : ageingShare / (1 + ((1 - chance) * Math.min(minLength, meanDown)) / meanUp)
     if (life.kind === 'exponential' || chance === 0) return atRates(rate, rate, isSure ? rate * ageing : 0)
     return time => {
-      const low = power(survival(life, time), count)
+      const low = pow(survival(life, time), count)
       if (chance === 1 && isSure) return certain(low)
-      const high = isSure ? power(1 - chance * cdf(life, time), count) : 1
-      return { low, value: Math.max(low, Math.min(high, exp(-rate * time))), high }
+      const high = isSure ? pow(1 - chance * cdf(life, time), count) : 1
+      return { low, value: Math.min(high, pow(low, chance)), high }
     }
   })
   return { reliability: inSeries(each), because: minLength === 0 ? '' : SHORT }
 }
-
-const power = (base: number, count: number): number =>
-  count === 0 ? 1 : power(base * base, count >> 1) * (count & 1 ? base : 1)
 
 export function ofBlock(question: Question, block: Block): Answer {
   const { model, topEvent, singles, minLength, mostStates, dormant } = question
@@ -72,11 +69,15 @@ export function ofBlock(question: Question, block: Block): Answer {
     part => part.rate === 0 || isPlain(part) || (isOfShock(part) && part.cycle?.laws.life.kind === 'exponential'),
   )
   const frequency = byFrequency(question, lengths, hasShocks)
-  const all = [
-    ...(ofChain !== null && (block.isDependent || chain!.approximated.length === 0) ? [ofChain.reliability] : []),
-    // Waiting only adds outages, and dormancy only removes some.
+  // Waiting only adds outages, and dormancy only removes some.
+  const others = [
     withEnds(frequency, isMemoryless && !block.isDependent, isMemoryless && !isDormant),
     ...(hasShocks ? [] : [withEnds(byFirstLives(question, block.components), true, !isDormant)]),
+  ]
+  // The first gives the estimate. A long run that is mostly downtime says little about the start.
+  const all = [
+    ...(ofChain !== null && (block.isDependent || chain!.approximated.length === 0) ? [ofChain.reliability] : []),
+    ...(lengths.share > 0.5 ? others.toReversed() : others),
   ]
   const because = hasShocks
     ? 'overlaps of shocks'

@@ -28,7 +28,7 @@ export class TotalLength {
     if (!this.#known.has(key)) {
       const [first, ...others] = this.#random
       const own = Float64Array.from({ length: cells + 1 }, (_, k) => excessOf(first, k * cell - this.#fixed))
-      const all = others.reduce((before, step) => withStep(before, step, cell), own)
+      const all = others.reduce<Float64Array>((before, step) => withStep(before, step, cell), own)
       this.#known.set(key, all)
     }
     return this.#known.get(key)!
