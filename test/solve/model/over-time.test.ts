@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderSolveText } from '../../../src/results/report/solve/report.js'
-import { distributedDatabase, HOUR, pair, solved } from '../../support/first-outage.js'
+import { distributedDatabase, HOUR, pair, solved, standbyPair } from '../../support/first-outage.js'
 
 const only = (text: string, target: string) => solved(text, target).expectations[0]
 
@@ -10,6 +10,23 @@ describe('the first outage by formulas', () => {
     const { observed, low, high } = only(pair('1000000h', '1h'), 'first-outage(db) >= 1000y')
     expect(observed! / HOUR / (5e11 + 1.5e6)).toBeCloseTo(1, 12)
     expect(low).toBe(high)
+  })
+
+  it.each([
+    ['0%', 5200],
+    ['50%', 3500],
+    ['100%', 2650],
+  ])('of a standby pair with one crew and a dormancy of %s is that of the textbook', (dormancy, hours) => {
+    const [all, long] = solved(
+      standbyPair(dormancy),
+      'first-outage(db) >= 1d',
+      'first-outage(db, 1s) >= 1d',
+    ).expectations
+    expect(all.observed! / HOUR).toBeCloseTo(100, 4)
+    expect(all.withoutFailovers!.value / HOUR).toBeCloseTo(hours, 6)
+    // An outage is shorter than a second with a chance of 1 in 7,200.
+    expect(long.observed! / HOUR / hours).toBeCloseTo(1, 3)
+    expect(long.high! / long.low!).toBeLessThan(1.001)
   })
 
   it('has bounds for constant repairs, and they hold', () => {

@@ -26,7 +26,7 @@ export interface ComponentChain {
  * @throws {AnalysisLimitError} if it has more than `most` states
  */
 export function chainOfComponents(
-  { scenario, layout, tuning, components }: Model,
+  { scenario, layout, tuning, components }: Pick<Model, 'scenario' | 'layout' | 'tuning' | 'components'>,
   asked: readonly number[],
   { isFinal, ...limits }: { isFinal?: (down: readonly number[]) => boolean; depth?: number; most?: number } = {},
 ): ComponentChain {

@@ -1,9 +1,10 @@
 /** The components of a top event in sets that cause outages independently of each other. */
+
 import { groupBy } from '../../../base/numerics/index.js'
 import { dependentSets, queuedCrews } from '../dependent/group.js'
 import { partsOf } from '../dependent/parts.js'
-import type { Model } from '../model.js'
 import type { Structure } from '../structure.js'
+import type { Parts } from './outage-lengths.js'
 
 export interface Block {
   readonly components: readonly number[]
@@ -25,7 +26,7 @@ export interface Blocks {
  * @param repairsMatter whether the length of an outage matters
  */
 export function blocksOf(
-  model: Model,
+  model: Parts,
   { builder }: Structure,
   top: number,
   { singles, ofLeaders }: Record<'singles' | 'ofLeaders', ReadonlySet<number>>,

@@ -1,10 +1,11 @@
 /** The first outage of a block, by its Markov chain. */
+
 import { exp, log, log1p, sum } from '../../../base/numerics/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { absorptionBy, type Chain, meanTimeToAbsorption } from '../../markov/index.js'
 import { chainOfComponents } from '../dependent/component-chain.js'
-import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
+import type { Parts } from './outage-lengths.js'
 
 export interface ChainAnswer {
   /** The logarithm of the reliability. */
@@ -18,7 +19,7 @@ export interface ChainAnswer {
 
 /** Null if the chain has more than `most` states, or if chance decides whether a state is down. */
 export function byChain(
-  model: Model,
+  model: Parts,
   topEvent: CompiledTopEvent,
   own: readonly number[],
   minLength: number,

@@ -32,7 +32,7 @@ export function failoverStreams(model: Model, services: readonly number[], withF
     const { warned, falseAlarms, length = 0 } = estimate.handOvers ?? {}
     const handOvers = (warned?.rate ?? 0) + (falseAlarms?.rate ?? 0)
     const back = constant(withFailback ? estimate.handBack : 0)
-    const known = stepsOf(model.scenario, own)
+    const known = stepsOf(own, estimate)
     const streams = [streamOf(service, estimate.rate - handOvers, known, lengthOf(estimate), back, estimate)]
     const handOver = handOverOf(own)
     if (handOvers > 0) streams.push(streamOf(service, handOvers, handOver && [handOver], length, back, estimate))
@@ -64,14 +64,17 @@ function streamOf(
 }
 
 /** Of a standby: the detection, the wait for a person, and the promotion. Null for other protocols. */
-function stepsOf({ crews = [] }: Scenario, { standby, redundancy, manual }: Service): Law[] | null {
+function stepsOf({ standby, redundancy, manual }: Service, estimate: FailoverDowntime): Law[] | null {
   const own = standby ?? (redundancy.kind === 'standby' ? { ...redundancy.config, monitor: redundancy.monitor } : null)
   if (own === null) return null
   const silence = horizonOf(own.monitor)
   const steps = [uniform(Math.max(0, silence - own.monitor.heartbeat), silence), own.promotion]
   if (manual === undefined) return steps
-  const crew = manual.crew === undefined ? undefined : crews[manual.crew]
-  const wait: Law = { kind: 'shifted', law: manual.time, by: mean(crew?.response ?? constant(0)) }
+  const wait: Law = {
+    kind: 'shifted',
+    law: manual.time,
+    by: Math.max(0, (estimate.manual?.length ?? 0) - mean(manual.time)),
+  }
   const parts = [
     { weight: 1 - manual.fails, law: constant(0) },
     { weight: manual.fails, law: wait },
@@ -79,7 +82,7 @@ function stepsOf({ crews = [] }: Scenario, { standby, redundancy, manual }: Serv
   return [...steps, manual.fails === 1 ? wait : mixture(parts)]
 }
 
-/** Whether the wait of a manual failover for its crew is not in its length. */
+/** Whether a manual failover waits for its crew for a random time, of which its length has only the mean. */
 export function waitsForCrew({ crews = [], services }: Scenario, s: number): boolean {
   const { hours, response } = crews[services[s].manual?.crew ?? -1] ?? {}
   return hours !== undefined || (response !== undefined && quantile(response, 0) < mean(response))

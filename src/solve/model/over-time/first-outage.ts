@@ -1,9 +1,12 @@
 /** The time from all up and new to the first outage of a service. */
+
 import { exp, sum } from '../../../base/numerics/index.js'
 import { dependenciesOf, hasLeader, needsAll, nodesByMember, preventionOf } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { type BoundedEstimate, exactly } from '../bounds.js'
 import { isOfShock } from '../component.js'
+import { componentsOf } from '../components.js'
+import { doubtsOf } from '../dependent/doubts.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { Structure } from '../structure.js'
@@ -11,7 +14,7 @@ import { successionOf } from '../succession.js'
 import { blocksOf } from './blocks.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
 import { type Answer, ofBlock, ofSingles } from './of-block.js'
-import { OutageLengths, singlesOf } from './outage-lengths.js'
+import { downtimeOf, OutageLengths, type Parts, singlesOf } from './outage-lengths.js'
 import { anyOf, atRates, inSeries, meanTimeOf, type Range, SAME, tightest } from './reliability.js'
 
 export interface OutagesAsked {
@@ -173,7 +176,13 @@ function ratesOfFailovers(model: Model, s: number, minLength: number): Record<'m
   const rates = { most: rateOfOthers(model, s, mayReach), usual: 0, least: 0 }
   for (const stream of failoverStreams(model, model.inSeries(s), false)) {
     const { service: n, usual, least, most } = stream
-    const parts = model.ask(structure.ownDown(n)).components.map(c => components[c])
+    const own = model.ask(structure.ownDown(n)).components
+    const parts = own.map(c => components[c])
+    // The old primary may be back before a person is.
+    const stays =
+      scenario.services[n].manual === undefined
+        ? 1
+        : Math.min(1, ...new Set(own.map(c => downtimeOf(model, c).reaches(minLength))))
     // The rate of the long run holds from the start only without ageing, and if members are mostly up.
     const isSteady = parts.every(
       ({ cycle, rate, unavailability }) =>
@@ -187,7 +196,7 @@ function ratesOfFailovers(model: Model, s: number, minLength: number): Record<'m
     rates.most +=
       most.rate * mayReach(stream) * (found !== null && 'estimate' in found && found.estimate.handBack > 0 ? 2 : 1)
     rates.usual += usual.rate * usual.length.reaches(minLength)
-    rates.least += isSteady ? least.rate * least.length.reaches(minLength) : 0
+    rates.least += isSteady ? stays * least.rate * least.length.reaches(minLength) : 0
   }
   return rates
 }
@@ -211,9 +220,16 @@ function ofStructure(
         })
   const topOf = (within: Structure): number => within.onClock(within.serviceDown(s))
   const top = topOf(structure)
-  const topEvent = model.ask(top, { structure, components })
-  const singles = singlesOf(model, topEvent)
-  const usual = leaders === null ? singles : singlesOf(model, model.ask(topOf(model.structure)))
+  const parts = withoutDependence(model)
+  const topEvent = model.ask(top, { structure, components: parts.components })
+  const singles = singlesOf(parts, topEvent)
+  const usual =
+    leaders === null
+      ? singles
+      : singlesOf(
+          parts,
+          model.ask(topOf(model.structure), { structure: model.structure, components: parts.components }),
+        )
   const ofLeaders = new Set([...singles].filter(c => !usual.has(c)))
   const dormant = new Set(
     scenario.services.flatMap(({ dormancy }, n) =>
@@ -224,17 +240,18 @@ function ofStructure(
             .flat(),
     ),
   )
-  const question = { model, topEvent, singles, minLength, dormant, mostStates }
+  const lacksDependence = doubtsOf(model, topEvent)?.lacks.some(lack => !/too large|shards/.test(lack)) === true
+  const question = { model: parts, lacksDependence, topEvent, singles, minLength, dormant, mostStates }
   const isKept = (c: number): boolean => c < components.length && !model.calendar.has(components[c].id)
   const split =
     topEvent.shocks === null
-      ? blocksOf(model, structure, top, { singles, ofLeaders }, minLength > 0)
+      ? blocksOf(parts, structure, top, { singles, ofLeaders }, minLength > 0)
       : {
           singles: [...singles],
           blocks: [
             {
               components: topEvent.components.filter(c => !singles.has(c)),
-              isDependent: model.scenario.crews !== undefined || model.scenario.spares !== undefined,
+              isDependent: model.hasDependence,
               sharesWithLeader: false,
             },
           ],
@@ -251,13 +268,22 @@ function ofStructure(
       : rateOfJoined(
           model,
           s,
-          new OutageLengths(model, topEvent, topEvent.components.filter(isKept), singles),
+          new OutageLengths(parts, topEvent, topEvent.components.filter(isKept), singles),
           minLength,
         )
   return together([
     ...(joined > 0 ? [{ reliability: atRates(joined, 0, 0), because: 'outages that overlap' }] : []),
     ...all,
   ])
+}
+
+/** Bounds start from parts that neither wait nor are dormant, and chains know these things themselves. */
+function withoutDependence(model: Model): Parts {
+  const { scenario, layout, tuning, components, cache } = model
+  if (!model.hasDependence) return model
+  const plain = new Map(componentsOf(scenario, layout, tuning, cache).map(one => [one.id, one]))
+  const own = components.map(one => (one.dependence === undefined ? one : { ...plain.get(one.id)!, set: one.set }))
+  return { scenario, layout, tuning, components: own }
 }
 
 /** More outages than this are not taken to overlap. */

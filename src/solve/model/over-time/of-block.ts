@@ -2,20 +2,21 @@
 import { cdf, survival } from '../../../base/laws/index.js'
 import { exp, pow, sum } from '../../../base/numerics/index.js'
 import { isOfShock } from '../component.js'
-import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
 import type { Block } from './blocks.js'
 import { byChain, type ChainAnswer } from './by-chain.js'
-import { downtimeOf, isPlain, OutageLengths } from './outage-lengths.js'
+import { downtimeOf, isPlain, OutageLengths, type Parts } from './outage-lengths.js'
 import { atRates, certain, inSeries, type Reliability, tightest, UNKNOWN } from './reliability.js'
 
 export interface Question {
-  readonly model: Model
+  readonly model: Parts
   readonly topEvent: CompiledTopEvent
   readonly singles: ReadonlySet<number>
   readonly minLength: number
   /** The nodes that may age more slowly than their components say. */
   readonly dormant: ReadonlySet<number>
+  /** Whether chains of dependent parts lack something, such as other work of their crews. */
+  readonly lacksDependence: boolean
   readonly mostStates: number
 }
 
@@ -97,15 +98,18 @@ const FAILURES = 4
 
 /** @param ignoresDormancy whether the chain lets dormant nodes age at full speed */
 function withMargins(
-  { model }: Question,
-  { components, sharesWithLeader }: Block,
+  { model, lacksDependence }: Question,
+  { components, isDependent, sharesWithLeader }: Block,
   { logAt, mean, approximated, tooShort }: ChainAnswer,
   { share, repeated }: OutageLengths,
   ignoresDormancy: boolean,
 ): Answer {
   const parts = components.map(c => model.components[c])
-  if (approximated.length > 0)
-    return { reliability: time => ({ ...UNKNOWN, value: exp(logAt(time)) }), because: approximated[0] }
+  if (approximated.length > 0 || (isDependent && lacksDependence))
+    return {
+      reliability: time => ({ ...UNKNOWN, value: exp(logAt(time)) }),
+      because: approximated[0] ?? 'waits and dormancy',
+    }
   const shared = parts.filter(
     ({ part, effect }) => effect.kind === 'stop' && effect.nodes.length > 0 && part.kind !== 'node',
   )
@@ -150,8 +154,9 @@ function byFrequency(
 ): Reliability {
   const { share, repeated, longestRest, rate: ofAll } = lengths
   const rate = lengths.rateOf(minLength)
-  const whole = topEvent.probability(model.probabilities)
-  const [less, more] = topEvent.margins(model.probabilities).map(margin => margin && margin / whole)
+  const probabilities = model.components.map(({ probability }) => probability)
+  const whole = topEvent.probability(probabilities)
+  const [less, more] = topEvent.margins(probabilities).map(margin => margin && margin / whole)
   // The lengths of outages by several victims are not known.
   const isRough = hasShocks && minLength > 0
   const most = share < 1 ? ((isRough ? ofAll : rate) * (1 + more)) / (1 - share) : Infinity

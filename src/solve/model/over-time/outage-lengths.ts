@@ -11,18 +11,25 @@ import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
 import { TotalLength } from './total-length.js'
 
+/** What the formulas for lengths need of a model. */
+export type Parts = Pick<Model, 'scenario' | 'layout' | 'tuning' | 'components'>
+
+/** Whether it fails and is repaired whatever happens to others. */
+export const isIndependent = (component: Component): boolean =>
+  !isOfShock(component) && component.dependence === undefined
+
 /** Whether its failures are a Poisson process while it is up, and its downtime is its own repair. */
 export const isPlain = (component: Component): boolean =>
-  component.cycle?.laws.life.kind === 'exponential' && !isOfShock(component) && component.meanDown < Infinity
+  component.cycle?.laws.life.kind === 'exponential' && isIndependent(component) && component.meanDown < Infinity
 
 /** What one evaluation of a top event costs, in nodes of its diagram. */
-export const workOf = (topEvent: CompiledTopEvent, { components }: Model): number =>
-  (topEvent.size * (topEvent.hasShards ? 20 : 1) + components.length) * (topEvent.shocks?.states ?? 1) + 50
+export const workOf = (topEvent: CompiledTopEvent, { components }: Parts): number =>
+  (topEvent.work * (topEvent.hasShards ? 20 : 1) + components.length) * (topEvent.shocks?.states ?? 1) + 50
 
-const lengths = new WeakMap<Model, Map<string, TotalLength>>()
+const lengths = new WeakMap<Parts, Map<string, TotalLength>>()
 
 /** How long a failure keeps its nodes down. */
-export function downtimeOf(model: Model, c: number): TotalLength {
+export function downtimeOf(model: Parts, c: number): TotalLength {
   const steps = stepsOf(model, model.components[c])
   const known = lengths.get(model) ?? new Map<string, TotalLength>()
   lengths.set(model, known)
@@ -31,7 +38,7 @@ export function downtimeOf(model: Model, c: number): TotalLength {
   return known.get(key)!
 }
 
-function stepsOf({ scenario }: Model, { cycle, meanDown, effect }: Component): Law[] {
+function stepsOf({ scenario }: Parts, { cycle, meanDown, effect }: Component): Law[] {
   if (cycle === undefined || meanDown === Infinity) return [constant(Math.min(meanDown, Number.MAX_VALUE))]
   const rest = meanDown - cycle.meanRepair
   const boot = effect.kind === 'stop' && effect.nodes.length > 0 ? scenario.nodes[effect.nodes[0]].boot : constant(0)
@@ -49,13 +56,13 @@ export class OutageLengths {
   readonly repeated: number
   /** The longest mean rest of a repair among the components that cause no outage alone. */
   readonly longestRest: number
-  readonly #model: Model
+  readonly #model: Parts
   readonly #topEvent: CompiledTopEvent
   readonly #own: readonly number[]
   readonly #lengths: readonly TotalLength[]
 
   /** @param own the components that fail. The others stay up. */
-  constructor(model: Model, topEvent: CompiledTopEvent, own: readonly number[], singles: ReadonlySet<number>) {
+  constructor(model: Parts, topEvent: CompiledTopEvent, own: readonly number[], singles: ReadonlySet<number>) {
     const { components } = model
     this.#model = model
     this.#topEvent = topEvent
@@ -118,7 +125,7 @@ function restOf(steps: readonly Law[]): number {
 }
 
 /** The components that take the service down alone. */
-export function singlesOf({ components }: Model, topEvent: CompiledTopEvent): Set<number> {
+export function singlesOf({ components }: Parts, topEvent: CompiledTopEvent): Set<number> {
   const alone = topEvent.eachDownAndUp(new Float64Array(components.length))
   return new Set(topEvent.components.filter((c, i) => alone[i].down === 1 && !isOfShock(components[c])))
 }

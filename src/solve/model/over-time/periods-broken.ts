@@ -1,25 +1,29 @@
 /** The chance that a month or a year has more downtime than a target allows. */
-import { mean, quantile } from '../../../base/laws/index.js'
+
+import { exponential, mean, quantile } from '../../../base/laws/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { monthLength, yearLength } from '../../../base/units/index.js'
+import { monthLength, YEAR, yearLength } from '../../../base/units/index.js'
 import { type Period, periodBoundaries } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { errorsOf } from '../component.js'
 import { TRUST } from '../failover.js'
+import { componentImportances } from '../importance.js'
 import type { Model } from '../model.js'
+import type { CompiledTopEvent } from '../top-event.js'
 import { chanceAbove, chancesUpTo, type OutageCounts } from './downtime-in-period.js'
 import { type FailoverStream, failoverStreams, type Stream, waitsForCrew } from './failover-lengths.js'
-import { downtimeOf, isPlain, OutageLengths, singlesOf, workOf } from './outage-lengths.js'
+import { downtimeOf, isIndependent, isPlain, OutageLengths, singlesOf, workOf } from './outage-lengths.js'
+import { TotalLength } from './total-length.js'
 
 /** A fault that fails a share of the requests. */
-interface Partial extends Stream {
+interface PartialStream extends Stream {
   readonly share: number
 }
 
 /** Outages that come as Poisson processes, or that the estimate takes for such. */
 interface Outages {
   readonly total: OutageLengths
-  readonly partial: readonly Partial[]
+  readonly partial: readonly PartialStream[]
   readonly failovers: readonly FailoverStream[]
 }
 
@@ -95,7 +99,8 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
   const series = model.inSeries(s)
   const [weighted, topEvent] = [structure.serviceDown(s), structure.totalOutage(s)].map(top => model.ask(top))
   const singles = singlesOf(model, topEvent)
-  const total = new OutageLengths(model, topEvent, topEvent.components, singles)
+  const independent = topEvent.components.filter(c => isIndependent(components[c]))
+  const total = new OutageLengths(model, topEvent, independent, singles)
   const own = topEvent.components.filter(c => isPlain(components[c]))
   const effects = weighted.eachDownAndUp(probabilities)
   const partial = weighted.components.flatMap((c, i) => {
@@ -113,11 +118,11 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
       .ask(structure.totalOutage(n))
       .components.every(c => components[c].cycle?.laws.life.kind === 'exponential' || components[c].rate === 0)
   const plain = {
-    total: own.length === topEvent.components.length ? total : new OutageLengths(model, topEvent, own, singles),
+    total: own.length === independent.length ? total : new OutageLengths(model, topEvent, own, singles),
     partial: partial.filter(one => one.isPlain),
     failovers: failovers.filter(({ service }) => isRegular(service)),
   }
-  const all = { total, partial, failovers }
+  const all = { total, partial: [...partial, ...dependentOutages(model, topEvent, total)], failovers }
   const [whole, rest] = [figuresOf(all), figuresOf(plain)]
   const ofSeveral = (plain.total.rate - plain.total.ofSingles) / plain.total.rate || 0
   const repeated = plain.total.repeated * ofSeveral
@@ -145,7 +150,7 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
       rate: uncounted > 1e-3 * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate),
       share: Math.max(0, whole.share - rest.share) + uncounted,
       because:
-        isSmall && uncounted < whole.share - rest.share ? 'failures that do not come at a constant rate' : u.because,
+        isSmall && uncounted < whole.share - rest.share ? 'failures that depend on age or on each other' : u.because,
     },
     fewer: Math.min(1, unsure + repeated),
     more: unsure,
@@ -153,6 +158,25 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     after,
   }
 }
+
+/** The outages that need a shock, a wait or a dormant part. The estimate gives them exponential lengths. */
+function dependentOutages(model: Model, topEvent: CompiledTopEvent, others: OutageLengths): PartialStream[] {
+  const { components, probabilities } = model
+  if (topEvent.components.every(c => isIndependent(components[c]))) return []
+  const rate = sum(componentImportances(topEvent, components, probabilities).map(one => one.rate)) - others.rate
+  const share = topEvent.probability(probabilities) - others.share
+  return share > 0
+    ? [
+        {
+          rate: Math.max(rate, share / LONGEST),
+          length: new TotalLength([exponential(Math.min(LONGEST, share / Math.max(0, rate)))]),
+          share: 1,
+        },
+      ]
+    : []
+}
+
+const LONGEST = 1000 * YEAR
 
 /** With the failovers at their worst. */
 function figuresOf({ total, partial, failovers }: Outages): { readonly rate: number; readonly share: number } {
