@@ -92,6 +92,8 @@ export interface SystemFailure {
   /** How strong it is, where that varies: `8 times`, `of 5%`. */
   readonly amount: string
   readonly lifetime: Law
+  /** The share of failures that a monitor announces, how long before, and the mean time between its false alarms. */
+  readonly warning?: { readonly share: number; readonly lead: Law; readonly falseEvery?: number }
   /** The successive steps that take any time, including the boot. */
   readonly repair: readonly { readonly step: string; readonly law: Law }[]
 }

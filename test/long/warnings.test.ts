@@ -11,7 +11,8 @@ const downShares = (text: string, trials: number) =>
   meanOver(ofService(trialsOf(scenarioOf(text), trials)).map(({ downtime, measured }) => downtime / measured))
 
 /** Repairs outlast the detection, and are too short for both members to be down together. */
-const failing = (warning: string) => `mtbf: 10d, mttr: { constant: 20s }${warning && `, warning: { lead: 10m, ${warning} }`}`
+const failing = (warning: string) =>
+  `mtbf: 10d, mttr: { constant: 20s }${warning && `, warning: { lead: 10m, ${warning} }`}`
 
 describe('a warned pair', () => {
   it('is down for λ ((1 - share) failover + share hand-over) + hand-over / false-every', () => {
@@ -49,7 +50,9 @@ describe('the leap', () => {
     ['a warm standby', 'count: 3', 'standby: { promotion: 10s, hand-over: 2s, dormancy: 30% }', 8],
     ['Raft', 'count: 3', 'protocol: { raft: { heartbeat: 1s, election-timeout: 4s..8s } }', 8],
   ])('leaves the hand-overs of %s as they are', (_, count, keys, trials) => {
-    const scenario = scenarioOf(`horizon: 3h\nnodes: { db: { ${count}, ${node} } }\nservices: { db: { on: db, ${keys} } }`)
+    const scenario = scenarioOf(
+      `horizon: 3h\nnodes: { db: { ${count}, ${node} } }\nservices: { db: { on: db, ${keys} } }`,
+    )
     const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, trials))
     expect(leap.leapt[0]).toBeGreaterThan(0.5)
     const compared = compareFidelities(leap, full, 1e-4, 4.5)

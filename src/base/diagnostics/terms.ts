@@ -96,6 +96,10 @@ export const terms: readonly Term[] = [
   ),
   term('preset', 'A model of a real product with its own settings and defaults, such as `protocol: patroni`.'),
   term(
+    'preventive failover, hand-over, false alarm',
+    'A primary or leader whose failure is announced by a `warning` hands over while it still runs. That is shorter than a failover, but a false alarm costs a hand-over too.',
+  ),
+  term(
     'property, invariant',
     'A rule that a protocol must never break, such as at most one leader in a term. `nines check` searches for a run that breaks one.',
   ),

@@ -31,6 +31,7 @@ export const SYSTEM = [
   'racks',
   'domains',
   'network',
+  'crews',
   'nodes',
   'services',
   'detectors',
@@ -46,6 +47,8 @@ export function scaledInputs(tree: MapTree, factor: number): UncertainInput[] {
   return inputsWhere(tree, (part, path) => {
     if (!SYSTEM.includes(path[0]) || path.includes('at') || path.includes('uncertain')) return null
     if (path.at(-2) === 'errors' && path.at(-1) === 'share') return scaledShare(part, factor)
+    if (path.at(-2) === 'warning' && path.at(-1) === 'share') return scaledShare(part, factor)
+    if (path.at(-2) === 'standby' && ['fails', 'dormancy'].includes(path.at(-1)!)) return scaledShare(part, factor)
     if (path[0] === 'faults' && path.length === 3 && ['probability', 'hits'].includes(path[2]))
       return scaledShare(part, factor)
     const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)

@@ -63,6 +63,13 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
       ['failover', 'promotion: 30s', 'promotion: 15s', 'promotion: 1m'],
     ],
   },
+  // The careful monitor beats none, and none beats the eager one.
+  'false-alarms': {
+    trials: 10,
+    holds: r => down(r, 'careful') < down(r, 'no-monitor') && down(r, 'no-monitor') < down(r, 'eager'),
+    related: ['false-every: 2d', 'false-every: 20d'],
+    unrelated: [['lead', 'lead: 10m', 'lead: 5m', 'lead: 20m']],
+  },
   // Least connections fails the fewest requests, by far, and has the shortest tail.
   balancers: {
     // With a time-out of 500 ms, round robin fails no request in about one trial of four.

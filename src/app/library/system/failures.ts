@@ -8,10 +8,11 @@ function stepsOf({ detect, diagnose, repair, restore }: FailureMode['repair'], b
   return steps.filter(([, law]) => mean(law) > 0).map(([step, law]) => ({ step, law }))
 }
 
-function failureOf({ name, effect, factor, lifetime, repair }: FailureMode, boot?: Law): SystemFailure {
+function failureOf({ name, effect, factor, lifetime, repair, warning }: FailureMode, boot?: Law): SystemFailure {
   return {
     ...{ name, effect, lifetime, amount: effect === 'slow' ? `${factor} times` : '' },
     repair: stepsOf(repair, boot),
+    ...(warning && { warning }),
   }
 }
 

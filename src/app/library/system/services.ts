@@ -2,7 +2,16 @@ import { mean } from '../../../base/laws/index.js'
 import { formatRounded, printRatio } from '../../../base/units/index.js'
 import type { SystemLink, SystemService } from '../../../results/index.js'
 import { kindText } from '../../../results/report/index.js'
-import { horizonOf, kindOf, type PodSet, type Scenario, type Service, type Sharding } from '../../../scenario/index.js'
+import {
+  handOverOf,
+  horizonOf,
+  kindOf,
+  type PodSet,
+  preventionOf,
+  type Scenario,
+  type Service,
+  type Sharding,
+} from '../../../scenario/index.js'
 import { singlePointsOfFailure } from '../../../solve/model/index.js'
 
 const CONTROLLERS: Readonly<Record<PodSet['kind'], string>> = {
@@ -27,6 +36,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
       balancerOf(service),
       ...failoverOf(service),
       ...standbyOf(scenario, service),
+      reactionText(scenario, service),
       errorsOf(service),
       ...risksOf(scenario, s),
     ].filter(text => text !== undefined),
@@ -35,6 +45,14 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
     links: linksOf(scenario, service),
     singlePoints: singlePointsOfFailure(scenario, id),
   }
+}
+
+function reactionText(scenario: Scenario, service: Service): string | undefined {
+  const reaction = preventionOf(scenario, service)
+  if (reaction !== 'hand-over') return reaction === null ? undefined : 'drains warned nodes'
+  const time = handOverOf(service)
+  const length = time === null ? 0 : mean(time)
+  return `hands over${length > 0 && length < Infinity ? ` in ${formatRounded(length)}` : ''} if warned`
 }
 
 /** `10% of attempts fail`. The text names attempts, because the service stays up. */

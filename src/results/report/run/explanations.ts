@@ -16,6 +16,7 @@ import { isRetryStorm, retryLines } from './retry-facts.js'
 import { MOST_RISKS, riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
 import { imbalanceOf } from './traffic-facts.js'
+import { warningLines } from './warning-facts.js'
 
 /** What stands under a target: its figure in other words, its causes, and what would help. */
 export type Explanation = Required<Pick<ExpectationRow, 'lines' | 'blocks'>>
@@ -53,6 +54,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   return {
     lines: [
       ...(joined.length <= COLUMNS - 6 ? [joined] : lines),
+      ...warningLines(service, periodOf(result)),
       ...(service.shardsDown?.value ? [shardsText(service.shardsDown.value, periodOf(result))] : []),
     ],
     blocks: [

@@ -32,6 +32,12 @@ export function assumptionsTable(system: SystemView): Content {
       ),
     sound.length > 0 && aside(html`Assumed never to fail by themselves: ${names}.`),
     table({
+      titles: ['warned part', 'failure', 'announced', 'lead', 'false alarms'],
+      rows: families.flatMap(({ name, parts }) =>
+        system.profiles[parts[0].profile].flatMap(one => warningRows(name, one)),
+      ),
+    }),
+    table({
       titles: ['injected fault', 'effect', 'when', 'lasts'],
       rows: system.faults.map(fault => faultCells(fault, system)),
     }),
@@ -89,6 +95,14 @@ function cellsOf({ name, effect, amount, lifetime, repair }: SystemFailure): Con
     meanText(sum(repair.map(({ law }) => mean(law)))),
     isUsual ? 'exponential' : lines.map(line => html`<div>${line}</div>`),
   ]
+}
+
+function warningRows(part: Content, { name, warning }: SystemFailure): Content[][] {
+  if (warning === undefined) return []
+  const { share, lead, falseEvery } = warning
+  const alarms = falseEvery === undefined ? 'none' : `every ${duration(falseEvery)} on average`
+  const ahead = lead.kind === 'constant' ? duration(lead.value) : describe(lead)
+  return [[part, named(name), `${inPercent(share)}%`, ahead, alarms]]
 }
 
 function effectOf(
