@@ -7,6 +7,7 @@ const change = z.strictObject({
   names: z.array(z.string()).optional(),
   unavailability: share,
   meets: z.boolean(),
+  isEstimate: z.literal(true).optional(),
   edits: z.array(z.strictObject({ path: z.array(z.string()), value: z.string().nullable() })).optional(),
 })
 

@@ -23,6 +23,8 @@ export interface AdvisedChange {
   readonly unavailability: number
   /** Whether the upper bound of the unavailability meets the target, and not only its estimate. */
   readonly meets: boolean
+  /** Present if the figure depends on hours or distributions that the formulas only estimate. */
+  readonly isEstimate?: true
   /** The change in the scenario file, with the steps before it. Absent if no key of the file expresses it. */
   readonly edits?: readonly ScenarioEdit[]
 }

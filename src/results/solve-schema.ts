@@ -52,6 +52,7 @@ const change = z.strictObject({
   instruction: z.string().optional(),
   names: z.array(z.string()).optional(),
   unavailability: share,
+  isEstimate: z.literal(true).optional(),
   cost: z.strictObject({ amount: z.number(), currency: z.string() }).optional(),
 })
 

@@ -227,6 +227,8 @@ export interface Change {
   readonly names?: readonly string[]
   /** Unavailability of the service after the change. */
   readonly unavailability: number
+  /** Present if that depends on hours or distributions that the formulas only estimate. */
+  readonly isEstimate?: true
   /** What the change adds to the running cost of a month; absent if that is not known. */
   readonly cost?: { readonly amount: number; readonly currency: string }
 }

@@ -1,6 +1,6 @@
 import { hasErrors } from '../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../results/index.js'
-import { type FailureTime, type FaultPart, failureEdits, halvingEdits } from './failure-edits.js'
+import { type FailureTime, type FaultPart, failureEdits, halvingEdits, scalingEdits } from './failure-edits.js'
 import type { DomainBody, Nested } from './language/domains.js'
 import type { NodeGroup } from './language/nodes.js'
 import type { Root } from './language/root.js'
@@ -61,16 +61,36 @@ export class Draft {
     return made && { draft: new Draft(made.parsed, this.#file, this.#read), scenario: made.scenario }
   }
 
+  /** Changes some keys, and reads the file again; null if that would be refused. */
+  withEdits(edits: readonly ScenarioEdit[]): ReadDraft | null {
+    return this.#with({}, edits).reread()
+  }
+
+  /** Multiplies the times at some paths, and reads the file again; null if no edit can do that. */
+  withScaled(paths: readonly Path[], factor: number): ReadDraft | null {
+    const edits = scalingEdits(this.#tree(), paths, factor)
+    return edits && this.withEdits(edits)
+  }
+
+  /** The path of each `warning` of the groups on which a service runs. */
+  warningsOf(service: string): Path[] {
+    return this.groupsOf(service).flatMap(group => {
+      const { value } = this.#group(group)
+      const others = value.failures.flatMap(mode => (mode.value.warning ? [['failures', mode.name]] : []))
+      return [...(value.warning ? [[]] : []), ...others].map(inner => ['nodes', group, ...inner, 'warning'])
+    })
+  }
+
   /** Multiplies the times of a family of failures, and reads the file again; null if no edit can do that. */
   withTimes(family: string, time: FailureTime, factor: number): ReadDraft | null {
     const edits = failureEdits(this.#root, this.#tree(), family, time, factor)
-    return edits && this.#with({}, edits).reread()
+    return edits && this.withEdits(edits)
   }
 
   /** Halves the time to detect a fault, or its share of requests, and reads the file again; null if no edit can do that. */
   withHalved(fault: string, part: FaultPart): ReadDraft | null {
     const edits = halvingEdits(this.#root, this.#tree(), fault, part)
-    return edits && this.#with({}, edits).reread()
+    return edits && this.withEdits(edits)
   }
 
   /** The scenario without workloads, operations and expectations; null if the file would be refused. */

@@ -54,6 +54,19 @@ export function halvingEdits(root: Root, tree: MapTree, fault: string, part: Fau
   return value && [{ path, value: flowOf(value) }]
 }
 
+/** The edits that multiply the times at those of the paths that the file has. Null if it has none, or one is uncertain. */
+export function scalingEdits(tree: MapTree, paths: readonly Path[], factor: number): ScenarioEdit[] | null {
+  const edits: ScenarioEdit[] = []
+  for (const path of paths) {
+    const written = valueAt(tree, path)
+    if (written === undefined) continue
+    const value = multiplied(written, path, 'down', factor)
+    if (value === null) return null
+    edits.push({ path, value: flowOf(value) })
+  }
+  return edits.length === 0 ? null : edits
+}
+
 const pathOfFault = ({ faults }: Root, tree: MapTree, f: number): Path => [
   'faults',
   entryOf(tree, 'faults')?.value.kind === 'list' ? `${f + 1}` : faults[f].name,

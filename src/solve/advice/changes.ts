@@ -14,11 +14,12 @@ import {
 import { failingLess, failingOverFaster, namesIn, repairingFaster } from './instructions.js'
 import { moreMembers } from './more-members.js'
 import { saferFailover } from './safer-failover.js'
+import { shorterWaits } from './shorter-waits.js'
 import { smallerIncidents } from './smaller-incidents.js'
 
 /**
- * Possible improvements of a service: one more replica, one more domain, faster failover, faster repair, fewer
- * failures.
+ * Possible improvements of a service: one more replica, one more domain, faster failover, shorter waits, faster
+ * repair, fewer failures.
  */
 export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
   const { design, model, unavailability } = solved
@@ -27,7 +28,8 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
   const shares = sharesOf(solved)
   const failovers = model.failoverShare(s)
   const gainOf = (components: readonly number[], part: number): number => {
-    if (model.periodic.size > 1) return unavailability
+    // A shorter repair also shortens the waits of others.
+    if (model.periodic.size > 1 || model.hasDependence) return unavailability
     const share = components.reduce((sum, c) => sum + (shares.get(c) ?? 0), 0)
     // Where the service is often down, failures hide each other's shares.
     return Math.min(unavailability, (part * share) / Math.max(Number.MIN_VALUE, 1 - unavailability) + failovers)
@@ -60,6 +62,7 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
   return [
     ...byGain.flat(),
     ...services.flatMap(n => [...fasterFailover(design, model, n), ...saferFailover(design, model, n)]),
+    ...shorterWaits(solved, s),
     ...[...shares.keys()].flatMap(c => smallerIncidents(design, model.components[c], gainOf([c], HALF))),
     ...familiesOf(model, [...shares.keys()]).flatMap(family =>
       (['down', 'up'] as const).map(time => ({

@@ -17,12 +17,15 @@ export interface SolvedDesign {
   readonly unavailability: number
 }
 
-/** `members` and `domains` change the structure. The others change times, or the share of a fault. */
-export type ChangeKind = 'members' | 'domains' | 'failover' | FailureTime | FaultPart
+/** What repairs wait for: the size of a crew, its hours or its days, a stock, and the time of a response or delivery. */
+type WaitKind = 'crew' | 'hours' | 'days' | 'spare' | 'delay'
+
+/** `members` and `domains` change the structure. The others change times, waits, false alarms or the share of a fault. */
+export type ChangeKind = 'members' | 'domains' | 'failover' | 'alarms' | WaitKind | FailureTime | FaultPart
 
 export const isStructural = (kind: ChangeKind): boolean => kind === 'members' || kind === 'domains'
 
-interface Described {
+export interface Described {
   /** The wording of `Change.what`. */
   readonly what: string
   readonly instruction: string

@@ -1,6 +1,6 @@
 import { nearly } from '../../base/numerics/index.js'
 import type { Change, SolvedService } from '../../results/index.js'
-import { runningCost } from '../model/index.js'
+import { isEstimate, runningCost } from '../model/index.js'
 import { candidatesFor } from './changes.js'
 import { isStructural, type LazyChanges, type SolvedDesign } from './design.js'
 import { Search, type SolvedChange } from './search.js'
@@ -45,6 +45,7 @@ const changeOf = ({ what, instruction, names, solved }: SolvedChange): Change =>
   instruction,
   names,
   unavailability: solved.unavailability,
+  ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true }),
 })
 
 /** With prices, changes of nodes and domains come first. The price of a faster repair or a longer life is not known. */

@@ -1,32 +1,67 @@
+/** Fewer failovers that need a person, and cheaper warnings. */
 import { printRatio } from '../../base/units/index.js'
+import type { Scenario, Service } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
-import type { CandidateChange, LazyChanges, TunedScenario } from './design.js'
+import type { LazyChanges, TunedScenario } from './design.js'
+import { halved } from './instructions.js'
+import { lazySetting, type Setting } from './settings.js'
 
-/** Fewer failovers that need a person: half as many, or none in place of all. */
 export function saferFailover(design: TunedScenario, model: Model, s: number): LazyChanges[] {
   const found = model.failover(s)
-  const manual = found !== null && 'estimate' in found ? found.estimate.manual : undefined
-  if (manual === undefined || manual.unavailability === 0) return []
-  const { id, manual: written } = design.scenario.services[s]
-  const { fails } = manual
-  const factor = fails === 1 ? 0 : fails / written!.fails / 2
-  const change: CandidateChange = {
+  if (found === null || 'why' in found) return []
+  const { manual, handOvers } = found.estimate
+  const service = design.scenario.services[s]
+  const ofAlarms = handOvers?.falseAlarms.unavailability ?? 0
+  const ofHandOvers = ofAlarms + (handOvers?.warned.unavailability ?? 0)
+  const all: (readonly [Setting | null, number])[] = [
+    [manual === undefined ? null : failingLess(service, manual.fails), manual?.unavailability ?? 0],
+    [fewerAlarms(service), ofAlarms],
+    [handOvers === undefined ? null : fasterHandOver(service, handOvers.length), ofHandOvers],
+    [ignoringWarnings(design.scenario, service), ofHandOvers],
+  ]
+  return all.flatMap(([setting, gain]) => (setting === null || gain === 0 ? [] : [lazySetting(design, setting, gain)]))
+}
+
+/** Half as many need a person, or none in place of all. */
+function failingLess({ id }: Service, fails: number): Setting {
+  const value = printRatio(fails === 1 ? 0 : fails / 2)
+  return {
     kind: 'failover',
     names: [id],
     what: fails === 1 ? `${id}: automatic failover` : `${id}: half as many failovers fail`,
     instruction:
       fails === 1
         ? `Automate the failover of ${id}`
-        : `Test the failover of ${id} until ${printRatio(fails / 2)} fail, not ${printRatio(fails)}`,
-    design: { ...design, tuning: { ...design.tuning, fails: { ...design.tuning.fails, [id]: factor } } },
+        : `Test the failover of ${id} until ${value} fail, not ${printRatio(fails)}`,
+    edit: draft => draft.withEdits([{ path: ['services', id, 'standby', 'fails'], value }]),
   }
-  return [
-    {
-      kind: 'failover',
-      key: `${s} fails ${fails}`,
-      mostGain: manual.unavailability,
-      reads: 0,
-      changes: () => [change],
-    },
-  ]
+}
+
+const fewerAlarms = ({ id }: Service): Setting => ({
+  ...{ kind: 'alarms', names: [id], what: `${id}: half as many false alarms` },
+  instruction: `Halve the false alarms of ${id}`,
+  edit: draft =>
+    draft.withScaled(
+      draft.warningsOf(id).map(path => [...path, 'false-every']),
+      2,
+    ),
+})
+
+const fasterHandOver = ({ id }: Service, length: number): Setting => ({
+  ...{ kind: 'failover', names: [id], what: `${id}: hand-over in half the time` },
+  instruction: `Let ${id} hand over ${halved(length)}`,
+  edit: draft => draft.withScaled([['services', id, 'standby', 'hand-over']], 0.5),
+})
+
+/** Null if another service has nodes of the same groups, because it may gain from their warnings. */
+function ignoringWarnings({ services, nodes }: Scenario, { id, members, redundancy }: Service): Setting | null {
+  const groups = new Set(members.map(n => nodes[n].group))
+  if (services.some(other => other.id !== id && other.members.some(n => groups.has(nodes[n].group)))) return null
+  const isIdle = redundancy.kind === 'standby' && redundancy.config.handOver && redundancy.config.failback !== true
+  const idle = isIdle ? [['services', id, 'standby', 'hand-over']] : []
+  return {
+    ...{ kind: 'alarms', names: [id], what: `${id}: no warnings` },
+    instruction: `Stop acting on the warnings of ${id}`,
+    edit: draft => draft.withEdits([...draft.warningsOf(id), ...idle].map(path => ({ path, value: null }))),
+  }
 }

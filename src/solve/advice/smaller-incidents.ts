@@ -4,7 +4,7 @@ import type { Fault, FaultPart } from '../../scenario/index.js'
 import type { Component } from '../model/index.js'
 import type { LazyChanges, TunedScenario } from './design.js'
 import { halved } from './instructions.js'
-import { REREAD } from './search.js'
+import { lazySetting } from './settings.js'
 
 /**
  * Halves the time to detect a fault that has phases, and the share of requests that a fault fails.
@@ -16,16 +16,12 @@ export function smallerIncidents(design: TunedScenario, { part, cycle }: Compone
   if (part.kind !== 'fault' || draft === null || cycle === undefined) return []
   const fault = scenario.faults[part.index]
   const detect = fault.repair === undefined ? 0 : mean(fault.repair.detect) * cycle.factors.down
-  const lazy = (kind: FaultPart, gain: number, what: string, instruction: string): LazyChanges => ({
-    kind,
-    key: instruction,
-    mostGain: gain,
-    reads: REREAD,
-    changes() {
-      const read = draft.withHalved(fault.id, kind)
-      return read === null ? [] : [{ kind, what, instruction, names: [fault.id], design: { ...design, ...read } }]
-    },
-  })
+  const lazy = (kind: FaultPart, gain: number, what: string, instruction: string): LazyChanges =>
+    lazySetting(
+      design,
+      { kind, what, instruction, names: [fault.id], edit: () => draft.withHalved(fault.id, kind) },
+      gain,
+    )
   const changes: LazyChanges[] = []
   if (detect > 0 && detect < cycle.meanRepair) {
     const gain = (mostGain * detect) / cycle.meanRepair

@@ -1,7 +1,7 @@
 import { nearly } from '../../base/numerics/index.js'
 import type { Advice, AdvisedChange } from '../../results/index.js'
 import { needsQuorum, type Scenario } from '../../scenario/index.js'
-import { noTuning, serviceBounds } from '../model/index.js'
+import { isEstimate, noTuning, serviceBounds } from '../model/index.js'
 import { candidatesFor } from './changes.js'
 import {
   type CandidateChange,
@@ -23,13 +23,19 @@ const MOST_VOTERS = 7
 const SMALL = 0.05
 
 /**
- * How much the gain of a change counts. A team can add or move a node today, and may speed up an alert, a failover or a
- * repair, or release to fewer users at once. It can seldom halve a failure rate.
+ * How much the gain of a change counts. A team can add or move a node or buy a spare today, and people take longer. It
+ * may speed up an alert, a failover or a repair, or release to fewer users at once. It can seldom halve a failure rate.
  */
 const WEIGHT: Readonly<Record<ChangeKind, number>> = {
   members: 1,
   domains: 1,
+  spare: 1,
+  days: 1,
+  crew: 0.99,
+  hours: 0.98,
+  alarms: 0.7,
   detect: 0.7,
+  delay: 0.6,
   failover: 0.6,
   down: 0.5,
   share: 0.45,
@@ -153,6 +159,7 @@ function applied(
     names,
     unavailability,
     meets: high !== null && target.isMetBy(high + rest),
+    ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true as const }),
     ...(edits && { edits }),
   }
   return { what, solved, advised, high: high ?? solved.unavailability }
@@ -162,9 +169,11 @@ function applied(
 function mayHarm(after: SolvedDesign, before: SolvedDesign, { s }: Goal, search: Search): boolean {
   const [now, then] = [after, before].map(({ design }) => design.scenario)
   const changed = now.services.map((_, n) => placesOf(now, n) !== placesOf(then, n))
+  // A further node may keep a crew busy that others need.
+  const sharesQueues = after.model.hasDependence && changed.includes(true)
   return now.services.some((_, other) => {
     const target = other === s ? null : downtimeTarget(then, other)
-    if (target === null || !after.model.needed(other).some(n => changed[n])) return false
+    if (target === null || !(sharesQueues || after.model.needed(other).some(n => changed[n]))) return false
     const downIn = ({ model }: SolvedDesign): number | null => {
       const topEvent = search.isExhausted() ? null : search.ask(model, other)
       return topEvent && model.total(other, topEvent)

@@ -91,8 +91,6 @@ export interface Tuning {
   readonly failover: Readonly<Record<string, number>>
   /** Cycles that take the place of those in the file, by the id of their mode. They contain waits and dormancy. */
   readonly cycles?: ReadonlyMap<string, ModeCycle>
-  /** Factor on the share of failovers that fail, by service id. */
-  readonly fails?: Readonly<Record<string, number>>
 }
 
 export const noTuning: Tuning = { families: {}, failover: {} }

@@ -122,7 +122,7 @@ export function failoverOf(
       ...(warned !== null && { handOvers: handOversOf(usual, mean(handOver), handBack > 0) }),
       least: warned?.least(least, usual) ?? least,
       omissions: [
-        ...(warned?.omissions(whole) ?? []),
+        ...(warned?.omissions(longestNotice(strikes, whole - rest, delaysOf) + rest) ?? []),
         ...partial,
         ...omissions,
         { reason: 'lost or late heartbeats look like crashes', most: mistakes * upset },
@@ -136,6 +136,14 @@ function withRequests(succession: Succession, { workloads, services }: Scenario,
   const hasWrites = keepsLog(services[s]) && workloads.some(({ service }) => service === s)
   const isBehind = succession.rejoin === 'quick-election' && hasWrites
   return isBehind ? { ...succession, rejoin: 'election' } : succession
+}
+
+/** The longest mean time until the promotion begins after a strike, with the failovers that fail. */
+function longestNotice(strikes: readonly LeaderFault[], notice: number, delaysOf: DelaysOf): number {
+  const means = strikes.map(({ component, within }) =>
+    delaysOf(component).reduce((sum, { chance, time }) => sum + chance * within(notice + time), 0),
+  )
+  return Math.max(notice, ...means)
 }
 
 /** A failback is a hand-over. */

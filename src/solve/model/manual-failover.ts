@@ -43,10 +43,9 @@ export function withManual(
 ): FailoverEstimate | null {
   const { id, manual } = scenario.services[s]
   const automatic = estimateWith(noDelays)
-  const factorIn = (factors: Tuning['failover'] = {}): number => (Object.hasOwn(factors, id) ? factors[id] : 1)
-  const fails = (manual?.fails ?? 0) * factorIn(tuning.fails)
-  if (manual === undefined || fails === 0 || automatic === null || 'why' in automatic) return automatic
-  const times = personTimesOf(scenario, manual, factorIn(tuning.failover))
+  if (manual === undefined || automatic === null || 'why' in automatic) return automatic
+  const { fails } = manual
+  const times = personTimesOf(scenario, manual, Object.hasOwn(tuning.failover, id) ? tuning.failover[id] : 1)
   if (times === null) return { why: 'the time of its manual failover has no mean' }
   const estimateOf = (waitsOf: DelaysOf): FailoverDowntime => {
     const delaysOf: DelaysOf = component => [{ chance: 1 - fails, time: 0 }, ...scaled(waitsOf(component), fails)]

@@ -19,7 +19,9 @@ function story(nodes: string, service: string, top = '') {
   while (world.run(world.plan.to, 200) === 'events') world.check()
   const { services, workloads } = summarise(world)
   const seconds = (time: number) => Math.round(time / SECOND)
-  const causes = Object.fromEntries(services[0].causes.map(one => [world.plan.causes[one.cause].id, one.downtime / SECOND]))
+  const causes = Object.fromEntries(
+    services[0].causes.map(one => [world.plan.causes[one.cause].id, one.downtime / SECOND]),
+  )
   const outages = services[0].records
     .map(({ start, length }) => [seconds(start), seconds(length)])
     .sort((a, b) => a[0] - b[0])

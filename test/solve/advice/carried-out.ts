@@ -33,6 +33,7 @@ export function carriedOut(loaded: Loaded, what: string): string {
     const wider = /^over \d+ (.+)s instead of \d+(?:, moving (.+))?$/.exec(change)
     if (change === 'failover in half the time') halveFailover(file, service)
     else if (/^(automatic failover|half as many failovers fail)$/.test(change)) failLess(file.services[service], change)
+    else if (Object.hasOwn(settings, change.replace(/\d+$/, ''))) changeSetting(file, service, change)
     else if (wider !== null) widen(file, loaded, service, wider[1], moved(loaded, wider[2] ?? ''))
     else if ('shards' in file.services[service]) reshard(file.services[service], change)
     else grow(file, file.services[service], change)
@@ -45,6 +46,44 @@ const halvedShare = (share: Value): string => `${Number.parseFloat(share as stri
 function failLess({ standby }: Body, change: string): void {
   const settings = standby as Body
   settings.fails = change === 'automatic failover' ? '0%' : halvedShare(settings.fails)
+}
+
+const inside = (body: Value, ...keys: string[]): Body => keys.reduce((at, key) => (at as Body)[key], body) as Body
+
+/** The groups of a service, and their further failures. */
+const failuresOf = ({ nodes, services }: File, service: string): Body[] =>
+  [
+    ...new Set(([services[service].on].flat() as string[]).map(on => (on in nodes ? on : on.replace(/-\d+$/, '')))),
+  ].flatMap(group => [nodes[group], ...(Object.values(nodes[group].failures ?? {}) as Body[])])
+
+const halve = (body: Body, key: string): void => void (body[key] = scaled(body[key], 0.5))
+
+/** Changes of a crew, of the spares of a group, and of the warnings of a service, by their words. */
+const settings: { readonly [change: string]: (file: File, name: string, count: number) => unknown } = {
+  'a crew of ': (file, name, count) => (inside(file, 'crews', name).count = count),
+  'around the clock': (file, name) => delete inside(file, 'crews', name).hours,
+  'every day'(file, name) {
+    const crew = inside(file, 'crews', name)
+    crew.hours = (crew.hours as string).replace(/^\D+/, 'Mon-Sun ')
+  },
+  'response in half the time': (file, name) => halve(inside(file, 'crews', name), 'response'),
+  'a stock of ': (file, name, count) => (inside(file, 'nodes', name, 'spares').count = count),
+  'restocked in half the time': (file, name) => halve(inside(file, 'nodes', name, 'spares'), 'restock'),
+  'hand-over in half the time': (file, name) => halve(inside(file, 'services', name, 'standby'), 'hand-over'),
+  'no warnings': (file, name) => failuresOf(file, name).map(mode => delete mode.warning),
+  'half as many false alarms'(file, name) {
+    for (const { warning } of failuresOf(file, name) as { warning?: Body }[]) {
+      const every = warning?.['false-every'] as string | undefined
+      if (every !== undefined)
+        warning!['false-every'] = every.includes('/')
+          ? every.replace(/^[\d.]+/, rate => `${Number(rate) / 2}`)
+          : scaled(every, 2)
+    }
+  },
+}
+
+function changeSetting(file: File, name: string, change: string): void {
+  settings[change.replace(/\d+$/, '')](file, name, Number(/\d+$/.exec(change)?.[0]))
 }
 
 function halveRisk(fault: Body, ofShare: boolean): void {
@@ -132,7 +171,7 @@ function measured({ csv, column }: Body): string[] {
 function halveFailover({ nodes, services, network }: File, service: string): void {
   const { protocol, standby } = services[service] as { [key: string]: Body }
   const settings = standby ?? (Object.values(protocol)[0] as Body)
-  for (const [key, value] of Object.entries(settings)) settings[key] = scaled(value, 0.5)
+  for (const [key, value] of Object.entries(settings)) if (key !== 'hand-over') settings[key] = scaled(value, 0.5)
   for (const link of Object.values(network)) link.latency = scaled(link.latency, 0.5)
   for (const node of Object.values(nodes)) (node.disk as Body).sync = scaled((node.disk as Body).sync, 0.5)
 }

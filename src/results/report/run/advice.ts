@@ -48,6 +48,10 @@ export function effectText(before: number, after: number): string {
   return fraction === undefined ? `${percent(before - after, before)} less downtime` : `${fraction} the downtime`
 }
 
+/** Whether one of the rows changes a crew or a stock of spares. */
+export const shortensWaits = (rows: readonly AdviceRow[]): boolean =>
+  rows.some(({ edits = [] }) => edits.some(({ path }) => path[0] === 'crews' || path[2] === 'spares'))
+
 /** How the figures were obtained, and what they cannot say. */
 export function adviceRemark({ target, steps, alternatives, truncated, why }: Advice): string {
   const all = [...steps, ...alternatives]
@@ -77,8 +81,8 @@ export function adviceBlock(advice: Advice, format: ReportFormat, details = fals
 }
 
 /** `99.99986% ✓` */
-export const outcomeText = ({ unavailability, meets }: AdviceRow, target?: number): string =>
-  availabilityAfter(unavailability, target) + (meets ? ' ✓' : '')
+export const outcomeText = ({ unavailability, meets, isEstimate }: AdviceRow, target?: number): string =>
+  (isEstimate ? 'about ' : '') + availabilityAfter(unavailability, target) + (meets ? ' ✓' : '')
 
 /** `Add a seventh web node: 99.988%, a third of the downtime`. The effect is left out where it needs a further line. */
 export function sentences(rows: readonly AdviceRow[], before: number, remark?: string, target?: number): Block {

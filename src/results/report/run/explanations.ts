@@ -1,13 +1,13 @@
 import { operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
-import type { ExpectationResult, PhaseTimes, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
+import type { Advice, ExpectationResult, PhaseTimes, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
 import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
 import { phasesText } from '../format/durations.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, durationValue, grouped, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
-import { adviceBlock } from './advice.js'
+import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { halvingText, ownerOfWait } from './failover-facts.js'
@@ -62,7 +62,9 @@ export function explainService(service: ServiceResult, context: Explained): Expl
       ...maintenance,
       waits !== '' && factsBlock([{ label: 'waiting to', value: waits }]),
       advice !== undefined && adviceBlock(advice, format, details),
-      target?.verdict === 'fail' && !advice?.steps.length && remedyOf(service, target),
+      target?.verdict === 'fail' &&
+        (!advice?.steps.length || ignoresWaits(service, advice)) &&
+        remedyOf(service, target),
       factsBlock(longestFact(service, result)),
     ],
   }
@@ -105,6 +107,13 @@ const REMEDIES: Readonly<Record<keyof PhaseTimes, string>> = {
 
 const FOR_SHARDS = 'Repair sooner, or keep more replicas; more nodes alone do not help'
 
+const isMostlyWaiting = ({ phases: { crew = 0, spare = 0 }, downtime }: ServiceResult): boolean =>
+  crew + spare > downtime / 2
+
+/** Whether the advice on one screen says nothing of the crew or the spares that the service mostly waits for. */
+const ignoresWaits = (service: ServiceResult, advice: Advice): boolean =>
+  isMostlyWaiting(service) && !shortensWaits(adviceRows(advice, MOST_ROWS))
+
 /** Without advice from formulas: the setting that owns a slow failover, or else the remedy for the longest phase. */
 function remedyOf(service: ServiceResult, { metric, op, unit }: ExpectationResult): Block | false {
   if (metric === 'first-outage' || metric === 'reliability') return false
@@ -114,7 +123,8 @@ function remedyOf(service: ServiceResult, { metric, op, unit }: ExpectationResul
   // These count outages, so their lengths do not matter.
   if (['outages', 'mean-up', 'degraded', 'imbalance', 'time-to-decide'].includes(metric)) return false
   const phases = CHARGE_PHASES.filter(phase => metric !== 'failover' || (phase !== 'repair' && phase !== 'spare'))
-  const [longest] = phases.toSorted((a, b) => (service.phases[b] ?? 0) - (service.phases[a] ?? 0))
+  const waits = phases.filter(phase => !isMostlyWaiting(service) || phase === 'crew' || phase === 'spare')
+  const [longest] = waits.toSorted((a, b) => (service.phases[b] ?? 0) - (service.phases[a] ?? 0))
   const isPartial =
     longest === 'repair' &&
     service.equalCauses?.some(({ ids, fault }) => fault?.share && ids.includes(service.causes[0].id))

@@ -22,7 +22,7 @@ export function changesBlock(service: SolvedService): Block {
     .sort((a, b) => isRarer(a) - isRarer(b))
     .slice(0, MOST_ROWS)
     .map((change, i) => {
-      const one = { instruction: instructionOf(change), unavailability: change.unavailability, meets: false }
+      const one = { ...change, instruction: instructionOf(change), meets: false }
       return { ...one, text: i === 0 ? one.instruction : joined('or', one) }
     })
   return sentences(rows, total, changesTruncated && CUT_SHORT)

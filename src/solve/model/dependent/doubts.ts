@@ -22,6 +22,9 @@ export const groupsIn = ({ components }: Model, topEvent: CompiledTopEvent): Dep
   ...new Set(topEvent.components.flatMap(c => components[c].dependence?.group ?? [])),
 ]
 
+/** Whether distributions or hours matter that the chains of a question do not know. */
+export const isEstimate = (model: Model, topEvent: CompiledTopEvent): boolean => doubtsOf(model, topEvent) !== null
+
 /** Null if the figure is exact. */
 export function doubtsOf(model: Model, topEvent: CompiledTopEvent): Doubts | null {
   if (!model.hasDependence) return null

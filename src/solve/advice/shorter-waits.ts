@@ -1,0 +1,69 @@
+/** Changes of the crews and spares that repairs and manual failovers wait for. */
+import { mean } from '../../base/laws/index.js'
+import type { Crew, RepairNeeds, SpareStock } from '../../scenario/index.js'
+import type { LazyChanges, SolvedDesign } from './design.js'
+import { further, halved } from './instructions.js'
+import { lazySetting, type Setting } from './settings.js'
+
+export function shorterWaits({ design, model, topEvent, unavailability }: SolvedDesign, s: number): LazyChanges[] {
+  const { crews = [], spares = [], nodes, domains, faults, services } = design.scenario
+  if (crews.length + spares.length === 0) return []
+  const needs: RepairNeeds[] = [
+    ...model.needed(s).flatMap(n => services[n].manual ?? []),
+    ...topEvent.components.flatMap((c): readonly RepairNeeds[] => {
+      const { kind, index } = model.components[c].part
+      return kind === 'fault' ? [faults[index]] : (kind === 'node' ? nodes : domains)[index].failures
+    }),
+  ]
+  const [usedCrews, usedSpares] = [new Set(needs.map(one => one.crew)), new Set(needs.map(one => one.spares))]
+  return [
+    ...crews.filter((_, c) => usedCrews.has(c)).flatMap(ofCrew),
+    ...spares.filter((_, k) => usedSpares.has(k)).flatMap(ofStock),
+  ].map(setting => lazySetting(design, setting, unavailability))
+}
+
+function ofCrew({ id, count, hours, response }: Crew): Setting[] {
+  const setTo = (key: string, value: string | null): Pick<Setting, 'names' | 'edit'> => ({
+    names: [id],
+    edit: draft => draft.withEdits([{ path: ['crews', id, key], value }]),
+  })
+  const settings: Setting[] = [
+    {
+      ...{ kind: 'crew', what: `${id}: a crew of ${count + 1}`, ...setTo('count', `${count + 1}`) },
+      instruction: `Add ${further(count + 1)} person to ${id}`,
+    },
+  ]
+  if (hours !== undefined) {
+    const instruction = `Let ${id} work around the clock`
+    settings.push({ kind: 'hours', what: `${id}: around the clock`, instruction, ...setTo('hours', null) })
+    // Hours with several times of the day have no obvious extension.
+    const [, times] = /^[a-z][a-z ,-]* (\d[^,;a-z]*)$/i.exec(hours.text) ?? []
+    if (times !== undefined) {
+      const instruction = `Let ${id} work every day, ${times}`
+      settings.push({ kind: 'days', what: `${id}: every day`, instruction, ...setTo('hours', `Mon-Sun ${times}`) })
+    }
+  }
+  if (response !== undefined && Number.isFinite(mean(response))) {
+    settings.push({
+      ...{ kind: 'delay', what: `${id}: response in half the time`, names: [id] },
+      instruction: `Let ${id} respond ${halved(mean(response))}`,
+      edit: draft => draft.withScaled([['crews', id, 'response']], 0.5),
+    })
+  }
+  return settings
+}
+
+function ofStock({ id, count, restock }: SpareStock): Setting[] {
+  const path = ['nodes', id, 'spares']
+  const more: Setting = {
+    ...{ kind: 'spare', what: `${id}: a stock of ${count + 1}`, names: [id] },
+    instruction: count === 0 ? `Keep a spare for ${id}` : `Keep ${further(count + 1)} spare for ${id}`,
+    edit: draft => draft.withEdits([{ path: [...path, 'count'], value: `${count + 1}` }]),
+  }
+  const sooner = (length: number): Setting => ({
+    ...{ kind: 'delay', what: `${id}: restocked in half the time`, names: [id] },
+    instruction: `Restock ${id} ${halved(length)}`,
+    edit: draft => draft.withScaled([[...path, 'restock']], 0.5),
+  })
+  return mean(restock) > 0 && Number.isFinite(mean(restock)) ? [more, sooner(mean(restock))] : [more]
+}

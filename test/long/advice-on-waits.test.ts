@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest'
+import { main } from '../../src/app/cli/program.js'
+import { editedText } from '../../src/scenario/index.js'
+import * as experiments from '../../src/simulate/study/index.js'
+import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { fake } from '../app/cli/fake-environment.js'
+import { down, load, servicesOf, takeAdvice } from '../solve/advice/taking-advice.js'
+
+const file = (text: string, target = '99.999%') =>
+  `version: 1\nname: advice\nhorizon: 10y\n${text}\nexpect:\n  - availability(db) >= ${target}\n`
+
+const withCrew = (crew: string, node = '', service = 'needs: 1') =>
+  `crews: { ops: { ${crew} } }\nnodes: { db: { count: 2, mtbf: 20d, mttr: 4h, crew: ops, ${node} } }\nservices: { db: { on: db, ${service} } }`
+
+const warned = (every: string) =>
+  `nodes: { db: { count: 2, mtbf: 60d, mttr: 5m, warning: { share: 90%, lead: 10m, false-every: ${every} } } }
+services: { db: { on: db, standby: { promotion: 1m, hand-over: 6s } } }`
+
+const FILES = {
+  'one person': withCrew('count: 1'),
+  'office hours': withCrew('hours: Mon-Fri 09:00-17:00, response: 1h'),
+  spares: withCrew('count: 2', 'spares: { count: 0, restock: 6d }'),
+  'a cold standby with a manual failover': withCrew(
+    'count: 1',
+    '',
+    'standby: { dormancy: 0%, manual: 20m, crew: ops }',
+  ),
+  'failovers that fail': withCrew('count: 1', '', 'standby: { dormancy: 50%, fails: 10%, manual: 1h }'),
+  'false alarms': warned('2d'),
+  'a rate of false alarms': warned('4/month'),
+}
+
+const known: { [name: string]: ReturnType<typeof servicesOf> } = {}
+const changesOf = (name: keyof typeof FILES) => (known[name] ??= servicesOf(load(file(FILES[name]))))[0].changes
+
+describe('advice on people, spares and warnings', () => {
+  it.each(Object.entries(FILES))('does what it promised, carried out in the file: %s', (_, text) => {
+    expect(takeAdvice(load(file(text)))).toBeGreaterThan(3)
+  })
+
+  it.each([
+    ['one person', 'Add a second person to ops'],
+    ['office hours', 'Let ops work around the clock'],
+    ['office hours', 'Let ops work every day, 09:00-17:00'],
+    ['office hours', 'Let ops respond in 30m instead of 1h'],
+    ['spares', 'Keep a spare for db'],
+    ['spares', 'Restock db in 3d instead of 6d'],
+    ['a cold standby with a manual failover', 'Automate the failover of db'],
+    ['failovers that fail', 'Test the failover of db until 5% fail, not 10%'],
+    ['false alarms', 'Halve the false alarms of db'],
+    ['false alarms', 'Let db hand over in 3s instead of 6s'],
+    ['false alarms', 'Stop acting on the warnings of db'],
+  ] as const)('has for %s: %s', (name, instruction) => {
+    expect(changesOf(name).map(change => change.instruction)).toContain(instruction)
+  })
+
+  it('gives a second person the figure of two independent repairs', () => {
+    const second = changesOf('one person').find(({ what }) => what === 'ops: a crew of 2')
+    expect(second?.unavailability).toBeCloseTo((4 / 484) ** 2, 12)
+  })
+
+  it('keeps a monitor that pays', () => {
+    const { changes } = servicesOf(load(file(warned('1y'))))[0]
+    expect(changes.map(({ what }) => what)).not.toContain('db: no warnings')
+  })
+
+  it('calls a figure with hours an estimate, and marks only changes whose upper bound meets the target', () => {
+    expect(changesOf('office hours').find(({ what }) => what === 'ops: every day')?.isEstimate).toBe(true)
+    const text = file(FILES['office hours'], '99.97%')
+    const { steps, alternatives } = servicesOf(load(text))[0].advice!
+    const all = [...steps, ...alternatives]
+    expect(all.some(({ meets, unavailability }) => !meets && unavailability < 3e-4)).toBe(true)
+    for (const { edits, unavailability, meets } of all) {
+      const edited = load(editedText(text, edits!)!)
+      expect(down(edited) / unavailability).toBeCloseTo(1, 9)
+      expect(meets).toBe((serviceBounds(new Model(edited.scenario!), 0).high ?? 1) <= 3e-4)
+    }
+  })
+})
+
+describe('a failing run that mostly waits', () => {
+  const told = async (text: string) => {
+    const on = fake({ files: { 'a.yaml': file(text, '99.97%') }, experiments })
+    await main(['run', 'a.yaml', '--trials', '10'], { ...on.environment, cpus: 1 })
+    return on.out()
+  }
+
+  it('names the hours or the spares', async () => {
+    expect(await told(FILES['office hours'])).toContain('Let ops work around the clock')
+    expect(await told(FILES.spares)).toContain('Keep a spare for db')
+  })
+
+  it('names them where formulas have no advice', async () => {
+    const outages = 'faults: [{ at: 5d, every: 7d, for: 1m, crash: db, crew: ops }]'
+    expect(await told(`${FILES['office hours']}\n${outages}`)).toMatch(/longer hours|Let ops work/)
+  })
+})
