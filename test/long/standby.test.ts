@@ -71,6 +71,7 @@ function generated(seed: number): string {
     `site: { of: [x, y], ${one(standby(), 'needs: any')} }, x: { on: a, ${standby()} }, y: { on: b-1 }`,
   )
   return `
+seed: standby-${seed}
 horizon: 1y
 crews: { ops: { count: ${one(1, 2, 5)}, response: ${one('0s', '{ exponential: 30m }')}${one('', '', ', hours: Mon-Fri 09:00-17:00')} } }
 zones: { z-a: &zone { mtbf: 90d, mttr: 6h }, z-b: *zone }

@@ -40,7 +40,7 @@ const rules: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, c
   paxos: () => ({ next: 'any', restart: { downtime: 0, keepsLead: true }, rejoin: 'quick-election' }),
   vsr: () => ({ next: 'following', restart: { downtime: 0, keepsLead: false }, rejoin: 'unknown' }),
   standby: ({ config: { failback, promotion, resync, elect } }, candidates) => ({
-    next: elect === undefined ? 'first' : 'unknown',
+    next: elect === undefined || candidates.length === 2 ? 'first' : 'unknown',
     ...(failback === true && { ranks: candidates }),
     catchUp: mean(resync),
     handBack: mean(promotion),
