@@ -109,6 +109,17 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
       ['disks', 'sync: 2ms', 'sync: 1ms', 'sync: 4ms'],
     ],
   },
+  // The colder the standby, the more downtime.
+  'hot-warm-or-cold': {
+    solved: r =>
+      solved(r, 'hot-pair').total < solved(r, 'warm-pair').total &&
+      solved(r, 'warm-pair').total < solved(r, 'cold-pair').total,
+    related: ['mttr: 8h', 'mttr: 7d'],
+    unrelated: [
+      ['failures', 'mtbf: 294d', 'mtbf: 147d', 'mtbf: 588d'],
+      ['response', 'response: 15m', 'response: 7m', 'response: 30m'],
+    ],
+  },
   // A canary saves more than releasing once a day.
   releases: {
     solved: r => solved(r, 'canary').unplanned!.total < solved(r, 'daily').unplanned!.total,
