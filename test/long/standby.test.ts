@@ -86,7 +86,11 @@ describe('solve bounds what run finds on generated standbys', () => {
     const text = generated(seed)
     const { observed, low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)
-    expect(mean + 4 * error).toBeGreaterThanOrEqual(low)
-    expect(mean - 4 * error).toBeLessThanOrEqual(high!)
+    // Few outages say little about their variance. Most last less than 8 hours, which bounds it.
+    const marginAt = (share: number) => 4 * Math.max(error, Math.sqrt((8 * share) / (20 * 8760)))
+    expect(mean).toBeGreaterThanOrEqual(low - marginAt(low))
+    // Only a crew that also repairs leaves the upper bound open.
+    if (high === null) expect(text).toMatch(/boot: \w+, crew: ops/)
+    else expect(mean).toBeLessThanOrEqual(high + marginAt(high))
   })
 })

@@ -5,7 +5,7 @@
 import { mean, quantile, representatives } from '../../base/laws/index.js'
 import { groupBy, log, sum } from '../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } from '../../base/units/index.js'
-import type { ManualFailover, Scenario } from '../../scenario/index.js'
+import { type ManualFailover, meanWorkOf, repairLoadsOf, type Scenario } from '../../scenario/index.js'
 import type { Component, Tuning } from './component.js'
 import { type FailoverDowntime, type FailoverEstimate, TRUST } from './failover.js'
 import { neededBy } from './needed.js'
@@ -30,6 +30,8 @@ export interface ManualDowntime {
   readonly length: number
   /** What they add to the unavailability. */
   readonly unavailability: number
+  /** The part of that before a person has come. */
+  readonly waiting: number
 }
 
 /** Longer than any repair. */
@@ -37,7 +39,7 @@ const NEVER: readonly Delay[] = [{ chance: 1, time: 2 ** 50 }]
 
 /** Adds the failovers that fail to an estimate. `estimateWith` computes it for given delays. */
 export function withManual(
-  { scenario, components, tuning }: { scenario: Scenario; components: readonly Component[]; tuning: Tuning },
+  { scenario, tuning }: { readonly scenario: Scenario; readonly tuning: Tuning },
   s: number,
   estimateWith: (delaysOf: DelaysOf) => FailoverEstimate | null,
 ): FailoverEstimate | null {
@@ -53,19 +55,24 @@ export function withManual(
   }
   const notice = automatic.estimate.terms[0].mean
   const free = estimateOf(() => times)
-  const busy = busyChanceOf(scenario, components, s)
-  const usual = busy === 0 ? free : estimateOf(one => (isRepairedFirst(scenario, manual, one, notice) ? NEVER : times))
+  const busy = busyChanceOf(scenario, s)
+  const unlessRepaired = (waits: readonly Delay[]): FailoverDowntime =>
+    estimateOf(one => (isRepairedFirst(scenario, manual, one, notice) ? NEVER : waits))
+  const usual = busy === 0 ? free : unlessRepaired(times)
+  const arrived = manual.crew === undefined ? automatic.estimate : unlessRepaired(personTimesOf(scenario, manual, 0)!)
   const worst = busy === 0 ? 0 : (1 - busy) * free.unavailability + busy * estimateOf(() => NEVER).unavailability
   // No primary fails while the service waits.
   const serving = 1 / (1 + Math.max(0, usual.unavailability - automatic.estimate.unavailability))
   const unavailability = serving * usual.unavailability
+  const addedBy = (one: FailoverDowntime): number =>
+    Math.max(0, serving * (one.unavailability - automatic.estimate.unavailability))
   const length = sum(times.map(({ chance, time }) => chance * time))
   const queueing = { reason: 'its crew may be busy with other work', most: TRUST * (worst - unavailability) }
   return {
     estimate: {
       ...usual,
       ...{ rate: serving * usual.rate, unavailability, least: serving * Math.min(usual.least, free.least) },
-      manual: { fails, length, unavailability: Math.max(0, unavailability - automatic.estimate.unavailability) },
+      manual: { fails, length, unavailability: addedBy(usual), waiting: addedBy(arrived) },
       omissions: [...usual.omissions, ...(worst > usual.unavailability ? [queueing] : [])],
     },
   }
@@ -77,7 +84,7 @@ const scaled = (delays: readonly Delay[], factor: number): Delay[] =>
 /** A distribution is replaced by so many values. */
 const POINTS = 32
 
-/** The wait for the crew's hours, its response and the work; null if one of them has no mean. */
+/** The wait for the crew's hours, its response, and the work times `factor`; null if one of them has no mean. */
 function personTimesOf({ crews = [] }: Scenario, { time, crew = -1 }: ManualFailover, factor: number): Delay[] | null {
   const { hours, response } = crews[crew] ?? {}
   if (mean(time) === Infinity || (response !== undefined && mean(response) === Infinity)) return null
@@ -130,20 +137,23 @@ function isRepairedFirst(scenario: Scenario, { crew }: ManualFailover, one: Comp
  * An upper bound on the chance that a manual failover of service `s` finds no free person. The failure itself may give
  * the crew a repair and other failovers. Markov's inequality covers the jobs that have other causes.
  */
-export function busyChanceOf(scenario: Scenario, components: readonly Component[], s: number): number {
-  const { services, faults, crews } = scenario
+export function busyChanceOf(scenario: Scenario, s: number): number {
+  const { services, nodes, crews } = scenario
   const { crew } = services[s].manual!
   if (crew === undefined) return 0
-  if (faults.some(({ crew: own, hits, when }) => own === crew && (hits !== undefined || when.kind === 'at'))) return 1
-  const { count, hours, response } = crews![crew]
-  const repairs = components.filter(one => one.rate > 0 && repairOf(scenario, one).crew === crew)
+  const { count, hours } = crews![crew]
+  const loads = repairLoadsOf(scenario).filter(load => load.crew === crew)
   const failovers = services.filter(({ manual }) => manual?.crew === crew).length - 1
-  if (repairs.length + failovers < count) return 0
-  const nodes = new Set(neededBy(scenario, s).flatMap(needed => services[needed].members))
-  const strikes = ({ effect }: Component): boolean => effect.kind === 'cut' || effect.nodes.some(n => nodes.has(n))
-  const spare = count - failovers - Number(repairs.some(strikes))
-  const before = (response === undefined ? 0 : mean(response)) + (hours === undefined ? 0 : longestClosed(hours))
-  return spare <= 0 ? 1 : Math.min(1, sum(repairs.map(({ rate, meanDown }) => rate * (before + meanDown))) / spare)
+  if (sum(loads.map(({ ids, mostJobs }) => ids.length * mostJobs)) + failovers < count) return 0
+  if (loads.some(({ fault, mostJobs }) => mostJobs > 1 || fault?.when.kind === 'at')) return 1
+  const needed = new Set(neededBy(scenario, s).flatMap(one => services[one].members))
+  const elsewhere = new Set(
+    nodes.flatMap(({ id, failures }, n) => (needed.has(n) ? [] : failures.map(({ name }) => `${id}/${name}`))),
+  )
+  const spare = count - failovers - Number(loads.some(({ ids }) => ids.some(id => !elsewhere.has(id))))
+  const closed = hours === undefined ? 0 : longestClosed(hours)
+  const jobs = sum(loads.map(load => (load.ids.length * (closed + meanWorkOf(load))) / mean(load.life)))
+  return spare > jobs ? jobs / spare : 1
 }
 
 /** The mean time that a free person needs from the failed failover on, and a time that few exceed. */

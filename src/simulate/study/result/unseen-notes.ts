@@ -1,5 +1,6 @@
 import { DAY, formatDuration, grouped, HOUR, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
+import { breaches } from '../../../scenario/assumptions/index.js'
 import { controllersOf, type Scenario, timetablesOf } from '../../../scenario/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
@@ -53,7 +54,10 @@ function cutOff(scenario: Scenario, { label, growth }: MissedCause): string {
   if (when?.kind === 'at') return `${label} is not over when a trial of ${horizon} ends; use a longer horizon`
   const percent = Math.floor(100 / (1 + growth))
   const shown = percent === 0 ? `have under 1% of ${label}` : `have only ${percent}% of ${label}`
-  const remedy = controllersOf(scenario).length === 0 ? 'use `start: steady`, or a' : 'use a'
+  const remedy =
+    controllersOf(scenario).length + breaches(scenario, 'steady-start').length === 0
+      ? 'use `start: steady`, or a'
+      : 'use a'
   return `trials of ${horizon} that start new ${shown}; ${remedy} horizon of many periods`
 }
 

@@ -23,7 +23,7 @@ export function figuresOfGroups(
   topEvent: CompiledTopEvent,
 ): Pick<SolvedService, 'range' | 'waiting'> {
   if (!model.hasDependence) return {}
-  const waiting = waitingOf(model, topEvent) / model.total(s, topEvent)
+  const waiting = (waitingOf(model, topEvent) + waitingToFailOver(model, s)) / model.total(s, topEvent)
   const range = rangeOf(model, topEvent)
   return { ...(range !== null && { range }), ...(waiting > 0 && { waiting: Math.min(1, waiting) }) }
 }
@@ -48,6 +48,12 @@ function waitingOf(model: Model, topEvent: CompiledTopEvent): number {
   })
   return sum(parts)
 }
+
+const waitingToFailOver = (model: Model, s: number): number =>
+  model.inSeries(s).reduce((all, n) => {
+    const found = model.failover(n)
+    return found !== null && 'estimate' in found ? all + (found.estimate.manual?.waiting ?? 0) : all
+  }, 0)
 
 /** Says where a figure is an estimate, and why. */
 export function notesOnGroups(model: Model): Note[] {

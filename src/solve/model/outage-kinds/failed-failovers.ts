@@ -13,16 +13,11 @@ export interface Loss {
 }
 
 /** Each lasts until a person has finished or the old primary is back. If no person is free, the latter is assumed. */
-export function failedFailovers(
-  scenario: Scenario,
-  components: readonly Component[],
-  s: number,
-  losses: readonly Loss[],
-): OutageKind[] {
+export function failedFailovers(scenario: Scenario, s: number, losses: readonly Loss[]): OutageKind[] {
   const { id, manual } = scenario.services[s]
   if (manual === undefined) return []
   const { usual, long } = personTimeOf(scenario, manual)
-  const busy = busyChanceOf(scenario, components, s)
+  const busy = busyChanceOf(scenario, s)
   const name = manual.fails === 1 ? 'manual' : 'failed'
   const finite = (time: number): number => (time < Infinity ? time : scenario.horizon)
   return losses.flatMap(({ label, length, longest, ...loss }) => {

@@ -39,6 +39,7 @@ const longFailover = 2
 /** The outages of a scenario by formula: every kind, its rate and its share of time. */
 export class OutageKinds {
   readonly #scenario: Scenario
+  readonly #withCrews: Scenario
   readonly #layout: Layout
   /** With faults that strike the current leader. */
   readonly #failing: readonly Component[]
@@ -60,7 +61,9 @@ export class OutageKinds {
   readonly #diagrams = new Map<string, CompiledTopEvent | null>()
   #ofNodes: OutageKind[][] | null = null
 
-  constructor(written: Scenario, view: TimeView = 'trials') {
+  /** @param withCrews the scenario that `written` stands in for, if that has no queues */
+  constructor(written: Scenario, view: TimeView = 'trials', withCrews = written) {
+    this.#withCrews = withCrews
     const timed = withWaits(withRestartsAsFaults(written))
     const scenario = uncontrolled(view === 'trials' ? timed : withLateFaults(timed))
     this.#scenario = scenario
@@ -163,7 +166,7 @@ export class OutageKinds {
     const service = this.#scenario.services[s]
     const withFailed = (kinds: readonly OutageKind[], losses: () => readonly Loss[]): OutageKind[] => [
       ...kinds,
-      ...(service.manual === undefined ? [] : failedFailovers(this.#scenario, this.#failing, s, losses())),
+      ...(service.manual === undefined ? [] : failedFailovers(this.#withCrews, s, losses())),
     ]
     if (service.standby !== undefined) {
       const [ofMembers, { horizon }] = [this.#totalOfMembers(s), this.#scenario]
