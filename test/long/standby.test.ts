@@ -84,7 +84,7 @@ services: { ${services} }`
 describe('solve bounds what run finds on generated standbys', () => {
   it.each(Array.from({ length: sized(16, 150) }, (_, seed) => seed))('seed %i', seed => {
     const text = generated(seed)
-    const { observed, low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
+    const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)
     // Few outages say little about their variance. Most last less than 8 hours, which bounds it.
     const marginAt = (share: number) => 4 * Math.max(error, Math.sqrt((8 * share) / (20 * 8760)))
