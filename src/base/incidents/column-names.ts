@@ -56,6 +56,9 @@ const NAMES = {
     ),
     any('monitor|check id|host'),
   ],
+  part: [
+    just('host|hostname|node|server|instance|device|monitor|check|site|system|service|cmdb ci|configuration item'),
+  ],
   group: [
     any('root cause|cause|ursache|causa'),
     just(

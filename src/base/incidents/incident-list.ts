@@ -62,6 +62,8 @@ export interface IncidentList {
   readonly uses: readonly ColumnUse[]
   /** Indices of the columns that describe an incident; null where none was found. */
   readonly labels: { readonly [role in 'group' | 'title' | 'severity']: number | null }
+  /** The column that names the host or service of an incident, if there is one. */
+  readonly partColumn?: number
   /** Sentences about what was assumed or left out. They contain text of the file. */
   readonly notes: readonly string[]
 }

@@ -39,7 +39,8 @@ export function listOf(reading: Reading, columns: Columns): IncidentList {
   const { source, options, notes } = reading
   const { order, unfiltered } = columns.state === null ? startsOfAll(reading, columns) : {}
   const rows = readRows({ ...reading, options: { ...options, dateOrder: options.dateOrder ?? order } }, columns)
-  return { ...rows, unfiltered, format: source.format, labels: labelsOf(reading, columns), notes }
+  const partColumn = ranked(columns.all, 'part', ['text', 'number'])[0]?.index
+  return { ...rows, unfiltered, partColumn, format: source.format, labels: labelsOf(reading, columns), notes }
 }
 
 /** The list of a range query of Prometheus. */

@@ -70,10 +70,10 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const counted = countedIn(list, starts, period)
   const outages = unionOf(counted)
   const closed = counted.filter(({ incident }) => !incident.open)
-  const repairs = Float64Array.from(closed, ({ incident }) => incident.duration ?? 0).sort()
+  const repairs = Float64Array.from(closed.map(({ incident }) => incident.duration ?? 0)).sort()
   const months = monthsOf(period, list)
   const [knownIn, downIn] = [coverOf(known, months), coverOf(outages, months)]
-  const begins = Float64Array.from(counted, ({ from }) => from).sort()
+  const begins = Float64Array.from(counted.map(({ from }) => from)).sort()
   const groups = list.kind === 'states' ? seriesIn(list, counted, knownOf) : groupsIn(list, counted, period)
   const downtime = lengthOf(outages)
   const cell = (row: number, column: number | null) => (column === null ? '' : (table.rows[row][column] ?? '').trim())
@@ -200,7 +200,7 @@ function allDownIn(counted: readonly Counted[], knownOf: readonly TimeSpan[][], 
 
 /** The longest few, without sorting all. */
 function largestOf(counted: readonly Counted[]): Counted[] {
-  const lengths = Float64Array.from(counted, ({ from, to }) => to - from).sort()
+  const lengths = Float64Array.from(counted.map(({ from, to }) => to - from)).sort()
   const least = lengths[Math.max(0, lengths.length - LARGEST)]
   return counted
     .filter(({ from, to }) => to - from >= least)

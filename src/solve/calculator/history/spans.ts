@@ -2,11 +2,15 @@ import type { TimeSpan } from '../../../base/incidents/index.js'
 
 /** The times that at least one span covers, in order. Spans that touch become one, and empty ones are dropped. */
 export function unionOf(spans: readonly TimeSpan[]): TimeSpan[] {
-  const union: { from: number; to: number }[] = []
-  for (const { from, to } of spans.filter(span => span.to > span.from).sort((a, b) => a.from - b.from)) {
-    const last = union[union.length - 1]
-    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to)
-    else union.push({ from, to })
+  // Starts and ends may be sorted apart: a gap lies wherever as many spans have ended as have begun.
+  const filled = spans.filter(({ from, to }) => to > from)
+  const starts = Float64Array.from(filled.map(({ from }) => from)).sort()
+  const ends = Float64Array.from(filled.map(({ to }) => to)).sort()
+  const union: TimeSpan[] = []
+  for (let first = 0, i = 0; i < ends.length; i++) {
+    if (i + 1 < ends.length && starts[i + 1] <= ends[i]) continue
+    union.push({ from: starts[first], to: ends[i] })
+    first = i + 1
   }
   return union
 }

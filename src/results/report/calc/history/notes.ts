@@ -10,6 +10,7 @@ export function notesOf(facts: HistoryFacts): string[] {
   const own = [
     openNote(facts),
     severityNote(facts),
+    partsNote(facts),
     periodNote(facts),
     history.outside > 0 && words(`Outside the period: ${counted(history.outside, 'incident')}.`),
     list.wholeDays && words('Starts have no time of day, so the incidents of one day are assumed not to overlap.'),
@@ -33,16 +34,33 @@ function openNote({ list, history: { open, openDowntime }, asked }: HistoryFacts
 
 const SEVERITIES = 6
 
-function severityNote({ list: { kind, labels, table, incidents } }: HistoryFacts): Phrase | false {
-  const column = labels.severity
-  if (kind === 'states' || column === null) return false
+/** The first few different values that incidents have in a column. */
+function valuesOf({ table, incidents }: HistoryFacts['list'], column: number): Set<string> {
   const values = new Set<string>()
-  for (const { row } of incidents) if (values.size <= SEVERITIES) values.add((table.rows[row][column] ?? '').trim())
-  values.delete('')
+  for (const { row } of incidents) {
+    const text = (table.rows[row][column] ?? '').trim()
+    if (text !== '' && values.add(text).size > SEVERITIES) break
+  }
+  return values
+}
+
+const onlyOption = (name: string): string => `--only ${/\s/.test(name) ? `'${name}=…'` : `${name}=…`}`
+
+function partsNote({ list }: HistoryFacts): Phrase | false {
+  const { kind, table, partColumn } = list
+  if (kind === 'states' || partColumn === undefined || valuesOf(list, partColumn).size < 2) return false
+  const name = table.header[partColumn]
+  return say`An incident of any ${name} counts as downtime of the whole. ${onlyOption(name)} selects one.`
+}
+
+function severityNote({ list }: HistoryFacts): Phrase | false {
+  const column = list.labels.severity
+  if (list.kind === 'states' || column === null) return false
+  const values = valuesOf(list, column)
   if (values.size < 2) return false
-  const name = table.header[column]
+  const name = list.table.header[column]
   const named = values.size > SEVERITIES ? [] : say` (${listing([...values], 'or')})`
-  return say`Every incident counts as a full outage, whatever its ${name}${named}, so the downtime is an upper bound. ${`--only ${/\s/.test(name) ? `'${name}=…'` : `${name}=…`}`} selects some.`
+  return say`Every incident counts as a full outage, whatever its ${name}${named}, so the downtime is an upper bound. ${onlyOption(name)} selects some.`
 }
 
 function periodNote(facts: HistoryFacts): Phrase | false {
