@@ -9,7 +9,8 @@ const dayFirst =
   /^(?:[a-z]{3,9},? )?(\d{1,2})(?:st|nd|rd|th)?[-/. ]+([a-z]{3,9})[-/., ]+(\d{4}|\d{2})(?:[T ,:]+(.*))?$/i
 const monthFirst = /^(?:[a-z]{3,9},? )?([a-z]{3,9})\.? (\d{1,2})(?:st|nd|rd|th)?,? (\d{4})(?:[T ,:]+(.*))?$/i
 const timeOfDay =
-  /^(?:at |- )?(\d{1,2}):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?\s?(?:([ap])\.?\s?m\.?)?\s?(?:(?:UTC|GMT)?([+-])(\d\d|\d(?!\d)):?(\d{2})?(?: \(?[a-z ]+\)?)?|\(?([a-z]{1,4})\)?)?$/i
+  /^(?:at |- )?(\d{1,2})(?::([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,9}))?)?|(?=\s?[ap]\.?m))\s?(?:([ap])\.?\s?m\.?|Uhr)?\s?(?:(?:UTC|GMT)?([+-])(\d\d|\d(?!\d)):?(\d{2})?(?: \(?[a-z ]+\)?)?|\(?([a-z]{1,4})\)?)?$/i
+const plainIso = /^2\d{3}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[1-3]\d)[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\dZ?$/
 /** As `date` and `ctime` print it: `Fri Jan  3 10:00:00 UTC 2025`. */
 const yearLast = /^(?:[a-z]{3} )?([a-z]{3}) +(\d{1,2}) (\d\d:.*) (\d{4})$/i
 
@@ -36,6 +37,15 @@ const leastMilliseconds = 1e11
  * `03/04/2025` may be in March or in April. A bare number counts seconds or, if it is large, milliseconds since 1970.
  */
 export function readMoment(text: string, toUtc = asUtc): readonly CellReading[] {
+  // Long exports are mostly in this form, which needs no groups and no strings.
+  if (plainIso.test(text)) {
+    const two = (at: number) => 10 * text.charCodeAt(at) + text.charCodeAt(at + 1) - 11 * 48
+    const date = { year: 100 * two(0) + two(2), month: two(5), day: two(8) }
+    if (date.day > daysInMonth(date.year, date.month)) return []
+    const local = dayNumber(date) * DAY + two(11) * HOUR + two(14) * MINUTE + two(17) * SECOND
+    const value = text.endsWith('Z') ? local : toUtc(local, undefined)
+    return value === null ? [] : [{ value, as: null }]
+  }
   if (/^\d{9,13}(\.\d+)?$/.test(text)) {
     const number = Number(text)
     return [{ value: number * (number < leastMilliseconds ? SECOND : MILLISECOND), as: null }]
@@ -95,7 +105,7 @@ export const isTimeOfDay = (text: string): boolean => atTimeOfDay(0, text, local
 function atTimeOfDay(midnight: number, text: string, toUtc: ToUtc): number | null {
   const found = timeOfDay.exec(text)
   if (found === null) return null
-  const [, hours, minutes, seconds = '0', fraction, half, sign, zoneHours, zoneMinutes = '0', name] = found
+  const [, hours, minutes = '0', seconds = '0', fraction, half, sign, zoneHours, zoneMinutes = '0', name] = found
   const hour = Number(hours)
   if (half === undefined ? hour > 24 : hour < 1 || hour > 12) return null
   const of24 = half === undefined ? hour : (hour % 12) + (half.toLowerCase() === 'p' ? 12 : 0)

@@ -5,6 +5,9 @@ import { cellAt } from './reading.js'
 const NOTHING =
   /^(?:[-–—]*|#?n\/?a|nan|nat|null|nil|none|\\N|(?:still )?(?:open|ongoing|down)|active|unresolved|not resolved|in progress|tbd|offen|0000-00-00.*|0001-01-01.*|9999-12-31.*|1970-01-01[T ]00:00.*)$/i
 
+/** The texts among those that say that an incident lasts. */
+export const saysOpen = (text: string): boolean => /open|ongoing|down|active|resolved|progress|offen/i.test(text)
+
 export const isNothing = (text: string): boolean => NOTHING.test(text)
 
 /** `clock` is `10:42`, which is a time of day or a duration. */
@@ -12,7 +15,7 @@ export type CellKind = 'moment' | 'date' | 'clock' | 'number' | 'duration' | 'te
 
 function kindOf(text: string): CellKind {
   if (readNumber(text.replace(/^-/, '')).length > 0) return 'number'
-  if (readMoment(text, local => local).length > 0) return text.includes(':') ? 'moment' : 'date'
+  if (readMoment(text, local => local).length > 0) return /:|\d ?[ap]\.?m/i.test(text) ? 'moment' : 'date'
   if (isTimeOfDay(text)) return 'clock'
   return readDuration(text, 1).length > 0 ? 'duration' : 'text'
 }

@@ -72,7 +72,7 @@ export function selectRows(reading: Reading): CsvTable {
   }
   const table = filters.reduce(
     (rest, filter) => applyFilter(reading, rest, filter),
-    keepRows(whole, row => !isTotal(row) && !isHeader(row)),
+    keepRows(whole, row => !isTotal(row) && !isHeader(row) && rows[row][0] !== '```'),
   )
   const type = header.findIndex(name => rankOf('type', name) === 0)
   if (type < 0 || filters.some(({ column }) => columnsNamed(whole, column).includes(type))) return table

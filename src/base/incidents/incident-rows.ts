@@ -1,6 +1,6 @@
 import { type Phrase, say } from '../diagnostics/index.js'
 import { DAY, MILLISECOND } from '../units/index.js'
-import type { Profile } from './cells.js'
+import { type Profile, saysOpen } from './cells.js'
 import { unitInName, wordsOf } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
 import type { ColumnUse, Incident, ReadRows } from './incident-list.js'
@@ -75,6 +75,11 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   const used = new Set<number>()
   let overnight = 0
   let blank = 0
+  const lastClosed =
+    lengths?.values.reduce<number>(
+      (last, length, row) => (length === null ? last : Math.max(last, starts?.[row] || 0)),
+      0,
+    ) ?? 0
   // The last change of an open incident is not its end.
   const isChange = ends.map(([{ name }]) => wordsOf(name).includes('status change'))
   const isOnStartDay = ends.map(end => end.length === 2 && end[0] === start?.[0])
@@ -109,8 +114,14 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
       }
     }
     if (OPEN.test(said)) return { start: from, duration: length || null, open: true, row }
-    if (length === null)
-      return CLOSED.test(said) ? say`is ${said}, but has no end` : { start: from, duration: null, open: true, row }
+    if (length === null) {
+      if (CLOSED.test(said)) return say`is ${said}, but has no end`
+      // An empty duration among older incidents was more likely forgotten.
+      const isOld = ends.length === 0 && from !== null && from < lastClosed
+      if (isOld && !saysOpen(cellAt(table, row, duration?.index ?? 0)))
+        return say`has no duration; if it still lasts, write ${'ongoing'}`
+      return { start: from, duration: null, open: true, row }
+    }
     if (Number.isNaN(length)) return say`has the duration ${cellAt(table, row, duration?.index ?? 0)}, ${NO_DURATION}`
     used.add(-1)
     return { start: from, duration: length, open: false, row }

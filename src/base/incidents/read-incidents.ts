@@ -86,6 +86,14 @@ function refuseColumns({ table }: Reading, { start, all }: Columns): never {
   const has = table.sure
     ? say`its columns are ${listing(names.slice(0, 12), 'and')}${words(names.length > 12 ? ', among others' : '')}`
     : words('it has no header, so its columns are called 1, 2 and so on')
+  const [unread] =
+    start === null
+      ? [...ranked(all, 'start', ['text']), ...ranked(all, 'time', ['text'])]
+      : ranked(all, 'end', ['text'])
+  if (unread !== undefined && /\d/.test(unread.sample[0])) {
+    const help = say`times need a date with a year, as in ${'2025-04-03 10:42'} or ${'3 Apr 2025 10:42 AM'}`
+    refuse('S137', say`${unread.name} of ${file} has cells such as ${unread.sample[0]}, which are not times`, help)
+  }
   if (start === null)
     refuse('S137', say`no column of ${file} has the starts of incidents`, has, say`name it with ${'--start-column'}`)
   const bits = all.find(({ sample }) => sample.length > 0 && sample.every(text => text === '0' || text === '1'))

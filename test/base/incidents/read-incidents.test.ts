@@ -57,6 +57,7 @@ describe('an incident from 10:00 to 10:42', () => {
       'no header': `${TEN},${TEN + 2520}`,
       'a table of Markdown': `| Start | End |\n|---|---|\n| ${A} | ${B} |`,
       'dates of a spreadsheet': 'Start date,End date\n45670.416666667,45670.445833333',
+      'whole hours': 'Date,Start,End\n2025-01-13,10am,10:42am',
       'compact dates': 'start,end\n20250113100000,20250113104200',
       'named zones': 'start,end\n"January 13th, 2025 at 2:00 AM PST",2025-01-13 11:42 CET',
       'minutes since 1970': `node,start_utc_minute,down_min\n3,${TEN / 60},42`,
@@ -149,6 +150,10 @@ describe('an incident', () => {
     expect(read(text)).toEqual([[0, 'open']])
   })
 
+  it('is open if it is the latest and has no duration, or if its duration says so', () => {
+    expect(read(`start,minutes\n${A},ongoing\n${B},5\n${C},`).map(([, length]) => length)).toEqual(['open', 5, 'open'])
+  })
+
   it('ends on the next day if its end is only an earlier time of day', () => {
     expect(read('Date,Start,End\n2025-01-13,23:50,00:10')).toEqual([[830, 20]])
   })
@@ -181,6 +186,7 @@ describe('a file without an answer', () => {
     [`start,end\n${A},${B}\n${B},Unknown`, /row 3 of `a` has the end `Unknown`/, { skipInvalid: true }],
     [`start,end,status\n${A},${B},closed\n${B},,closed`, /is `closed`, but has no end/, { skipInvalid: true }],
     [`start,minutes\n${A},42\n${B},-3`, /has the duration `-3`/, { skipInvalid: true }],
+    [`start,minutes\n${A},\n${B},3`, /row 2 of `a` has no duration/, { skipInvalid: true }],
     ['start,end\n45670.4,45670.5', /may be dates of a spreadsheet/, { timeUnit: 'spreadsheet' }],
     [`start,end\n${A} CST,${B} CST`, /`CST`.*several meanings/, { zone: { name: 'x', offsetAt: () => 0 } }],
     [`clock,value\n${TEN},1\n${TEN + 60},0`, /either may mean down/, { down: ['1'] }],
@@ -201,6 +207,8 @@ describe('a file without an answer', () => {
 
   it.each([
     ['', /has no values/],
+    ['Start,End\nJan 3 10:00,Jan 3 10:42', /`Start` of `a` has cells such as `Jan 3 10:00`/],
+    [`start,end\n${A},${B}\n${A},2025-02-30 10:00:00`, /has the end `2025-02-30 10:00:00`/],
     ['hello', /not a table/],
     ['<!DOCTYPE html><html>', /a web page/],
     ['{"incidents": [', /not valid JSON/],

@@ -97,7 +97,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
 
   answers(
     addIncidentOptions(
-      form('history', 'availability by month, MTTR and budget from your incidents', [
+      form('history', 'monthly availability and MTTR from your incidents', [
         'incidents.csv --target 99.9%',
         'incidents.csv --from 2025-01-01 --to 2026-01-01',
         'incidents.csv --only impact=major,critical',

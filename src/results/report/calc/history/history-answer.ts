@@ -42,7 +42,7 @@ export function historyAnswer(facts: HistoryFacts): Answer {
 const share = (part: number): string => (part > 0 && part < 0.0005 ? '<0.1%' : `${Number((100 * part).toFixed(1))}%`)
 
 function availabilityFacts({ list, history }: HistoryFacts): Fact[] {
-  const { from, to, known, downtime, summed, allDown, groups } = history
+  const { from, to, known, downtime, summed, allDown, groups, openDowntime } = history
   const unavailability = unavailabilityOf(history)
   const [begin, end] = [from, to].map(time => timeText(time, list).replace(/ 00:00$/, ''))
   const several = allDown !== null && groups.length > 1
@@ -51,6 +51,9 @@ function availabilityFacts({ list, history }: HistoryFacts): Fact[] {
       label: 'availability',
       value: `${percentOf(unavailability)}  (${ninesText(unavailability)})${several ? ` with all ${grouped(groups.length)} series up` : ''}`,
     },
+    ...(list.kind === 'incidents' && openDowntime > 0
+      ? [{ label: 'without open', value: percentOf((downtime - openDowntime) / known) }]
+      : []),
     ...(several
       ? [
           { label: 'mean of series', value: percentOf(meanOfSeries(history)) },

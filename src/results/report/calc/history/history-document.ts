@@ -35,6 +35,7 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
     downtimeWithOverlaps: history.summed,
     incidents,
     open,
+    openDowntime: history.openDowntime,
     outages,
     mttr: repair?.mean ?? null,
     medianRepair: repair?.median ?? null,

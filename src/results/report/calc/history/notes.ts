@@ -6,7 +6,7 @@ import { type HistoryFacts, mayBePartial, timeText } from './figures.js'
 /** What the figures assume, the most weighty first. */
 export function notesOf(facts: HistoryFacts): string[] {
   const { list, history } = facts
-  const sharesOverlap = history.groups.reduce((sum, { downtime }) => sum + downtime, 0) > history.downtime
+  const groupsOverlap = history.groups.reduce((sum, { downtime }) => sum + downtime, 0) > history.downtime
   const own = [
     openNote(facts),
     severityNote(facts),
@@ -15,7 +15,7 @@ export function notesOf(facts: HistoryFacts): string[] {
     history.outside > 0 && words(`Outside the period: ${counted(history.outside, 'incident')}.`),
     list.wholeDays && words('Starts have no time of day, so the incidents of one day are assumed not to overlap.'),
     !list.dated && words('The file has no dates, so a month is 30 days.'),
-    sharesOverlap && words('Shares add up to more than the whole, because an overlap counts for each part.'),
+    groupsOverlap && words('In the second table, an overlap counts for each of its rows.'),
   ]
   return [...own.filter(note => note !== false).map(plain), ...list.notes]
 }
