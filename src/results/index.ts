@@ -56,6 +56,7 @@ export { withLaterFields } from './later-fields.js'
 export { UNPLANNED_FIELDS, unplannedMark } from './maintenance.js'
 export type { MonthlyDowntime } from './monthly-downtime.js'
 export { notesOnComparing } from './notes-on-comparing.js'
+export type * from './paging.js'
 export type {
   BudgetUse,
   CauseShare,

@@ -2,6 +2,7 @@ import type { Interval as Estimate, QuantileTable } from '../base/statistics/ind
 import type { Advice } from './advice.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
+import type { PagingResult } from './paging.js'
 
 export type { Estimate, QuantileTable }
 
@@ -289,6 +290,8 @@ export interface DetectionResult {
   readonly falseSuspicionTime: number
   /** Number of pairs of an observer and a node that it watches. */
   readonly pairs: number
+  /** Only of alert rules. Above, a crash is then an incident, a suspicion a page, and a false one a page in vain. */
+  readonly paging?: PagingResult
 }
 
 export interface ExpectationResult {

@@ -7,6 +7,7 @@ import { failoverFields } from './failover-schema.js'
 import { withLaterFields } from './later-fields.js'
 import { UNPLANNED_FIELDS } from './maintenance.js'
 import { monthlyDowntimeSchema } from './monthly-downtime.js'
+import { pagingSchema } from './paging-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
 import type { SameKeys } from './schema-keys.js'
@@ -193,6 +194,7 @@ const detector = z.strictObject({
   falseSuspicions: count,
   falseSuspicionTime: time,
   pairs: count,
+  paging: pagingSchema.optional(),
 })
 
 const workload = {

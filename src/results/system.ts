@@ -94,8 +94,8 @@ export interface SystemFailure {
   readonly lifetime: Law
   /** The share of failures that a monitor announces, how long before, and the mean time between its false alarms. */
   readonly warning?: { readonly share: number; readonly lead: Law; readonly falseEvery?: number }
-  /** The successive steps that take any time, including the boot. */
-  readonly repair: readonly { readonly step: string; readonly law: Law }[]
+  /** The successive steps that take any time, including the boot. `text` replaces a law that is only an estimate. */
+  readonly repair: readonly { readonly step: string; readonly law: Law; readonly text?: string }[]
 }
 
 /** An entry of `faults`. */

@@ -5,6 +5,7 @@ import type { DomainBody, Nested } from './language/domains.js'
 import type { NodeGroup } from './language/nodes.js'
 import type { Root } from './language/root.js'
 import type { ServiceEntry } from './language/services.js'
+import { pagersIn } from './language/watchers.js'
 import { numbered } from './resolve/domains.js'
 import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
@@ -99,7 +100,7 @@ export class Draft {
     const root = {
       ...this.#root,
       traffic: null,
-      detectors: [],
+      detectors: pagersIn(this.#root),
       workload: [],
       operations: [],
       expect: [],

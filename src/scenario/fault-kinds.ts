@@ -1,6 +1,6 @@
-import type { Law } from '../base/laws/index.js'
+import { constant, type Law, mean, shifted } from '../base/laws/index.js'
 import { strikesProcess } from './processes.js'
-import type { Fault, FaultEffect, Scenario } from './scenario.js'
+import type { Fault, FaultEffect, Repair, Scenario } from './scenario.js'
 
 /** The effect of a fault on the nodes or the network while it lasts. */
 export type FaultNature =
@@ -115,6 +115,15 @@ export const serviceStruck = (effect: FaultEffect): number =>
 /** The distributions of the steps of a fault, in order. Their sum is its length. */
 export const repairSteps = ({ duration, repair }: Pick<Fault, 'duration' | 'repair'>): Law[] =>
   repair === undefined ? [duration] : [repair.detect, repair.diagnose, repair.repair, repair.restore]
+
+/** The longest random phase, after the others with their mean lengths. It is exact if at most one phase is random. */
+export function lengthOfRepair({ detect, diagnose, repair, restore }: Repair): Law {
+  const phases = [detect, diagnose, repair, restore]
+  const [longest] = phases.filter(({ kind }) => kind !== 'constant').sort((a, b) => mean(b) - mean(a))
+  const others = phases.filter(law => law !== longest).map(mean)
+  const rest = others.reduce((sum, length) => (length < Infinity ? sum + length : sum), 0)
+  return longest === undefined ? constant(rest) : shifted(longest, rest)
+}
 
 /** The kinds of faults that can strike the processes of these nodes and leave their machines up. */
 export function processFaultsOn(scenario: Scenario, nodes: readonly number[]): FaultEffect['kind'][] {

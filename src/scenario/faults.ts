@@ -1,6 +1,7 @@
 import type { Law } from '../base/laws/index.js'
 import type { Hours } from '../base/units/index.js'
 import type { Timetable } from './calendar.js'
+import type { PageWait } from './pagers.js'
 import type { ProcessEffect } from './processes.js'
 
 /** A fault in the file, scheduled or random. */
@@ -19,6 +20,8 @@ export interface Fault {
   readonly duration: Law
   /** The phases, where the file has them in place of `for`. */
   readonly repair?: Repair
+  /** Present if the repair waits for a page. */
+  readonly page?: PageWait
   /** Index into `Scenario.crews` of the crew that its repair waits for. Each victim of a shock is a job of its own. */
   readonly crew?: number
   readonly effect: FaultEffect

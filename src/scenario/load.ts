@@ -19,7 +19,7 @@ export interface LoadOptions {
   readonly trials?: number
   readonly precision?: number
   readonly fidelity?: Scenario['fidelity']
-  /** Reads the files named by `extends` and `csv`. Without it none can be read. */
+  /** Reads the files named by `extends`, `csv` and `rules`. Without it none can be read. */
   readonly readFile?: ReadFile
 }
 
@@ -44,7 +44,7 @@ export interface Original {
   readonly text: string
   readonly tree: MapTree
   readonly readFile: ReadFile
-  /** Texts of the CSV files that were read so far, by their paths in the scenario. */
+  /** Texts of the CSV and rule files that were read so far, by their paths in the scenario. */
   readonly tables: ReadonlyMap<string, string>
 }
 
@@ -56,8 +56,12 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const problems: Problem[] = []
   const source = makeSource(file, text)
   const sources = new Map([[file, source]])
-  const readFile: ReadFile = (path, from) =>
-    options.readFile?.(path, from) ?? { reason: 'no other files can be read here' }
+  const texts = new Map<string, string>()
+  const readFile: ReadFile = (path, from) => {
+    const found = options.readFile?.(path, from) ?? { reason: 'no other files can be read here' }
+    if ('text' in found) texts.set(found.file, found.text)
+    return found
+  }
   const parsed = parseTree(source, problems)
   const tree = parsed === null ? null : extend(parsed, { problems, readFile, sources })
   const asked = tree === null ? null : override(tree, options)
@@ -67,7 +71,7 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const other = hasErrors(problems) ? otherFormat(source) : null
   const found = {
     problems: other === null ? sortProblems(problems, [...sources.keys()]) : [other],
-    sources: (name: string) => sources.get(name),
+    sources: (name: string) => sources.get(name) ?? (texts.has(name) ? makeSource(name, texts.get(name)!) : undefined),
   }
   if (asked === null || made === null || hasErrors(problems))
     return { ...found, scenario: null, tree: null, draft: null }

@@ -5,6 +5,7 @@ import type { Costs } from './costs.js'
 import type { Crew, RepairNeeds, SpareStock } from './crews.js'
 import type { Fault, Operation, Repair } from './faults.js'
 import type { Kubernetes } from './kubernetes.js'
+import type { Pager, PageWait } from './pagers.js'
 import type { ProcessFailure, ProcessSettings, Restart } from './processes.js'
 import type { Arrivals, BackOff, Keys, RequestClass, RetryBudget } from './requests.js'
 import type { Schedule } from './schedule.js'
@@ -49,6 +50,8 @@ export interface Scenario {
   readonly network: Network
   readonly services: readonly Service[]
   readonly detectors: readonly DetectorGroup[]
+  /** The detectors that are made of alert rules; absent if there are none. */
+  readonly pagers?: readonly Pager[]
   readonly workloads: readonly Workload[]
   readonly faults: readonly Fault[]
   /** Absent if there are none. */
@@ -128,6 +131,8 @@ export interface FailureMode extends RepairNeeds {
   /** Up time from the end of a repair to the next failure. */
   readonly lifetime: Law
   readonly repair: Repair
+  /** Present if the repair waits for a page. */
+  readonly page?: PageWait
   /**
    * `crash`: the node stops and loses unsynced data. `power`: all nodes inside crash, and boot when it returns.
    * `network`: the nodes inside stay up, but are disconnected from everything outside. `pause`: the node pauses and

@@ -18,6 +18,7 @@ const ORDER = [
   'warnings',
   'controllers',
   'kubernetes',
+  'pagers',
   'leap',
   'sampling',
   'first-outages',

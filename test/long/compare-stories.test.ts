@@ -16,11 +16,12 @@ const BEST = {
   'cheapest-way.yaml': 'spare-and-standby',
   'detect-or-repair.yaml': 'faster-repair',
   'third-zone-cost.yaml': 'three-zones',
+  'which-alert-pages.yaml': 'any-errors',
   'which-balancer.yaml': 'least-connections',
 }
 
 // `-u` writes the reports again.
-it.each(readdirSync(join(ROOT, 'scenarios/compare')))(
+it.each(readdirSync(join(ROOT, 'scenarios/compare')).filter(file => file.endsWith('.yaml')))(
   '%s has its report, and its answer holds with other seeds',
   async file => {
     const [, line] = /^# {3}nines (.*)$/m.exec(readFileSync(join(ROOT, 'scenarios/compare', file), 'utf8'))!

@@ -34,8 +34,8 @@ export function carriedOf(
     return undefined
   }
   // An export of incidents may have columns that the readers of a report should not see.
-  if (original.tables.size > 0)
-    environment.stderr.write('note: the page contains the CSV files with all columns; --light leaves them out\n')
+  const files = scenario.pagers === undefined ? 'the CSV files with all columns' : 'the whole rule and CSV files'
+  if (original.tables.size > 0) environment.stderr.write(`note: the page contains ${files}; --light leaves them out\n`)
   return { file, text: original.text, files: [...original.tables].map(([path, text]) => ({ path, file: path, text })) }
 }
 

@@ -13,6 +13,7 @@ import { incidentPages } from './codes-incidents.js'
 import { markovPages } from './codes-markov.js'
 import { meaningPages } from './codes-meaning.js'
 import { nestingPages } from './codes-nesting.js'
+import { pagerPages } from './codes-pagers.js'
 import { partialOutagePages } from './codes-partial-outages.js'
 import { plausibilityPages } from './codes-plausibility.js'
 import { presetErrorPages, presetWarningPages } from './codes-presets.js'
@@ -64,6 +65,7 @@ export const pages: readonly CodePage[] = [
   ...calendarErrorPages,
   ...processPages,
   ...commonCausePages,
+  ...pagerPages,
   ...crewPages,
   ...presetErrorPages,
   ...retryPages,

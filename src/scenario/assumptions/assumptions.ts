@@ -27,6 +27,12 @@ export const neededBy = {
   'constant-ageing': ['steady-start', 'pooling', 'sampled-traffic'],
   /** No failover waits for a person. */
   'automatic-failovers': ['steady-start', 'sampled-traffic'],
+  /** A failure is detected after a time of its own, whatever else has failed. */
+  'own-detection': ['rare-outages', 'pooling', 'sampled-traffic'],
+  /** No failure delays the detection of another for as long as it lasts. */
+  'visible-failures': ['fault-tree'],
+  /** Every failure is detected at some time. */
+  'sure-detection': ['fault-tree', 'steady-start'],
   /** The same members vote all the time. */
   'fixed-quorums': ['fault-tree'],
   /** The time of one fault says nothing about that of another. */

@@ -2,9 +2,11 @@
  * Every key of a scenario with the assumptions that it can break; null for none. A new key does not compile without an
  * entry.
  */
+
 import type { ProcessSettings } from '../processes.js'
 import type { ClusterNode, Domain, FailureMode, Fault, Operation, Repair, Scenario, Service } from '../scenario.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
+import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
 import {
   autoscalers,
   type BreachFinder,
@@ -49,6 +51,7 @@ const ofFailureMode: Rules<keyof FailureMode> = {
   effect: [hangsEndedEarly],
   factor: null,
   aging: null,
+  page: [pagedRepairs, silentFailures, hiddenFailures],
   warning: [warnedMembers, earlyWarnings],
   crew: [waitingRepairs],
   spares: [waitingRepairs],
@@ -106,6 +109,7 @@ const ofFault: Rules<keyof Fault> = {
   hits: [uncertainFaults, lastingShocks],
   when: [scheduledFaults, periodicFaults, faultsWithHours],
   planned: null,
+  page: [pagedRepairs, silentFailures, hiddenFailures],
   crew: [waitingRepairs],
   duration: null,
   repair: all(ofRepair),
@@ -136,6 +140,7 @@ const ofScenario: Rules<keyof Scenario> = {
   spares: [waitingRepairs, lastingQueues],
   network: null,
   detectors: null,
+  pagers: null,
   workloads: null,
   traffic: null,
   version: null,

@@ -2,16 +2,18 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { constant, exponential, type Law, mean } from '../../base/laws/index.js'
 import { parseDuration } from '../../base/units/index.js'
 import type { FailureMode, Repair } from '../scenario.js'
-import { mapOf } from '../shape/collection.js'
+import { mapOf, refine } from '../shape/collection.js'
 import { lifetime, time } from '../shape/law.js'
 import { type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
+import type { Reference } from '../shape/reference.js'
 import { atMostOne, type KeyRule, needs } from '../shape/rule.js'
 import { choice, flag, positiveNumber } from '../shape/scalar.js'
 import { type Located, located, named, type Shape } from '../shape/shape.js'
 import { upPerDown, upTime } from '../shape/up-time.js'
 import type { Tree } from '../text/tree.js'
 import { crewKey } from './crews.js'
+import { detect } from './pagers.js'
 import { warningFields, warningRule } from './warnings.js'
 
 /** What `mttr: 0s` gives. It needs a crew or spares, because otherwise the part would never be down. */
@@ -28,14 +30,22 @@ const repairTime: Shape<Law> = {
   complete: tree => (isZero(tree) ? time : lifetime).complete(tree),
 }
 
+/** A repair as it is read. `withPagers` replaces the name of a pager. */
+export interface RepairBody extends Repair {
+  readonly pager?: Reference
+}
+
 /** The phases of a repair. */
-export const repair: Shape<Repair> = named('repair', () =>
-  object({
-    detect: preset(time, '0s', 'time until the failure is detected'),
-    diagnose: preset(time, '0s', 'time until the cause is known'),
-    repair: preset(time, '0s', 'time of the repair itself'),
-    restore: preset(time, '0s', 'time until it serves again: reboot, reload, copy data back'),
-  }),
+export const repair: Shape<RepairBody> = named('repair', () =>
+  refine(
+    object({
+      detect: preset(detect, '0s', 'time until the failure is detected, or the detector whose page it waits for'),
+      diagnose: preset(time, '0s', 'time until the cause is known'),
+      repair: preset(time, '0s', 'time of the repair itself'),
+      restore: preset(time, '0s', 'time until it serves again: reboot, reload, copy data back'),
+    }),
+    ({ detect: { law, pager }, ...phases }) => ({ detect: law, ...phases, ...(pager !== null && { pager }) }),
+  ),
 )
 
 /** Many short outages and a few long ones have the same availability, but break different months and quorums. */
@@ -119,11 +129,11 @@ export const domainFailures = mapOf('failure', domainFailure)
 /** The keys that determine the length of a repair. */
 export interface Repairing {
   readonly mttr: Located<Law> | null
-  readonly repair: Located<Repair> | null
+  readonly repair: Located<RepairBody> | null
 }
 
 /** `mttr` is short for a repair with a single phase. */
-export function repairOf({ mttr, repair }: Repairing): Repair {
+export function repairOf({ mttr, repair }: Repairing): RepairBody {
   const none = constant(0)
   return repair?.value ?? { detect: none, diagnose: none, repair: mttr?.value ?? none, restore: none }
 }

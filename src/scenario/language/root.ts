@@ -116,7 +116,7 @@ export const fields = {
   nodes: preset(nodes, {}, 'the machines; only services without `on` need none'),
   kubernetes: maybe(kubernetes, 'pods on the nodes, and their controllers', { misspellings: ['k8s'] }),
   services: preset(services, {}, 'the services whose availability is measured'),
-  detectors: preset(detectors, {}, 'failure detectors that are measured'),
+  detectors: preset(detectors, {}, 'failure detectors that are measured, and alert rules that page'),
   workload: preset(workload, {}, 'requests of clients', { misspellings: ['workloads', 'load'] }),
   faults: preset(faults, {}, 'scheduled and random faults, in addition to the failures of nodes and domains'),
   operations: preset(operations, {}, 'what operators do to services, to balancers and to Kubernetes'),

@@ -1,4 +1,4 @@
-import { mapOf, oneOrMany } from '../shape/collection.js'
+import { byForm, mapOf, type Named, oneOrMany } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
@@ -7,13 +7,30 @@ import { located } from '../shape/shape.js'
 import { arrivals } from './arrivals.js'
 import { keys } from './keys.js'
 import { flatWatch } from './monitor.js'
+import { isPagerTree, type PagerEntry, pager } from './pagers.js'
 import { needsRetries, retryFields } from './retries.js'
 
 /** Nodes that watch each other, all to all. */
-export const detectors = mapOf(
-  'detector',
-  flatWatch({ on: required(oneOrMany(reference('a node or a group of nodes')), 'the nodes that watch each other') }),
-)
+const group = flatWatch({
+  on: required(oneOrMany(reference('a node or a group of nodes')), 'the nodes that watch each other'),
+})
+type GroupEntry = ReturnType<typeof group.read>
+
+export const detectors = mapOf('detector', {
+  ...byForm<GroupEntry | PagerEntry>([
+    { when: tree => !isPagerTree(tree), shape: group },
+    { when: isPagerTree, shape: pager },
+  ]),
+  expected: group.expected,
+})
+
+type Detectors = { readonly detectors: ReturnType<typeof detectors.read> }
+
+export const pagersIn = ({ detectors }: Detectors) =>
+  detectors.filter((entry): entry is Named<PagerEntry> => 'prometheus' in entry.value)
+
+export const watchersIn = ({ detectors }: Detectors) =>
+  detectors.filter((entry): entry is Named<GroupEntry> => 'on' in entry.value)
 
 const requestClass = object({
   share: maybe(

@@ -11,6 +11,7 @@ import { meanRepairOf, upTimeOf } from '../language/failures.js'
 import type { MonitorBody } from '../language/monitor.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
+import { watchersIn } from '../language/watchers.js'
 import { warnOfShortTrials } from '../periods.js'
 import type { Failing } from '../resolve/domains.js'
 import { horizonOf } from '../resolve/warmup.js'
@@ -49,7 +50,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
     const watch = watchOf(entry)
     if (watch !== null) warnOfSilences(watch, slowest(scenario, scenario.services[i].members), warn)
   })
-  root.detectors.forEach(({ value }, i) => {
+  watchersIn(root).forEach(({ value }, i) => {
     warnOfSilences(value.watch, slowest(scenario, scenario.detectors[i].members), warn)
   })
   warnOfExceededBudget(root, scenario, reading)

@@ -19,9 +19,13 @@ const GROUP_KEYS = ['name', 'rules', 'interval', 'query_offset', 'limit', 'label
  * Returns null after an error.
  */
 export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile | null {
-  const [reporting, before] = [{ problems, code: 'S131' }, problems.length]
   const documents = parseTrees(source, problems)
-  if (documents === null) return null
+  return documents && readRuleDocuments(documents, { source, start: 0, end: 0, byDefault: false }, problems)
+}
+
+/** The same for documents that are parsed. `start` is the place of a report that there are no rules. */
+export function readRuleDocuments(documents: readonly Tree[], start: Place, problems: Problem[]): RuleFile | null {
+  const [reporting, before] = [{ problems, code: 'S131' }, problems.length]
   const groups = documents.flatMap(document => groupsOf(document, reporting))
   const found = groups.flatMap(group => readGroup(group, reporting))
   if (found.length === 0 && !failedSince(reporting, before)) {
@@ -29,7 +33,6 @@ export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile 
     const help = isTest
       ? 'name a file that its `rule_files` lists'
       : 'a rule file begins with `groups:`, or is a `PrometheusRule` resource'
-    const start = { source, start: 0, end: 0, byDefault: false }
     refuse(reporting, start, words('the file has no rules of Prometheus'), help)
   }
   if (failedSince(reporting, before)) return null

@@ -7,6 +7,7 @@ import { breaches } from '../assumptions/index.js'
 import type { Kubernetes } from '../kubernetes.js'
 import type { FaultEntry } from '../language/faults.js'
 import type { Root } from '../language/root.js'
+import { watchersIn } from '../language/watchers.js'
 import type { Scenario } from '../scenario.js'
 import { firstQuorums } from '../service-quorums.js'
 import { type Reading, report } from '../shape/reading.js'
@@ -127,7 +128,7 @@ function checkNames(root: Root, { nodes }: Scenario, refuse: Refuse): void {
   const ofPods = new Set(nodes.flatMap(({ id, group, pod }) => (pod === undefined ? [] : [id, group])))
   const refs = [
     ...root.faults.flatMap(({ value }) => machinesIn(value)),
-    ...root.detectors.flatMap(({ value }) => value.on),
+    ...watchersIn(root).flatMap(({ value }) => value.on),
   ]
   for (const { value, place } of refs)
     if (ofPods.has(value))

@@ -90,6 +90,11 @@ export function failuresOf<E extends FailureMode['effect']>(
   const modes: FailureMode[] = []
   const add = (name: string, of: Failing, does: E, factor: number, at: Place) => {
     const lifetime = upTimeOf(of)
+    const { pager } = repairOf(of)
+    if (pager !== undefined && of.availability !== null) {
+      const message = say`no up time follows from ${'availability'} if the repair waits for ${pager.value}`
+      return report(reading, 'S278', pager.place, message, { help: [say`write ${'mtbf'} instead`] })
+    }
     if (lifetime === null) return checkRepairTime(of, reading)
     if (!(mean(lifetime) >= 1))
       report(reading, 'S107', at, say`the mean up time of ${name} must be at least a microsecond`)

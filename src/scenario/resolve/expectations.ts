@@ -12,7 +12,7 @@ import { isAboutFirstOutage } from '../first-outage.js'
 import { differenceParts, type ExpectationLine, measureParts, partsOf } from '../language/expectations.js'
 import { unplannedMetrics, unplannedTargets } from '../maintenance.js'
 import { COST, type Metric, metrics, periodOf, type SubjectKind } from '../metrics.js'
-import type { DifferenceExpectation, Expectation, Measure, Scenario, Service } from '../scenario.js'
+import type { DifferenceExpectation, Expectation, Measure, Service } from '../scenario.js'
 import { hasNoNodes } from '../service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
 import { reportRefusal } from '../shape/scalar.js'
@@ -22,14 +22,16 @@ import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
 /** Ids of all possible subjects of expectations. */
 type Subjects = { readonly [K in SubjectKind]: ReadonlySet<string> }
 
-export function subjectsOf(parts: Pick<Scenario, `${SubjectKind}s`>): Subjects {
+type Parts = readonly { readonly id: string }[]
+
+export function subjectsOf(parts: Record<`${SubjectKind}s`, Parts> & { readonly pagers?: Parts }): Subjects {
   const ids = (kind: SubjectKind): Set<string> => new Set(parts[`${kind}s`].map(({ id }) => id))
   return {
     service: ids('service'),
     node: ids('node'),
     domain: ids('domain'),
     workload: ids('workload'),
-    detector: ids('detector'),
+    detector: new Set([...ids('detector'), ...(parts.pagers ?? []).map(({ id }) => id)]),
   }
 }
 

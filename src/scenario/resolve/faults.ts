@@ -1,7 +1,8 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant, type Law, mean, shifted } from '../../base/laws/index.js'
+import { constant, mean } from '../../base/laws/index.js'
+import { lengthOfRepair } from '../fault-kinds.js'
 import { type EffectKey, effectNames, type FaultEntry } from '../language/faults.js'
-import type { Fault, FaultEffect, Repair } from '../scenario.js'
+import type { Fault, FaultEffect } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
@@ -34,22 +35,13 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], context: Fa
       id: name,
       when: whenOf({ name, namePlace, value }, context.calendar, reading),
       ...(value.planned === true && { planned: true }),
-      duration: value.repair === null ? (value.for ?? constant(0)) : lengthOf(value.repair),
+      duration: value.repair === null ? (value.for ?? constant(0)) : lengthOfRepair(value.repair),
       ...(value.repair !== null && { repair: value.repair }),
       ...crewOfFault(value, context.names.crewOf, reading),
       effect,
       ...commonCausesOf(value, effect, reading),
     }
   })
-}
-
-/** The longest random phase, after the others with their mean lengths. It is exact if at most one phase is random. */
-function lengthOf(repair: Repair): Law {
-  const phases: Law[] = Object.values(repair)
-  const [longest] = phases.filter(({ kind }) => kind !== 'constant').sort((a, b) => mean(b) - mean(a))
-  const others = phases.filter(law => law !== longest).map(mean)
-  const rest = others.reduce((sum, length) => (length < Infinity ? sum + length : sum), 0)
-  return longest === undefined ? constant(rest) : shifted(longest, rest)
 }
 
 /** Converts the value of each effect key, with names resolved. */

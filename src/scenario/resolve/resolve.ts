@@ -4,6 +4,7 @@ import { hasLeader } from '../keeps-log.js'
 import type { Nested } from '../language/domains.js'
 import { isDifference } from '../language/expectations.js'
 import type { Root } from '../language/root.js'
+import { pagersIn, watchersIn } from '../language/watchers.js'
 import { backOffWarmup } from '../retries.js'
 import { sampledTraffic, unsampled } from '../sampled-traffic.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
@@ -26,6 +27,7 @@ import { monitorOf } from './monitor.js'
 import { resolveNetwork } from './network.js'
 import { resolveNodes } from './nodes.js'
 import { resolveOperations, resolveRestarts } from './operations.js'
+import { withPagers } from './page-waits.js'
 import { withPods } from './pods.js'
 import { resolveSchedule } from './schedule.js'
 import { resolveServices } from './services.js'
@@ -68,7 +70,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     root.services,
   )
   const uncalling = resolveServices(root.services, { names, nodes, domains, kubernetes }, called, reading)
-  const detectors = root.detectors.map(({ name, namePlace, value }): DetectorGroup => {
+  const detectors = watchersIn(root).map(({ name, namePlace, value }): DetectorGroup => {
     const members = membersOf(reading, names, value.on, nodeIds)
     if ((members?.length ?? 0) > mostWatchers) {
       report(
@@ -92,7 +94,13 @@ export function resolve(root: Root, reading: Reading): Scenario {
   const faults = resolveFaults(root.faults, { ...context, calendar }, reading)
   const operations = resolveOperations(timed, services, { names, nodeIds }, reading)
   const restarts = resolveRestarts(timed, services, { names, nodeIds }, reading)
-  const subjects = subjectsOf({ services, nodes: machines, domains, workloads, detectors })
+  const subjects = subjectsOf({
+    services,
+    nodes: machines,
+    domains,
+    workloads,
+    detectors: root.detectors.map(({ name }) => ({ id: name })),
+  })
   const broken = unread.size > 0 || names.brokenGroups.size > 0
   const promises = root.expect.filter(line => !isDifference(line))
   const expectations = resolveExpectations(promises, subjects, services, broken, reading)
@@ -107,7 +115,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
   const schedule = root.schedule && resolveSchedule(root.schedule, services, { names, nodeIds }, reading)
   const sampled = root.traffic?.value ?? null
   const [crews, spares] = [resolveCrews(root, calendar), resolveSpares(root.nodes)]
-  const scenario: Scenario = {
+  const unpaged: Scenario = {
     version: 1,
     name: root.name,
     description: root.description,
@@ -139,6 +147,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     limits: { eventsPerTrial: root.limits['events-per-trial'], outagesKept: root.limits['outages-kept'] },
     ...(schedule !== null && { schedule }),
   }
+  const scenario = hasErrors(reading.problems) ? unpaged : withPagers(unpaged, pagersIn(root), reading)
   if (!hasErrors(reading.problems)) {
     checkServicesWithoutNodes(root, scenario, reading)
     checkSupervision(root, scenario, reading)

@@ -46,6 +46,8 @@ export const SYSTEM = [
 export function scaledInputs(tree: MapTree, factor: number): UncertainInput[] {
   return inputsWhere(tree, (part, path) => {
     if (!SYSTEM.includes(path[0]) || path.includes('at') || path.includes('uncertain')) return null
+    // Settings of Prometheus are known exactly.
+    if (path[0] === 'detectors' && ['prometheus', 'min-outage'].includes(path[2])) return null
     if (path.at(-2) === 'errors' && path.at(-1) === 'share') return scaledShare(part, factor)
     if (path.at(-2) === 'warning' && path.at(-1) === 'share') return scaledShare(part, factor)
     if (path.at(-2) === 'standby' && ['fails', 'dormancy'].includes(path.at(-1)!)) return scaledShare(part, factor)

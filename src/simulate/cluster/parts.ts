@@ -7,6 +7,7 @@ import { kubernetes } from './kubernetes/part.js'
 import { leap } from './leap/part.js'
 import { network } from './network/part.js'
 import { operators } from './operators/part.js'
+import { pagers } from './pagers/part.js'
 import { processes } from './processes/part.js'
 import { sampling } from './sampling/part.js'
 import { services } from './services/part.js'
@@ -36,6 +37,7 @@ export const parts = new Parts([
   warnings,
   controllers,
   kubernetes,
+  pagers,
   leap,
   sampling,
   firstOutages,

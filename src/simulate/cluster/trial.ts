@@ -126,9 +126,12 @@ export function summarise(world: World): TrialSummary {
     }),
     nodes: state.nodeLedgers.map(summariseComponent),
     domains: state.domainLedgers.map(summariseComponent),
-    detectors: plan.scenario.detectors.map((_, w) =>
-      summariseDetection(state.watches[w].tally, pairsOf(plan.watches[w].members.length)),
-    ),
+    detectors: [
+      ...plan.scenario.detectors.map((_, w) =>
+        summariseDetection(state.watches[w].tally, pairsOf(plan.watches[w].members.length)),
+      ),
+      ...(state.pagers ?? []).map(({ detection, tally }) => ({ ...summariseDetection(detection, 0), paging: tally })),
+    ],
     workloads:
       plan.sampling === null
         ? state.workloads.map(({ tally, slots }) => summariseRequests(tally, slots))

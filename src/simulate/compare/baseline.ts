@@ -2,7 +2,7 @@ import { type Baseline, version } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
-import { hasFailed, withFailed } from './latencies.js'
+import { hasFailed, isPageDelay, withFailed } from './latencies.js'
 import { failuresOf, textOf } from './measures.js'
 import { estimatorOf } from './observing.js'
 import { CannotCompare } from './request.js'
@@ -56,6 +56,10 @@ export function earlierVariants(
       if (stored === undefined) return []
       if (measure.metric === 'latency')
         return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
+      if (isPageDelay(run.scenario, measure))
+        return [
+          [stored.metric, filled(new LatencyEvidence(estimatorOf(measure), stored.digest, measure.quantile), stored)],
+        ]
       // A formula counts only against another formula. Both sides have trials otherwise.
       const exact = run.evidence(measure).exact === null ? null : stored.exact
       return [[stored.metric, filled(new Evidence(estimatorOf(measure), exact, stored.digest), stored)]]

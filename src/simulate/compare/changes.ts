@@ -60,6 +60,7 @@ export function systemOf(scenario: Scenario, id: string, edges = needed): unknow
       [service.dormancy, service.manual, scenario.crews?.[service.manual?.crew ?? -1]],
       machines.map(n => ({ ...nodes[n], ...(onlyCounts && { speed: 1 }), domain: around(nodes[n].domain) })),
       faultsOf(scenario, machines, fault => !(onlyCounts && onlyDegrades(fault))),
+      own(scenario.pagers ?? []).map(({ config, offsets }) => [config, offsets]),
       own(restarts).map(restart => ({ ...restart, service: 0 })),
       own(scenario.operations ?? []).flatMap(one => (isForBalancer(one) ? [] : [[one.times, one.order]])),
     ]

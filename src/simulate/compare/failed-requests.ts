@@ -15,7 +15,7 @@ export class LatencyEvidence extends Evidence {
   readonly #quantile: number
   #beyond: { readonly share: Evidence; readonly sorted: [number, number][] } | null = null
 
-  constructor(estimator: Estimator, digest: string, quantile: number, failures: Evidence) {
+  constructor(estimator: Estimator, digest: string, quantile: number, failures = new Evidence(() => null, null, '')) {
     super(estimator, null, digest)
     this.failures = failures
     this.#quantile = quantile

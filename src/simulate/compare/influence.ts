@@ -223,7 +223,7 @@ async function simulateAll(
     // An infinite latency has no variance.
     const finite = (trials: readonly TrialObservation[]) => {
       const found = estimator(trials)
-      if (by.metric !== 'latency' || found?.value !== INFINITE_LATENCY) return found
+      if (!['latency', 'detection'].includes(by.metric) || found?.value !== INFINITE_LATENCY) return found
       infinite = true
       return estimator(capped(trials, by.quantile))
     }

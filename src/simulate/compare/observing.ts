@@ -14,7 +14,7 @@ import type { Plan } from '../cluster/index.js'
 import { byPeriod, objectiveOf, slaObserverOf, subjectOf, unplannedOf, unplannedPlanOf } from '../study/index.js'
 import { type ServiceSummary, type TrialSummary, timeInOutages } from '../tallies/index.js'
 import { firstOutageEstimator, firstOutageObserver } from './first-outage.js'
-import { countingFailed, HALF_BUCKET, withFailed } from './latencies.js'
+import { countingFailed, HALF_BUCKET, hasFailed, isPageDelay, withFailed } from './latencies.js'
 
 /** Reduces a trial to what it says about one metric. */
 export type Observer = (trial: TrialSummary) => TrialObservation
@@ -97,6 +97,9 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   const subject = { plan, ...subjectOf(plan.scenario, measure), years: horizon / yearLength(calendar) }
   const observe = observers[measure.metric as keyof typeof observers](subject)
   const reduce: Observer = measure.quantile < 1 ? observe : trial => maximumOf(observe(trial))
+  if (isPageDelay(plan.scenario, measure))
+    return trial =>
+      withFailed(reduce(trial), trial.detectors[subject.place].undetected + trial.detectors[subject.place].open)
   if (measure.metric !== 'latency') return reduce
   return trial => withFailed(reduce(trial), trial.workloads[subject.place].failed)
 }
@@ -159,6 +162,8 @@ export function estimatorOf({ metric, quantile }: Measure): Estimator {
     if (metric === 'cost') return { ...found, value: found.value + trials[0][3] }
     return metric === 'nines' ? inNines(found) : found
   }
+  if (metric === 'detection')
+    return trials => (trials.some(hasFailed) ? countingFailed(estimator, quantile) : estimator)(trials)
   return metric === 'latency' ? countingFailed(estimator, quantile) : estimator
 }
 

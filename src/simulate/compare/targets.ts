@@ -2,7 +2,7 @@ import { type Estimate, type ExpectationResult, INFINITE_LATENCY, judge } from '
 import type { Expectation } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import { type Evidence, trialsToSee } from './evidence.js'
-import { boundsOf } from './failed-requests.js'
+import { boundsOf, LatencyEvidence } from './failed-requests.js'
 import { textOf } from './measures.js'
 import { levelOfOne, type Rules } from './ranking.js'
 import { unfinishedOf, type VariantRun } from './variant-run.js'
@@ -35,7 +35,7 @@ const isMaximum = ({ metric, quantile }: Expectation): boolean =>
  */
 function maximumOf(evidence: Evidence, target: Expectation, enough: number): Estimate | null {
   const { observations, trials, kinds } = evidence
-  const hasFailed = target.metric === 'latency' && observations.some(trial => trial.at(-1)! > 0)
+  const hasFailed = evidence instanceof LatencyEvidence && observations.some(trial => trial.at(-1)! > 0)
   const value = hasFailed ? INFINITE_LATENCY : observations.reduce((most, [one]) => Math.max(most, one), 0)
   const isWhole = trials >= enough && kinds.every(kind => trialsToSee(kind) <= trials)
   return {

@@ -6,6 +6,7 @@ import { unfinishedShare } from '../study/index.js'
 import type { RetryTally } from '../tallies/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
+import { isPageDelay } from './latencies.js'
 import { failuresOf, isLatency, needsRequests, textOf, toSimulate } from './measures.js'
 import { estimatorOf } from './observing.js'
 import type { CompareRequest } from './request.js'
@@ -57,8 +58,8 @@ export function variantRunOf(
     const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
     evidence.set(
       textOf(measure),
-      measure.metric === 'latency'
-        ? new LatencyEvidence(estimator, digest, measure.quantile, failed!)
+      measure.metric === 'latency' || isPageDelay(variant.scenario, measure)
+        ? new LatencyEvidence(estimator, digest, measure.quantile, measure.metric === 'latency' ? failed : undefined)
         : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
     )
   }

@@ -20,7 +20,8 @@ export { VersionCount } from './run/version-count.js'
 export { eventsOfPiece } from './run/worker-pool.js'
 export { unseenFailures } from './sampled/index.js'
 export { type Downtimes, type Progress, runStudy, type StudyOptions } from './study.js'
-export { MOST_SAMPLES, type RecordedSeries, recordSeries } from './trace/record-series.js'
+export type { RecordedSeries } from './trace/probes.js'
+export { MOST_SAMPLES, recordSeries } from './trace/record-series.js'
 export {
   outagesOfTrial,
   recordTimeline,

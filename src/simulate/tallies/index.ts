@@ -44,6 +44,7 @@ export {
   slotAt,
   windowOf,
 } from './minutes.js'
+export { countIncident, type Incident, type IncidentTally, type PageOutcome, type PagingTally } from './paging.js'
 export type { ClassTally, RequestTally, RetryTally } from './requests.js'
 export { chargeRequest, countAnswered, countCancelled, countFailed, openRequests } from './requests.js'
 export {
@@ -58,6 +59,7 @@ export {
 export type {
   ComponentSummary,
   DataTally,
+  DetectionSummary,
   GroupSummary,
   LedgerSummary,
   QueueSummary,

@@ -7,6 +7,7 @@ import type { FirstOutageCounts } from './first-outage.js'
 import type { HealthTally } from './health.js'
 import type { OutageRecord } from './ledger.js'
 import type { WindowCounts } from './minutes.js'
+import type { PagingTally } from './paging.js'
 import type { ClassTally, RetryTally } from './requests.js'
 
 /**
@@ -166,6 +167,8 @@ export interface DetectionSummary {
   readonly falseSuspicionTime: number
   readonly lingeringTime: number
   readonly watchedTime: number
+  /** Only of a pager. Pagers follow the groups of detectors. */
+  readonly paging?: PagingTally
 }
 
 export interface WorkloadSummary {

@@ -2,6 +2,7 @@ import { formatRounded, inPercent } from '../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../results/index.js'
 import type { ManualDowntime } from './manual-failover.js'
 import type { Model } from './model.js'
+import { notesOnPages } from './page-delays.js'
 import { unelectableTimeOf } from './unelectable.js'
 
 /** A value counts as exact while each assumption in the notes changes it by at most this share. */
@@ -16,6 +17,7 @@ export function assumptionsOf(model: Model): Note[] {
     ...endless(model),
     ...failovers(model),
     ...unelectable(model),
+    ...notesOnPages(model),
     ...notesOnErrors(model.scenario),
     ...retries(model),
     ...notesOnComparing(model.scenario),

@@ -8,6 +8,7 @@ import { componentImportances } from './importance.js'
 import { isLeftOut, leftOutOf, omissionsOf } from './left-out.js'
 import { memberMargin } from './member-shares.js'
 import type { Model } from './model.js'
+import { overPageDelays } from './page-delays.js'
 import type { CompiledTopEvent } from './top-event.js'
 
 /** The estimate of a metric, with bounds for its true value; null for no bound. */
@@ -63,10 +64,11 @@ export function serviceBounds(
     [PERIODIC, excluded.high - excluded.value, excluded.value - excluded.low],
   ]
   const period = Math.max(Number.EPSILON, 1 - excluded.value)
-  return widened(
+  const own = widened(
     total,
     margins.map(([because, less, more]) => [because, less / period, more / period]),
   )
+  return overPageDelays(model, own, other => serviceBounds(other, s))
 }
 
 /**

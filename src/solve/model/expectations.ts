@@ -14,6 +14,7 @@ import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './boun
 import { overlapsWithDown } from './member-shares.js'
 import type { Model } from './model.js'
 import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
+import { overPageDelays } from './page-delays.js'
 import { shardsDownBounds } from './shards-down.js'
 import type { UnplannedModel } from './unplanned.js'
 
@@ -72,12 +73,13 @@ export function overall(expectations: readonly SolvedExpectation[]): Verdict {
 function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): BoundedEstimate | string {
   const { metric, subject } = expectation
   const s = services.findIndex(({ id }) => id === subject)
-  if (isAboutFirstOutage(expectation)) return firstOutageFor(model, s, expectation)
+  const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)
+  if (isAboutFirstOutage(expectation)) return bounded(one => firstOutageFor(one, s, expectation))
   if (periodOf(metric) !== null && !expectation.ofWorkload)
-    return model.excluded(s).value > 0 ? NO_FORMULA : periodsBrokenFor(model, s, expectation)
+    return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => periodsBrokenFor(one, s, expectation))
   if (!solvable.has(metric)) return NO_FORMULA
-  if (metric === 'shards-down') return shardsDownBounds(model, s)
-  const u = s < 0 ? partBounds(model, subject) : serviceBounds(model, s)
+  if (metric === 'shards-down') return bounded(one => shardsDownBounds(one, s))
+  const u = s < 0 ? bounded(one => partBounds(one, subject)) : serviceBounds(model, s)
   const excluded = s < 0 ? 0 : model.excluded(s).value
   const year = yearLength(model.scenario.calendar) * (1 - excluded)
   switch (metric) {

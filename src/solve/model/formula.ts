@@ -3,7 +3,7 @@ import { sum } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import { NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
-import { isAboutFirstOutage, type Measure, type Scenario } from '../../scenario/index.js'
+import { isAboutFirstOutage, type Measure, pageWaitsOf, type Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
@@ -29,13 +29,14 @@ export interface Formula {
 export function formulaFor(whole: Model, measure: Measure): Formula | null {
   const model = measure.unplanned ? new UnplannedModel(whole.scenario, whole.tuning, {}, whole.cache) : whole
   if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
-  if (isAboutFirstOutage(measure)) return ofFirstOutage(model, measure)
+  const isPaged = pageWaitsOf(model.scenario).length > 0
+  if (isAboutFirstOutage(measure)) return isPaged ? null : ofFirstOutage(model, measure)
   try {
     const found = measure.metric === 'cost' ? costOf(model) : metricOf(model, measure)
     if (found === null || !Number.isFinite(found.value)) return null
     return {
       value: found.value,
-      exact: found.exact && startsSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
+      exact: found.exact && !isPaged && startsSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
     }
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null

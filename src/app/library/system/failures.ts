@@ -1,17 +1,34 @@
 import { type Law, mean } from '../../../base/laws/index.js'
-import { formatDuration, inPercent } from '../../../base/units/index.js'
+import { formatDuration, formatRounded, inPercent } from '../../../base/units/index.js'
 import type { SystemFailure, SystemFault } from '../../../results/index.js'
-import type { ClusterNode, Domain, FailureMode, Fault, FaultEffect, Scenario } from '../../../scenario/index.js'
+import type {
+  ClusterNode,
+  Domain,
+  FailureMode,
+  Fault,
+  FaultEffect,
+  PageWait,
+  Scenario,
+} from '../../../scenario/index.js'
 
-function stepsOf({ detect, diagnose, repair, restore }: FailureMode['repair'], boot?: Law): SystemFailure['repair'] {
+function stepsOf(
+  { detect, diagnose, repair, restore }: FailureMode['repair'],
+  page?: PageWait,
+  boot?: Law,
+): SystemFailure['repair'] {
   const steps = Object.entries({ detect, diagnose, repair, restore, ...(boot && { boot }) })
-  return steps.filter(([, law]) => mean(law) > 0).map(([step, law]) => ({ step, law }))
+  return steps
+    .filter(([, law]) => mean(law) > 0)
+    .map(([step, law]) => ({ step, law, ...(page && step === 'detect' && { text: pageText(page, law) }) }))
 }
 
-function failureOf({ name, effect, factor, lifetime, repair, warning }: FailureMode, boot?: Law): SystemFailure {
+const pageText = ({ most }: PageWait, delay: Law): string =>
+  most === null ? 'a page, which may never come' : `a page, after about ${formatRounded(mean(delay))}`
+
+function failureOf({ name, effect, factor, lifetime, repair, warning, page }: FailureMode, boot?: Law): SystemFailure {
   return {
     ...{ name, effect, lifetime, amount: effect === 'slow' ? `${factor} times` : '' },
-    repair: stepsOf(repair, boot),
+    repair: stepsOf(repair, page, boot),
     ...(warning && { warning }),
   }
 }
@@ -28,7 +45,7 @@ export function nodeFailures({ failures, boot, disk }: ClusterNode): SystemFailu
 
 export function faultOf(
   { nodes, domains, services }: Scenario,
-  { id, when, duration, repair, effect, probability, hits, planned }: Fault,
+  { id, when, duration, repair, effect, probability, hits, planned, page }: Fault,
 ): SystemFault {
   const recurs = when.kind === 'at' ? when.recurs : undefined
   const hours = when.kind === 'at' ? recurs?.hours : when.hours
@@ -40,7 +57,7 @@ export function faultOf(
     domains: 'domain' in effect ? [domains[effect.domain].id] : [],
     leaderOf: 'leaderOf' in effect && effect.leaderOf !== undefined ? services[effect.leaderOf].id : null,
     ...(effect.kind === 'errors' && { service: services[effect.service].id }),
-    ...(repair !== undefined && { repair: stepsOf(repair) }),
+    ...(repair !== undefined && { repair: stepsOf(repair, page) }),
     ...(probability !== undefined && { probability }),
     ...(hits !== undefined && { hits }),
     sides: sides.map(idsOf),

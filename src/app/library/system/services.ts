@@ -3,9 +3,11 @@ import { formatRounded, printRatio } from '../../../base/units/index.js'
 import type { SystemLink, SystemService } from '../../../results/index.js'
 import { kindText } from '../../../results/report/index.js'
 import {
+  alertNamesOf,
   handOverOf,
   horizonOf,
   kindOf,
+  type Pager,
   type PodSet,
   preventionOf,
   type Scenario,
@@ -38,6 +40,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
       ...standbyOf(scenario, service),
       reactionText(scenario, service),
       errorsOf(service),
+      ...(scenario.pagers ?? []).flatMap(pager => (pager.service === s ? [pagerText(pager)] : [])),
       ...risksOf(scenario, s),
     ].filter(text => text !== undefined),
     target: targets.length === 0 ? null : Math.min(...targets.map(({ threshold }) => threshold)),
@@ -53,6 +56,11 @@ function reactionText(scenario: Scenario, service: Service): string | undefined 
   const time = handOverOf(service)
   const length = time === null ? 0 : mean(time)
   return `hands over${length > 0 && length < Infinity ? ` in ${formatRounded(length)}` : ''} if warned`
+}
+
+function pagerText(pager: Pager): string {
+  const { length } = alertNamesOf(pager)
+  return `${pager.id}: ${length} paging ${length === 1 ? 'alert' : 'alerts'}`
 }
 
 /** `10% of attempts fail`. The text names attempts, because the service stays up. */

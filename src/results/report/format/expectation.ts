@@ -1,9 +1,10 @@
-import type { Estimate, ExpectationResult, Verdict } from '../../index.js'
+import { type Estimate, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../index.js'
 import { firstOutageInterval, reliabilityInterval } from './first-outage.js'
 import {
   atLeast,
   availabilityInterval,
   counted,
+  duration,
   durationInterval,
   grouped,
   levelText,
@@ -18,6 +19,12 @@ export function observed(e: ExpectationResult): string {
   return e.failedShare ? `${value}; ${shareText(e.failedShare)} failed` : value
 }
 
+/** The time until a page, where it may not come at all. */
+function untilNever({ value, low }: Estimate): string {
+  if (low >= INFINITE_LATENCY) return 'never'
+  return `${value >= INFINITE_LATENCY ? 'never' : duration(value)} (at least ${duration(low)}, and perhaps never)`
+}
+
 const YEARLY = ['downtime', 'outages', 'false-suspicions']
 
 export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'metric' | 'threshold'>): string {
@@ -29,6 +36,7 @@ export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'met
         return value.high > 0 ? `≥ ${atLeast(value.high)} (${levelText(value.level)} bound)` : '100%'
       return availabilityInterval(value, e.threshold)
     case 'duration':
+      if (e.metric === 'detection' && value.high >= INFINITE_LATENCY) return untilNever(value)
       return durationInterval(value, YEARLY.includes(e.metric) ? 'a year' : '')
     case 'share':
       return shareInterval(value)
@@ -54,6 +62,7 @@ const SPENT: { readonly [metric: string]: string } = {
 /** How far an expectation missed its threshold. */
 function excess(e: ExpectationResult): string {
   if (e.metric === 'two-at-once' && e.op === '<=' && e.threshold === 0) return 'split brain: two members served at once'
+  if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY) return 'too many incidents have no page'
   if (e.observed === null || e.threshold === 0) return e.why
   const ratio = e.observed.value / e.threshold
   if (e.unit === 'unavailability') return `${factor(ratio)} times the allowed ${SPENT[e.metric] ?? 'downtime'}`

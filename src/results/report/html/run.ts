@@ -14,6 +14,7 @@ import { certaintyFigures } from './run-certainty.js'
 import { runFigures } from './run-figures.js'
 import { monthFigures } from './run-months.js'
 import { longestOutages, storedOutage } from './run-outages.js'
+import { pagerFigures } from './run-pagers.js'
 import { detectorTable, sideBySide } from './run-services.js'
 import { type RunSubjects, subjectsOf } from './run-subjects.js'
 import { timelineFigures } from './timeline-figure.js'
@@ -37,7 +38,12 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   const charts = [
     isAboutRequests && requests,
     [designs, causes].filter(one => one !== besideSystem),
-    section('Where the time goes', phaseFigures(subjects), detectorTable(result.detectors)),
+    section(
+      'Where the time goes',
+      phaseFigures(subjects),
+      detectorTable(result.detectors.filter(({ paging }) => !paging)),
+    ),
+    section('Pages', pagerFigures(result)),
     section('What to change', adviceFigures(subjects), variantsHint(result)),
     !isAboutRequests && requests,
     section('Month by month', monthFigures(subjects)),

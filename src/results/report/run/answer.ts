@@ -7,6 +7,7 @@ import { byUrgency, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsT
 import { type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks } from './failover-facts.js'
+import { pagerAnswer, pagersOf } from './paging.js'
 import { slaLines } from './sla-facts.js'
 
 type Subject = ServiceResult | WorkloadResult
@@ -37,6 +38,8 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
         valueTitle: 'observed',
         rows: format === 'text' && !details ? withFewPasses(rows) : rows,
       },
+      format !== 'html' &&
+        factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       others !== '' && factsBlock([{ label: 'no target', value: others }]),
     ],
     brief: { notes: result.notes.filter(note => isUrgent(note, shown, result)), closing: closingOf(result) },

@@ -13,6 +13,7 @@ import { availabilityFacts, detectorFacts, outageFacts, workloadFacts } from './
 import { waitLines } from './failover-facts.js'
 import { fidelityLine } from './fidelity.js'
 import { healthFacts } from './health-facts.js'
+import { pagerSection, pagersOf } from './paging.js'
 import { worstParts } from './ranking.js'
 import { retryFacts } from './retry-facts.js'
 import { sampledFacts } from './sampled-facts.js'
@@ -78,12 +79,15 @@ function sectionsOf(result: RunResult, format: ReportFormat): Section[] {
     ...result.services.map(service => serviceSection(service, result, format)),
     partSection('nodes', result.nodes, format),
     partSection('domains', result.domains, format),
-    ...result.detectors.map(detector => ({
-      title: 'detector',
-      name: detector.id,
-      aside: `detector · ${counted(detector.pairs, 'pair')}`,
-      blocks: [factsBlock(detectorFacts(detector))],
-    })),
+    ...pagersOf(result).map(pager => pagerSection(pager, result)),
+    ...result.detectors
+      .filter(({ paging }) => paging === undefined)
+      .map(detector => ({
+        title: 'detector',
+        name: detector.id,
+        aside: `detector · ${counted(detector.pairs, 'pair')}`,
+        blocks: [factsBlock(detectorFacts(detector))],
+      })),
     ...result.workloads.map(workload => ({
       title: 'workload',
       name: workload.id,

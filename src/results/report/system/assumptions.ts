@@ -1,5 +1,5 @@
 import { describe, type Law, mean } from '../../../base/laws/index.js'
-import { inPercent } from '../../../base/units/index.js'
+import { inPercent, LONGEST_DURATION } from '../../../base/units/index.js'
 import type { SystemFailure, SystemFault, SystemPart, SystemView } from '../../index.js'
 import { aside, named, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -77,16 +77,16 @@ function familiesOf({ domains, nodes }: SystemView): Family[] {
   ]
 }
 
-const meanText = (us: number): string => (Number.isFinite(us) ? duration(us) : 'infinite')
+const meanText = (us: number): string => (us < LONGEST_DURATION ? duration(us) : 'infinite')
 
 /** The mean has a column of its own. */
 const shapeOf = (law: Law): string => (law.kind === 'exponential' || law.kind === 'constant' ? law.kind : describe(law))
 
 function cellsOf({ name, effect, amount, lifetime, repair }: SystemFailure): Content[] {
   const steps =
-    repair.length === 1
+    repair.length === 1 && repair[0].text === undefined
       ? [`repair: ${shapeOf(repair[0].law)}`]
-      : repair.map(({ step, law }) => `${step}: ${describe(law)}`)
+      : repair.map(({ step, law, text }) => `${step}: ${text ?? describe(law)}`)
   const lines = [`time to failure: ${shapeOf(lifetime)}`, ...steps]
   const isUsual = repair.length === 1 && [lifetime, repair[0].law].every(({ kind }) => kind === 'exponential')
   return [
@@ -149,7 +149,7 @@ function faultCells(fault: SystemFault, system: SystemView): Content[] {
       recurs !== undefined && `, and then every ${duration(recurs.every)}`,
       hours !== undefined && `, only ${hours}`,
     ],
-    fault.repair?.map(({ step, law }) => html`<div>${step}: ${lengthOf(law)}</div>`) ??
+    fault.repair?.map(({ step, law, text }) => html`<div>${step}: ${text ?? lengthOf(law)}</div>`) ??
       (lasts === null ? '' : lengthOf(lasts)),
   ]
 }

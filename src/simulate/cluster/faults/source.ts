@@ -25,6 +25,8 @@ export interface Source extends RepairNeeds {
   readonly begins?: SourceHours
   /** The steps of a repair in order, each with the phase of an outage that it counts to. */
   readonly repair: readonly RepairStep[]
+  /** The pager whose page the repair waits for. */
+  readonly pager?: number
   readonly effect: FaultEffect
   /** The share of occurrences that happen, and the victims of a shock, as in `Fault`. */
   readonly probability?: number

@@ -6,6 +6,7 @@ import {
   type FaultEffect,
   messagesHit,
   nodesStruck,
+  type PageWait,
   type Repair,
   type RepairNeeds,
   type Scenario,
@@ -67,7 +68,8 @@ function modeSource(
     label: `${part}: ${mode.name}`,
     lifetime: mode.lifetime,
     times: [],
-    ...withWaits(repairSteps(mode.repair), mode),
+    ...withWaits(repairSteps(mode.repair, mode.page), mode),
+    ...(mode.page && { pager: mode.page.pager }),
     effect,
     aging: mode.aging,
   }
@@ -75,11 +77,12 @@ function modeSource(
 
 /**
  * The diagnosis by operators counts to the phase `decide`, as a protocol's election does: both choose the reaction to a
- * detected failure.
+ * detected failure. The law of a wait for a page is not drawn from, but formulas and the steady start use it.
  */
-function repairSteps(repair: Repair): Source['repair'] {
+function repairSteps(repair: Repair, page?: PageWait): Source['repair'] {
   return [
-    { law: repair.detect, phase: 'detect', name: 'detect' },
+    { law: page ? nothing : repair.detect, phase: 'detect', name: 'detect' },
+    ...(page ? [{ law: repair.detect, phase: 'detect', name: 'page', waits: 'page' } as const] : []),
     { law: repair.diagnose, phase: 'decide', name: 'diagnose' },
     { law: repair.repair, phase: 'repair', name: 'repair' },
     { law: repair.restore, phase: 'restore', name: 'restore' },
@@ -132,9 +135,12 @@ function authorSource(fault: Fault): Omit<Source, 'nodes' | 'services' | 'link'>
     times: fault.when.kind === 'at' ? fault.when.times : [],
     ...calendarOf(fault),
     ...withWaits(
-      fault.repair === undefined ? [{ law: duration, phase: 'repair', name: 'lasts' }] : repairSteps(fault.repair),
+      fault.repair === undefined
+        ? [{ law: duration, phase: 'repair', name: 'lasts' }]
+        : repairSteps(fault.repair, fault.page),
       fault,
     ),
+    ...(fault.page && { pager: fault.page.pager }),
     ...chancesOf(fault),
     effect: fault.effect,
     aging: 'always',

@@ -120,6 +120,9 @@ export const DISPATCH = 64
 /** A spare is delivered to stock `target`. */
 export const DELIVERY = 65
 
+/** Rules of pager `target` are evaluated, or its Alertmanager sends a notification. */
+export const EVALUATE = 80
+
 /** A detection, a promotion or a resynchronisation among the member services of service `target` is due. */
 export const SWITCH = 70
 

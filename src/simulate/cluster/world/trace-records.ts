@@ -29,6 +29,8 @@ type StoryFields = {
   partial: { share: number }
   suspect: Opinion
   trust: Opinion
+  /** A rule of the pager that watches a service. */
+  alert: OfService & { alert: string; state: 'pending' | 'firing' | 'resolved' | 'page' }
   /** The progress of an operator's order. */
   operation: OfService & { said: string }
   /** What a supervisor or a controller does to a node. */

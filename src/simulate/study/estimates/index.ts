@@ -1,6 +1,7 @@
 /** Estimates over the trials of a study, in order of their numbers. Null means that there is too little data. */
 export { unavailabilities } from './components.js'
 export { meanOutage, outageLength, outageLengths } from './outages.js'
+export { pageDelay } from './page-delays.js'
 export { type Periods, periodsBroken } from './periods.js'
 export { histogramEstimate, mergedHistogram, quantileOf } from './quantiles.js'
 export { perYear } from './rates.js'

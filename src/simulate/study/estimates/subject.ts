@@ -1,4 +1,4 @@
-import { type Measure, metrics, type Scenario, type SubjectKind } from '../../../scenario/index.js'
+import { allDetectors, type Measure, metrics, type Scenario, type SubjectKind } from '../../../scenario/index.js'
 
 /** The subject of an expectation: its kind, and its index among those of that kind. */
 export interface MetricSubject {
@@ -8,7 +8,8 @@ export interface MetricSubject {
 
 /** Finds the subject of an expectation. A node, a service and a workload may have the same name; the metric decides. */
 export function subjectOf(scenario: Scenario, { metric, subject }: Measure): MetricSubject {
-  const { services, nodes, domains, workloads, detectors } = scenario
+  const { services, nodes, domains, workloads } = scenario
+  const detectors = allDetectors(scenario)
   const parts = { service: services, node: nodes, domain: domains, workload: workloads, detector: detectors }
   for (const kind of metrics.find(({ name }) => name === metric)!.subjects) {
     const place = parts[kind].findIndex(({ id }) => id === subject)

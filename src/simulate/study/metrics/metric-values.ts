@@ -1,7 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { nines, yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { type Measure, type MetricName, metrics, objectivesOf } from '../../../scenario/index.js'
+import { type Measure, type MetricName, metrics, objectivesOf, pagerAt } from '../../../scenario/index.js'
 import * as estimates from '../estimates/index.js'
 import { objectiveOf } from '../estimates/objectives.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -74,12 +74,15 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   'request-availability': (study, { level }, w) => requestUnavailability(study, w, level),
   goodput: (study, { level }, w) => goodput(study, w, level),
   latency: (study, e, w) => latencyQuantile(study, w, e.quantile, e.level),
-  detection: (study, e, d) =>
-    estimates.histogramEstimate(
-      study.trials.map(t => t.detectors[d].detection),
-      e.quantile,
-      e.level,
-    ),
+  detection: ({ plan, trials }, { quantile, level }, d) => {
+    const [pager, summaries] = [pagerAt(plan.scenario, d), trials.map(t => t.detectors[d])]
+    if (pager !== undefined) return estimates.pageDelay(pager, summaries, quantile, level)
+    return estimates.histogramEstimate(
+      summaries.map(({ detection }) => detection),
+      quantile,
+      level,
+    )
+  },
   'false-suspicions': (study, { level }, d) => falseSuspicions(study, d, level),
 }
 
@@ -127,7 +130,9 @@ export function measured(study: StudyTrials, expectation: MeasureAtLevel): Estim
     ...seen,
     trials: count,
     counted: true,
-    events: () => eventsOf(study, metric, place) / trials.length,
+    events: () =>
+      eventsOf(study, metric, pagerAt(plan.scenario, metric === 'detection' ? place : -1)?.service ?? place) /
+      trials.length,
     at: quantile => values[metric](study, { ...expectation, quantile }, place),
   })
   if (low === seen.low && high === seen.high) return seen
@@ -181,7 +186,8 @@ function inNines({ value, low, high, level, method }: Estimate): Estimate {
 /** False suspicions per year. A partition, or lost or late messages, cause many at once. */
 function falseSuspicions({ trials, plan, seenOnly }: StudyTrials, d: number, level: number): Estimate {
   const { horizon, calendar } = plan.scenario
-  const bursts = seenOnly === true ? [] : causes.suspicions(plan, d).filter(({ cutOff }) => !cutOff)
+  const bursts =
+    seenOnly === true || pagerAt(plan.scenario, d) ? [] : causes.suspicions(plan, d).filter(({ cutOff }) => !cutOff)
   const together = {
     size: bursts.reduce((most, { events }) => Math.max(most, events), 1),
     expected: sum(bursts.map(({ rate, events }) => rate * events)) * horizon * trials.length,

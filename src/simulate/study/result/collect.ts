@@ -11,7 +11,7 @@ import {
   version,
   worst,
 } from '../../../results/index.js'
-import { machinesOf, type Scenario, type Workload } from '../../../scenario/index.js'
+import { allDetectors, machinesOf, pagerAt, type Scenario, type Workload } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { fingerprintOf } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
@@ -24,6 +24,7 @@ import type { VariedScenario } from '../run/variation.js'
 import { sampledResult, windowsResult } from '../sampled/index.js'
 import { verdictOn } from '../verdicts/verdicts.js'
 import { notesOf } from './notes.js'
+import { pagingResult } from './paging-result.js'
 import { summaryOf } from './scenario-summary.js'
 import { serviceResult } from './service-result.js'
 import { isScripted } from './timing-of-faults.js'
@@ -89,7 +90,7 @@ export function collect(
     domains: seen
       ? scenario.domains.map(({ id, kind }, d) => component(id, kind, ofDomains[d], domainFailures[d]))
       : [],
-    detectors: seen ? scenario.detectors.map((_, d) => detection(study, d)) : [],
+    detectors: seen ? allDetectors(scenario).map((_, d) => detection(study, d)) : [],
     workloads,
     ...(sampled?.sample !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
     ...(plan.sampling !== null && seen && { sampled: windowsResult(scenario, trials) }),
@@ -121,13 +122,21 @@ function failuresOf(trials: readonly TrialSummary[], of: 'nodes' | 'domains'): n
 
 function detection({ plan, trials }: StudyTrials, d: number): DetectionResult {
   const summaries = trials.map(t => t.detectors[d])
+  const pager = pagerAt(plan.scenario, d)
   return {
-    id: plan.scenario.detectors[d].id,
+    id: allDetectors(plan.scenario)[d].id,
     detection: histogramTable(estimates.mergedHistogram(summaries.map(s => s.detection))),
     undetected: total(summaries, s => s.undetected),
     falseSuspicions: total(summaries, s => s.falseSuspicions),
     falseSuspicionTime: total(summaries, s => s.falseSuspicionTime),
     pairs: summaries[0].pairs,
+    ...(pager && {
+      paging: pagingResult(
+        plan,
+        pager,
+        summaries.map(s => s.paging!),
+      ),
+    }),
   }
 }
 

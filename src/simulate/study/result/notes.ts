@@ -14,6 +14,7 @@ import { sampleNotes, windowNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/verdicts.js'
 import { heavyTails } from './heavy-tails.js'
+import { unrepairedNotes } from './paging-result.js'
 import { strikesByChance } from './timing-of-faults.js'
 import { unseenNotes } from './unseen-notes.js'
 
@@ -30,6 +31,7 @@ export interface NotesContext extends Pick<VariedScenario, 'leftOut'> {
 export function notesOf(study: StudyTrials, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
   const { scenario } = study.plan
   return [
+    ...unrepairedNotes(study),
     ...heavyTails(study),
     ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),
     ...withoutOutage(study),

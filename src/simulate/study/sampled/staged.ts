@@ -59,7 +59,7 @@ export function staged(
 }
 
 function base(scenario: Scenario, horizon: number): Omit<Scenario, 'nodes' | 'services' | 'workloads' | 'faults'> {
-  const { traffic: _, operations: __, ...rest } = scenario
+  const { traffic: _, operations: __, pagers: ___, ...rest } = scenario
   return {
     ...rest,
     horizon,

@@ -1,5 +1,5 @@
 /** Records a stretch of a trial as time series, as a monitoring system would see it. */
-import type { Labels } from '../../../algorithms/alerts/index.js'
+
 import { sum } from '../../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../../base/units/index.js'
 import { hasLeader, type Scenario } from '../../../scenario/index.js'
@@ -7,6 +7,8 @@ import { compile, failingShare, startWorld, viewOfMember, type World } from '../
 import { downtimeUpTo } from '../../tallies/index.js'
 import { vary } from '../run/variation.js'
 import { roundLengthFrom } from '../traffic-over-time/intervals.js'
+import { probesOfPagers } from './pager-series.js'
+import type { Probe, ProbeGroup, RecordedSeries, SeriesMetric } from './probes.js'
 import { involvedIn, serviceIn } from './trace-outage.js'
 import type { TrialOptions } from './trace-trial.js'
 
@@ -20,22 +22,6 @@ export interface SeriesOptions extends TrialOptions {
   readonly service?: string
 }
 
-export interface SeriesMetric {
-  readonly name: string
-  readonly type: 'gauge' | 'counter' | 'unknown'
-  readonly help: string
-}
-
-export interface RecordedSeries {
-  readonly metric: SeriesMetric
-  readonly labels: Labels
-  /** The time of the first value from the start of measuring, and the time between values. */
-  readonly first: number
-  readonly interval: number
-  /** Null where the series has no sample. */
-  readonly values: (number | null)[]
-}
-
 export interface SeriesRecording {
   readonly step: number
   readonly samples: number
@@ -43,16 +29,6 @@ export interface SeriesRecording {
   readonly series: readonly RecordedSeries[] | null
   /** Whether requests have no series because only a sample of them is simulated. */
   readonly lacksRequests: boolean
-}
-
-/** A series, and how its present value is read. Reading does not change the trial. */
-export interface Probe extends Pick<RecordedSeries, 'metric' | 'labels'> {
-  read(time: number): number | null
-}
-
-/** Series that are read at the same times. */
-export interface ProbeGroup extends Pick<RecordedSeries, 'first' | 'interval'> {
-  readonly probes: readonly Probe[]
 }
 
 /** About 70 MB of text. */
@@ -85,7 +61,7 @@ export function recordSeries(written: Scenario, options: SeriesOptions): SeriesR
   ]
   const samplesOf = (groups: readonly ProbeGroup[]): number =>
     sum(groups.map(({ first, interval, probes }) => probes.length * (Math.floor((to - first) / interval) + 1)))
-  const scraped: ProbeGroup[] = []
+  const scraped = probesOfPagers(world, services, from)
   const points = Math.max(1, Math.floor((MOST_SAMPLES - samplesOf(scraped)) / probes.length) - 1)
   const step = options.step ?? roundLengthFrom(Math.max(Math.min(MINUTE, (to - from) / POINTS), (to - from) / points))
   const groups = [{ first: from, interval: step, probes }, ...scraped]

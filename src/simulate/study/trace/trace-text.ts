@@ -35,6 +35,9 @@ export const percentOf = (share: number): string => `${inPercent(Number(share.to
 
 const failsShare = (share: number): string => `fails ${percentOf(share)} of its requests`
 
+const alertText = (alert: string, state: RecordFields['alert']['state']): string =>
+  state === 'page' ? `pages for ${alert}` : `has ${alert} ${state}`
+
 const TEXTS: { readonly [K in RecordKind]: RecordText<RecordFields[K]> } = {
   fault: ofFault('fault', ({ victims }) => (victims === undefined ? 'strikes' : `strikes ${victims}`)),
   'repair-step': ofFault('repair', ({ step }) => REPAIR_STEPS[step] ?? String(step)),
@@ -67,6 +70,10 @@ const TEXTS: { readonly [K in RecordKind]: RecordText<RecordFields[K]> } = {
   trust: {
     line: ({ of }) => ({ kind: 'trust', text: `trusts ${of} again` }),
     inLane: ({ of }) => ({ kind: 'trust', text: `trusts ${of}` }),
+  },
+  alert: {
+    line: ({ alert, state }) => ({ kind: state === 'resolved' ? 'trust' : 'suspect', text: alertText(alert, state) }),
+    acrossLanes: ({ alert, state }, pager) => ({ kind: 'note', text: `${pager} ${alertText(alert, state)}` }),
   },
   operation: {
     line: ({ said }) => ({ kind: 'note', text: String(said) }),

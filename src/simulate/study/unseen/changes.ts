@@ -1,11 +1,18 @@
 import { mean } from '../../../base/laws/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
-import { longestRequest, type Measure, type MetricName, objectivesOf, type Scenario } from '../../../scenario/index.js'
+import {
+  longestRequest,
+  type Measure,
+  type MetricName,
+  objectivesOf,
+  pagerAt,
+  type Scenario,
+} from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type MetricSubject, subjectOf } from '../estimates/subject.js'
 import { unplannedPlanOf } from '../estimates/unplanned-plan.js'
 import { causes } from './causes.js'
-import type { MissedCause } from './missed.js'
+import { FOREVER, type MissedCause } from './missed.js'
 import { TIMEOUTS } from './of-requests.js'
 
 /** A metric with its subject. */
@@ -150,6 +157,14 @@ const changes: { readonly [M in MetricName]: Change } = {
   'false-suspicions': { causes: of('suspicions'), form: perYear },
 }
 
+const ofWatched: Change['causes'] = (plan, { place }) => causes.outages(plan, pagerAt(plan.scenario, place)!.service)
+
+/** An outage that no trial had may never page, or may page in vain. */
+const ofPagers: { readonly [metric: string]: Change } = {
+  detection: { causes: ofWatched, form: { kind: 'values', largest: () => FOREVER } },
+  'false-suspicions': { causes: ofWatched, form: perYear },
+}
+
 /** What trials may lack of a metric, whatever their number. */
 export interface MetricExposure {
   readonly missed: readonly MissedCause[]
@@ -162,7 +177,8 @@ export interface MetricExposure {
 export function exposureOf(whole: Plan, measure: Measure): MetricExposure {
   const plan = measure.unplanned ? unplannedPlanOf(whole) : whole
   const subject = subjectOf(plan.scenario, measure)
-  const { causes: behind, form } = changes[measure.metric as MetricName]
+  const isPager = subject.kind === 'detector' && pagerAt(plan.scenario, subject.place) !== undefined
+  const { causes: behind, form } = isPager ? ofPagers[measure.metric] : changes[measure.metric as MetricName]
   return {
     missed: behind(plan, subject),
     form,

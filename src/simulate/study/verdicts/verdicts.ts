@@ -1,5 +1,5 @@
 import { inPercent } from '../../../base/units/index.js'
-import { type Estimate, type ExpectationResult, judge } from '../../../results/index.js'
+import { type Estimate, type ExpectationResult, INFINITE_LATENCY, judge } from '../../../results/index.js'
 import {
   type Expectation,
   hasUncertainFaults,
@@ -38,6 +38,11 @@ export function verdictOn(study: StudyTrials, expectation: Expectation): JudgedE
     return { ...judged, result: withFirstOutage(study, expectation, judged.result) }
   if (judged.result.verdict === 'unknown' && isLeftOpenBySample(study, expectation)) {
     const why = 'the sample of requests is too small; lower the `precision` and `floor` of `traffic`'
+    return { ...judged, result: { ...judged.result, why, moreTrials: null } }
+  }
+  const { verdict, metric, observed } = judged.result
+  if (verdict === 'unknown' && metric === 'detection' && observed?.high === INFINITE_LATENCY) {
+    const why = 'the trials cannot rule out that too many incidents have no page'
     return { ...judged, result: { ...judged.result, why, moreTrials: null } }
   }
   if (judged.result.verdict !== 'pass' || study.sample !== undefined) return judged

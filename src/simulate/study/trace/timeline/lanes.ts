@@ -62,7 +62,7 @@ export class Lanes {
       )
     }
     if (named !== undefined) {
-      if (isKind(record, 'operation')) return 0
+      if (isKind(record, 'operation', 'alert')) return 0
       return isMessage(record) && this.#ofEndpoint(peerOf(record)) < 0 ? -1 : this.#ofEndpoint(source)
     }
     if (isKind(record, 'up', 'down', 'partial'))

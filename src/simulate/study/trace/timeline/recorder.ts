@@ -54,6 +54,7 @@ const MAJOR: ReadonlySet<string> = new Set<RecordKind>([
   'down',
   'partial',
   'operation',
+  'alert',
   'managed',
   'status',
   'suspect',
