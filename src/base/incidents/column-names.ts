@@ -23,7 +23,7 @@ const OUTAGE = '(?:impact|outage|downtime|incident|actual)'
 const NAMES = {
   start: [
     any(`${OUTAGE} (?:${BEGINS})`),
-    any(`${BEGINS}|from|timefrom|von|down|went down|offline|off|ausfall`),
+    any(`${BEGINS}|from|timefrom|von|down|outage time|offline|off|ausfall`),
     any('detected|occurred|occurrence|triggered|fired|failed|failure|first seen'),
     any('open|opened|created|creation|createdat|reported|declared|raised|submitted|erstellt'),
   ],
@@ -70,7 +70,7 @@ const NAMES = {
     just('title|summary|short description|message|subject|problem|name|incident name|external desc'),
     any('description|msg|reason|beschreibung|notes?|comments?'),
   ],
-  severity: [just('impact|severity|sev'), just('priority|urgency'), any('severity|priority')],
+  severity: [just('impact|severity|sev'), just('priority|urgency'), any('severity|priority'), just('(?:outage )?type')],
   type: [just('issue ?type|(?:ticket|record|work|task|request) type|type')],
   id: [just('(?:incident|issue|ticket|tiny|event) ?(?:id|key|number)|id|key|number|reference')],
 } as const
@@ -92,6 +92,7 @@ export function rankOf(role: ColumnRole, name: string): number {
   const text = wordsOf(name)
   const isTimed = ['start', 'end', 'time', 'duration'].includes(role)
   if ((isTimed && ASIDE.test(text)) || (role === 'duration' && NO_OUTAGE.test(text))) return Infinity
+  if (isTimed && role !== 'duration' && /\b(?:total|duration)\b/.test(text)) return Infinity
   const rank = NAMES[role].findIndex(pattern => pattern.test(text))
   if (rank < 0) return Infinity
   // `Outage end` and `Down until` are not starts.

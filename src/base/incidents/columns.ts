@@ -1,6 +1,6 @@
 import { type CsvTable, findColumn } from '../csv/index.js'
 import { type CellKind, type Profile, profilesOf } from './cells.js'
-import { type ColumnRole, rankOf, wordsOf } from './column-names.js'
+import { type ColumnRole, rankOf, unitInName, wordsOf } from './column-names.js'
 import type { IncidentOptions } from './incident-list.js'
 import { columnNamed } from './reading.js'
 import { holdsStates } from './states.js'
@@ -37,7 +37,26 @@ const LENGTHS: readonly CellKind[] = ['number', 'duration', 'clock']
 
 /** Finds the columns by the options, then by their names, then by their cells. */
 export function columnsOf(table: CsvTable, options: IncidentOptions): Columns {
-  const all = profilesOf(table)
+  const columns = rolesOf(table, profilesOf(table), options)
+  const { all, start, ends, duration, state } = columns
+  if ((options.startColumn ?? options.durationColumn) !== undefined || ends.length > 0 || state !== null) return columns
+  // `Down time` is a time of day if anything gives the length of the outage, and otherwise that length.
+  if (start?.length === 2 && duration === null && rankOf('duration', start[1].name) === 0) {
+    return { ...columns, start: [start[0]], duration: start[1] }
+  }
+  // Beside up and down, `seconds` are the times of a log.
+  const isCount =
+    start === null &&
+    duration?.kind === 'number' &&
+    !wordsOf(duration.name).includes(' ') &&
+    unitInName(duration.name) !== null
+  const logged = isCount
+    ? ranked(all, 'state', ['text']).find(column => holdsStates(table, column, 'lengths', options))
+    : undefined
+  return isCount && logged !== undefined ? { ...columns, start: [duration], duration: null, state: logged } : columns
+}
+
+function rolesOf(table: CsvTable, all: readonly Profile[], options: IncidentOptions): Columns {
   const named = (name: string): Profile => all[columnNamed(table, name)]
   const namedTimes = (name: string): Profile[] =>
     typeof findColumn(table, name) === 'number' ? [named(name)] : name.split('+', 2).map(named)
@@ -87,7 +106,7 @@ export function columnsOf(table: CsvTable, options: IncidentOptions): Columns {
 const namesTime = ({ kind, name, sample }: Profile): boolean =>
   kind === 'number'
     ? Number(sample[0]) >= 1e8 ||
-      (/start|begin|^from|^t$|time(?!\w)|timestamp|date|opened|created/.test(wordsOf(name)) &&
+      (/start|begin|^from|^ts?$| at$|time(?!\w)|timestamp|date|opened|created/.test(wordsOf(name)) &&
         rankOf('duration', name) > 2)
     : kind !== 'clock' || rankOf('duration', name) > 1 || /\b(?:at|from|since|time)\b/.test(wordsOf(name))
 

@@ -85,10 +85,10 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   const isOnStartDay = ends.map(end => end.length === 2 && end[0] === start?.[0])
   /** The incident of a row; null for a row without times; otherwise what is wrong with it. */
   const read = (row: number): Incident | Phrase | null => {
-    const said = status === undefined ? '' : cellAt(table, row, status.index)
+    const statusText = status === undefined ? '' : cellAt(table, row, status.index)
     const from = starts?.[row] ?? null
     const length = lengths?.values[row] ?? null
-    const which = endings.findIndex((values, i) => values[row] !== null && !(isChange[i] && OPEN.test(said)))
+    const which = endings.findIndex((values, i) => values[row] !== null && !(isChange[i] && OPEN.test(statusText)))
     if (
       from === null &&
       which < 0 &&
@@ -113,9 +113,9 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
         return { start: from, duration: to - from, open: false, row }
       }
     }
-    if (OPEN.test(said)) return { start: from, duration: length || null, open: true, row }
+    if (OPEN.test(statusText)) return { start: from, duration: length || null, open: true, row }
     if (length === null) {
-      if (CLOSED.test(said)) return say`is ${said}, but has no end`
+      if (CLOSED.test(statusText)) return say`is ${statusText}, but has no end`
       // An empty duration among older incidents was more likely forgotten.
       const isOld = ends.length === 0 && from !== null && from < lastClosed
       if (isOld && !saysOpen(cellAt(table, row, duration?.index ?? 0)))

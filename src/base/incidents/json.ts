@@ -98,7 +98,7 @@ export function jsonSource(text: string, file: string): Source {
   if (prometheus !== null) return prometheus
   const records = recordsOf(document)
   if (records === null) {
-    const said = isObject(document)
+    const message = isObject(document)
       ? [document.error, document.message, document.errorMessages]
           .flat()
           .map(one => (isObject(one) ? one.message : one))
@@ -107,7 +107,7 @@ export function jsonSource(text: string, file: string): Source {
     refuse(
       'S136',
       say`${file} is JSON without a list of incidents`,
-      said === undefined ? words('it must have a list of objects, one for each incident') : say`it says ${said}`,
+      message === undefined ? words('it must have a list of objects, one for each incident') : say`it says ${message}`,
     )
   }
   if (records.length > MOST_ROWS) refuse('S136', say`${file} has more than ${MOST_ROWS} rows`)

@@ -12,11 +12,11 @@ const RANGE = say`ask ${'/api/v1/query_range'} with ${'query'}, ${'start'}, ${'e
 export function prometheusSource(document: unknown, file: string): Source | null {
   const answer = isObject(document) ? document : {}
   if (answer.status === 'error' && typeof answer.error === 'string') {
-    const said = answer.error.match(/.{1,56}(?: |$)|.{56}/gs)?.slice(0, 4) ?? []
+    const parts = answer.error.match(/.{1,56}(?: |$)|.{56}/gs)?.slice(0, 4) ?? []
     refuse(
       'S142',
       say`${file} is an error of Prometheus: ${String(answer.errorType ?? 'error')}`,
-      ...said.map(part => say`${part.trim()}`),
+      ...parts.map(part => say`${part.trim()}`),
     )
   }
   const data = isObject(answer.data) ? answer.data : answer

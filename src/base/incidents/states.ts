@@ -9,11 +9,11 @@ export type State = 'up' | 'down' | 'unknown'
 const WORDS: readonly (readonly [State, RegExp])[] = [
   [
     'up',
-    /^(?:up|ok|online|operational|available|healthy|running|success|successful|pass|passed|passing|alive|connected|reachable|normal|good|warning|warn|degraded|degraded performance|pending|unconfirmed|unconfirmed down)$/,
+    /^(?:up|on|ok|outage end|online|operational|available|healthy|running|success|successful|pass|passed|passing|alive|connected|reachable|normal|good|warning|warn|degraded|degraded performance|pending|unconfirmed|unconfirmed down)$/,
   ],
   [
     'down',
-    /^(?:down|offline|critical|unreachable|unavailable|unhealthy|fail|failed|failing|failure|error|timeout|dead|disconnected|stopped|outage|(?:major|partial) outage|problem|firing|alerting)$/,
+    /^(?:down|off|outage start|offline|critical|unreachable|unavailable|unhealthy|fail|failed|failing|failure|error|timeout|dead|disconnected|stopped|outage|(?:major|partial) outage|problem|firing|alerting)$/,
   ],
   ['unknown', /^(?:unknown|paused|started|resumed|maintenance|under maintenance|no ?data|nan|null|)$/],
 ]

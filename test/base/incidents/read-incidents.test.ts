@@ -58,6 +58,9 @@ describe('an incident from 10:00 to 10:42', () => {
       'a table of Markdown': `| Start | End |\n|---|---|\n| ${A} | ${B} |`,
       'dates of a spreadsheet': 'Start date,End date\n45670.416666667,45670.445833333',
       'whole hours': 'Date,Start,End\n2025-01-13,10am,10:42am',
+      'a total beside times of day': 'Date,Outage Time,Restored Time,Total Down Time\n13-Jan-25,10:00,10:42,0:42',
+      'on and off': `entity_id,state,last_changed\na,off,${a}\na,on,${b}`,
+      'a log in seconds': `seconds,state\n${TEN},down\n${TEN + 2520},up`,
       'compact dates': 'start,end\n20250113100000,20250113104200',
       'named zones': 'start,end\n"January 13th, 2025 at 2:00 AM PST",2025-01-13 11:42 CET',
       'minutes since 1970': `node,start_utc_minute,down_min\n3,${TEN / 60},42`,
@@ -152,6 +155,10 @@ describe('an incident', () => {
 
   it('is open if it is the latest and has no duration, or if its duration says so', () => {
     expect(read(`start,minutes\n${A},ongoing\n${B},5\n${C},`).map(([, length]) => length)).toEqual(['open', 5, 'open'])
+  })
+
+  it('takes `Down time` as its length if nothing else gives one', () => {
+    expect(read('Date,Down time\n2025-01-13,0:42:00')).toEqual([[-600, 42]])
   })
 
   it('ends on the next day if its end is only an earlier time of day', () => {
