@@ -1,8 +1,9 @@
 import { printDuration } from '../../base/units/index.js'
+import { standbyFields } from '../language/standby.js'
 import type { Scenario } from '../scenario.js'
 import type { Schedule, ScheduleStep } from '../schedule.js'
 import { printTree } from '../text/print-tree.js'
-import { entryOf, type MapTree, type PlainYaml, treeOf, treeWith, withEntry } from '../text/tree.js'
+import { entryOf, type MapTree, type PlainYaml, treeOf, treeWith, withEntry, withoutKeys } from '../text/tree.js'
 
 type Yaml = { [key: string]: PlainYaml }
 
@@ -26,7 +27,13 @@ export function serviceAlone(
     idsOf(group)[0] === group ? {} : { count: idsOf(group).length - (group === groups.at(-1) ? fewer : 0) },
   ])
   const written = entryOf(entryOf(tree, 'services')!.value, id)!.value as MapTree
-  const kept = written.entries.filter(({ key }) => ['on', 'protocol', 'standby'].includes(key))
+  const kept = written.entries
+    .filter(({ key }) => ['on', 'protocol', 'standby'].includes(key))
+    // The failures and crews that these keys of a standby refer to are left out.
+    .map(({ key, value, ...entry }) => ({
+      ...{ ...entry, key },
+      value: key === 'standby' && value.kind === 'map' ? withoutKeys(value, Object.keys(standbyFields)) : value,
+    }))
   const head = { version: 1, name: scenario.name, horizon: printDuration(horizon), nodes: Object.fromEntries(nodes) }
   const services = treeWith(id, { ...written, entries: kept })
   return printTree(withEntry(treeOf(head, tree.place) as MapTree, 'services', services))
