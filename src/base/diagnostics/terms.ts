@@ -30,6 +30,10 @@ export const terms: readonly Term[] = [
     'A sequence of messages and faults after which a protocol violates a property. `nines check` finds and shortens it, and `--story` writes it to a file.',
   ),
   term(
+    'coverage, manual failover',
+    'Coverage is the share of failovers that work. `fails` of a standby is the rest, and `manual` is the time that a person then needs.',
+  ),
+  term(
     'cut set, minimal cut set',
     'A set of parts whose joint failure takes a service down. A cut set of one part is a single point of failure. `nines solve --cut-sets 5` lists the most probable ones.',
   ),
@@ -37,6 +41,10 @@ export const terms: readonly Term[] = [
   term(
     'distribution, law',
     'How a random duration varies. A bare `mtbf` or `mttr` is the mean of an exponential distribution, `5m..15m` is uniform, and `{ lognormal: { median: 10m, p99: 2h } }` has a long tail.',
+  ),
+  term(
+    'dormancy, cold standby, warm standby, hot standby',
+    'The speed at which a member of a standby ages while it waits: 100% is hot, 0% is cold, and anything between is warm.',
   ),
   term(
     'error budget, budget',

@@ -2,6 +2,7 @@ import { byText } from '../../base/numerics/index.js'
 import {
   type BalancerUse,
   type Fault,
+  nodesByMember,
   type Operation,
   receiversOf,
   type Scenario,
@@ -42,6 +43,12 @@ export function reached(scenario: Scenario, id: string, edges: Edges): Service[]
 export const uses = (scenario: Scenario, user: string, id: string): boolean =>
   user !== id && reached(scenario, user, used).some(service => service.id === id)
 
+/** The dormancy of a standby also changes other services on its nodes, such as its members. */
+const dormanciesOn = ({ services }: Scenario, nodes: readonly number[]): number[] =>
+  services.flatMap(({ dormancy }, s) =>
+    dormancy !== undefined && nodesByMember(services, s).some(own => own.some(n => nodes.includes(n))) ? dormancy : [],
+  )
+
 /** What the availability of a service follows from. Balancers, requests and calls do not affect it. */
 export function systemOf(scenario: Scenario, id: string, edges = needed): unknown {
   const { nodes, domains, kubernetes, restarts = [], network } = scenario
@@ -57,7 +64,7 @@ export function systemOf(scenario: Scenario, id: string, edges = needed): unknow
     return [
       [service.id, redundancy, service.replacement, pods && kubernetes, onlyCounts || network],
       [service.of?.map(s => scenario.services[s].id), service.standby, service.sharding],
-      [service.dormancy, service.manual, scenario.crews?.[service.manual?.crew ?? -1]],
+      [dormanciesOn(scenario, members), service.dormancy, service.manual, scenario.crews?.[service.manual?.crew ?? -1]],
       machines.map(n => ({ ...nodes[n], ...(onlyCounts && { speed: 1 }), domain: around(nodes[n].domain) })),
       faultsOf(scenario, machines, fault => !(onlyCounts && onlyDegrades(fault))),
       own(scenario.pagers ?? []).map(({ config, offsets }) => [config, offsets]),
