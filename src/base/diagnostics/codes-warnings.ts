@@ -31,5 +31,6 @@ export const failureWarningPages: readonly CodePage[] = [
     'hand-overs are added to first order',
     '`nines solve` replaces the failover of an announced failure by a hand-over, and adds one for each false alarm of the leader. If members are warned for much of the time, a leader often finds no heir. The bounds allow for that, and `nines run` simulates it.',
     pair('lead: 10m'),
+    'nodes: { db: { count: 2, mtbf: 60d, mttr: 1h } }\nservices: { db: { on: db, standby: { promotion: 30s } } }',
   ),
 ]

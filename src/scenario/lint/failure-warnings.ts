@@ -4,7 +4,6 @@ import { formatRounded } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
 import { writtenWarnings } from '../resolve/warnings.js'
 import type { Scenario, Service } from '../scenario.js'
-import { kindOf } from '../service-kind.js'
 import { handOverOf, preventionOf, reactionOf } from '../warnings.js'
 import type { Warn } from './warn.js'
 
@@ -41,7 +40,7 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
 function whyIdle(service: Service): Phrase {
   const { id, members, redundancy, sharding } = service
   if (members.length < 2) return say`${id} has no other member`
-  if (redundancy.kind !== 'k-of-n') return say`${words(kindOf(service))} cannot transfer the leadership of ${id}`
+  if (redundancy.kind !== 'k-of-n') return say`the protocol of ${id} cannot transfer its leadership`
   if (sharding !== undefined) return say`${id} has shards, which do not move`
   return redundancy.needs < members.length
     ? say`${id} has no primary, and no requests to drain`

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { compile, restoreWorld, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
+import { causes } from '../../../src/simulate/study/unseen/index.js'
 import { scenarioOf } from '../../support/nested.js'
 import { tracedWorld } from '../../support/worlds.js'
 
@@ -121,6 +122,21 @@ describe('a warned member behind a balancer', () => {
     expect(unwarned.failed).toBeGreaterThan(50)
   })
 
+  it('may still fail without a warning, which trials must see too', () => {
+    const plan = compile(
+      scenarioOf(`horizon: 1d
+nodes: { web: { count: 3, mtbf: 1h, mttr: 1m, warning: { share: 99%, lead: 1m, false-every: 30d } } }
+services: { s: { on: web } }
+${requests}`),
+    )
+    const seen = causes
+      .requests(plan, 0)
+      .flatMap(({ label, cutOff, perTrial }) => (cutOff || label !== 'web: crash' ? [] : perTrial))
+    const [alarms, unannounced, all] = seen.sort((a, b) => a - b)
+    expect(alarms).toBeCloseTo(3 / 30, 6)
+    expect(unannounced / all).toBeCloseTo(0.01, 6)
+  })
+
   it('gets requests while the service needs it', () => {
     const top = `${requests}\nfaults: [{ at: 250s, for: 20s, crash: b }]`
     expect(story(`a: ${failing('5m')}, b: {}`, '', top).said.slice(1, 4)).toEqual([
@@ -144,7 +160,7 @@ services: { db: { on: db, ${standby('dormancy: 50%')} } }`)
     const whole = startWorld(plan, 'seed', 1)
     whole.run()
     expect(summarise(world)).toEqual(summarise(whole))
-    const causes = summarise(whole).services[0].causes.map(({ cause }) => plan.causes[cause].id)
-    expect(causes).toContain('hand-over/false-alarm')
+    const charged = summarise(whole).services[0].causes.map(({ cause }) => plan.causes[cause].id)
+    expect(charged).toContain('hand-over/false-alarm')
   })
 })

@@ -81,11 +81,16 @@ export const monitorsOn = ({ plan, state }: World, n: NodeIndex): MonitorState[]
 export const causes = [
   { id: 'hand-over/warning', label: 'hand-over after a warning' },
   { id: 'hand-over/false-alarm', label: 'hand-over after a false alarm' },
+  { id: 'drain/warning', label: 'drain after a warning' },
+  { id: 'drain/false-alarm', label: 'drain after a false alarm' },
 ]
 
 /** Returns the cause number of what is done about a warned member. */
-export const causeOfWarning = (world: World, s: ServiceIndex, m: MemberIndex): number =>
-  world.plan.firstCause.warnings + (monitorsOn(world, nodesOf(world, s)[m]).some(one => one.isAnnounced) ? 0 : 1)
+export function causeOfWarning(world: World, s: ServiceIndex, m: MemberIndex): number {
+  const isDrained = world.plan.scenario.services[s].redundancy.kind === 'k-of-n'
+  const isTrue = monitorsOn(world, nodesOf(world, s)[m]).some(({ isAnnounced }) => isAnnounced)
+  return world.plan.firstCause.warnings + (isDrained ? 2 : 0) + (isTrue ? 0 : 1)
+}
 
 export const isOfWarnings = ({ firstCause }: Plan, cause: number): boolean =>
   cause >= firstCause.warnings && cause < firstCause.warnings + causes.length

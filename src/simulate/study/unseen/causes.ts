@@ -16,6 +16,7 @@ import {
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { bySize, scheduledByChance } from './by-chance.js'
+import { byWarning } from './by-warning.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
 import type { FaultImpact, Harm } from './harm.js'
@@ -72,7 +73,7 @@ function timedOf(plan: Plan): Timed[] {
       }
       return [{ source, cycle, kind, ...known.get(kind)! }]
     })
-    return [...withRates, ...scheduledByChance(plan)].flatMap(bySize)
+    return [...withRates, ...scheduledByChance(plan)].flatMap(bySize).flatMap(byWarning(plan))
   })
 }
 
