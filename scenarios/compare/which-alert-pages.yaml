@@ -3,7 +3,10 @@
 #
 #   nines compare which-alert-pages
 #
-# ANSWER
+# The burn rate. A rule on any errors pages sooner, and saves about a minute of downtime a month. But it wakes somebody
+# in vain 100 times a year, for blips that are over by then. The rule on 5% is quiet too, and never pages for the bug
+# that fails 2% of the requests. That bug lasts until another outage pages, and the downtime is twenty times as high.
+# The burn rate pages for it after 44 minutes, when 4% of the month's error budget is spent.
 #
 # The rules are in shop-alerts.rules. All rates and times of faults are assumptions.
 version: 1

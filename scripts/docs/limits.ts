@@ -59,6 +59,10 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   '`probability` or `hits` of a fault': {
     top: 'faults: [{ mtbf: 1d, crash: n, for: 1m, probability: 50%, hits: 30% }]',
   },
+  'repairs that wait for a page': {
+    node: 'failures: { disk: { mtbf: 1y, repair: { detect: p, repair: 1h } } }',
+    top: "detectors: { p: { service: s, prometheus: { rules: [{ alert: Down, expr: 'up == 0' }] } } }",
+  },
   'killed processes': { node: KILLS },
   'graceful stops (`stop-process`)': { node: KILLS.replace('kill', 'stop') },
   'killed processes with a supervisor or a start time': { node: `${KILLS}, process: { supervisor: systemd }` },
@@ -107,9 +111,10 @@ async function outputOf(command: string, text: string): Promise<string | null> {
   return code === EXIT.usage ? null : on.out()
 }
 
-function kindOfAnswer({ services: [service], expectations }: SolveResult): string {
+function kindOfAnswer({ services: [service], expectations, notes }: SolveResult): string {
   if (expectations.some(({ verdict }) => verdict === 'not-solved')) return 'not checked'
   if (service.leftOut.length > 0) return 'bound'
+  if (notes.some(({ code }) => code === 'R481')) return 'estimate'
   return service.failover === null ? 'exact' : 'estimate'
 }
 

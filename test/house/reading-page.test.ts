@@ -10,6 +10,7 @@ const SOURCES = [
   'failover-facts',
   'health-facts',
   'maintenance',
+  'paging',
   'report',
   'retry-facts',
   'sampled-facts',

@@ -95,6 +95,10 @@ export const terms: readonly Term[] = [
   term('node', 'A machine, virtual or physical, that fails and is repaired as a whole.'),
   term('outage', 'An uninterrupted time in which a service is down. Two faults that overlap may cause one outage.'),
   term(
+    'page, pager',
+    'A notification that calls a person at once, unlike a ticket. A pager is a detector that is made of alert rules.',
+  ),
+  term(
     'partial outage',
     'A time in which a service fails a share of its requests. Availability counts it by that share.',
   ),

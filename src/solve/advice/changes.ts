@@ -1,6 +1,7 @@
 import { mean } from '../../base/laws/index.js'
 import { byText } from '../../base/numerics/index.js'
 import type { FailureTime } from '../../scenario/index.js'
+import { pageWaitsOf } from '../../scenario/index.js'
 import type { Component, Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import {
@@ -70,13 +71,16 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
         key: `${model.components[family[0]].family} ${model.components[family[0]].probability}`,
         mostGain: gainOf(family, HALF),
         reads: 0,
-        changes: () => [
-          tuned(
-            design,
-            family.map(c => model.components[c]),
-            time,
-          ),
-        ],
+        changes: () =>
+          time === 'down' && endsWithPage(design, model.components[family[0]])
+            ? []
+            : [
+                tuned(
+                  design,
+                  family.map(c => model.components[c]),
+                  time,
+                ),
+              ],
       })),
     ),
   ]
@@ -113,6 +117,15 @@ function familiesOf({ components }: Model, all: readonly number[]): number[][] {
   return [...found].sort(([a], [b]) => byText(a, b)).map(([, members]) => members)
 }
 
+const untilPageOf = ({ scenario }: TunedScenario, family: string): number =>
+  pageWaitsOf(scenario).flatMap(wait => (wait.family === family ? [mean(wait.delay)] : []))[0] ?? 0
+
+/** Whether a failure ends with its page, so that there is no repair to halve. */
+function endsWithPage(design: TunedScenario, { family, cycle }: Component): boolean {
+  const untilPage = untilPageOf(design, family)
+  return untilPage > 0 && (cycle?.meanRepair ?? 0) < untilPage + 1
+}
+
 function tuned(design: TunedScenario, components: readonly Component[], time: FailureTime): CandidateChange {
   const [{ family }] = components
   const { families } = design.tuning
@@ -122,7 +135,7 @@ function tuned(design: TunedScenario, components: readonly Component[], time: Fa
   return {
     kind: time,
     what: `${family.replace(': ', ' ')} ${time === 'up' ? 'half as often' : 'repaired in half the time'}`,
-    instruction: time === 'up' ? failingLess(components) : repairingFaster(components),
+    instruction: time === 'up' ? failingLess(components) : repairingFaster(components, untilPageOf(design, family)),
     names: namesIn(components[0]),
     design: { ...design, tuning: { ...design.tuning, families: { ...families, [family]: after } } },
     times: { family, time, factor },

@@ -31,11 +31,14 @@ export function namesIn(component: Component): string[] {
   return [...(component.part.kind === 'node' ? [owner] : []), ...(isOwn ? [name] : [])]
 }
 
-/** @param family the components of one family */
-export function repairingFaster(family: readonly Component[]): string {
+/**
+ * @param family the components of one family
+ * @param untilPage the mean wait for a page, which stays
+ */
+export function repairingFaster(family: readonly Component[], untilPage = 0): string {
   const [first] = family
   const means = new Set(
-    family.flatMap(({ cycle, meanWait = 0 }) => (cycle ? Math.round(cycle.meanRepair - meanWait) : [])),
+    family.flatMap(({ cycle, meanWait = 0 }) => (cycle ? Math.round(cycle.meanRepair - meanWait - untilPage) : [])),
   )
   const when = means.size === 1 ? halved([...means][0]) : 'in half the time'
   if (first.part.kind === 'fault') return `End ${first.family} ${when}`

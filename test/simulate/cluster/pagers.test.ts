@@ -145,6 +145,13 @@ describe('the metrics of a pager', () => {
     expect(await verdictOf('min-outage: 2m')).not.toBe('fail')
   })
 
+  it('count a failure that never pages, although the outage that it began is below min-outage', () => {
+    const more = `services: { shop: { on: web, standby: { detector: { timeout: 5s } } } }
+faults: [{ ${waits('1h')}, crash: web-1 }]`
+    const found = outcomes(trialOf(paged(burning, FIXED, more, 'min-outage: 1m')))
+    expect(found.map(([outcome]) => outcome)).toEqual(['brief', 'never'])
+  })
+
   it('count a page that comes after its outage as in vain', async () => {
     const [{ falseSuspicions, undetected, paging }] = (await run(paged(burning, FIXED, blips))).detectors
     expect([falseSuspicions, undetected]).toEqual([20, 20])

@@ -41,6 +41,8 @@ export function addChange(history: History, at: number, share: number, isSilent:
   history.push({ at, share, counted: countedBy(last, at), lost: Math.round(lostBy(last, at)), isSilent })
 }
 
+/** Old pieces are removed in halves, so that a service that changes all the time costs no quadratic time. */
 export function forgetBefore(history: History, time: number): void {
-  history.splice(0, indexAt(history, time))
+  const old = indexAt(history, time)
+  if (2 * old >= history.length) history.splice(0, old)
 }

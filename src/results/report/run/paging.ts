@@ -31,7 +31,9 @@ export function pagerAnswer(pager: PagerResult, withSeries: boolean): Fact[] {
   const [missed] = paging.causes.filter(({ unpaged }) => unpaged > 0).sort((a, b) => b.unpaged - a.unpaged)
   const findings = [
     pagingFinding(pager),
-    ...(missed === undefined ? [] : [`no page for ${grouped(missed.unpaged)} of ${missed.label}`]),
+    ...(missed === undefined
+      ? []
+      : [`${missed.label} had no page ${missed.unpaged === 1 ? 'once' : `${grouped(missed.unpaged)} times`}`]),
     ...(falseSuspicions === 0 ? [] : [`${counted(falseSuspicions, 'page')} in vain`]),
     ...(paging.leftOut.length === 0 ? [] : [`${counted(paging.leftOut.length, 'alert')} left out`]),
   ]
@@ -77,7 +79,7 @@ export function pagerFacts(pager: PagerResult, { scenario, trials }: RunResult):
       'left out',
       paging.leftOut.map(({ name, reason }) => `${name}: ${reason}`),
     ),
-    ...lines('tickets', paging.tickets.length === 0 ? [] : [[...new Set(paging.tickets)].join(', ')]),
+    ...lines('not paging', paging.tickets.length === 0 ? [] : [[...new Set(paging.tickets)].join(', ')]),
   ]
 }
 

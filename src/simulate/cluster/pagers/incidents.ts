@@ -26,7 +26,12 @@ export function followOutage(world: World, p: number, share: number): void {
     watch.outage = { cause, since: now, downtime: 0, changedAt: now, noticed: null }
   }
   watch.share = share
-  if (watch.outage?.since === now) for (const repair of watch.waiting) repair.isIncident &&= repair.since < now
+  if (watch.outage === null) return
+  const { since } = watch.outage
+  const first = watch.waiting.filter(repair => repair.since === since)
+  // An outage stands for the failure that began it, unless it is too short to count.
+  const isTooShort = share === 0 && now - since < Math.max(1, world.plan.scenario.pagers![p].minOutage)
+  for (const [i, repair] of first.entries()) repair.isIncident = isTooShort && i === 0
 }
 
 /** Counts the last outage. `unnoticed` is its outcome if it had no page. */
