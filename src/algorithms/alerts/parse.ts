@@ -67,7 +67,7 @@ type Token =
 
 const SUFFIXES = ['OffsetExpr', 'MatrixSelector', 'SubqueryExpr', 'StepInvariantExpr', 'AnchoredExpr', 'SmoothedExpr']
 
-/** The grammar is made for an editor, and gives `a + b offset 5m` the offset of the sum. So precedence is applied anew. */
+/** The grammar is made for an editor, and gives `a + b offset 5m` the offset of the sum. So precedence is applied here. */
 function tokensOf(node: Syntax): Token[] {
   const { name, children, text } = node
   if (name === 'BinaryExpr')

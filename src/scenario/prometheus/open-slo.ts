@@ -51,9 +51,15 @@ export function readOpenSlo(source: SourceText, request: OpenSloRequest, problem
   if (objects === undefined) return null
   const ofKind = (kind: string): Tree[] => objects.filter(one => scalarAt(one, 'kind', reporting)?.text === kind)
   const nameOf = (object: Tree): string | undefined => scalarAt(valueAt(object, 'metadata'), 'name', reporting)?.text
+  for (const object of objects) {
+    const kind = scalarAt(object, 'kind', reporting)
+    if (kind?.text !== 'SLO' && valueAt(object, 'spec', 'objectives') !== undefined)
+      refuse(reporting, (kind ?? object).place, words('an object with objectives must have `kind: SLO`'))
+  }
   const all = ofKind('SLO')
   const slos = all.filter(slo => request.only === undefined || nameOf(slo) === request.only)
   const start = { source, start: 0, end: 0, byDefault: false }
+  if (failedSince(reporting, before)) return null
   if (all.length === 0)
     refuse(reporting, start, words('the file has no SLO'), 'OpenSLO has `apiVersion: openslo/v1` and `kind: SLO`')
   else if (slos.length === 0)

@@ -43,7 +43,7 @@ function groupsOf(document: Tree, reporting: Reporting): readonly Tree[] {
   const kind = valueAt(document, 'kind')
   if (kind?.kind !== 'scalar') return listAt(document, 'groups', reporting)
   if (kind.text.endsWith('List')) return listAt(document, 'items', reporting).flatMap(one => groupsOf(one, reporting))
-  return kind.text === 'PrometheusRule' ? listAt(valueAt(document, 'spec'), 'groups', reporting) : []
+  return /rule/i.test(kind.text) ? listAt(valueAt(document, 'spec'), 'groups', reporting) : []
 }
 
 function durationAt(tree: Tree, key: string, reporting: Reporting): number {

@@ -128,6 +128,7 @@ describe('nines calc alert with an OpenSLO file', () => {
     ['slo.yaml', v1({ window: '1m' }), /minutes, but may be meant as months.*`1M`/s],
     ['slo.yaml', v1({ objective: 'target: 99.9' }), /a share such as 0.999/],
     ['slo.yaml', v1({ objective: 'target: 1' }), /no budget/],
+    ['slo.yaml', `${V1_ALPHA}---${v1({}).replace('SLO', 'Slo')}`, /must have `kind: SLO`/],
     ['slo.yaml', 'groups: []', /has no SLO/],
     ['slo.yaml --slo shoe', v1({}), /has no SLO `shoe`/],
     ['slo.yaml', v1({}).replace('shop', '"{{ x }}"'), /letters, digits/],
