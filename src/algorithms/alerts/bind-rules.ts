@@ -110,7 +110,7 @@ function bindRule(context: Context, index: number, inputs: Inputs): Vector | Uns
     const added = { ...own, [kind === 'alert' ? 'alertname' : NAME]: name }
     return relabelled({ labels, at }, one => withLabels(withoutName(one), added))
   } catch (error) {
-    if (error instanceof Unsupported || error instanceof EvaluationFailure) return new Unsupported(error.message)
+    if (error instanceof Unsupported) return error
     throw error
   }
 }

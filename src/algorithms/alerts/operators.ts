@@ -1,7 +1,7 @@
 import { groupBy, pow } from '../../base/numerics/index.js'
 import type { BinaryExpression } from './expression.js'
 import { distinctOf, groupOf, type Labels, labelOf, NAME, withLabels, withoutName } from './labels.js'
-import { EvaluationFailure, isEmpty, relabelled, type Vector } from './vector.js'
+import { EvaluationFailure, isEmpty, MOST_SERIES, relabelled, Unsupported, type Vector } from './vector.js'
 
 export const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
   '+': (a, b) => a + b,
@@ -22,8 +22,6 @@ export const COMPARISONS: Readonly<Record<string, (a: number, b: number) => bool
 }
 
 export const SET_OPERATORS: readonly string[] = ['and', 'or', 'unless']
-
-const MOST_PAIRS = 100_000
 
 export function bindBinary(expression: BinaryExpression, left: Vector, right: Vector): Vector {
   const { operator, isBool } = expression
@@ -92,7 +90,7 @@ function bindPairs(
   const pairs: (readonly [number, number])[] = []
   for (const [i, group] of ofSeveral.entries()) {
     for (const j of members.get(group) ?? []) pairs.push([i, j])
-    if (pairs.length > MOST_PAIRS) throw new EvaluationFailure('it matches many series with many')
+    if (pairs.length > MOST_SERIES) throw new Unsupported('it matches many series with many')
   }
   const crowded = [...members.values()].filter(group => group.length > 1)
   const rivals = many === null ? [...groupBy(pairs, ([, j]) => j).values()].filter(group => group.length > 1) : []

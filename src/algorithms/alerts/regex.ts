@@ -70,14 +70,14 @@ export function compileRegex(pattern: string): Regex {
 
 /** Backtracks, but tries each step at each position only once. */
 function run(program: readonly Step[], characters: readonly string[]): readonly number[] | null {
-  const tried = new Set<number>()
+  const tried: Uint8Array[] = []
   const open: [number, number, readonly number[]][] = [[0, 0, []]]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const [index, at, saved] = next
     if (index === program.length && at === characters.length) return saved
-    const key = at * (program.length + 1) + index
-    if (index === program.length || tried.has(key)) continue
-    tried.add(key)
+    const triedHere = (tried[at] ??= new Uint8Array(program.length))
+    if (index === program.length || triedHere[index] === 1) continue
+    triedHere[index] = 1
     const step = program[index]
     if (step.kind === 'jump') for (const by of step.by.toReversed()) open.push([index + by, at, saved])
     else if (step.kind === 'save') open.push([index + 1, at, Object.assign([...saved], { [step.slot]: at })])

@@ -19,6 +19,10 @@ export class EvaluationFailure extends Error {}
 /** A rule that cannot be evaluated at all. The message is the reason. */
 export class Unsupported extends Error {}
 
+/** Rules that build on each other could double these at each step. */
+export const MOST_SERIES = 20_000
+const LONGEST_LABEL = 4000
+
 export const scalarOf = (at: (time: number) => number): Vector => ({
   labels: [{}],
   isScalar: true,
@@ -27,7 +31,10 @@ export const scalarOf = (at: (time: number) => number): Vector => ({
 
 /** Gives a vector new labels. Series whose labels become equal must not have values at the same time. */
 export function relabelled(vector: Vector, change: (labels: Labels) => Labels = labels => labels): Vector {
+  if (vector.labels.length > MOST_SERIES) throw new Unsupported(`it can have over ${MOST_SERIES} series`)
   const { labels, indices } = distinctOf(vector.labels.map(change))
+  if (labels.some(one => Object.values(one).some(({ length }) => length > LONGEST_LABEL)))
+    throw new Unsupported(`it has a label of over ${LONGEST_LABEL} characters`)
   if (labels.length === indices.length) return { ...vector, labels }
   return {
     labels,

@@ -135,6 +135,10 @@ describe('an alert', () => {
     [[rule('time() > 0 + up')], 'it uses time'],
     [[record('r', 'deriv(up[1m])'), rule('r')], 'it needs r, which uses deriv'],
     [[record('r', 'r + 1'), rule('r')], 'it needs r, which depends on its own results'],
+    [
+      [rule(`${'label_join('.repeat(40)}up${', "a", "-", "a", "a")'.repeat(40)}`)],
+      'it has a label of over 4000 characters',
+    ],
     [[rule('ALERTS')], 'it reads the states of other alerts'],
     [[rule('max_over_time(up[1y:1ms])')], 'it reads over 50000 computed samples of a series at once'],
   ])('that cannot be evaluated is left out: %#', (rules, reason) => {

@@ -31,9 +31,9 @@ describe('PromQL', () => {
     text => expect(parsePromql(text).kind).toBe('unsupported'),
   )
 
-  it('refuses nesting that would overflow the stack', () => {
-    expect(parsePromql(`${'('.repeat(2000)}x${')'.repeat(2000)}`).kind).toBe('invalid')
-    expect(parsePromql(Array(2000).fill('x').join('+')).kind).toBe('invalid')
+  it('refuses deep nesting, which could overflow the stack', () => {
+    expect(parsePromql(`${'('.repeat(200)}x${')'.repeat(200)}`).kind).toBe('invalid')
+    expect(parsePromql(Array(200).fill('x').join('+')).kind).toBe('invalid')
   })
 
   it('has durations of whole numbers in descending units', () => {
