@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { advanceAlert, bindRules, seriesNameOf } from '../../src/algorithms/alerts/index.js'
 import { main } from '../../src/app/cli/program.js'
 import { makeSource } from '../../src/base/diagnostics/index.js'
+import { groupBy, sum } from '../../src/base/numerics/index.js'
 import { readRuleFile } from '../../src/scenario/prometheus/rule-file.js'
 import { query, S, series } from '../algorithms/alerts/rules.js'
 import { fake } from '../app/cli/fake-environment.js'
@@ -15,7 +16,7 @@ const MINUTES = 120
 
 async function output(args: string[], files = {}): Promise<string> {
   const machine = fake({ files })
-  expect([await main(args, machine.environment), machine.err()]).toEqual([0, ''])
+  expect(await main(args, machine.environment), machine.err()).toBe(0)
   return machine.out()
 }
 
@@ -99,6 +100,28 @@ const EXPRESSIONS = [
   'label_join(0 < up, "id", "/", "job", "instance") == ignoring (id) up',
 ]
 
+const SHOP = `
+version: 1
+name: Shop
+horizon: 10h
+nodes:
+  web: { count: 3, mtbf: 3h, mttr: 10m }
+services:
+  shop: { on: web, needs: 2 }
+detectors:
+  pager:
+    service: shop
+    prometheus: { rules: alerts.yaml, scrape_interval: 30s, scrape_offset: 10s, evaluation_interval: 1m, evaluation_offset: 0s }
+faults:
+  release: { mtbf: 2h, errors: { service: shop, share: 10% }, repair: { detect: pager, repair: 5m } }
+`
+
+const DOWN = `
+  - name: down
+    rules:
+      - { alert: Down, expr: up == 0, for: 2m, keep_firing_for: 3m }
+`
+
 describe.skipIf(lacksPromtool)('promtool', () => {
   it('computes the same values', () => {
     const scrapes = scrapesOf(1)
@@ -143,5 +166,43 @@ describe.skipIf(lacksPromtool)('promtool', () => {
     expect(fired.size).toBe(rules.filter(({ kind }) => kind === 'alert').length)
     const files = { 'alerts.yaml': text, 'test.yaml': unitTests(tests, { rule_files: ['alerts.yaml'] }) }
     expect(promtool(files, 'check rules alerts.yaml', 'test rules test.yaml')).toContain('SUCCESS')
+  })
+
+  it('loads a simulated trial, and finds the alerts of its pager in the samples that it scraped', async () => {
+    const rules = (await output(['calc', 'alert', '99.5%', '--format', 'prometheus'])) + DOWN
+    const args = 'trace shop.yaml --format openmetrics --start 1970-01-01 --step 5m'.split(' ')
+    const text = await output(args, { 'shop.yaml': SHOP, 'alerts.yaml': rules })
+    const samples = text.split('\n').flatMap(line => (/^\w/.test(line) ? [line.split(' ')] : []))
+    const blocks = promtool({ 'shop.om': text }, 'tsdb create-blocks-from openmetrics shop.om data')
+    const loaded = blocks
+      .trim()
+      .split('\n')
+      .slice(1)
+      .map(row => Number(row.split(/ +/)[4]))
+    expect(sum(loaded)).toBe(samples.length)
+
+    const scraped = samples.filter(([name]) => /^(up|http_requests_total)\{/.test(name))
+    const input_series = [...groupBy(scraped, ([name]) => name)].map(([series, rows]) => ({
+      series,
+      values: rows.map(([, value]) => `_ ${value} _`).join(' '),
+    }))
+    // The pager begins with a healthy past. promtool has none, so the first window of 6h is left out.
+    const checks = Array.from({ length: 235 }, (_, i) => ({
+      expr: 'ALERTS{severity!="ticket"}',
+      eval_time: `${365 + i}m`,
+      exp_samples: samples
+        .filter(([name, value, time]) => name.startsWith('ALERTS') && value === '1' && Number(time) === 60 * (365 + i))
+        .map(([labels]) => ({ labels, value: 1 })),
+    }))
+    for (const name of ['Down', 'ErrorBudgetFastBurn']) {
+      const firing = checks.filter(one =>
+        one.exp_samples.some(({ labels }) => labels.includes(`${name}",alertstate="f`)),
+      )
+      expect(firing.length, name).toSatisfy(minutes => minutes > 10 && minutes < checks.length - 10)
+    }
+    const tests = unitTests([{ interval: '10s', input_series, promql_expr_test: checks }], {
+      rule_files: ['alerts.yaml'],
+    })
+    expect(promtool({ 'alerts.yaml': rules, 'test.yaml': tests }, 'test rules test.yaml')).toContain('SUCCESS')
   })
 })

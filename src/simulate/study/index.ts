@@ -21,7 +21,7 @@ export { eventsOfPiece } from './run/worker-pool.js'
 export { unseenFailures } from './sampled/index.js'
 export { type Downtimes, type Progress, runStudy, type StudyOptions } from './study.js'
 export type { RecordedSeries } from './trace/probes.js'
-export { MOST_SAMPLES, recordSeries } from './trace/record-series.js'
+export { MOST_SAMPLES, recordSeries, type SeriesRecording } from './trace/record-series.js'
 export {
   outagesOfTrial,
   recordTimeline,

@@ -64,6 +64,11 @@ describe('nines trace --format openmetrics', () => {
     expect(values('nines_service_up{service="shop"}').filter(up => up === 0)).toHaveLength(60)
   })
 
+  it('takes a shorter time if the day has too many samples', async () => {
+    const { err } = await trace('year.yaml --format openmetrics --step 50ms')
+    expect(err).toContain('trial 1 from 14w2d24m to 14w2d48m')
+  })
+
   it('leaves out other services, and says that sampled requests have no series', async () => {
     const { text, err } = await trace('pair.yaml --format openmetrics --service shop --traffic sampled --step 5m')
     expect(text).not.toMatch(/db|requests_total/)

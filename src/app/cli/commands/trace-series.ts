@@ -4,7 +4,13 @@ import { escapeControls } from '../../../base/diagnostics/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import { DAY, dayNumber, grouped, HOUR, MILLISECOND, MINUTE, printDuration, WEEK } from '../../../base/units/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { MOST_SAMPLES, type RecordedSeries, recordSeries, traceOutage } from '../../../simulate/study/index.js'
+import {
+  MOST_SAMPLES,
+  type RecordedSeries,
+  recordSeries,
+  type SeriesRecording,
+  traceOutage,
+} from '../../../simulate/study/index.js'
 import type { Environment } from '../environment.js'
 import { limitReached, usageError } from '../failure.js'
 import type { RunnableFile } from '../load.js'
@@ -29,14 +35,8 @@ export async function traceSeries(
   const start = options.start === undefined ? USUAL_START : readStart(options.start, environment)
   if (options.step !== undefined && !(options.step > 0 && options.step % MILLISECOND === 0))
     throw usageError(environment, '--step must be a whole number of milliseconds, from 1ms')
-  const { from, to } = asked?.outage ? dayAround(asked.from, scenario) : (asked ?? usualStretch(loaded, options))
-  const { step, samples, series, lacksRequests } = recordSeries(scenario, { ...options, trial, from, to })
-  if (series === null)
-    throw limitReached(environment, {
-      code: 'R478',
-      message: `${grouped(samples)} samples are more than the limit of ${grouped(MOST_SAMPLES)}`,
-      help: 'a shorter time with --from and --to, a longer --step, or one --service',
-    })
+  const stretches = asked === null || asked.outage ? usualStretches(loaded, asked?.from, options) : [asked]
+  const { from, to, step, series, lacksRequests } = recordFirstThatFits(scenario, stretches, options, environment)
   await emit(environment, renderOpenMetrics(series, start - from), output)
   const notes = [
     `trial ${trial} from ${printDuration(from)} to ${printDuration(to)}, every ${printDuration(step)}`,
@@ -47,17 +47,39 @@ export async function traceSeries(
   environment.stderr.write(notes.map(note => `note: ${note}\n`).join(''))
 }
 
-/** The whole trial, if Prometheus loads it in seconds. Otherwise the day of its longest outage. */
-function usualStretch({ scenario, file }: RunnableFile, options: TraceCommandOptions): TracedInterval {
-  if (scenario.horizon <= WEEK) return { from: 0, to: scenario.horizon }
-  const longest = traceOutage(scenario, { ...options, trial: options.trial ?? 1, outage: 'worst', file })
-  return dayAround(longest?.start ?? 0, scenario)
+function recordFirstThatFits(
+  scenario: Scenario,
+  stretches: Iterable<TracedInterval>,
+  options: TraceCommandOptions,
+  environment: Environment,
+): TracedInterval & SeriesRecording & { readonly series: readonly RecordedSeries[] } {
+  let samples = 0
+  for (const { from, to } of stretches) {
+    const { series, ...recording } = recordSeries(scenario, { ...options, trial: options.trial ?? 1, from, to })
+    if (series !== null) return { ...recording, series, from, to }
+    samples = recording.samples
+  }
+  throw limitReached(environment, {
+    code: 'R478',
+    message: `${grouped(samples)} samples are more than the limit of ${grouped(MOST_SAMPLES)}`,
+    help: 'a shorter time with --from and --to, a longer --step, or one --service',
+  })
 }
 
-/** Whole hours, with six before the outage. They fill the long window of a page. */
-function dayAround(outage: number, { horizon }: Scenario): TracedInterval {
-  const from = Math.max(0, Math.floor(outage / HOUR) - 6) * HOUR
-  return { from, to: Math.min(horizon, from + DAY) }
+/** The whole trial, if Prometheus loads it in seconds. Then ever shorter times around an outage, by default the longest. */
+function* usualStretches(
+  { scenario, file }: RunnableFile,
+  outage: number | undefined,
+  options: TraceCommandOptions,
+): Generator<TracedInterval> {
+  if (outage === undefined && scenario.horizon <= WEEK) yield { from: 0, to: scenario.horizon }
+  const at =
+    outage ?? traceOutage(scenario, { ...options, trial: options.trial ?? 1, outage: 'worst', file })?.start ?? 0
+  for (const unit of [HOUR, 10 * MINUTE, MINUTE]) {
+    // Six hours before the outage fill the long window of a page.
+    const from = Math.max(0, Math.floor(at / unit) - 6) * unit
+    yield { from, to: Math.min(scenario.horizon, from + 24 * unit) }
+  }
 }
 
 function readStart(text: string, environment: Environment): number {

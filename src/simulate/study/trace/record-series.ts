@@ -60,9 +60,15 @@ export function recordSeries(written: Scenario, options: SeriesOptions): SeriesR
     ...services.flatMap(s => probesOfService(world, s)),
   ]
   const samplesOf = (groups: readonly ProbeGroup[]): number =>
-    sum(groups.map(({ first, interval, probes }) => probes.length * (Math.floor((to - first) / interval) + 1)))
-  const scraped = probesOfPagers(world, services, from)
-  const points = Math.max(1, Math.floor((MOST_SAMPLES - samplesOf(scraped)) / probes.length) - 1)
+    sum(
+      groups.map(({ first, interval, probes }) => probes.length * Math.max(0, Math.floor((to - first) / interval) + 1)),
+    )
+  // Pagers do not watch the warm-up.
+  const scraped = probesOfPagers(world, services, Math.max(0, from))
+  const points = Math.max(
+    1,
+    Math.floor(Math.max(MOST_SAMPLES / 4, MOST_SAMPLES - samplesOf(scraped)) / probes.length) - 1,
+  )
   const step = options.step ?? roundLengthFrom(Math.max(Math.min(MINUTE, (to - from) / POINTS), (to - from) / points))
   const groups = [{ first: from, interval: step, probes }, ...scraped]
   const samples = samplesOf(groups)
