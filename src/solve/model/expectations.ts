@@ -50,7 +50,9 @@ export function judged(
         asWritten: asWritten(unit, op, threshold, nothing),
       }
     }
-    const { verdict, why } = held(known, op, threshold, unit)
+    const { verdict: byBounds, why } = held(known, op, threshold, unit)
+    // Files with such targets pass without a formula for them, and must not stop passing because it is too rough.
+    const verdict = byBounds === 'unknown' && periodOf(metric) !== null ? 'not-solved' : byBounds
     const { observed, low, high } = known
     const found = { value: observed, low, high }
     const beside =

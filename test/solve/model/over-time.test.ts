@@ -53,6 +53,13 @@ services: { a: { on: a, needs: 1, depends-on: [b] }, b: { on: b, needs: 1 } }`
     expect([reliability.verdict, mean.verdict]).toEqual(['pass', 'fail'])
   })
 
+  it('is no failure that a spare makes good at once', () => {
+    // With one spare, a second failure must come before the delivery: (2λ + μ) / λ².
+    const text = `nodes: { db: { mtbf: 100h, mttr: 0s, spares: { count: 1, restock: { exponential: 10h } } } }
+services: { db: { on: db } }`
+    expect(only(text, 'first-outage(db) >= 1d').observed! / HOUR).toBeCloseTo(1200, 6)
+  })
+
   it('counts only the outages that are long enough', () => {
     const one = 'nodes: { db: { mtbf: 100h, mttr: 1h } }\nservices: { db: { on: db } }'
     // A cycle takes 101 h, one in e² has a long outage, and that outage takes 3 h.
@@ -113,6 +120,12 @@ describe('broken months by formulas', () => {
 faults: { bad: { mtbf: 300d, for: { constant: 5h }, errors: { service: shop, share: 10% } } }`
     expect(months(text).observed).toBeCloseTo(1 - 1.1 * Math.exp(-0.1), 3)
     expect(months(web('30m'), '100%').observed).toBeCloseTo(1 - Math.exp(-1), 3)
+  })
+
+  it('do not count where their bounds contain the threshold', () => {
+    const result = solved(web('30m'), 'availability(shop) >= 99.9%', 'months-broken(shop) <= 26.2%')
+    expect([result.verdict, result.expectations[1].verdict]).toEqual(['pass', 'not-solved'])
+    expect(renderSolveText(result)).toMatch(/not solved: .*26\.2%/)
   })
 
   it('are in the answer beside any availability target', () => {

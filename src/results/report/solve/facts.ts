@@ -13,7 +13,7 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { qualifierOf } from '../run/maintenance.js'
-import { chanceValue, overTimeFacts } from './over-time.js'
+import { chanceText, chanceValue, overTimeFacts } from './over-time.js'
 
 /** The one period of all downtimes in a report. */
 export interface Period {
@@ -208,7 +208,9 @@ function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExp
 }
 
 /** Why a target is not met, unless its exact figure says so. */
-export function solvedShortfall({ verdict, why, low, high }: SolvedExpectation): string {
+export function solvedShortfall({ verdict, why, observed, low, high }: SolvedExpectation): string {
+  if (verdict === 'not-solved' && observed !== null)
+    return `${chanceText({ value: observed, low: low!, high }, true)}; use \`nines run\``
   if (verdict === 'pass' || (verdict === 'fail' && low === high)) return ''
   if (verdict === 'not-solved') return why.replace('there is no formula; ', '')
   return `${verdict === 'fail' ? 'missed' : 'undecided:'} ${why}`

@@ -24,11 +24,15 @@ export function chanceValue(chance: number, digits: number): string {
   return `${(100 * chance).toFixed(Math.min(14, Math.max(0, digits - 1 - exponent)))}%`
 }
 
-export function chanceText(one: SolvedFigure): string {
+export function chanceText(one: SolvedFigure, withBounds = false): string {
   const width = (one.high ?? 1) - one.low
   if (width > 0.999) return 'unknown'
   const size = Math.min(one.value, 1 - one.value)
-  return figureText(one, chance => chanceValue(chance, width <= 0.01 * size ? 3 : 2), width <= NEAR * size)
+  return figureText(
+    one,
+    chance => chanceValue(chance, width <= (withBounds ? NEAR : 0.01) * size ? 3 : 2),
+    !withBounds && width <= NEAR * size,
+  )
 }
 
 /** What stands under a target on the first outage. */

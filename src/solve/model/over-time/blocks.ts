@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/numerics/index.js'
 import { dependentSets, queuedCrews } from '../dependent/group.js'
 import { partsOf } from '../dependent/parts.js'
 import type { Structure } from '../structure.js'
-import type { Parts } from './outage-lengths.js'
+import { downtimeOf, type Parts } from './outage-lengths.js'
 
 export interface Block {
   readonly components: readonly number[]
@@ -46,7 +46,8 @@ export function blocksOf(
     const waits = modes.some(({ crew, spares }) => spares !== undefined || queued.has(crew ?? -1))
     const isDormant = set.some(({ member }) => member !== undefined)
     const joined = own.filter(c => !ofLeaders.has(c))
-    if (joined.some(c => !singles.has(c)) || isDormant || (waits && repairsMatter)) links.push(joined)
+    const waitsMatter = waits && (repairsMatter || joined.some(c => downtimeOf(model, c).reaches(0) < 1))
+    if (joined.some(c => !singles.has(c)) || isDormant || waitsMatter) links.push(joined)
     for (const c of waits || isDormant ? joined : []) dependent.add(c)
     for (const c of waits && joined.length < own.length ? joined : []) beside.add(c)
   }

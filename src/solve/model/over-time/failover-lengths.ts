@@ -15,6 +15,7 @@ export interface Stream {
 /** The estimate, and streams that cause less and more downtime than the true one. */
 export interface FailoverStream {
   readonly service: number
+  readonly estimate: FailoverDowntime
   readonly usual: Stream
   readonly least: Stream
   readonly most: Stream
@@ -47,20 +48,27 @@ function streamOf(
   steps: readonly Law[] | null,
   usual: number,
   back: Law,
-  { unavailability }: FailoverDowntime,
+  estimate: FailoverDowntime,
 ): FailoverStream {
   if (steps === null) {
     const of = (factor: number): Stream => ({
       rate,
       length: new TotalLength([constant(factor * (usual + mean(back)))]),
     })
-    return { service, usual: of(1), least: of(1 / TRUST), most: of(TRUST), isKnown: false }
+    return { service, estimate, usual: of(1), least: of(1 / TRUST), most: of(TRUST), isKnown: false }
   }
   const length = new TotalLength([...steps, back])
   // A primary that returns early ends some failovers, and those may be all the long ones.
-  const whole = Math.min(1, unavailability / (rate * length.mean) || 1)
+  const whole = Math.min(1, estimate.unavailability / (rate * length.mean) || 1)
   const of = (factor: number): Stream => ({ rate: factor * rate, length })
-  return { service, usual: of(whole), least: of(whole < 0.9 ? 0 : whole / TRUST), most: of(TRUST), isKnown: true }
+  return {
+    service,
+    estimate,
+    usual: of(whole),
+    least: of(whole < 0.9 ? 0 : whole / TRUST),
+    most: of(TRUST),
+    isKnown: true,
+  }
 }
 
 /** Of a standby: the detection, the wait for a person, and the promotion. Null for other protocols. */

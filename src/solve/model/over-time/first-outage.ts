@@ -1,6 +1,5 @@
 /** The time from all up and new to the first outage of a service. */
 
-import { exp, sum } from '../../../base/numerics/index.js'
 import { dependenciesOf, hasLeader, needsAll, nodesByMember, preventionOf } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { type BoundedEstimate, exactly } from '../bounds.js'
@@ -12,9 +11,10 @@ import type { Model } from '../model.js'
 import { Structure } from '../structure.js'
 import { successionOf } from '../succession.js'
 import { blocksOf } from './blocks.js'
-import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
+import { failoverStreams } from './failover-lengths.js'
+import { isOfFailovers, mayLackSuccessor, rateOfOtherFailovers, ratesOfFailovers } from './failover-rates.js'
 import { type Answer, ofBlock, ofSingles } from './of-block.js'
-import { downtimeOf, OutageLengths, type Parts, singlesOf } from './outage-lengths.js'
+import { OutageLengths, type Parts, singlesOf } from './outage-lengths.js'
 import { anyOf, atRates, inSeries, meanTimeOf, type Range, SAME, tightest } from './reliability.js'
 
 export interface OutagesAsked {
@@ -64,7 +64,7 @@ export const hasFailovers = (model: Model, s: number): boolean =>
 const FAILOVERS = 'failovers'
 
 function answerTo(model: Model, s: number, asked: OutagesAsked): Answer {
-  const omitted = omissionsOf(model, s).filter(({ reason }) => !reason.startsWith('failovers of '))
+  const omitted = omissionsOf(model, s).filter(({ reason }) => !isOfFailovers(reason))
   const isLacking =
     omitted.length > 0 ||
     model.ask(model.structure.serviceDown(s)).components.some(c => model.calendar.has(model.components[c].id))
@@ -80,7 +80,7 @@ function withFailovers(model: Model, s: number, asked: OutagesAsked): Answer {
   if (asked.withFailovers && minLength === 0 && leaders !== null) return anyOutage()[0]
   const rates = asked.withFailovers ? ratesOfFailovers(model, s, minLength) : { most: 0, usual: 0, least: 0 }
   // A leader that cannot be replaced is an outage that the structure function lacks.
-  const most = model.unelectableTime(s) === null ? rates.most : Infinity
+  const most = mayLackSuccessor(model, s) ? Infinity : rates.most
   const structure = ofStructure(model, s, asked, null)
   if (most === 0) return structure
   const found = together([structure, { reliability: atRates(most, rates.usual, rates.least), because: FAILOVERS }])
@@ -126,79 +126,12 @@ function firstLeaders(model: Model, s: number): Leaders[] | null {
 
 /** Until the first outage no leader changes. So the first leaders are single points of failure. */
 function ofAnyOutage(model: Model, s: number, asked: OutagesAsked, choices: readonly Leaders[]): Answer {
-  const all = choices.map(leaders => ofStructure(model, s, { ...asked, minLength: 0 }, leaders))
+  const mostStates = Math.ceil(asked.mostStates / Math.sqrt(choices.length))
+  const all = choices.map(leaders => ofStructure(model, s, { ...asked, minLength: 0, mostStates }, leaders))
   const because = all.find(one => one.because !== '')?.because ?? 'the first elections'
   const found = all.length === 1 ? all[0] : { reliability: anyOf(all.map(one => one.reliability)), because }
-  const rate = rateOfOthers(model, s, () => 1)
+  const rate = rateOfOtherFailovers(model, s, 0)
   return rate === 0 ? found : together([found, { reliability: atRates(rate, 0, 0), because: FAILOVERS }])
-}
-
-/** At most the rate of failovers without the loss of a leader, and of those of redundant members. */
-function rateOfOthers(model: Model, s: number, chanceOf: (stream: FailoverStream) => number): number {
-  const { scenario, components } = model
-  const streams = failoverStreams(model, model.needed(s), false)
-  const chance = Math.max(0, ...streams.map(chanceOf))
-  const omitted = omissionsOf(model, s).filter(
-    ({ reason }) => reason.startsWith('failovers of ') && !/first leader|lead in turn|first is active/.test(reason),
-  )
-  if (omitted.some(({ most }) => most === Infinity)) return Infinity
-  const share = sum(omitted.map(({ most }) => most)) + model.memberFailovers(s).most
-  const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
-  // A member that was cut off may depose the leader, and a leader that is cut off from its peers is replaced.
-  const upsets = components.filter(
-    ({ effect }) =>
-      effect.kind === 'cut' &&
-      led.some(service =>
-        service.members.some(
-          a =>
-            service.members.some(b => effect.separates(a, b)) &&
-            (successionOf(service).rejoin !== 'nothing' || !effect.separates(-1, a)),
-        ),
-      ),
-  )
-  const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
-  return chance * ((share && share / shortest) + sum(upsets.map(({ meanUp }) => 1 / meanUp)))
-}
-
-/** A failover may take this much longer than its steps, for messages. */
-const LATE = 0.95
-
-/** The rates of failovers that last for at least `minLength`. */
-function ratesOfFailovers(model: Model, s: number, minLength: number): Record<'most' | 'usual' | 'least', number> {
-  const { scenario, structure, components } = model
-  // Of a length with only a mean, the tail is taken to be exponential at most.
-  const mayReach = ({ most, isKnown, service }: FailoverStream): number =>
-    waitsForCrew(scenario, service)
-      ? 1
-      : isKnown
-        ? most.length.reaches(LATE * minLength)
-        : Math.min(1, exp(1 - minLength / most.length.mean))
-  const rates = { most: rateOfOthers(model, s, mayReach), usual: 0, least: 0 }
-  for (const stream of failoverStreams(model, model.inSeries(s), false)) {
-    const { service: n, usual, least, most } = stream
-    const own = model.ask(structure.ownDown(n)).components
-    const parts = own.map(c => components[c])
-    // The old primary may be back before a person is.
-    const stays =
-      scenario.services[n].manual === undefined
-        ? 1
-        : Math.min(1, ...new Set(own.map(c => downtimeOf(model, c).reaches(minLength))))
-    // The rate of the long run holds from the start only without ageing, and if members are mostly up.
-    const isSteady = parts.every(
-      ({ cycle, rate, unavailability }) =>
-        unavailability < 0.25 && (rate === 0 || cycle?.laws.life.kind === 'exponential'),
-    )
-    const found = model.failover(n)
-    const hasOthers =
-      (found !== null && 'estimate' in found && found.estimate.cutOff > 0) ||
-      (scenario.services[n].standby !== undefined && mayReach(stream) === 1)
-    if (hasOthers || (!isSteady && mayReach(stream) > 0)) rates.most = Infinity
-    rates.most +=
-      most.rate * mayReach(stream) * (found !== null && 'estimate' in found && found.estimate.handBack > 0 ? 2 : 1)
-    rates.usual += usual.rate * usual.length.reaches(minLength)
-    rates.least += isSteady ? stays * least.rate * least.length.reaches(minLength) : 0
-  }
-  return rates
 }
 
 function ofStructure(

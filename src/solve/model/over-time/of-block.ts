@@ -39,7 +39,7 @@ export function ofSingles({ model, minLength, dormant }: Question, own: readonly
     const key = JSON.stringify([cycle.laws, meanDown, ageingShare, part.kind === 'node' && dormant.has(part.index)])
     byKind.set(key, { c, count: 1 + (byKind.get(key)?.count ?? 0) })
   }
-  const chances = [...byKind.values()].map(({ c }) => (minLength === 0 ? 1 : downtimeOf(model, c).reaches(minLength)))
+  const chances = [...byKind.values()].map(({ c }) => downtimeOf(model, c).reaches(minLength))
   const each = [...byKind.values()].map(({ c, count }, i): Reliability => {
     const { cycle, meanUp, meanDown, ageingShare, part } = model.components[c]
     const [{ life }, chance] = [cycle!.laws, chances[i]]
@@ -54,7 +54,7 @@ export function ofSingles({ model, minLength, dormant }: Question, own: readonly
       return { low, value: Math.min(high, pow(low, chance)), high }
     }
   })
-  return { reliability: inSeries(each), because: minLength === 0 ? '' : SHORT }
+  return { reliability: inSeries(each), because: chances.every(chance => chance === 1) ? '' : SHORT }
 }
 
 export function ofBlock(question: Question, block: Block): Answer {

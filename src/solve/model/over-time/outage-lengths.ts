@@ -24,7 +24,7 @@ export const isPlain = (component: Component): boolean =>
 
 /** What one evaluation of a top event costs, in nodes of its diagram. */
 export const workOf = (topEvent: CompiledTopEvent, { components }: Parts): number =>
-  (topEvent.work * (topEvent.hasShards ? 20 : 1) + components.length) * (topEvent.shocks?.states ?? 1) + 50
+  (topEvent.work * (topEvent.hasShards ? 200 : 1) + components.length) * (topEvent.shocks?.states ?? 1) + 50
 
 const lengths = new WeakMap<Parts, Map<string, TotalLength>>()
 
@@ -97,9 +97,7 @@ export class OutageLengths {
 
   /** The rate of outages that last for at least `x`. */
   rateOf(x: number): number {
-    return x === 0
-      ? this.rate
-      : sum(this.#importances(x).map(({ component, rate }) => rate * downtimeOf(this.#model, component).reaches(x)))
+    return sum(this.#importances(x).map(({ component, rate }) => rate * downtimeOf(this.#model, component).reaches(x)))
   }
 
   #importances(x: number): { readonly component: number; readonly rate: number }[] {

@@ -77,6 +77,8 @@ export function periodsBroken(
     : known.plain.failovers.length > 0
       ? 'failovers'
       : 'rounding and overlaps of outages'
+  if (low < 0.01 && (high > 0.99 || u.high === null))
+    return `${u.high === null ? u.because : because} decide; use \`nines run\``
   return {
     observed: Math.min(high, Math.max(low, usual)),
     low,

@@ -11,7 +11,7 @@ import { periodsBroken } from './periods-broken.js'
 /** What a target may cost, and what a figure may that nobody has asked for. Work is in nodes of diagrams. */
 const EFFORT = {
   asked: { mostStates: 4000, work: 3e7 },
-  cheap: { mostStates: 120, work: 3e5 },
+  cheap: { mostStates: 60, work: 3e5 },
 }
 /** The mean time takes about so many evaluations of a top event. */
 const EVALUATIONS = 300

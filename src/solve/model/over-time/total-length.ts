@@ -1,4 +1,4 @@
-import { constant, equilibriumSurvival, type Law, mean, quantile, survival } from '../../../base/laws/index.js'
+import { cdf, constant, equilibriumSurvival, type Law, mean, quantile, survival } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 
 /** Cells up to a single length, where several steps are random. */
@@ -48,8 +48,9 @@ export class TotalLength {
     return survival(this.#random[0], x - this.#fixed - 0.5)
   }
 
-  /** The chance that it is at least `x`. */
+  /** The chance that it is at least `x`. A failure that takes no time is no outage, and reaches nothing. */
   reaches(x: number): number {
+    if (x === 0) return this.#fixed > 0 ? 1 : 1 - this.#random.reduce((all, step) => all * cdf(step, 0), 1)
     const rest = x - this.#fixed
     if (rest <= sum(this.#random.map(step => quantile(step, 0)))) return 1
     if (this.blur === 0) return this.surelyReaches(x)

@@ -1,0 +1,93 @@
+/** How often failovers are outages of some length. Rates are per microsecond. */
+import { exp, sum } from '../../../base/numerics/index.js'
+import { hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
+import type { Component } from '../component.js'
+import { omissionsOf } from '../left-out.js'
+import type { Model } from '../model.js'
+import { successionOf } from '../succession.js'
+import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
+import { downtimeOf } from './outage-lengths.js'
+
+export const isOfFailovers = (reason: string): boolean => reason.startsWith('failovers of ')
+
+/** Omissions of the long run that come from the order of leaders. The first leader is known, or each is tried. */
+const OF_ORDER = /first leader|lead in turn|first is active/
+/** Omissions that are further failovers of the usual length. Others may last for any time. */
+const OF_MISTAKES = /look like crashes/
+
+/** Whether a service may need a repair to get a leader, while its structure function says that it is up. */
+export const mayLackSuccessor = (model: Model, s: number): boolean =>
+  model.unelectableTime(s) !== null ||
+  omissionsOf(model, s).some(({ reason }) => /stale: refuse|their state/.test(reason))
+
+/** A failover may take a little longer than its steps, for messages. */
+const LATE = 0.95
+
+/** At most the chance that a failover lasts so long. Where only the mean is known, the tail is taken to be exponential. */
+function mayReach(scenario: Scenario, { most, isKnown, service }: FailoverStream, length: number): number {
+  if (waitsForCrew(scenario, service)) return 1
+  return isKnown ? most.length.reaches(LATE * length) : Math.min(1, exp(1 - length / most.length.mean))
+}
+
+/** At most the rate of failovers without the loss of a leader, and of those of redundant members. */
+export function rateOfOtherFailovers(model: Model, s: number, minLength: number): number {
+  const { scenario, components } = model
+  const omitted = omissionsOf(model, s).filter(({ reason }) => isOfFailovers(reason) && !OF_ORDER.test(reason))
+  if (omitted.some(({ most }) => most === Infinity)) return Infinity
+  const streams = failoverStreams(model, model.needed(s), false)
+  const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
+  const shareOf = (isUsual: boolean): number =>
+    sum(omitted.map(one => (OF_MISTAKES.test(one.reason) === isUsual ? one.most : 0)))
+  const [usual, others] = [shareOf(true) + model.memberFailovers(s).most, shareOf(false)]
+  const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
+  const upsets = sum(components.map(one => (led.some(service => mayDepose(one, service)) ? 1 / one.meanUp : 0)))
+  const chance = Math.max(0, ...streams.map(stream => mayReach(scenario, stream, minLength)))
+  return (
+    (chance && chance * ((usual && usual / shortest) + upsets)) + (others && others / Math.max(minLength, shortest))
+  )
+}
+
+/** A member that was cut off may depose the leader, and a leader that is cut off only from its peers is replaced. */
+function mayDepose({ effect }: Component, service: Service): boolean {
+  if (effect.kind !== 'cut') return false
+  const cutOff = service.members.filter(a => service.members.some(b => effect.separates(a, b)))
+  return (
+    cutOff.length > 0 && (successionOf(service).rejoin !== 'nothing' || cutOff.every(n => !effect.separates(-1, n)))
+  )
+}
+
+/** A member that is down for more of the time is too far from the long run at the start. */
+const MOSTLY_UP = 0.25
+
+/** The rates of failovers that last for at least `minLength`. */
+export function ratesOfFailovers(
+  model: Model,
+  s: number,
+  minLength: number,
+): Record<'most' | 'usual' | 'least', number> {
+  const { scenario, structure, components } = model
+  const rates = { most: rateOfOtherFailovers(model, s, minLength), usual: 0, least: 0 }
+  for (const stream of failoverStreams(model, model.inSeries(s), false)) {
+    const { service, usual, least, most, estimate } = stream
+    const { manual, standby } = scenario.services[service]
+    const own = model.ask(structure.ownDown(service)).components
+    // The rate of the long run holds from the start only without ageing.
+    const isSteady = own
+      .map(c => components[c])
+      .every(
+        ({ cycle, rate, unavailability }) =>
+          unavailability < MOSTLY_UP && (rate === 0 || cycle?.laws.life.kind === 'exponential'),
+      )
+    const chance = mayReach(scenario, stream, minLength)
+    // An outage of the active member may end before it is detected, and a leader may only lose its clients.
+    const hasOthers = estimate.cutOff > 0 || (standby !== undefined && minLength <= horizonOf(standby.monitor))
+    const withFailback = (one: number): number => (estimate.handBack > 0 ? one * (2 - one) : one)
+    // The old primary may be back before a person has come.
+    const stays =
+      manual === undefined ? 1 : Math.min(1, ...new Set(own.map(c => downtimeOf(model, c).reaches(minLength))))
+    rates.most += hasOthers || (!isSteady && chance > 0) ? Infinity : most.rate * withFailback(chance)
+    rates.usual += usual.rate * withFailback(usual.length.reaches(minLength))
+    rates.least += isSteady ? stays * least.rate * least.length.reaches(minLength) : 0
+  }
+  return rates
+}
