@@ -82,6 +82,7 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   'closed loops (`clients`)': { workload: 'arrivals: { clients: { count: 2 } }' },
   'arrivals from a file (`replay`)': { workload: 'arrivals: { replay: { csv: times.csv } }' },
   '`good-minutes` and `months-broken` of a workload': { top: 'expect: ["good-minutes(w, 5%) >= 99%"]' },
+  '`first-outage` and `reliability`': { top: 'expect: ["first-outage(s) >= 1s"]' },
   'targets on requests, such as `latency`': { top: 'expect: ["latency(w, p50) <= 1s"]' },
 }
 
