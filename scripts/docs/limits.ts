@@ -116,7 +116,7 @@ function kindOfAnswer({ services: [service], expectations, notes }: SolveResult)
   if (expectations.some(({ verdict }) => verdict === 'not-solved')) return 'not checked'
   if (service.leftOut.length > 0) return 'bound'
   if (notes.some(({ code }) => code === 'R481')) return 'estimate'
-  return service.failover === null ? 'exact' : 'estimate'
+  return service.failover === null && service.range === undefined ? 'exact' : 'estimate'
 }
 
 async function rowOf(name: string, feature: Feature): Promise<string> {

@@ -89,7 +89,7 @@ export interface SolvedService {
    * Bounds of `unavailability`, with null for none. Present if that is an estimate because of crews, spares or dormancy.
    */
   readonly range?: { readonly low: number; readonly high: number | null }
-  /** Share of `total` in which its cause waits for a person or a spare; absent if nothing waits. */
+  /** Share of `total` in which its cause waits for a person or a spare; absent if none, or if it is not known. */
   readonly waiting?: number
   /** Failovers; null for a service without a leader to replace. */
   readonly failover: SolvedFailover | null

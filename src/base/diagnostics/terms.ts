@@ -82,6 +82,10 @@ export const terms: readonly Term[] = [
   ),
   term('member', 'A node that runs a service. One node may be a member of several services.'),
   term(
+    'Markov chain',
+    'A model with states, such as the number of nodes that are down, and constant rates between them. `nines solve` uses one for parts that share a crew, spares or a standby with dormancy.',
+  ),
+  term(
     'MTBF',
     'Mean time between failures. In a report it is the time from the start of an outage to the start of the next: MTTF plus MTTR. The key `mtbf` is the mean time for which a part is up, which is also called MTTF.',
   ),

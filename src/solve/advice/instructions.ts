@@ -38,7 +38,9 @@ export function namesIn(component: Component): string[] {
 export function repairingFaster(family: readonly Component[], untilPage = 0): string {
   const [first] = family
   const means = new Set(
-    family.flatMap(({ cycle, meanWait = 0 }) => (cycle ? Math.round(cycle.meanRepair - meanWait - untilPage) : [])),
+    family.flatMap(({ cycle, meanWait = 0 }) =>
+      cycle && meanWait < Infinity ? Math.round(cycle.meanRepair - meanWait - untilPage) : [],
+    ),
   )
   const when = means.size === 1 ? halved([...means][0]) : 'in half the time'
   if (first.part.kind === 'fault') return `End ${first.family} ${when}`

@@ -13,7 +13,7 @@ const FEW = 20
 /** The work of the steps of a search. A unit is about ten microseconds. */
 const WORK = { read: 20, part: 0.5, model: 30, component: 2, diagramNode: 0.3, shares: 100, leader: 10, service: 5 }
 /** The same for a state of a Markov chain, and for a cell of a diagram with counts. */
-const WORK_OF_GROUPS = { state: 10, cell: 0.01 }
+const WORK_OF_GROUPS = { state: 10, cell: 0.02 }
 
 /** Reading a whole file takes as long as resolving it this many times. */
 export const REREAD = 8
@@ -66,10 +66,10 @@ export class Search {
    * @param same the top event of a design with the same structure
    */
   solve(design: TunedScenario, like: Model, same?: CompiledTopEvent): SolvedDesign | null {
-    const { size: known, states } = like.cache
+    const { size: known, effort } = like.cache
     const model = like.changed(design.scenario, design.tuning)
     this.#left -= modelWork(design.scenario) + WORK.shares * (model.cache.size - known)
-    this.#left -= WORK_OF_GROUPS.state * (model.cache.states - states)
+    this.#left -= WORK_OF_GROUPS.state * (model.cache.effort - effort)
     // Other times may separate components that struck together, and change how many victims of a shock are down.
     const isSame = like.periodic.size < 2 && model.periodic.size < 2 && same?.shocks === null && !model.hasDependence
     const topEvent = isSame ? same : this.ask(model, this.#s)

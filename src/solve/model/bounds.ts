@@ -109,8 +109,10 @@ export function partBounds(model: Model, id: string): BoundedEstimate {
 }
 
 const FIRST_YEARS = 'early failures'
-const GROUPS = 'waits and dormancy'
 const PERIODIC = 'the times of periodic faults'
+
+const groupsOf = ({ scenario }: Model): string =>
+  (scenario.crews ?? scenario.spares) === undefined ? 'dormant members' : 'waits for people and spares'
 
 /** The figure of a domain takes its causes as independent, which causes that share a crew are not. */
 function ofDependentDomain(model: Model, value: number, causes: readonly Component[]): Margin[] {
@@ -121,7 +123,7 @@ function ofDependentDomain(model: Model, value: number, causes: readonly Compone
   const [less, more] = marginsOfGroups(model, topEvent)
   const together = topEvent.probability(model.probabilities)
   const isOne = new Set(causes.map(({ set }) => set)).size === 1
-  return [[GROUPS, less + (isOne ? 0 : Math.max(0, value - together)), more]]
+  return [[groupsOf(model), less + (isOne ? 0 : Math.max(0, value - together)), more]]
 }
 
 /** Whether a fault at given times strikes a domain or an enclosing one. */
@@ -153,7 +155,7 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
       topEvent.shocks === null ? 'uncounted failures of shards' : 'overlaps of shocks',
       ...topEvent.margins(model.probabilities),
     ],
-    [GROUPS, ...marginsOfGroups(model, topEvent)],
+    [groupsOf(model), ...marginsOfGroups(model, topEvent)],
     [FIRST_YEARS, 0, fastest === 1 ? 0 : changeBy((_, i) => early[i]) + (fastest - 1) * failovers],
     ...(isSuspended
       ? [['parts that do not age', changeBy(ageingShare), changeBy(part => 1 / ageingShare(part))] as const]

@@ -5,6 +5,7 @@ import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
 import type { HandOverDowntime, HandOvers } from './hand-overs.js'
 import { componentImportances } from './importance.js'
 import type { Model } from './model.js'
+import type { DownAndUp } from './shocks/weighted-states.js'
 import type { CompiledTopEvent } from './top-event.js'
 
 /** Points and weights of Gauss–Legendre quadrature from 0 to 1. They are exact for cut sets of up to six components. */
@@ -55,16 +56,24 @@ const sum = (values: readonly number[]): number => values.reduce((all, value) =>
  * Divides the unavailability among the components, as Aumann–Shapley values: each one's criticality is averaged while
  * all probabilities grow from 0. Components that must fail together share their downtime equally. Fussell–Vesely
  * importances would count it for each of them.
+ *
+ * @param countedOf the part of a component's effect that counts; by default all
  */
-export function partsOfUnavailability(model: Model, topEvent: CompiledTopEvent): number[] {
+export function partsOfUnavailability(
+  model: Model,
+  topEvent: CompiledTopEvent,
+  countedOf?: (effect: DownAndUp, c: number) => number,
+): number[] {
   const { probabilities } = model
   const points = QUADRATURE.map(([at]) => topEvent.eachDownAndUp(probabilities.map(p => at * p)))
-  const parts = topEvent.components.map(
-    (c, i) =>
-      probabilities[c] * sum(points.map((each, k) => QUADRATURE[k][1] * Math.max(0, each[i].down - each[i].up))),
-  )
+  const partsBy = (effectOf: NonNullable<typeof countedOf>): number[] =>
+    topEvent.components.map(
+      (c, i) => probabilities[c] * sum(points.map((each, k) => QUADRATURE[k][1] * Math.max(0, effectOf(each[i], c)))),
+    )
+  const parts = partsBy(({ down, up }) => down - up)
   const whole = sum(parts)
-  return parts.map(part => (whole === 0 ? 0 : (part / whole) * model.structural(topEvent).value))
+  const counted = countedOf === undefined ? parts : partsBy(countedOf)
+  return counted.map(part => (whole === 0 ? 0 : (part / whole) * model.structural(topEvent).value))
 }
 
 function alike({ components }: Model, all: readonly Blamed[]): Blamed[][] {

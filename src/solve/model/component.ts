@@ -1,5 +1,5 @@
 import type { ModeCycle } from './cycles.js'
-import type { Dependence } from './dependent/dependence.js'
+import type { Dependence } from './dependent/group-data.js'
 import type { Shock } from './shocks/shock.js'
 
 /**

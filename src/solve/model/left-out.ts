@@ -1,6 +1,6 @@
 import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
 import { hasLeader, type Service, serviceStruck } from '../../scenario/index.js'
-import { waitingShocks } from './dependent/notes.js'
+import { uncountedGroups, waitingShocks } from './dependent/notes.js'
 import { type OmittedCause, TRUST } from './failover.js'
 import type { Model } from './model.js'
 import { NEAR } from './periodic.js'
@@ -14,14 +14,16 @@ import type { CompiledTopEvent } from './top-event.js'
 export function leftOutOf(model: Model, s: number, asked?: CompiledTopEvent): string[] {
   const all = omissionsOf(model, s)
   const hasShocks = model.components.some(({ shock }) => shock !== undefined)
-  if (!hasShocks && model.periodic.size < 2 && all.every(({ most }) => most === Infinity)) return distinct(all)
+  const isPlain = !hasShocks && !model.hasDependence && model.periodic.size < 2
+  if (isPlain && all.every(({ most }) => most === Infinity)) return distinct(all)
   const topEvent = asked ?? model.ask(model.structure.serviceDown(s))
   const { reason } = model.structural(topEvent)
   // Upper bounds of failovers are that much above their estimates.
   const negligible = TRUST * NEAR * model.total(s, topEvent)
   const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
   const listed = all.filter(({ most }) => matters && most > negligible / all.length)
-  return [...(reason === null ? [] : [reason]), ...uncountedShocks(model, topEvent), ...distinct(listed)]
+  const uncounted = [...uncountedShocks(model, topEvent), ...uncountedGroups(model, topEvent)]
+  return [...(reason === null ? [] : [reason]), ...uncounted, ...distinct(listed)]
 }
 
 /** Shocks whose upper bound is far above the figure. */

@@ -1,7 +1,7 @@
 import type { Law } from '../../base/laws/index.js'
 import type { BootsAfter } from './boots.js'
 import type { ModeShare } from './cycles.js'
-import type { SolvedGroup } from './dependent/solved-group.js'
+import type { SolvedGroup } from './dependent/group-data.js'
 import type { ModeGroup } from './interruptions.js'
 import { isStop, type Mode } from './modes.js'
 
@@ -32,9 +32,9 @@ export class SharesCache {
     return this.#shares.size
   }
 
-  /** The number of states that were explored for Markov chains. */
-  get states(): number {
-    return [...this.groups.values()].reduce((all, { states }) => all + states, 0)
+  /** The effort of all its Markov chains. */
+  get effort(): number {
+    return [...this.groups.values()].reduce((all, { effort }) => all + effort, 0)
   }
 
   get(compute: (...inputs: Inputs) => NodeShares, ...inputs: Inputs): NodeShares {

@@ -195,8 +195,14 @@ describe('distributions', () => {
     expectWithinRange(found, pair(load, Math.exp(-load)), 0.07)
     if (load < 0.01) expect(found.range!.high! / found.range!.low).toBeLessThan(1.1)
     expect(notesOnGroups(found.model)).toMatchObject([
-      { code: 'R475', message: /the repair times of n crash.*nines run/ },
+      { code: 'R475', message: expect.stringMatching(/distribution of repair times \(n crash\).*nines run/) },
     ])
+  })
+
+  it('of hours do not matter to a fault that keeps to them', () => {
+    const found = solved(`crews: { ops: { count: 1, hours: Mon-Fri 08:00-18:00 } }\nnodes: { n: { count: 1 } }
+faults: { f: { mtbf: 99h, hours: Mon-Fri 09:00-17:00, for: 1h, crash: n, crew: ops } }\nservices: { s: { on: n } }`)
+    expectExactly(found, 0.01)
   })
 
   it('of hours give the mean wait, between bounds', () => {
@@ -252,6 +258,15 @@ describe('spares', () => {
 services: { s: { on: n } }`)
     expectExactly(found, 1 / 13)
     expectClose(found.waiting, 1)
+    // An outage ends with the first of two deliveries.
+    expectClose(found.perHour, 1 / 13 / 25)
+  })
+
+  it('that have no mean time of delivery leave the service down', () => {
+    const found =
+      solved(`nodes: { n: { count: 2, mtbf: 10d, mttr: 1h, spares: { count: 1, restock: { pareto: { minimum: 1h, shape: 0.9 } } } } }
+services: { s: { on: n, needs: 1 } }`)
+    expect(found.value).toBe(1)
   })
 
   it('come before the repair', () => {
@@ -271,6 +286,25 @@ services: { s: { on: n } }`)
 })
 
 describe('what a chain lacks', () => {
+  it('is bounded where it leaves out the longest queues', () => {
+    const found = solved(`crews: { ops: { count: 1 } }
+nodes: { a: { count: 2, mtbf: 100h, mttr: 1h, crew: ops }, ${[2, 3, 4, 5, 6, 7].map(hours => `n${hours}: { mtbf: 1000h, mttr: ${hours}h, crew: ops }`)} }
+services: { s: { on: a, needs: 1 } }`)
+    const { low, high, observed } = found.bounds
+    expect(low).toBeLessThan(observed)
+    expect(high! / low).toBeGreaterThan(1)
+    expect(high! / low).toBeLessThan(1.01)
+  })
+
+  it('is named for shards', () => {
+    const { model } = solved(`crews: { ops: { count: 1 } }\nnodes: { n: { count: 3, mtbf: 1000h, mttr: 1h, crew: ops } }
+services: { s: { on: n, shards: 2, replicas: 3, needs: 1 } }`)
+    const { low, high } = serviceBounds(model, 0)
+    expect(leftOutOf(model, 0)).toEqual([expect.stringContaining('down together more often')])
+    expect(low).toBeLessThan(machineShop(3, 1, 1000n, 3))
+    expect(high).toBeGreaterThan(machineShop(3, 1, 1000n, 3))
+  })
+
   it('is left out for the victims of a shock that wait', () => {
     const { model, bounds } = shop(
       3,

@@ -61,8 +61,10 @@ export const downtimeText = (service: SolvedService, { length, text }: Period): 
   `${service.leftOut.length > 0 ? 'at least ' : aboutOf(service)}${duration(service.total * length)} ${text}`.trimEnd()
 
 /** `62% of the downtime is spent waiting for a person or a spare`; empty if nothing waits. */
-export const waitingText = ({ waiting }: SolvedService): string =>
-  waiting === undefined ? '' : `${percent(waiting, 1)} of the downtime is spent waiting for a person or a spare`
+export const waitingText = ({ waiting, range }: SolvedService): string =>
+  waiting === undefined
+    ? ''
+    : `${range === undefined ? '' : 'about '}${percent(waiting, 1)} of the downtime is spent waiting for a person or a spare`
 
 /** `9.03 outages a year, MTTR 35m`, after the failovers if there are any. */
 export function outagesText({ outages, failover, total, unavailability }: SolvedService): string {

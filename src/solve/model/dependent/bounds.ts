@@ -5,7 +5,7 @@
  * the failures since then suffice for an outage. The service can be down only if a repair of that age or older is still
  * open, and later failures do not prolong such a repair.
  */
-import { mean, survival, variance } from '../../../base/laws/index.js'
+import { exponential, mean, survival, variance } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { meanWait } from '../../../base/units/index.js'
 import { TOLERANCE } from '../assumptions.js'
@@ -13,13 +13,13 @@ import type { Component } from '../component.js'
 import { earlyFactors } from '../early-failures.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
-import type { DependentGroup } from './dependence.js'
 import { type Doubts, doubtsOf, groupsIn, timedParts } from './doubts.js'
-import type { Kind } from './group.js'
+import type { DependentGroup, Group, Kind } from './group-data.js'
 import { isExponential } from './insensitivity.js'
+import { NO_TIME } from './parts.js'
 import { GRID, repairTails } from './repair-time.js'
 import { longestMeanOf } from './solved-group.js'
-import { meanOf, workOf } from './steps.js'
+import { ownTimeOf } from './steps.js'
 
 type Margins = readonly [less: number, more: number]
 
@@ -39,18 +39,30 @@ function computed(model: Model, topEvent: CompiledTopEvent): Margins {
   const value = topEvent.probability(model.probabilities)
   const doubts = doubtsOf(model, topEvent)
   const groups = groupsIn(model, topEvent)
-  const cut = sum(groups.map(group => (doubts?.groups.has(group) ? 0 : group.solved.beyond)))
-  const beyond = cut > ROUNDING * value ? cut : 0
   // The margin for early failures adds independent ones, which do not queue.
-  const young = groups.filter(group => membersOf(model, topEvent, group).some(c => earlyFactorOf(model, c) > 1))
-  if (doubts === null && young.length === 0) return [beyond, beyond]
-  const loose = new Set([...(doubts?.groups ?? []), ...young])
-  const less = doubts === null ? 0 : value - lowerBound(model, without(model, topEvent, doubts.groups), doubts)
-  const more = upperBound(model, without(model, topEvent, loose), loose) - value
-  return [Math.max(0, less) + beyond, Math.max(0, more) + beyond]
+  const young = groups.filter(group => earlyFactorsOf(model, membersOf(model, topEvent, group)).some(by => by > 1))
+  const marginsWith = (doubted: ReadonlySet<DependentGroup>): Margins => {
+    const cut = sum(groups.map(group => (doubted.has(group) ? 0 : group.solved.beyond)))
+    const beyond = cut > ROUNDING * value ? cut : 0
+    const loose = new Set([...doubted, ...young])
+    const isExact = doubts === null && doubted.size === 0
+    const less = isExact ? 0 : value - lowerBound(model, without(model, topEvent, doubted), doubted, doubts?.speeds)
+    const more = loose.size === 0 ? 0 : upperBound(model, without(model, topEvent, loose), loose) - value
+    return [Math.max(0, less) + beyond, Math.max(0, more) + beyond]
+  }
+  const doubted = doubts?.groups ?? new Set()
+  const usual = marginsWith(doubted)
+  const short = groups.filter(group => !doubted.has(group) && group.solved.beyond > TOLERANCE * value)
+  if (short.length === 0) return usual
+  const other = marginsWith(new Set([...doubted, ...short]))
+  return [Math.min(usual[0], other[0]), Math.min(usual[1], other[1])]
 }
 
-const earlyFactorOf = ({ scenario, components }: Model, c: number): number => earlyFactors(scenario, [components[c]])[0]
+const earlyFactorsOf = ({ scenario, components }: Model, asked: readonly number[]): number[] =>
+  earlyFactors(
+    scenario,
+    asked.map(c => components[c]),
+  )
 
 const membersOf = ({ components }: Model, topEvent: CompiledTopEvent, group: DependentGroup): number[] =>
   topEvent.components.filter(c => components[c].dependence?.group === group)
@@ -74,29 +86,38 @@ const isAlone = ({ group }: DependentGroup): boolean => sum(group.sizes) === 1
 
 const mayQueue = ({ crew, stock }: Kind): boolean => crew !== null || stock !== null
 
-const ownTimeOf = (kind: Kind): number => meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
-
 /** Whether every failure of a question finds the crews at a random time of the week. */
 const isAnyTime = (model: Model, group: DependentGroup): boolean =>
   model.periodic.size === 0 && group.group.kinds.every(kind => isRandom(group, kind))
 
-function lowerBound(model: Model, topEvent: CompiledTopEvent, { groups, speeds }: Doubts): number {
+function lowerBound(
+  model: Model,
+  topEvent: CompiledTopEvent,
+  groups: ReadonlySet<DependentGroup>,
+  speeds?: Doubts['speeds'],
+): number {
   const hours = new Set([...groups].flatMap(({ group }) => group.crews.flatMap(crew => crew.hours?.text ?? [])))
   const trial = model.probabilities
   for (const c of topEvent.components) {
     const { part, dependence, ageingShare } = model.components[c]
-    const speed = (part.kind === 'node' ? speeds.get(part.index) : undefined) ?? 1
+    const standby = dependence && groups.has(dependence.group) ? dependence.part.member?.standby : undefined
+    const speed =
+      (part.kind === 'node' ? speeds?.get(part.index) : undefined) ??
+      model.scenario.services[standby ?? -1]?.dormancy ??
+      1
     if (dependence === undefined || !groups.has(dependence.group)) {
       trial[c] *= speed
       continue
     }
     const { group } = dependence
-    const { kinds, sizes, crews } = group.group
+    const { kinds, sizes, crews, stocks } = group.group
     // A failure finds the week at random only while no earlier one is open.
     const idle = Math.max(0, 1 - sum(kinds.map(kind => sizes[kind.of] * kind.rate * longestMeanOf(group.group, kind))))
     const ratioOf = (kind: Kind): number => {
       const open = kind.crew !== null && hours.size === 1 && isAnyTime(model, group) && crews[kind.crew].hours
-      return speed * kind.rate * (ownTimeOf(kind) + (open ? idle * meanWait(open) : 0))
+      const stock = stocks[kind.stock ?? -1]
+      const delivery = stock?.count === 0 ? Math.max(0, mean(stock.restock) - kind.scale * mean(kind.detect)) : 0
+      return speed * kind.rate * (ownTimeOf(kind) + Math.max(delivery, open ? idle * meanWait(open) : 0))
     }
     const kind = kinds[dependence.kind]
     const share = ratioOf(kind) / (1 + sum(kinds.filter(({ of }) => of === kind.of).map(ratioOf))) || 0
@@ -159,19 +180,37 @@ function queuingOf(model: Model, group: DependentGroup, members: readonly number
   if (waiting.length === 0) return []
   const unit = Math.max(...waiting.map(kind => longestMeanOf(group.group, kind)))
   const isRegular = timedParts(model, group).length > 0 || waiting.some(kind => !isRandom(group, kind))
-  if (group.otherJobs.length > 0 || (isRegular && !isAlone(group)) || !Number.isFinite(unit)) return null
+  const hasBursts = group.otherJobs.some(({ standby }) => standby === undefined)
+  if (hasBursts || (isRegular && !isAlone(group)) || !Number.isFinite(unit)) return null
   if (unit === 0 || stocks.some(({ restock }) => mean(restock) === Infinity)) return unit === 0 ? [] : null
   const ofKind = kinds.map((_, k) => members.filter(c => model.components[c].dependence!.kind === k))
   const rates = kinds.map(({ life, rate }, k) => {
-    const early = ofKind[k].length === 0 ? 1 : earlyFactorOf(model, ofKind[k][0])
+    const early = earlyFactorsOf(model, ofKind[k])[0] ?? 1
     // A part that fails again soon after its repair meets the same queue.
     return (rate * early) / (isExponential(life) || isAlone(group) ? 1 : survival(life, 2 * unit))
   })
-  const tails = repairTails(group.group, { unit, rates, isAnyTime: isAnyTime(model, group) })
+  const failovers = group.otherJobs.map(({ standby }, i) => failoverKind(model, group.group, standby!, i))
+  const tails = repairTails(
+    { ...group.group, sizes: [...group.group.sizes, ...failovers.map(() => 1)], kinds: [...kinds, ...failovers] },
+    { unit, rates: [...rates, ...failovers.map(({ rate }) => rate)], isAnyTime: isAnyTime(model, group) },
+  )
   if (tails === null) return null
   return kinds.flatMap((kind, k) =>
     mayQueue(kind) && ofKind[k].length > 0
       ? [{ components: ofKind[k], failed: GRID.map(time => time * unit * rates[k]), tails: tails[k] }]
       : [],
   )
+}
+
+/** The manual failovers of a service as the `i`th further class of a group. Any failure may begin one. */
+function failoverKind({ scenario, components }: Model, { sizes, crews }: Group, s: number, i: number): Kind {
+  const { fails, time, crew } = scenario.services[s].manual!
+  const rate = fails * sum(components.map(one => one.rate * (one.dependence?.slowedBy ?? 1)))
+  const own = crews.findIndex(({ id }) => id === scenario.crews![crew!].id)
+  return {
+    ...{ of: sizes.length + i, family: '', life: NO_TIME, rate, scale: 1, boot: NO_TIME, stock: null },
+    // It comes with a failure, whose repair may then have to wait for it, as for a job that is ready out of order.
+    detect: exponential(1),
+    ...{ work: [time], response: crews[own].response ?? NO_TIME, crew: own },
+  }
 }

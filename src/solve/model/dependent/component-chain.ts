@@ -13,7 +13,7 @@ export interface ComponentChain {
   readonly chain: Chain
   /** For each state, the components that are down. The first of equal parts stand for any of them. */
   readonly down: readonly (readonly number[])[]
-  /** The times that the chain only approximates, in words: `the repair times of db crash`. */
+  /** The times that the chain only approximates, in words: `the distribution of repair times (db crash)`. */
   readonly approximated: readonly string[]
 }
 

@@ -1,5 +1,5 @@
 /** The groups of a scenario, and what they change in its components. */
-import { exponential, type Law, mean } from '../../../base/laws/index.js'
+import { exponential, type Law, mean, pareto } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component, Tuning } from '../component.js'
@@ -7,26 +7,11 @@ import { componentsOf } from '../components.js'
 import { chained, cycleOf, type ModeCycle } from '../cycles.js'
 import type { Layout } from '../layout.js'
 import type { SharesCache } from '../shares-cache.js'
-import { dependentSets, type GroupOfParts, groupOf, otherJobsOf, queuedCrews } from './group.js'
-import { NO_TIME, type Part, type PartMode, partsOf } from './parts.js'
-import { type SolvedGroup, solveGroup } from './solved-group.js'
-
-export interface DependentGroup extends GroupOfParts {
-  readonly solved: SolvedGroup
-  /** Work for its crews that its chain lacks. */
-  readonly otherJobs: readonly string[]
-}
-
-/** The place of a component in a group. */
-export interface Dependence {
-  readonly group: DependentGroup
-  readonly part: Part
-  readonly kind: number
-  /** Its `probability` by the chain alone, without boots and domains. */
-  readonly probability: number
-  /** The factor by which dormancy prolongs its up times. */
-  readonly slowedBy: number
-}
+import { dependentSets, groupOf, otherJobsOf, queuedCrews } from './group.js'
+import type { DependentGroup, Part, PartMode, SolvedGroup } from './group-data.js'
+import { NO_TIME, partsOf } from './parts.js'
+import { solveGroup } from './solved-group.js'
+import { ownTimeOf } from './steps.js'
 
 export const hasDependence = ({ crews, spares, services }: Scenario): boolean =>
   crews !== undefined || spares !== undefined || services.some(({ dormancy }) => dormancy !== undefined)
@@ -66,7 +51,12 @@ export function dependentComponents(
     }
   }
   const components = componentsOf(scenario, layout, { ...tuning, cycles }, cache)
-  return components.map(component => ({ ...component, ...added.get(component.id) }))
+  return components.map(component => {
+    const more = added.get(component.id)
+    // A repair that takes no time and does not wait begins no outage.
+    const again = component.again + (component.rate - component.again) * (1 - (more?.dependence?.lasting ?? 1))
+    return { ...component, ...more, again }
+  })
 }
 
 function solvedGroupOf(
@@ -79,22 +69,23 @@ function solvedGroupOf(
   const key = JSON.stringify(found.group)
   if (!cache.groups.has(key)) cache.groups.set(key, solveGroup(found.group))
   const otherJobs = found.group.crews.flatMap(crew => otherJobsOf(scenario, scenario.crews!.indexOf(crew)))
-  return { ...found, solved: cache.groups.get(key)!, otherJobs: otherJobs.map(({ id }) => id) }
+  return { ...found, solved: cache.groups.get(key)!, otherJobs }
 }
 
 /** The figures of one part of a class, for each of its modes. The mean wait follows from Little's law. */
-function marginalsOf({ group, counts, up }: SolvedGroup, of: number) {
+function marginalsOf({ group, counts, up, failures }: SolvedGroup, of: number) {
   const own = [...group.kinds.keys()].filter(k => group.kinds[k].of === of)
   const perPart = (term: (count: SolvedGroup['counts'][number]) => number): number =>
     sum(counts.map(term)) / group.sizes[of]
   const probabilities = chained(own.map(k => perPart(({ share, down }) => share * down[k])))
   const isDormant = group.standbys.some(({ classes }) => classes.includes(of))
   return own.map((kind, m) => {
-    const rate = perPart(({ entries }) => entries[kind])
+    const rate = failures[kind] / group.sizes[of]
     return {
       kind,
       probability: probabilities[m],
-      meanWait: rate === 0 ? 0 : perPart(({ waiting }) => waiting[kind]) / rate,
+      meanWait: perPart(({ waiting }) => waiting[kind]) / rate || 0,
+      lasting: ownTimeOf(group.kinds[kind]) === 0 && rate > 0 ? perPart(({ entries }) => entries[kind]) / rate : 1,
       slowedBy: isDormant && rate > 0 ? (up[of] * group.kinds[kind].rate) / rate : 1,
     }
   })
@@ -107,9 +98,13 @@ function sharedCycles(): (cycle: ModeCycle, response: Law, meanWait: number, slo
     const key = JSON.stringify([laws, factors, response, meanWait, slowedBy])
     if (!known.has(key)) {
       const isResponse = meanWait === mean(response) && factors.down === 1
-      const wait = isResponse ? response : meanWait > 0 ? exponential(meanWait / factors.down) : NO_TIME
+      const wait = isResponse ? response : waitOf(meanWait / factors.down)
       known.set(key, cycleOf(laws.life, [...laws.repair, wait], { ...factors, up: factors.up * slowedBy }))
     }
     return known.get(key)!
   }
 }
+
+/** Behind a job without a finite mean, the wait has none either. */
+const waitOf = (length: number): Law =>
+  length === 0 ? NO_TIME : length === Infinity ? pareto({ minimum: 1, shape: 1 }) : exponential(length)

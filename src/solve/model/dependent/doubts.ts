@@ -3,7 +3,7 @@ import { nodesByMember } from '../../../scenario/index.js'
 import type { Component } from '../component.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
-import type { DependentGroup } from './dependence.js'
+import type { DependentGroup } from './group-data.js'
 import { sensitiveTimes } from './insensitivity.js'
 import { followedStandbys } from './parts.js'
 
@@ -69,7 +69,7 @@ function lacksOfGroup(model: Model, group: DependentGroup): string[] {
   const hasOthers = ({ classes, elect }: DependentGroup['group']['standbys'][number]): boolean =>
     classes.length > 2 && !['order', 'random'].includes(elect)
   return [
-    ...otherJobs.map(id => `the queue lacks the work for ${id}`),
+    ...otherJobs.map(({ id }) => `the queue lacks the work for ${id}`),
     ...timedParts(model, group).map(family => `${family.replace(': ', ' ')} does not fail at random times`),
     ...(solved.isRough ? ['the exact Markov chain is too large'] : []),
     ...group.group.standbys.filter(hasOthers).map(({ id }) => `the members of ${id} are assumed to take over in order`),
@@ -89,6 +89,8 @@ function lacksOfStandby({ scenario, components }: Model, s: number): string[] {
     const struck = nodes.filter(n => (effect.kind === 'stop' ? effect.nodes.includes(n) : effect.separates(-1, n)))
     return struck.length > 0 && struck.length < nodes.length
   }
+  if (nodes.some(n => scenario.nodes[n].failures.some(({ warning }) => warning !== undefined)))
+    return [`warnings also wake the members of ${id}`]
   const hasOthers = components.some(strikesSome) || of.some(member => services[member].dependsOn.length > 0)
   return hasOthers ? [`other failures also wake the members of ${id}`] : []
 }

@@ -3,8 +3,8 @@ import { mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { meanWait, openShare } from '../../../base/units/index.js'
 import { chainFrom, type LabelledChain, type Move } from '../../markov/index.js'
-import type { Group } from './group.js'
-import { type Detail, type Step, stepsOf } from './steps.js'
+import type { Group } from './group-data.js'
+import { type Detail, ownTimeOf, type Step, stepsOf } from './steps.js'
 
 export interface GroupState {
   /** The step of each failure that is being repaired. Where the order matters, the oldest is first. */
@@ -38,6 +38,7 @@ export class GroupChain {
   readonly #group: Group
   readonly #first: readonly number[]
   readonly #usualOrders: number
+  readonly #isInstant: readonly boolean[]
 
   constructor(group: Group, detail: Detail) {
     this.#group = group
@@ -45,6 +46,7 @@ export class GroupChain {
     const orders = kinds.map(({ of, rate, stock }) =>
       stock === null ? 0 : sizes[of] * rate * mean(stocks[stock].restock),
     )
+    this.#isInstant = kinds.map(kind => ownTimeOf(kind) === 0)
     this.#usualOrders = sum(orders)
     const steps = kinds.flatMap((kind, k) => stepsOf(kind, detail).map(step => ({ ...step, kind: k })))
     this.#first = kinds.map((_, k) => steps.findIndex(({ kind }) => kind === k))
@@ -101,6 +103,13 @@ export class GroupChain {
       const [leading, others] = this.#ageing(state, of, up[of])
       return rate * (leading + others)
     })
+  }
+
+  /** Whether a failure in this state keeps its part down for some time. */
+  lasts(state: GroupState, kind: number): boolean {
+    if (this.#first[kind] < 0 || !this.#isInstant[kind]) return this.#first[kind] >= 0
+    const jobs = [...state.jobs, this.#first[kind]]
+    return this.#settled({ ...state, jobs }, 1)[0][0].jobs.length === jobs.length
   }
 
   #classOf(job: number): number {

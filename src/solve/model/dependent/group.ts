@@ -1,66 +1,25 @@
 /** Parts that depend on each other through a crew, a stock of spares or dormancy. */
-import type { Law } from '../../../base/laws/index.js'
+
+import { mean } from '../../../base/laws/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
-import { type Crew, nodesByMember, type Scenario, type SpareStock } from '../../../scenario/index.js'
-import { NO_TIME, type Part, type PartMode } from './parts.js'
+import type { Hours } from '../../../base/units/index.js'
+import { nodesByMember, type Scenario } from '../../../scenario/index.js'
+import type { CalendarFault } from '../calendar-faults.js'
+import type { GroupOfParts, Kind, OtherJob, Part, PartMode, Standby } from './group-data.js'
+import { NO_TIME } from './parts.js'
 
-/** One failure mode of a class of equal parts. */
-export interface Kind {
-  /** The index of the class. */
-  readonly of: number
-  readonly family: string
-  readonly life: Law
-  /** Failures per microsecond of a part that is up and not dormant. */
-  readonly rate: number
-  readonly detect: Law
-  /** The steps that a crew does, after its response. */
-  readonly work: readonly Law[]
-  /** A factor on `detect` and `work`. */
-  readonly scale: number
-  readonly boot: Law
-  readonly response: Law
-  /** Indices into the crews and stocks of the group; null if it never queues for one. */
-  readonly crew: number | null
-  readonly stock: number | null
-}
-
-export interface Standby {
-  readonly id: string
-  readonly dormancy: number
-  readonly failback: boolean
-  readonly elect: string
-  /** The classes of its members, in their order. */
-  readonly classes: readonly number[]
-  /** True if it has further members, which never fail. */
-  readonly isPartial: boolean
-}
-
-/** All that the chain of a group depends on, as plain data. */
-export interface Group {
-  /** The number of parts in each class. */
-  readonly sizes: readonly number[]
-  readonly kinds: readonly Kind[]
-  readonly crews: readonly Crew[]
-  readonly stocks: readonly SpareStock[]
-  readonly standbys: readonly Standby[]
-}
-
-export interface GroupOfParts {
-  readonly group: Group
-  readonly classes: readonly (readonly Part[])[]
-}
-
-/** Work for a crew that no part stands for: victims of shocks, faults at given times, and manual failovers. */
-export function otherJobsOf({ faults, services, nodes }: Scenario, crew: number): { id: string; most: number }[] {
+export function otherJobsOf({ faults, services, nodes }: Scenario, crew: number): OtherJob[] {
   return [
     ...faults.flatMap(({ id, when, hits, crew: own }) =>
       own === crew && (hits !== undefined || when.kind === 'at') ? [{ id, most: hits ? nodes.length : 1 }] : [],
     ),
-    ...services.flatMap(({ id, manual }) => (manual?.crew === crew ? [{ id: `failovers of ${id}`, most: 1 }] : [])),
+    ...services.flatMap(({ id, manual }, standby) =>
+      manual?.crew === crew ? [{ id: `failovers of ${id}`, most: 1, standby }] : [],
+    ),
   ]
 }
 
-/** The crews for which a job may have to queue. The others have a person for every job, at all times. */
+/** The crews for which a job may have to queue. The others have a person for every job, whenever it comes. */
 export function queuedCrews(scenario: Scenario, parts: readonly Part[]): Set<number> {
   const { crews = [] } = scenario
   const jobsOf = (crew: number): number =>
@@ -68,7 +27,22 @@ export function queuedCrews(scenario: Scenario, parts: readonly Part[]): Set<num
       (jobs, { most }) => jobs + most,
       parts.filter(({ modes }) => modes.some(mode => mode.crew === crew)).length,
     )
-  return new Set([...crews.keys()].filter(c => crews[c].hours !== undefined || crews[c].count < jobsOf(c)))
+  const findsClosed = (crew: number, { windows }: Hours): boolean =>
+    otherJobsOf(scenario, crew).length > 0 ||
+    parts.some(({ of, modes }) => {
+      if (modes.every(mode => mode.crew !== crew)) return false
+      const own = of.kind === 'fault' ? hoursOfJobs(scenario.faults[of.index]) : undefined
+      return !own?.windows.every(([from, to]) => windows.some(open => open[0] <= from && to <= open[1]))
+    })
+  return new Set(
+    crews.flatMap(({ count, hours }, c) => (count < jobsOf(c) || (hours && findsClosed(c, hours)) ? [c] : [])),
+  )
+}
+
+/** The hours within which a fault calls for its crew; undefined for any time. */
+function hoursOfJobs({ starts, repair }: CalendarFault): Hours | undefined {
+  if (starts === undefined || (repair !== undefined && mean(repair.detect) > 0)) return undefined
+  return 'hours' in starts ? starts.hours : starts.recurs.hours
 }
 
 /** Divides parts into sets that are independent of each other. */

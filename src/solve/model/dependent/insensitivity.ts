@@ -5,7 +5,7 @@
  */
 import { type Law, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import type { Group, Kind } from './group.js'
+import type { Group, Kind } from './group-data.js'
 import { MOST_STAGES, meanOf, stageCountOf, type Time, workOf } from './steps.js'
 
 const stagesIn = (times: readonly Time[]): number => sum(times.map(([law]) => stageCountOf(law) ?? Infinity))
@@ -42,7 +42,8 @@ export function sensitiveTimes(group: Group, isLongRun = true): string[] {
   const livesMatter = !isProduct || standbys.length > 0 || stocks.some(({ count }) => count > 0)
   const named = (what: string, isOdd: (kind: Kind) => boolean): string[] => {
     const families = [...new Set(kinds.filter(isOdd).map(({ family }) => family.replace(': ', ' ')))]
-    return families.length === 0 ? [] : [`the ${what} of ${families.join(', ')}`]
+    const others = families.length > 1 ? ` and ${families.length - 1} more` : ''
+    return families.length === 0 ? [] : [`the distribution of ${what} (${families[0]}${others})`]
   }
   const lives = livesMatter ? named('up times', ({ life }) => !isExponential(life)) : []
   if (isProduct) return lives
@@ -50,11 +51,13 @@ export function sensitiveTimes(group: Group, isLongRun = true): string[] {
   return [
     ...lives,
     ...named('detection times', ({ detect }) => hasOdd([[detect, 1]])),
-    ...named('response times', ({ response }) => hasOdd([[response, 1]])),
+    ...(kinds.some(({ response }) => hasOdd([[response, 1]])) ? ['the distribution of response times'] : []),
     ...named('repair times', kind => hasOdd(workOf(kind).slice(hasOdd([[kind.response, 1]]) ? 1 : 0))),
     ...named('boot times', kind =>
       hasOdd([[kind.boot, 1], ...(kind.crew === null && !hasOdd(workOf(kind)) ? workOf(kind) : [])]),
     ),
-    ...stocks.flatMap(({ id, restock }) => (stagesIn([[restock, 1]]) > 1 ? [`the delivery times of ${id}`] : [])),
+    ...stocks.flatMap(({ id, restock }) =>
+      stagesIn([[restock, 1]]) > 1 ? [`the distribution of delivery times (${id})`] : [],
+    ),
   ].concat(crews.flatMap(({ id, hours }) => (hours === undefined ? [] : [`the hours of ${id}`])))
 }

@@ -4,8 +4,8 @@ import { AnalysisLimitError } from '../../bdd/index.js'
 import type { FaultTree } from '../../fault-tree/index.js'
 import type { Component } from '../component.js'
 import type { DownAndUp } from '../shocks/weighted-states.js'
+import type { DownTogether } from './group-data.js'
 import { type CountMove, factorsOf, type Layer, type Layers, layersOf } from './layers.js'
-import type { DownTogether } from './solved-group.js'
 
 /** For each thing that the chain says of a part, the chance that no event happens, and that of each event. */
 type Chances = readonly (readonly number[])[]
@@ -65,7 +65,7 @@ export class JointDiagram {
     const reached: Cells[] = [Float64Array.of(1)]
     for (const [t, layer] of layers.entries()) reached.push(after(layer, chances[t], reached[t], values[t + 1].length))
     const passes = new Map<string, readonly Cells[]>()
-    /** The values with other weights on the counts of the group that layer `t` belongs to. */
+    /** The values with other weights on the counts of the group that layer `end` closes. */
     const weighted = (name: string, end: number, of: (count: DownTogether) => number): readonly Cells[] => {
       if (!passes.has(name)) {
         const { moves, closes } = layers[end]
@@ -76,6 +76,7 @@ export class JointDiagram {
       }
       return passes.get(name)!
     }
+    const lastLayers = new Map(layers.map(({ closes }, t) => [closes?.counter.group, t]))
     const each: DownAndUp[] = []
     for (const [t, layer] of layers.entries()) {
       const given = (says: number, happens: number, within: readonly Cells[] = values): number =>
@@ -88,7 +89,7 @@ export class JointDiagram {
           continue
         }
         const { group, kind } = dependence
-        const end = layers.findIndex(({ closes }) => closes?.counter.group === group)
+        const end = lastLayers.get(group)!
         const perPart = (of: (count: DownTogether) => number): number =>
           sum(group.solved.counts.map(of)) / group.group.sizes[group.group.kinds[kind].of]
         const share = perPart(({ share, down }) => share * down[kind])

@@ -1,9 +1,9 @@
 /** What a solution says about crews, spares and dormancy. */
 import { mean } from '../../../base/laws/index.js'
-import { sum } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import type { Note, SolvedService } from '../../../results/index.js'
-import { nodesStruck, type Scenario } from '../../../scenario/index.js'
+import { nodesStruck } from '../../../scenario/index.js'
 import { TOLERANCE } from '../assumptions.js'
 import { partsOfUnavailability } from '../causes.js'
 import type { Model } from '../model.js'
@@ -23,12 +23,14 @@ export function figuresOfGroups(
   topEvent: CompiledTopEvent,
 ): Pick<SolvedService, 'range' | 'waiting'> {
   if (!model.hasDependence) return {}
-  const waiting = (waitingOf(model, topEvent) + waitingToFailOver(model, s)) / model.total(s, topEvent)
+  // Without its groups, the diagram lacks the waits behind other failed parts.
+  const time = topEvent.ignoresGroups ? 0 : waitingOf(model, topEvent) + waitingToFailOver(model, s)
+  const waiting = time / model.total(s, topEvent)
   const range = rangeOf(model, topEvent)
   return { ...(range !== null && { range }), ...(waiting > 0 && { waiting: Math.min(1, waiting) }) }
 }
 
-function rangeOf(model: Model, topEvent: CompiledTopEvent): SolvedService['range'] | null {
+function rangeOf(model: Model, topEvent: CompiledTopEvent): NonNullable<SolvedService['range']> | null {
   const { value } = model.structural(topEvent)
   const isCut = sum(groupsIn(model, topEvent).map(({ solved }) => solved.beyond)) > UNSEEN * value
   if (!isCut && doubtsOf(model, topEvent) === null) return null
@@ -38,13 +40,11 @@ function rangeOf(model: Model, topEvent: CompiledTopEvent): SolvedService['range
 
 /** Each component's part of the unavailability is divided by what its repair does during the outages. */
 function waitingOf(model: Model, topEvent: CompiledTopEvent): number {
-  const { components, probabilities } = model
+  const { components } = model
   if (topEvent.components.every(c => !components[c].meanWait)) return 0
-  const each = topEvent.eachDownAndUp(probabilities)
-  const parts = partsOfUnavailability(model, topEvent).map((part, i) => {
-    const { meanWait = 0, meanDown } = components[topEvent.components[i]]
-    const { down, up, whileWaiting } = each[i]
-    return part * (whileWaiting === undefined || down <= up ? meanWait / meanDown || 0 : whileWaiting / (down - up))
+  const parts = partsOfUnavailability(model, topEvent, ({ down, up, whileWaiting }, c) => {
+    const { meanWait = 0, meanDown } = components[c]
+    return whileWaiting ?? (down - up) * (meanWait / meanDown || 0)
   })
   return sum(parts)
 }
@@ -55,25 +55,37 @@ const waitingToFailOver = (model: Model, s: number): number =>
     return found !== null && 'estimate' in found ? all + (found.estimate.manual?.waiting ?? 0) : all
   }, 0)
 
-/** Says where a figure is an estimate, and why. */
+/** Says where figures are estimates, and why. Services with the same reasons share a note. */
 export function notesOnGroups(model: Model): Note[] {
   if (!model.hasDependence) return []
-  return model.scenario.services.flatMap(({ id }, s): Note[] => {
+  const all = model.scenario.services.flatMap(({ id }, s) => {
     const topEvent = model.ask(model.structure.serviceDown(s))
     const range = rangeOf(model, topEvent)
-    if (range === null || range === undefined) return []
+    if (range === null) return []
     const { times = [], lacks = [] } = doubtsOf(model, topEvent) ?? {}
-    const depth = Math.min(...groupsIn(model, topEvent).map(({ solved }) => solved.depth))
-    const reasons = [
-      ...(times.length === 0 ? [] : [`the result depends on ${times.join(' and ')}, and not only on means`]),
-      ...lacks,
-    ]
-    const why = reasons.join('; ') || `the Markov chain follows at most ${depth} open repairs`
-    const [low, high] = [inPercent(range.low, 2), range.high === null ? null : inPercent(range.high, 2)]
-    const share = high === null ? `at least ${low} %` : `${low} % to ${high} %`
-    const message = `${id}: ${why}; it is down for ${share} of the time; \`nines run\` simulates it`
-    return [{ code: reasons.length > 0 ? 'R475' : 'R476', severity: 'note', message }]
+    const reasons = [...(times.length === 0 ? [] : [`it depends on ${times.join(' and ')}`]), ...lacks]
+    const code = reasons.length > 0 ? 'R475' : 'R476'
+    return [{ id, range, code, why: reasons.join('; ') || CUT_SHORT, size: topEvent.components.length }]
   })
+  return [...groupBy(all, ({ why }) => why).values()].map((alike): Note => {
+    const { id, range, code, why } = alike.reduce((largest, one) => (one.size >= largest.size ? one : largest))
+    const low = `${inPercent(range.low, 2)} %`
+    const share = range.high === null ? `at least ${low}` : `${low} to ${inPercent(range.high, 2)} %`
+    const names = alike.map(one => one.id).join(', ')
+    const message = `${names}: an estimate, because ${why}; ${id} is down for ${share} of the time; use \`nines run\``
+    return { code, severity: 'note', message }
+  })
+}
+
+/** If the states beyond a chain may take this many times a figure, they may well hold most of the outages. */
+const FAR = 1000
+const CUT_SHORT = 'the Markov chain leaves out its longest queues'
+
+/** Why the figure of a question may be far too low; empty if it is not. */
+export function uncountedGroups(model: Model, topEvent: CompiledTopEvent): string[] {
+  if (topEvent.ignoresGroups) return ['parts that wait for each other are down together more often than by chance']
+  const missed = sum(groupsIn(model, topEvent).map(({ solved }) => solved.beyond))
+  return missed > 0 && missed > FAR * topEvent.probability(model.probabilities) ? [CUT_SHORT] : []
 }
 
 /** The shocks on these nodes whose victims wait for a crew. The formula for shocks has no waits. */
@@ -83,7 +95,7 @@ export function waitingShocks(model: Model, nodes: readonly number[]): string[] 
   if (shocks.length === 0) return []
   const queued = queuedCrews(scenario, partsOf(scenario, layout, tuning))
   return shocks.flatMap(({ id, crew, effect }) => {
-    const { id: name, response }: NonNullable<Scenario['crews']>[number] = scenario.crews![crew!]
+    const { id: name, response } = scenario.crews![crew!]
     const waits = queued.has(crew!) || (response !== undefined && mean(response) > 0)
     const strikes = nodesStruck(scenario, effect, layout.nodesOfDomain).some(n => nodes.includes(n))
     return waits && strikes ? [`${id}: its victims wait for the crew ${name}`] : []

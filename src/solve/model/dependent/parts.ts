@@ -1,26 +1,11 @@
 /** A scenario as parts that have at most one failure at a time. */
-import { constant, type Law } from '../../../base/laws/index.js'
-import { nodesByMember, type RepairNeeds, repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
-import type { FailingPart, Tuning } from '../component.js'
-import { cycleOf, type ModeCycle } from '../cycles.js'
+import { constant } from '../../../base/laws/index.js'
+import { nodesByMember, repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
+import type { Tuning } from '../component.js'
+import { cycleOf } from '../cycles.js'
 import type { Layout } from '../layout.js'
 import { domainModes, factors, nodeModes } from '../modes.js'
-
-export interface PartMode extends RepairNeeds {
-  /** That of its component. A mode that only slows something down has none, but may occupy a crew. */
-  readonly id: string
-  readonly family: string
-  readonly cycle: ModeCycle
-}
-
-export interface Part {
-  readonly of: FailingPart
-  readonly modes: readonly PartMode[]
-  /** It follows each repair, and the part does not age meanwhile. */
-  readonly boot: Law
-  /** The standby with dormancy whose member it is, and its place there. */
-  readonly member?: { readonly standby: number; readonly place: number }
-}
+import type { Part, PartMode } from './group-data.js'
 
 export const NO_TIME = constant(0)
 

@@ -2,7 +2,7 @@
 import { constant, equilibriumSurvival, type Law, mean, survival } from '../../../base/laws/index.js'
 import { gammaP, lowerBound, pow, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, WEEK } from '../../../base/units/index.js'
-import type { Group, Kind } from './group.js'
+import type { Group, Kind } from './group-data.js'
 import { isExponential, keepOrder } from './insensitivity.js'
 import { meanOf, type Time, workOf } from './steps.js'
 

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../component.js'
 import { rolesIn } from '../shocks/victim-classes.js'
-import type { Part } from './parts.js'
+import type { Part } from './group-data.js'
 
 /**
  * Returns a function that gives equal texts to parts that may be exchanged in a question, if their times are equal.

@@ -4,46 +4,21 @@ import { sum } from '../../../base/numerics/index.js'
 import { longestClosed } from '../../../base/units/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { type LabelledChain, longRunShares } from '../../markov/index.js'
-import type { Group, Kind } from './group.js'
 import { GroupChain, type GroupState } from './group-chain.js'
+import type { DownTogether, Group, Kind, SolvedGroup } from './group-data.js'
 import { hasProductForm, sensitiveTimes } from './insensitivity.js'
-import { type Detail, MOST_STAGES, meanOf, workOf } from './steps.js'
-
-/** All states with the same numbers of failed parts. The arrays are by kind. */
-export interface DownTogether {
-  readonly down: readonly number[]
-  share: number
-  /** The failures per microsecond that lead here. */
-  readonly entries: number[]
-  /** The share of time, multiplied by the number of jobs that wait for a person or a spare. */
-  readonly waiting: number[]
-}
-
-export interface SolvedGroup {
-  readonly group: Group
-  readonly counts: readonly DownTogether[]
-  /** For each class, the share of time in which one of its parts is up. */
-  readonly up: readonly number[]
-  /** The number of states of its chain. */
-  readonly states: number
-  /** True if the chain is too large to follow the distributions and the order of the queues. */
-  readonly isRough: boolean
-  /** The most open jobs that the chain follows; infinite for all. */
-  readonly depth: number
-  /** The share of time that failures beyond `depth` may change. */
-  readonly beyond: number
-}
+import { type Detail, MOST_STAGES, meanOf, ownTimeOf, workOf } from './steps.js'
 
 /** A chain of this size takes about a second. */
 const MOST_STATES = 6000
-const MOST_WORK = 1e9
+const MOST_WORK = 5e8
 /** A larger chain follows no more jobs once it ignores less than `NEGLIGIBLE` of the failures. */
 const FEW_STATES = 1500
-const NEGLIGIBLE = 1e-24
+const NEGLIGIBLE = 1e-30
 /** A chain that ignores more of the failures gives way to a rough one. */
-const TOLERABLE = 1e-4
-/** Beyond this share, a chain counts as rough itself. */
-const MOST_IGNORED = 1e-3
+const TOLERABLE = 0.002
+/** Larger groups drop counts with a negligible share, which would fill their diagrams. */
+const FEW_PARTS = 200
 
 const ROUGH: Detail = { work: 1, delays: false, order: false }
 /** The stages of work that is only approximated, if several kinds or people multiply them. */
@@ -52,49 +27,79 @@ const FEW_STAGES = 4
 export function solveGroup(group: Group): SolvedGroup {
   const isProduct = hasProductForm(group)
   const isSimple = group.kinds.length === 1 && group.crews.every(({ count }) => count <= 2)
-  const work = isSimple || sensitiveTimes(group).length === 0 ? MOST_STAGES : FEW_STAGES
-  const fine = deepest(group, isProduct ? ROUGH : { work, delays: true, order: true })
-  const rough = isProduct || (fine !== null && fine.ignored <= TOLERABLE) ? null : deepest(group, ROUGH)
-  if (rough !== null && (fine === null || rough.ignored < fine.ignored / 10)) return { ...rough.solved, isRough: true }
-  if (fine !== null && fine.ignored <= MOST_IGNORED) return fine.solved
-  return { ...(fine?.solved ?? unsolved(group)), isRough: true }
+  const isExact = sensitiveTimes(group).length === 0
+  const work = isSimple || isExact ? MOST_STAGES : FEW_STAGES
+  // Among equally long jobs the order changes little, so an estimate does without it.
+  const lengths = new Set(group.kinds.flatMap(kind => (kind.crew === null ? [] : [meanOf(workOf(kind))])))
+  const order = isExact || lengths.size > 1 || group.stocks.length > 0
+  const spent = { effort: 0 }
+  const fine = deepest(group, isProduct ? ROUGH : { work, delays: true, order }, spent)
+  if (fine !== null && fine.ignored <= TOLERABLE) return { ...fine, ...spent, isRough: false }
+  const rough = isProduct ? null : deepest(group, ROUGH, spent)
+  const best = rough !== null && rough.ignored < (fine?.ignored ?? Infinity) / 10 ? rough : fine
+  return { ...(best ?? unsolved(group)), ...spent, isRough: true }
 }
+
+type Attempt = Omit<SolvedGroup, 'effort' | 'isRough'>
 
 /** A chain without failures leaves all parts independent. */
-function unsolved(group: Group): SolvedGroup {
+function unsolved(group: Group): Attempt {
   const none = group.kinds.map(() => 0)
   const counts = [{ down: none, share: 1, entries: none, waiting: none }]
-  return { group, counts, up: group.sizes.map(() => 1), states: MOST_STATES, isRough: true, depth: 0, beyond: 1 }
-}
-
-interface Attempt {
-  readonly solved: SolvedGroup
-  /** The share of all failures that the chain ignores. */
-  readonly ignored: number
+  return { group, counts, up: group.sizes.map(() => 1), failures: none, depth: 0, ignored: 1, beyond: 1 }
 }
 
 /** The whole chain, or the one with the most open jobs that fits the limits. */
-function deepest(group: Group, detail: Detail): Attempt | null {
+function deepest(group: Group, detail: Detail, spent: { effort: number }): Attempt | null {
   const chain = new GroupChain(group, detail)
-  const parts = sum([...group.sizes, ...group.stocks.map(({ count }) => count)])
-  let best = attemptOf(group, chain, Infinity, FEW_STATES)
-  if (best !== null) return best
-  for (let depth = 1; ; depth = Math.ceil(1.25 * depth)) {
-    const next = attemptOf(group, chain, depth < parts ? depth : Infinity, MOST_STATES)
-    if (next === null) return best
-    const { states } = next.solved
-    const isLast = (states * states) / (best?.solved.states ?? states) > 2 * MOST_STATES && depth + 1 < parts
-    if (depth >= parts || isLast || (states > FEW_STATES && next.ignored < NEGLIGIBLE)) return next
-    best = next
+  const exploredTo = (depth: number, most: number): LabelledChain<GroupState> | null => {
+    const explored = withinLimits(() => chain.explored({ depth, most }))
+    spent.effort += explored?.states.length ?? most
+    return explored
+  }
+  const solved = (explored: LabelledChain<GroupState> | null, depth: number): Attempt | null => {
+    const { length } = explored?.states ?? []
+    spent.effort += (length * length) / FEW_STATES
+    return explored && withinLimits(() => summary(group, chain, byJobs(explored), depth))
+  }
+  const whole = solved(exploredTo(Infinity, FEW_STATES), Infinity)
+  if (whole !== null) return whole
+  const all = sum([...group.sizes, ...group.stocks.map(({ count }) => count)])
+  let best: () => Attempt | null = () => null
+  for (let depth = 1, before = Infinity; ; depth = Math.ceil(1.25 * depth)) {
+    const limit = depth < all ? depth : Infinity
+    const explored = exploredTo(limit, MOST_STATES)
+    if (explored === null) return best()
+    const { length } = explored.states
+    if (length <= FEW_STATES) best = () => solved(explored, limit)
+    else {
+      const next = solved(explored, limit)
+      if (next === null) return best()
+      if (next.ignored < NEGLIGIBLE) return next
+      best = () => next
+    }
+    if (depth >= all || (length * length) / before > 2 * MOST_STATES) return best()
+    before = length
   }
 }
 
-function attemptOf(group: Group, chain: GroupChain, depth: number, most: number): Attempt | null {
+function withinLimits<T>(compute: () => T): T | null {
   try {
-    return summary(group, chain, chain.explored({ depth, most }), depth)
+    return compute()
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
     throw error
+  }
+}
+
+/** The states with most jobs are the most numerous, and have the fewest links to each other. So they come last. */
+function byJobs({ chain, states }: LabelledChain<GroupState>): LabelledChain<GroupState> {
+  const order = [...states.keys()].sort((a, b) => states[a].jobs.length - states[b].jobs.length)
+  const places = new Int32Array(order.length)
+  for (const [place, state] of order.entries()) places[state] = place
+  return {
+    states: order.map(state => states[state]),
+    chain: order.map(state => ({ ...chain[state], to: chain[state].to.map(to => places[to]) })),
   }
 }
 
@@ -107,7 +112,8 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
     return counts.get(key)!
   }
   const up = group.sizes.map(() => 0)
-  let [followed, ignored] = [0, 0]
+  const failures = group.kinds.map(() => 0)
+  let ignored = 0
   for (const [i, state] of explored.states.entries()) {
     const share = shares[i]
     if (share === 0) continue
@@ -118,18 +124,21 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
     for (const [k, rate] of chain.failureRates(state).entries()) {
       if (chain.isFull(state, depth)) ignored += share * rate
       else if (rate > 0) {
-        followed += share * rate
-        at(here.down.with(k, here.down[k] + 1)).entries[k] += share * rate
+        failures[k] += share * rate
+        if (chain.lasts(state, k)) at(here.down.with(k, here.down[k] + 1)).entries[k] += share * rate
       }
     }
   }
   // An ignored failure changes the time until all is up again. Failures during that time prolong it.
   const longest = Math.max(...group.kinds.map(kind => longestMeanOf(group, kind)))
   const untilAllUp = ((depth + 1) * longest) / at(group.kinds.map(() => 0)).share
-  const beyond = ignored === 0 ? 0 : Math.min(1, ignored * untilAllUp)
+  const least = sum(group.sizes) > FEW_PARTS ? NEGLIGIBLE : 0
+  const all = [...counts.values()]
+  const dropped = sum(all.map(({ share }) => (share < least ? share : 0)))
   return {
-    solved: { group, counts: [...counts.values()], up, states: shares.length, isRough: false, depth, beyond },
-    ignored: ignored && ignored / (followed + ignored),
+    ...{ group, counts: all.filter(({ share }) => share >= least), up, failures, depth },
+    ignored: ignored && ignored / (sum(failures) + ignored),
+    beyond: Math.min(1, dropped + (ignored && ignored * untilAllUp)),
   }
 }
 
@@ -137,6 +146,5 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
 export function longestMeanOf({ crews, stocks }: Group, kind: Kind): number {
   const hours = kind.crew === null ? undefined : crews[kind.crew].hours
   const delivery = kind.stock === null ? 0 : mean(stocks[kind.stock].restock)
-  const own = meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
-  return own + delivery + (hours === undefined ? 0 : longestClosed(hours))
+  return ownTimeOf(kind) + delivery + (hours === undefined ? 0 : longestClosed(hours))
 }

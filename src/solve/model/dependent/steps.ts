@@ -1,7 +1,7 @@
 /** The way of a failure through a repair, as exponential stages and queues. */
 import { type Law, mean, variance } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import type { Kind } from './group.js'
+import type { Kind } from './group-data.js'
 
 export interface Step {
   /** A stage passes at its rate, also without a person or with one. The others are queues. */
@@ -44,6 +44,9 @@ export const workOf = ({ response, work, scale }: Kind): Time[] => [
 ]
 
 export const meanOf = (times: readonly Time[]): number => sum(times.map(([law, scale]) => scale * mean(law)))
+
+/** The mean time that a part is down if its repair does not queue. */
+export const ownTimeOf = (kind: Kind): number => meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
 
 export function stepsOf(kind: Kind, detail: Detail): Step[] {
   const { detect, scale, boot, crew, stock } = kind
