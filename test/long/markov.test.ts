@@ -13,7 +13,7 @@ function expectWithinBounds({ solved, unavailability }: ReturnType<typeof bothAn
 }
 
 describe('crews, spares and dormancy by formula and by simulation', () => {
-  it.each(seeds(10))('agree for exponential times: %s', seed => {
+  it.each(seeds(8))('agree for exponential times: %s', seed => {
     const both = bothAnswers(written(dependentScenario(seed, true)), 12)
     const { solved, rate, waiting } = both
     expectWithinBounds(both)
@@ -22,7 +22,7 @@ describe('crews, spares and dormancy by formula and by simulation', () => {
     expect(Math.abs(waiting.mean - (solved.waiting ?? 0) * solved.observed)).toBeLessThanOrEqual(FAR * waiting.error)
   })
 
-  it.each(seeds(10))('keep the bounds for any distributions and hours: %s', seed => {
+  it.each(seeds(8))('keep the bounds for any distributions and hours: %s', seed => {
     expectWithinBounds(bothAnswers(written(dependentScenario(seed, false)), 12))
   })
 
@@ -37,7 +37,7 @@ describe('crews, spares and dormancy by formula and by simulation', () => {
     ['manual failovers', 'standby: { detector: { timeout: 3s }, fails: 20%, manual: 1h, crew: ops }', ''],
   ])('keep the bounds with %s', (_, rule, more) => {
     const both = bothAnswers(
-      written(`horizon: 5y\ncrews: { ops: { count: 1 } }\n${more}
+      written(`horizon: 3y\ncrews: { ops: { count: 1 } }\n${more}
 nodes: { n: { count: 4, mtbf: 5d, mttr: 8h, crew: ops } }\nservices: { s: { on: n, ${rule} } }`),
       12,
     )

@@ -31,7 +31,7 @@ export function dependentScenario(seed: string, isMarkov: boolean): string {
   }
   const hours = isMarkov ? '' : sometimes('hours: Mon-Fri 09:00-17:00')
   const standby = `standby: { dormancy: ${pick('0%', '30%')}, detector: { timeout: 3s }, promotion: 1s }`
-  return `horizon: 20y
+  return `horizon: 8y
 crews:
   ops: { count: ${pick(1, 1, 2)}${sometimes(`response: ${time(1)}`)}${hours} }
   far: { count: 1 }

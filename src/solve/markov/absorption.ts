@@ -20,7 +20,7 @@ function merged(chain: Chain, isAbsorbing: (state: number) => boolean): Chain {
 }
 
 /**
- * The mean time from state 0 until absorption; infinite if the chain may never be absorbed. A chain that starts anew
+ * The mean time from state 0 until absorption; infinite if the chain may never be absorbed. A chain that restarts
  * at each absorption is absorbed once in that time, so no linear system with differences is needed.
  *
  * @throws {AnalysisLimitError} if it takes more than `mostWork` multiplications

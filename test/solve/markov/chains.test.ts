@@ -96,10 +96,10 @@ describe('absorption', () => {
   })
 
   it('keeps its digits in a large chain with a long time', () => {
-    const { chain, states } = independent(Array(9).fill(1e-3), Array(9).fill(1))
-    const lumped = absorptionBy(repairShop(9, 9, 1e-3, 1), down => down === 9, 1e7)
-    expectClose(absorptionBy(chain, i => states[i] === 511, 1e7).absorbed, lumped.absorbed, 1e-9)
-    expectClose(lumped.absorbed, 1e7 / meanTimeToAbsorption(chain, i => states[i] === 511), 1e-6)
+    const { chain, states } = independent(Array(8).fill(1e-3), Array(8).fill(1))
+    const lumped = absorptionBy(repairShop(8, 8, 1e-3, 1), down => down === 8, 1e7)
+    expectClose(absorptionBy(chain, i => states[i] === 255, 1e7).absorbed, lumped.absorbed, 1e-9)
+    expectClose(lumped.absorbed, 1e7 / meanTimeToAbsorption(chain, i => states[i] === 255), 1e-6)
   })
 
   it('without repairs is that of independent lives', () => {

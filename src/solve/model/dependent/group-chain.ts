@@ -13,11 +13,11 @@ export interface GroupState {
   readonly shelves: readonly number[]
   /** For each crew, 1 outside its hours. */
   readonly closed: readonly number[]
-  /** For each standby, the class of its primary, or `NOBODY`. */
+  /** For each standby, the class of its primary, or `NONE`. */
   readonly primaries: readonly number[]
 }
 
-const NOBODY = -1
+const NONE = -1
 
 interface KindStep extends Step {
   readonly kind: number
@@ -51,8 +51,7 @@ export class GroupChain {
     const steps = kinds.flatMap((kind, k) => stepsOf(kind, detail).map(step => ({ ...step, kind: k })))
     this.#first = kinds.map((_, k) => steps.findIndex(({ kind }) => kind === k))
     const rivalsOf = (k: number): number =>
-      kinds.filter(({ crew, stock }) => crew === (kinds[k].crew ?? NOBODY) || stock === (kinds[k].stock ?? NOBODY))
-        .length
+      kinds.filter(({ crew, stock }) => crew === (kinds[k].crew ?? NONE) || stock === (kinds[k].stock ?? NONE)).length
     this.steps = steps.map((step, i) => {
       const queues = steps.slice(i).some(({ kind, is }) => kind === step.kind && (is === 'crew' || is === 'spare'))
       const line = stocks.length === 0 ? (kinds[step.kind].crew ?? 0) : 0
@@ -137,7 +136,7 @@ export class GroupChain {
       if (this.#first[k] < 0) return []
       const [leading, others] = this.#ageing(state, of, up[of])
       const next = { ...state, jobs: [...state.jobs, this.#first[k]] }
-      const primaries = state.primaries.map(primary => (primary === of ? NOBODY : primary))
+      const primaries = state.primaries.map(primary => (primary === of ? NONE : primary))
       return [
         [{ ...next, primaries }, rate * leading],
         [next, rate * others],
@@ -212,7 +211,7 @@ export class GroupChain {
   #elected(state: GroupState, rate: number): Move<GroupState>[] {
     let moves: Move<GroupState>[] = [[state, rate]]
     for (const [s, { classes, failback, elect }] of this.#group.standbys.entries()) {
-      if (state.primaries[s] !== NOBODY && !failback) continue
+      if (state.primaries[s] !== NONE && !failback) continue
       const up = this.upIn(state)
       const ready = classes.filter(of => up[of] > 0)
       const chosen = elect === 'random' && !failback ? ready : ready.slice(0, 1)

@@ -28,7 +28,7 @@ export const MOST_STAGES = 16
 /** Larger squared coefficients of variation are cut to this. */
 const MOST_VARIATION = 50
 
-/** The number of exponential stages that a distribution consists of; null if it is no Erlang distribution. */
+/** The number of exponential stages that a distribution consists of; null for other than Erlang distributions. */
 export function stageCountOf(law: Law): number | null {
   if (mean(law) === 0) return 0
   if (law.kind === 'exponential' || (law.kind === 'weibull' && law.shape === 1) || mean(law) === Infinity) return 1
