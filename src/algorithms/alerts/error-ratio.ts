@@ -19,6 +19,9 @@ export type Indicator = (
   readonly slices?: { readonly length: number; readonly allowed: number | null }
 }
 
+/** The name under which the result of `errorRatioOf` is recorded. The window follows it. */
+export const ERROR_RATIO = 'slo:errors:ratio_rate'
+
 const PLACEHOLDER = /\{\{\s*\.[wW]indow\s*\}\}/g
 
 export const withWindow = (query: string, window: number): string =>

@@ -1,5 +1,12 @@
 /** Finds out from alert rules which of their series count failed requests, and which are the `up` of a service. */
-import { type LabelMatcher, type Labels, matcherOf, type PromRule, selectorsOf } from '../../algorithms/alerts/index.js'
+import {
+  ERROR_RATIO,
+  type LabelMatcher,
+  type Labels,
+  matcherOf,
+  type PromRule,
+  selectorsOf,
+} from '../../algorithms/alerts/index.js'
 import { partsOf, recordingsOf } from '../../algorithms/alerts/pager/index.js'
 import { type Counters, labelsFor, type Matchers, OUTCOMES } from './series-labels.js'
 
@@ -38,11 +45,23 @@ const lacking = (matchers: Matchers, other: Matchers): Matchers =>
 const FAILURE = /err|fail|fault|bad|5xx|unavail|exception|timeout/i
 const SUCCESS = /succe|good|2xx|(^|[^a-z])ok($|[^a-z])/i
 
-/** What a selector counts, judged by the matchers that `whole` lacks; null if they do not show it. */
-function roleOf(part: Matchers, whole: Matchers): 'errors' | 'good' | null {
+type Role = 'errors' | 'good' | null
+
+/** The rules of `nines calc alert` record `errors / total` or `1 - good / total`, whatever the series are called. */
+function statedRoleOf({ name, expression }: PromRule): Role {
+  if (!name.startsWith(ERROR_RATIO)) return null
+  const isComplement = partsOf(expression).some(
+    ([part]) => part.kind === 'binary' && part.operator === '-' && part.left.kind === 'number',
+  )
+  return isComplement ? 'good' : 'errors'
+}
+
+/** What a selector counts, judged by the matchers that `whole` lacks unless it is known; null if they do not show it. */
+function roleOf(part: Matchers, whole: Matchers, known: Role = null): Role {
   const own = lacking(part, whole)
   // The buckets of a histogram count fast requests, and the simulated ones have no latency.
   if (own.some(({ label }) => label === 'le')) return null
+  if (known !== null) return known
   for (const matcher of own) {
     const fits = (value: string): boolean => matcherOf([matcher])({ [matcher.label]: value })
     const outcome = OUTCOMES.find(({ errors, good }) => fits(errors) !== fits(good))
@@ -57,13 +76,13 @@ function roleOf(part: Matchers, whole: Matchers): 'errors' | 'good' | null {
 }
 
 /** The counters of `errors / total`, `good / total`, `(total - good) / total` or `errors / (errors + good)`. */
-function countersOf(above: readonly Matchers[], below: readonly Matchers[]): Counters | null {
+function countersOf(above: readonly Matchers[], below: readonly Matchers[], stated: Role): Counters | null {
   const isSame = (a: Matchers, b: Matchers): boolean => lacking(a, b).length + lacking(b, a).length === 0
   const without = (all: readonly Matchers[], others: readonly Matchers[]) =>
     all.filter(one => !others.some(other => isSame(one, other)))
   const [parts, others] = [without(above, below), without(below, above)]
   if (parts.length === 1 && below.length === 1) {
-    const role = roleOf(parts[0], below[0])
+    const role = roleOf(parts[0], below[0], above.length === 1 ? stated : null)
     return role && { [role]: parts[0], total: below[0] }
   }
   if (above.length !== 1 || below.length !== 2 || others.length !== 1) return null
@@ -84,10 +103,10 @@ const wordsOf = (text: string): string => `-${text.toLowerCase().replace(/[^\p{L
 /** The counters of the first ratio of failed or successful requests in `rules`; empty if there is none. */
 export function inferCounters(rules: readonly PromRule[], names: readonly string[]): Counters {
   const ratios = rules
-    .flatMap(({ expression }) => partsOf(expression))
-    .flatMap(([part]) =>
+    .flatMap(rule => partsOf(rule.expression).map(([part]) => ({ rule, part })))
+    .flatMap(({ rule, part }) =>
       part.kind === 'binary' && part.operator === '/'
-        ? (countersOf(scrapedBy(rules, part.left), scrapedBy(rules, part.right)) ?? [])
+        ? (countersOf(scrapedBy(rules, part.left), scrapedBy(rules, part.right), statedRoleOf(rule)) ?? [])
         : [],
     )
   return mentioningFirst(ratios, one => Object.values(one).map(selectorText).join(), names)[0] ?? {}

@@ -14,7 +14,7 @@ export interface SloObjective {
   /** The share that may fail: 1 − target. */
   readonly allowed: number
   readonly window: number
-  /** Whether the budget begins anew with each period of the calendar. */
+  /** Whether the budget begins again with each period of the calendar. */
   readonly isCalendar: boolean
   /** Whether the budget counts slices of time, and not events. */
   readonly isSliced: boolean

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { main } from '../../../src/app/cli/program.js'
 import { makeSource } from '../../../src/base/diagnostics/index.js'
+import { loadScenario } from '../../../src/scenario/index.js'
 import { readRuleFile } from '../../../src/scenario/prometheus/rule-file.js'
 import { firingTimes, minutely, query, rule, series } from '../../algorithms/alerts/rules.js'
 import { fake } from './fake-environment.js'
@@ -52,6 +53,15 @@ spec:
     - { target: 0.99, ratioMetrics: *ratio }
 `
 
+const PAGED = `
+version: 1
+name: Shop
+horizon: 1y
+nodes: { web: { count: 1, mtbf: 30d, mttr: 1h } }
+services: { shop: { on: web } }
+detectors: { pager: { service: shop, prometheus: { rules: alerts.yaml } } }
+`
+
 /** A counter that is scraped at 5s, 20s and so on. */
 const counter = (name, valueAt) =>
   series(name, ...Array.from({ length: 400 }, (_, i) => [5 + 15 * i, 1e6 + valueAt(5 + 15 * i)]))
@@ -70,6 +80,19 @@ describe('nines calc alert --format prometheus', () => {
     ])
     // The 6h window holds only an hour, so its threshold of 0.6% comes first: after 3600 × 0.06 / 0.94 = 230s.
     expect(firingTimes(rules, data, 4000)[0]).toBe(3840)
+  })
+
+  it.each([
+    ['--failed', 'errors'],
+    ['--good', 'good'],
+  ])('writes rules that a scenario takes without a mapping, whatever %s is called', async (flag, role) => {
+    const { out: text } = await alert(`99.9% --format prometheus --total x ${flag} y`)
+    const { scenario, problems } = loadScenario(PAGED, 'shop.yaml', { readFile: file => ({ file, text }) })
+    expect(problems).toEqual([])
+    expect(scenario.pagers[0].mapping).toMatchObject([
+      { role, selector: 'y' },
+      { role: 'total', selector: 'x' },
+    ])
   })
 
   // From 600s on, a quarter of the requests fail.

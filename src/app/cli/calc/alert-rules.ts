@@ -1,4 +1,4 @@
-import { errorRatioOf, type Indicator, promDurationOf } from '../../../algorithms/alerts/index.js'
+import { ERROR_RATIO, errorRatioOf, type Indicator, promDurationOf } from '../../../algorithms/alerts/index.js'
 import { printAvailability } from '../../../base/units/index.js'
 import { type BurnAlert, burnAlerts } from '../../../solve/calculator/budgets/index.js'
 
@@ -32,7 +32,7 @@ const expr = (text: string): string[] => [
 function groupOf({ name, allowed, window, indicator }: RuledObjective): string[] {
   const alerts = burnAlerts(window)
   const windows = [...new Set(alerts.flatMap(({ long, short }) => [long, short]))].sort((a, b) => a - b)
-  const recorded = (length: number): string => `slo:errors:ratio_rate${promDurationOf(length)}`
+  const recorded = (length: number): string => ERROR_RATIO + promDurationOf(length)
   const target = `${printAvailability(allowed)} over ${promDurationOf(window)}`
   const condition = ({ long, short, burn }: BurnAlert): string => {
     const above = (length: number): string =>

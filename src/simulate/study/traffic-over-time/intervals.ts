@@ -1,14 +1,8 @@
 import { emptyHistogram, type Histogram, histogramQuantile, mergeHistogram } from '../../../base/statistics/index.js'
-import { DAY, HOUR, MILLISECOND, MINUTE, SECOND } from '../../../base/units/index.js'
 import type { World } from '../../cluster/index.js'
 import type { MemberTally, RequestTally } from '../../tallies/index.js'
 import { takeTally } from '../sampled/index.js'
-
-const ROUND_LENGTHS = [
-  ...[1, 2, 5, 10, 20, 50, 100, 200, 500].map(n => n * MILLISECOND),
-  ...[SECOND, MINUTE].flatMap(unit => [1, 2, 3, 5, 10, 15, 30].map(n => n * unit)),
-  ...[1, 2, 3, 6, 12].map(n => n * HOUR),
-]
+import { roundLengthFrom } from '../trace/round-length.js'
 
 /** Numbers of intervals, each with the requests that an interval then needs. With too few, its figures are noise. */
 const RESOLUTIONS = [
@@ -16,9 +10,6 @@ const RESOLUTIONS = [
   { intervals: 60, requests: 20 },
 ]
 const FEWEST_INTERVALS = 20
-
-export const roundLengthFrom = (least: number): number =>
-  ROUND_LENGTHS.find(length => length >= least) ?? Math.ceil(least / DAY) * DAY
 
 /** A round length of interval for a time with this many requests. */
 export function intervalFor(time: number, requests: number): number {
