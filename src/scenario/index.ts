@@ -64,7 +64,7 @@ export {
 export { missingPeriod, periodBoundaries } from './periods.js'
 export { printResolved } from './print.js'
 export { type ProcessSettings, type Restart, type Supervisor, strikesProcess, usualProcess } from './processes.js'
-export { flawOfQuery, isSloName } from './prometheus/indicator.js'
+export { errorOfQuery, isSloName } from './prometheus/indicator.js'
 export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './repair-loads.js'
 export type * from './requests.js'

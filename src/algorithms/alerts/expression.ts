@@ -1,11 +1,4 @@
-import type { Labels } from './labels.js'
-
-export interface LabelMatcher {
-  /** The name of a metric is the label `__name__`. */
-  readonly label: string
-  readonly operator: '=' | '!=' | '=~' | '!~'
-  readonly value: string
-}
+import type { Grouping, LabelMatcher, Labels } from './labels.js'
 
 /** Times are microseconds, here and in the whole folder. */
 export interface Selector {
@@ -27,12 +20,6 @@ export type RangeExpression =
       readonly step: number | null
       readonly offset: number
     }
-
-/** `by` and `on` keep the labels that they name. `without` and `ignoring` keep the others. */
-export interface Grouping {
-  readonly keeps: boolean
-  readonly labels: readonly string[]
-}
 
 export interface BinaryExpression {
   readonly kind: 'binary'

@@ -1,9 +1,21 @@
 import { byText } from '../../base/numerics/index.js'
-import type { Grouping, LabelMatcher } from './expression.js'
 import { compileRegex } from './regex.js'
 
 /** The labels of a series, with the name of its metric as `__name__`. An empty value is the same as no label. */
 export type Labels = Readonly<Record<string, string>>
+
+export interface LabelMatcher {
+  /** The name of a metric is the label `__name__`. */
+  readonly label: string
+  readonly operator: '=' | '!=' | '=~' | '!~'
+  readonly value: string
+}
+
+/** `by` and `on` keep the labels that they name. `without` and `ignoring` keep the others. */
+export interface Grouping {
+  readonly keeps: boolean
+  readonly labels: readonly string[]
+}
 
 export const NAME = '__name__'
 

@@ -1,4 +1,15 @@
-import { type CodePage, errorPage } from './page.js'
+import { type CodePage, type Example, errorPage } from './page.js'
+
+const withRule = (keys: string): Example => ({
+  text: `nodes:
+  web: { count: 2, mtbf: 30d, mttr: 1h }
+services:
+  shop: { on: web }
+detectors:
+  pager: { service: shop, prometheus: { rules: alerts.yaml } }
+`,
+  files: { 'alerts.yaml': `groups:\n  - name: shop\n    rules:\n      - { alert: Down, ${keys} }\n` },
+})
 
 /** R478 and S13x: series and rule files of Prometheus, and OpenSLO files. */
 export const prometheusPages: readonly CodePage[] = [
@@ -11,11 +22,15 @@ export const prometheusPages: readonly CodePage[] = [
     'S131',
     'an invalid rule file',
     'A rule file of Prometheus has a list `groups`, each with a list `rules`. A rule has `expr`, and either `alert` or `record`. The groups may also be the `spec` of a `PrometheusRule` resource, among other YAML documents. Durations are whole numbers with units, such as `1h30m`.',
+    withRule('expr: up == 0, for: 1.5m'),
+    withRule('expr: up == 0, for: 90s'),
   ),
   errorPage(
     'S132',
     'invalid PromQL',
     'The expression of a rule has a syntax error, or an argument of the wrong type. For example, `rate(requests_total)` lacks a range such as `[5m]`. Prometheus refuses the whole file in this case, so none of its alerts would fire. `promtool check rules` finds the same mistakes.',
+    withRule('expr: avg_over_time(up) < 1'),
+    withRule('expr: "avg_over_time(up[5m]) < 1"'),
   ),
   errorPage(
     'S133',

@@ -21,7 +21,7 @@ const INSTEAD = 'write PromQL here, or name your counters with --total and --fai
 export const isSloName = (text: string): boolean => /^[\w.-]{1,253}$/.test(text)
 
 /** Why a query cannot be written into a rule; null if it can. A query that counts events must take each window. */
-export function flawOfQuery(query: string, countsEvents: boolean): string | null {
+export function errorOfQuery(query: string, countsEvents: boolean): string | null {
   const line = query.replace(/[\t\n]/g, ' ')
   if (escapeControls(line) !== line) return 'it has a control character'
   const filled = withWindow(query, HOUR)
@@ -82,8 +82,8 @@ function readQuery(metric: Tree | undefined, countsEvents: boolean, reporting: R
   const spec = valueAt(source, 'spec') ?? source
   const query = scalarAt(spec, 'query', reporting) ?? scalarAt(spec, 'promql', reporting)
   if (query === undefined) return refuse(reporting, metric!.place, words('this metric has no `query`'), INSTEAD)
-  const flaw = flawOfQuery(query.text, countsEvents)
-  return flaw === null
+  const error = errorOfQuery(query.text, countsEvents)
+  return error === null
     ? query.text
-    : refuse(reporting, query.place, words(`the query cannot be used: ${flaw}`), INSTEAD)
+    : refuse(reporting, query.place, words(`the query cannot be used: ${error}`), INSTEAD)
 }

@@ -4,7 +4,7 @@ import { renderAnswer } from '../../../results/report/calc/index.js'
 import type { Answer } from '../../../results/report/index.js'
 import {
   decodeScenario,
-  flawOfQuery,
+  errorOfQuery,
   isSloName,
   mostBytes,
   type OpenSloRequest,
@@ -66,8 +66,8 @@ function indicatorOf({ total, failed, good }: SloAlertOptions, io: CliIo): Indic
     throw usageError(io, 'the series are --total, and either --failed or --good', help)
   }
   for (const [flag, text] of Object.entries({ total, failed, good })) {
-    const flaw = text === undefined ? null : flawOfQuery(text, true)
-    if (flaw !== null) refuse(flaw, { before: ` alert --${flag}`, text: text! }, io)
+    const error = text === undefined ? null : errorOfQuery(text, true)
+    if (error !== null) refuse(error, { before: ` alert --${flag}`, text: text! }, io)
   }
   return { kind: failed === undefined ? 'good' : 'bad', query, total, isCounter: true }
 }
