@@ -10,7 +10,6 @@ import type { ProcessFailure, ProcessSettings, Restart } from './processes.js'
 import type { Arrivals, BackOff, Keys, RequestClass, RetryBudget } from './requests.js'
 import type { Schedule } from './schedule.js'
 import type { Monitor, Service } from './services.js'
-import type { FailureWarning } from './warnings.js'
 
 export type * from './faults.js'
 export type { Arrivals, Keys, Phase, RatePiece, RequestClass } from './requests.js'
@@ -144,6 +143,16 @@ export interface FailureMode extends RepairNeeds {
   readonly aging: 'while-up' | 'always'
   /** Only of a node. */
   readonly warning?: FailureWarning
+}
+
+/** A monitor that announces some failures of one failure mode of a node. */
+export interface FailureWarning {
+  /** The share of failures that are announced. */
+  readonly share: number
+  /** Time from the warning to the failure, and the length of a false alarm. */
+  readonly lead: Law
+  /** Mean time between the false alarms of one node, which are a Poisson process; absent for none. */
+  readonly falseEvery?: number
 }
 
 export interface Disk {

@@ -1,16 +1,6 @@
 import { traitsFor } from '../algorithms/protocols/index.js'
 import type { Law } from '../base/laws/index.js'
-import type { ClusterNode, Scenario, Service } from './scenario.js'
-
-/** A monitor that announces some failures of one failure mode of a node. */
-export interface FailureWarning {
-  /** The share of failures that are announced. */
-  readonly share: number
-  /** Time from the warning to the failure, and the length of a false alarm. */
-  readonly lead: Law
-  /** Mean time between the false alarms of one node, which are a Poisson process; absent for none. */
-  readonly falseEvery?: number
-}
+import type { ClusterNode, FailureWarning, Scenario, Service } from './scenario.js'
 
 export const warningsOf = ({ failures }: ClusterNode): FailureWarning[] =>
   failures.flatMap(({ warning }) => warning ?? [])

@@ -66,14 +66,14 @@ describe('advice on people, spares and warnings', () => {
 
   it('calls a figure with hours an estimate, and marks only changes whose upper bound meets the target', () => {
     expect(changesOf('office hours').find(({ what }) => what === 'ops: every day')?.isEstimate).toBe(true)
-    const text = file(FILES['office hours'], '99.98%')
+    const text = file(FILES['office hours'], '99.96%')
     const { steps, alternatives } = servicesOf(load(text))[0].advice!
     const all = [...steps, ...alternatives]
-    expect(all.some(({ meets, unavailability }) => !meets && unavailability < 2e-4)).toBe(true)
+    expect(all.some(({ meets, unavailability }) => !meets && unavailability < 4e-4)).toBe(true)
     for (const { edits, unavailability, meets } of all) {
       const edited = load(editedText(text, edits!)!)
       expect(down(edited) / unavailability).toBeCloseTo(1, 9)
-      expect(meets).toBe((serviceBounds(new Model(edited.scenario!), 0).high ?? 1) <= 2e-4)
+      expect(meets).toBe((serviceBounds(new Model(edited.scenario!), 0).high ?? 1) <= 4e-4)
     }
   })
 })

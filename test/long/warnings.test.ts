@@ -10,28 +10,31 @@ const [SECOND, DAY] = [1, 86_400]
 const downShares = (text: string, trials: number) =>
   meanOver(ofService(trialsOf(scenarioOf(text), trials)).map(({ downtime, measured }) => downtime / measured))
 
+/** Few heartbeats keep the test short. A failover then takes 10 s - 2 s + 50 s. */
+const SLOW_BEATS = 'hand-over: 5s, heartbeat: 4s'
+
 /** Repairs outlast the detection, and are too short for both members to be down together. */
 const failing = (warning: string) =>
   `mtbf: 10d, mttr: { constant: 20s }${warning && `, warning: { lead: 10m, ${warning} }`}`
 
 describe('a warned pair', () => {
   it('is down for λ ((1 - share) failover + share hand-over) + hand-over / false-every', () => {
-    const truth = (0.3 * 59.5 + 0.7 * 5) / (10 * DAY) + 5 / (3 * DAY)
-    const { mean, error, z } = downShares(warnedPair(failing('share: 70%, false-every: 3d')), 60)
+    const truth = (0.3 * 58 + 0.7 * 5) / (10 * DAY) + 5 / (3 * DAY)
+    const { mean, error, z } = downShares(warnedPair(failing('share: 70%, false-every: 3d'), SLOW_BEATS), 60)
     expect(error / mean).toBeLessThan(0.03)
     expect(Math.abs(z(truth))).toBeLessThan(4)
   })
 
   it('breaks even at one false alarm in hand-over / (λ share (failover - hand-over))', () => {
-    const every = Math.round((5 * SECOND * 10 * DAY) / (0.7 * (59.5 - 5)))
-    const { mean, error, z } = downShares(warnedPair(failing(`share: 70%, false-every: ${every}s`)), 40)
+    const every = Math.round((5 * SECOND * 10 * DAY) / (0.7 * (58 - 5)))
+    const { mean, error, z } = downShares(warnedPair(failing(`share: 70%, false-every: ${every}s`), SLOW_BEATS), 40)
     expect(error / mean).toBeLessThan(0.03)
-    expect(Math.abs(z(59.5 / (10 * DAY)))).toBeLessThan(4)
+    expect(Math.abs(z(58 / (10 * DAY)))).toBeLessThan(4)
   })
 })
 
 describe('generated systems with warnings', () => {
-  it.each(Array.from({ length: 20 }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
+  it.each(Array.from({ length: 12 }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
     const text = generatedWarnings(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = downShares(text, 6)

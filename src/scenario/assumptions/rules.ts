@@ -4,8 +4,8 @@ import { isAutoscaled, machinesOf } from '../controllers.js'
 import type { RepairNeeds } from '../crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
 import { obstacleToRunIn } from '../run-in.js'
-import type { FailureMode, FaultEffect, Operation, Scenario } from '../scenario.js'
-import { type FailureWarning, preventionOf, warningsOf } from '../warnings.js'
+import type { FailureMode, FailureWarning, FaultEffect, Operation, Scenario } from '../scenario.js'
+import { preventionOf, warningsOf } from '../warnings.js'
 import type { Assumption, Breach } from './assumptions.js'
 
 type Found = Omit<Breach, 'assumption'>

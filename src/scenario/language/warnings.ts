@@ -1,3 +1,4 @@
+import type { FailureWarning } from '../scenario.js'
 import { refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type KeyFields, maybe, object, required } from '../shape/object.js'
@@ -5,7 +6,6 @@ import { type KeyRule, needs } from '../shape/rule.js'
 import { share } from '../shape/scalar.js'
 import { located, named } from '../shape/shape.js'
 import { meanInterval } from '../shape/up-time.js'
-import type { FailureWarning } from '../warnings.js'
 
 const warning = named('warning', () =>
   refine(

@@ -2,9 +2,9 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
+import type { FailureWarning } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
-import type { FailureWarning } from '../warnings.js'
 
 /** Maximum mean number of false alarms of one `warning` and node in a trial. */
 const mostAlarms = 1_000_000
