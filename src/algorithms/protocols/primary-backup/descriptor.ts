@@ -47,6 +47,7 @@ const traits: Traits<PrimaryBackupConfig> = {
 }
 
 const notes: NoteTexts = {
+  'hand-over': () => action('begins to hand over'),
   // The note of the promotion says more than that of its role.
   role: role =>
     role === 'promoting' ? null : action(role === 'waiting' ? 'is ready to take over' : `becomes ${role}`),
