@@ -18,7 +18,7 @@ import { reportUnknownName } from './context.js'
 import { resolvePager } from './pagers.js'
 
 /** The times at which a failure is tried, between two scrapes and between two evaluations. */
-const TRIES = 16
+const TRIES = 8
 /** A page that takes more evaluations is tried once, because their times hardly matter to it. */
 const MANY_EVALUATIONS = 500
 
@@ -29,7 +29,7 @@ function delaysOf({ config, offsets }: Pager, failure: Parameters<typeof timeToP
   for (let i = 0; i < TRIES; i++) {
     const early = Math.round(((i + 0.5) / TRIES) * Math.max(scrape, evaluation))
     // Free offsets lie on a lattice, which covers their pairs evenly.
-    const free = Math.round(((((7 * i) % TRIES) + 0.5) / TRIES) * Math.min(scrape, evaluation))
+    const free = Math.round(((((3 * i) % TRIES) + 0.5) / TRIES) * Math.min(scrape, evaluation))
     const apart =
       offsets.scrape === undefined || offsets.evaluation === undefined ? null : offsets.scrape - offsets.evaluation
     const [ofScrape, ofEvaluation] = scrape > evaluation ? [early, free] : [free, early]
@@ -88,7 +88,7 @@ export function withPagers(scenario: Scenario, entries: readonly Named<PagerEntr
       }
     }
     const all = found.flatMap(some => some!).sort((a, b) => a - b)
-    const margin = Math.ceil((pagers[p].config.scrapeInterval + all.at(-1)! - all[0]) / 8)
+    const margin = Math.ceil((pagers[p].config.scrapeInterval + all.at(-1)! - all[0]) / 4)
     const page = { pager: p, least: isExact ? Math.max(0, all[0] - margin) : 0, most: all.at(-1)! + margin, isOutage }
     return { repair: { ...repair, detect: empirical(all) }, page }
   }

@@ -1,6 +1,7 @@
 import { DAY } from '../../../base/units/index.js'
 import { type AlertState, advanceAlert } from '../alert-state.js'
 import { type BoundAlert, bindRules } from '../bind-rules.js'
+import type { PromRule } from '../expression.js'
 import type { Series } from '../series.js'
 import { type AlertGroup, emptyGroup, flushGroup, setFiring } from './alert-group.js'
 import type { PagerConfig, PagerOffsets, ScrapedSeries } from './config.js'
@@ -49,6 +50,18 @@ interface Watching {
   readonly isAfresh: boolean
 }
 
+const parts = new WeakMap<PagerConfig, readonly { readonly rules: PromRule[]; readonly isAfresh: boolean }[]>()
+
+/** Each alert is bound alone. Results that another had computed would hide from the scraper what they depend on. */
+function partsOfConfig(config: PagerConfig) {
+  const partOf = (alert: PromRule) => {
+    const rules = config.rules.filter(other => other === alert || other.kind === 'record')
+    return { rules, isAfresh: readsAfresh(rules, alert, config.evaluationInterval) }
+  }
+  if (!parts.has(config)) parts.set(config, config.rules.filter(({ kind }) => kind === 'alert').map(partOf))
+  return parts.get(config)!
+}
+
 /** Evaluates rules and sends pages as Prometheus and Alertmanager do, but skips evaluations that can change nothing. */
 export class PrometheusPager {
   readonly #config: PagerConfig
@@ -65,13 +78,9 @@ export class PrometheusPager {
     this.#scraper = new Scraper(config, state.scrapeOffset)
     const series = config.series.map(one => this.#scraper.seriesOf(one, state.histories[historyOf(one)]))
     this.#series = series
-    // Each alert is bound alone. Results that another had computed would hide from the scraper what they depend on.
-    this.#rules = config.rules.flatMap(rule => {
-      if (rule.kind !== 'alert') return []
-      const own = config.rules.filter(other => other === rule || other.kind === 'record')
-      const [alert] = bindRules(own, series, config.evaluationInterval).alerts
-      const histories = new Set(alert.reads.map(i => historyOf(config.series[i])))
-      return { alert, histories, isAfresh: readsAfresh(own, rule, config.evaluationInterval) }
+    this.#rules = partsOfConfig(config).map(({ rules, isAfresh }) => {
+      const [alert] = bindRules(rules, series, config.evaluationInterval).alerts
+      return { alert, isAfresh, histories: new Set(alert.reads.map(i => historyOf(config.series[i]))) }
     })
     this.#memory = Math.max(...this.#rules.map(({ alert }) => alert.lookBack)) + config.scrapeInterval
   }
