@@ -44,8 +44,10 @@ export function onEvaluate(world: World, p: number): void {
   const watch = world.state.pagers![p]
   watch.handle = -1
   let paged = -1
-  for (const { kind, rule } of prometheusOf(world, p).advance(world.now)) {
-    if (world.trace.story) {
+  const events = prometheusOf(world, p).advance(world.now)
+  for (const [i, { kind, rule }] of events.entries()) {
+    // The alerts of a rule for many members take one record.
+    if (world.trace.story && (kind !== events[i - 1]?.kind || rule !== events[i - 1].rule)) {
       const { id: service } = world.plan.scenario.services[pager.service]
       world.trace.record(world.now, 'story', pager.id, 'alert', {
         service,
