@@ -1,17 +1,27 @@
 /** The keys of a standby that concern its machines and people. The others are settings of its protocol. */
 import { words } from '../../base/diagnostics/index.js'
+import { byForm, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type FieldsOf, type KeyRefusal, maybe } from '../shape/object.js'
 import { report } from '../shape/reading.js'
 import { type KeyRule, needs } from '../shape/rule.js'
-import { share } from '../shape/scalar.js'
+import { choice, share } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'
 import { crewKey } from './crews.js'
 
+const dormancy = byForm<number>([
+  { when: tree => !(tree.kind === 'scalar' && /^(cold|hot)$/.test(tree.text)), shape: share },
+  { when: isScalarTree, shape: refine(choice(['cold', 'hot']), word => (word === 'cold' ? 0 : 1)) },
+])
+
 export const standbyFields = {
-  dormancy: maybe(located(share), 'speed at which a waiting member ages: `100%` is hot (the default), `0%` is cold', {
-    misspellings: ['dormant', 'dormancy-factor', 'aging', 'ageing', 'wear'],
-  }),
+  dormancy: maybe(
+    located(dormancy),
+    'speed at which a waiting member ages: from `0%` or `cold` to `100%` or `hot`, the default',
+    {
+      misspellings: ['dormant', 'dormancy-factor', 'aging', 'ageing', 'wear'],
+    },
+  ),
   fails: maybe(located(share), 'share of failovers that fail and wait for a person; with `manual` alone, all', {
     misspellings: ['failure', 'failure-rate', 'failure-probability', 'failover-fails', 'switch-fails'],
   }),

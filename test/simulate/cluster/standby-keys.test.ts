@@ -49,7 +49,7 @@ describe.each(['nodes', 'services'])('a standby between %s', kind => {
       .map(({ source, time }) => `${source} ${Math.round((10 * time) / HOUR) / 10}`)
 
   it('ages a waiting member at its dormancy, and keeps the age that it has reached', () => {
-    expect(crashes('dormancy: 0%')).toEqual(['a 10', 'b 20'])
+    expect(crashes('dormancy: cold')).toEqual(['a 10', 'b 20'])
     expect(crashes('dormancy: 30%')).toEqual(['a 10', 'b 17'])
     expect(crashes('dormancy: 100%')).toEqual(['a 10', 'b 10'])
   })

@@ -71,7 +71,8 @@ function step(
       broadcastHeartbeat(config, state, out)
       break
   }
-  if (state.waits === true) considerTakeOver(config, state, out)
+  // The heartbeat that ends a suspicion follows at once, and says whether its sender still leads.
+  if (state.waits === true && input.kind !== 'trust') considerTakeOver(config, state, out)
 }
 
 /** A member takes over only after it has received the state of the others, unless it is alone. */
