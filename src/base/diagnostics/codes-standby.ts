@@ -35,8 +35,8 @@ export const standbyPages: readonly CodePage[] = [
   ),
   warningPage(
     'S355',
-    'another service on dormant nodes',
-    'A dormant node fails less often, whatever else runs on it. A service that uses such a node gets too good a result.',
+    'other work on a member that waits',
+    'A dormant node fails less often, whatever else runs on it. A service that uses such a node gets too good a result. So do requests to a standby between nodes: its balancer sends them to the backups too, which answer them during a failover. A standby between services sends them to the active member only.',
     `${pair}  orders: { on: db, standby: { dormancy: 0% } }\n  reports: { on: db-2 }`,
     `${pair}  orders: { on: db, standby: {} }\n  reports: { on: db-2 }`,
   ),
@@ -44,5 +44,7 @@ export const standbyPages: readonly CodePage[] = [
     'R472',
     'failovers that wait for a person',
     'A failover that fails lasts until a person has finished, or until the old primary is back if that is sooner. The time of the person is the wait for the hours of the crew, its response and `manual`. A queue for the crew is not estimated, and the upper bound allows for it.',
+    `${pair}  orders: { on: db, standby: { fails: 10%, manual: 30m } }`,
+    `${pair}  orders: { on: db, standby: {} }`,
   ),
 ]

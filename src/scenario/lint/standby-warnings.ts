@@ -9,9 +9,14 @@ import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 
 export function warnOfStandbys(root: Root, scenario: Scenario, warn: Warn): void {
-  for (const [s, { dormancy, manual }] of scenario.services.entries()) {
+  for (const [s, { id, dormancy, manual, balancer }] of scenario.services.entries()) {
     if (dormancy === undefined && manual === undefined) continue
     const keys = keysOf(root.services[s].value.standby!)
+    if (balancer !== null) {
+      const message = say`requests to ${id} also go to its backups, which answer them during a failover`
+      const help = words('give each member a service, and put the `standby` on a service with `of`')
+      warn('S355', root.services[s].namePlace, message, [help])
+    }
     if (dormancy !== undefined) warnOfDormancy(scenario, s, keys.dormancy!.place, warn)
     if (manual?.crew !== undefined) warnOfSharedCrew(scenario, s, manual.crew, keys.crew!.place, warn)
   }
