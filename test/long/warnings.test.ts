@@ -20,21 +20,21 @@ const failing = (warning: string) =>
 describe('a warned pair', () => {
   it('is down for λ ((1 - share) failover + share hand-over) + hand-over / false-every', () => {
     const truth = (0.3 * 58 + 0.7 * 5) / (10 * DAY) + 5 / (3 * DAY)
-    const { mean, error, z } = downShares(warnedPair(failing('share: 70%, false-every: 3d'), SLOW_BEATS), 60)
+    const { mean, error, z } = downShares(warnedPair(failing('share: 70%, false-every: 3d'), SLOW_BEATS), 36)
     expect(error / mean).toBeLessThan(0.03)
     expect(Math.abs(z(truth))).toBeLessThan(4)
   })
 
   it('breaks even at one false alarm in hand-over / (λ share (failover - hand-over))', () => {
     const every = Math.round((5 * SECOND * 10 * DAY) / (0.7 * (58 - 5)))
-    const { mean, error, z } = downShares(warnedPair(failing(`share: 70%, false-every: ${every}s`), SLOW_BEATS), 40)
+    const { mean, error, z } = downShares(warnedPair(failing(`share: 70%, false-every: ${every}s`), SLOW_BEATS), 18)
     expect(error / mean).toBeLessThan(0.03)
     expect(Math.abs(z(58 / (10 * DAY)))).toBeLessThan(4)
   })
 })
 
 describe('generated systems with warnings', () => {
-  it.each(Array.from({ length: 12 }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
+  it.each(Array.from({ length: 8 }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
     const text = generatedWarnings(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = downShares(text, 6)

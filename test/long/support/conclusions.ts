@@ -65,7 +65,7 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
   },
   // The careful monitor beats none, and none beats the eager one.
   'false-alarms': {
-    trials: 10,
+    trials: 20,
     holds: r => down(r, 'careful') < down(r, 'no-monitor') && down(r, 'no-monitor') < down(r, 'eager'),
     related: ['false-every: 2d', 'false-every: 20d'],
     unrelated: [['lead', 'lead: 10m', 'lead: 5m', 'lead: 20m']],
