@@ -147,7 +147,9 @@ function ofOutages(
   if (metric === 'outages') return scaled(perYear, less * fewer, more * oftener)
   const miscounted = overlaps.share * cycle
   if (metric === 'mean-up') return scaled(meanUp, 1 / (more * oftener), (1 + miscounted / meanUp) / (less * fewer))
-  return scaled(meanOutage, (less * Math.max(0, 1 - miscounted / meanOutage)) / oftener, more / fewer)
+  // The distribution of waits may move the downtime and the number of outages in opposite directions.
+  const [shorter, longer] = service.range === undefined ? [less, more] : [less / more, more / less]
+  return scaled(meanOutage, (shorter * Math.max(0, 1 - miscounted / meanOutage)) / oftener, longer / fewer)
 }
 
 const OF_DOWN_MEMBERS = 'partial outages of members that are down'
