@@ -7,7 +7,7 @@
 #
 # Machines crash as at Los Alamos: 1.24 failures per node and year (LANL release LA-UR-05-7318; Schroeder & Gibson,
 # DSN 2006). All other figures are assumptions. The colder a standby is, the longer it takes to start, and the more
-# of its failovers fail, because nobody has seen it work lately. The on-call engineer then needs 45 minutes.
+# of its failovers fail, because it has not run for a long time. The on-call engineer then needs 45 minutes.
 version: 1
 name: Hot, warm or cold standby
 description: |

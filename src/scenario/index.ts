@@ -100,7 +100,7 @@ export {
   type SlaObjective,
   type SlaSubject,
 } from './slas.js'
-export { type ManualFailover, nodesByMember } from './standby.js'
+export { nodesByMember } from './standby.js'
 export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { requestExpectations, timeOnly } from './time-only.js'

@@ -6,7 +6,6 @@ import type { Calls } from './calls.js'
 import type { OnPods } from './kubernetes.js'
 import type { Replacement } from './processes.js'
 import type { Sharding } from './sharding.js'
-import type { ManualFailover } from './standby.js'
 
 export interface Service {
   readonly id: string
@@ -48,6 +47,16 @@ export interface Service {
   readonly pods?: OnPods
   readonly replacement?: Replacement
   readonly sharding?: Sharding
+}
+
+/** What happens to a failover of a standby that does not work by itself. */
+export interface ManualFailover {
+  /** The share of failovers that wait for a person, above 0. */
+  readonly fails: number
+  /** Time that the person needs. The promotion follows. */
+  readonly time: Law
+  /** Index into `Scenario.crews` of the crew that the failover waits for; absent if a person begins at once. */
+  readonly crew?: number
 }
 
 /** Failover between whole services, which are preferred in their order. */

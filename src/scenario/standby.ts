@@ -1,15 +1,4 @@
-import type { Law } from '../base/laws/index.js'
 import type { Service } from './services.js'
-
-/** What happens to a failover of a standby that does not work by itself. */
-export interface ManualFailover {
-  /** The share of failovers that wait for a person, above 0. */
-  readonly fails: number
-  /** Time that the person needs. The promotion follows. */
-  readonly time: Law
-  /** Index into `Scenario.crews` of the crew that the failover waits for; absent if somebody begins at once. */
-  readonly crew?: number
-}
 
 /** A service, and all services that are its members through `of`. */
 export function servicesWithin(services: readonly Service[], s: number): number[] {

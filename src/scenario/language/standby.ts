@@ -28,7 +28,7 @@ export const standbyFields = {
   manual: maybe(located(time), 'time that a person needs for a failover, before the promotion', {
     misspellings: ['manual-failover', 'manual-time', 'by-hand', 'operator'],
   }),
-  crew: crewKey('the crew that a manual failover waits for; by default somebody begins at once'),
+  crew: crewKey('the crew that a manual failover waits for; by default a person begins at once'),
 }
 
 export type StandbyKeys = FieldsOf<typeof standbyFields>

@@ -1,6 +1,6 @@
 import { formatRounded, inPercent } from '../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../results/index.js'
-import type { ManualDowntime } from './manual-failover.js'
+import type { ManualDowntime } from './delays.js'
 import type { Model } from './model.js'
 import { notesOnPages } from './page-delays.js'
 import { unelectableTimeOf } from './unelectable.js'

@@ -15,13 +15,13 @@ import {
   type Service,
 } from '../../scenario/index.js'
 import type { Component, Tuning } from './component.js'
+import type { DelaysOf, ManualDowntime } from './delays.js'
 import { protocolTerms } from './failover-terms.js'
 import { losesAll } from './fault-effect.js'
 import { type HandOverDowntime, handOverLaw, handOversOf, Warned } from './hand-overs.js'
 import type { Layout } from './layout.js'
 import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
-import type { DelaysOf, ManualDowntime } from './manual-failover.js'
 import { type Succession, successionOf } from './succession.js'
 
 /**

@@ -3,8 +3,8 @@
  * It is of first order: one strike at a time.
  */
 import { stationaryDistribution } from '../../base/numerics/index.js'
+import type { DelaysOf } from './delays.js'
 import type { LeaderFault } from './leader-faults.js'
-import type { DelaysOf } from './manual-failover.js'
 import type { Succession } from './succession.js'
 
 /** Mean times of a failover, in microseconds. */

@@ -7,32 +7,11 @@ import { groupBy, log, sum } from '../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } from '../../base/units/index.js'
 import { type ManualFailover, meanWorkOf, repairLoadsOf, type Scenario } from '../../scenario/index.js'
 import type { Component, Tuning } from './component.js'
+import type { Delay, DelaysOf } from './delays.js'
 import { type FailoverDowntime, type FailoverEstimate, TRUST } from './failover.js'
 import { neededBy } from './needed.js'
 
-/** A time by which a promotion begins later, with its probability. */
-export interface Delay {
-  readonly chance: number
-  readonly time: number
-}
-
-/** The delays of the failover after a failure of this component, or after an outage that has no single one. */
-export type DelaysOf = (component?: Component) => readonly Delay[]
-
 const AT_ONCE: readonly Delay[] = [{ chance: 1, time: 0 }]
-export const noDelays: DelaysOf = () => AT_ONCE
-
-/** The failovers of a service that wait for a person. */
-export interface ManualDowntime {
-  /** Their share of all failovers. */
-  readonly fails: number
-  /** Mean time until a person has finished, if one is free and the old primary stays down. */
-  readonly length: number
-  /** What they add to the unavailability. */
-  readonly unavailability: number
-  /** The part of that before a person has come. */
-  readonly waiting: number
-}
 
 /** Longer than any repair. */
 const NEVER: readonly Delay[] = [{ chance: 1, time: 2 ** 50 }]
@@ -44,7 +23,7 @@ export function withManual(
   estimateWith: (delaysOf: DelaysOf) => FailoverEstimate | null,
 ): FailoverEstimate | null {
   const { id, manual } = scenario.services[s]
-  const automatic = estimateWith(noDelays)
+  const automatic = estimateWith(() => AT_ONCE)
   if (manual === undefined || automatic === null || 'why' in automatic) return automatic
   const { fails } = manual
   const times = personTimesOf(scenario, manual, Object.hasOwn(tuning.failover, id) ? tuning.failover[id] : 1)

@@ -7,9 +7,9 @@ import { mean } from '../../base/laws/index.js'
 import { exp, expm1, sum } from '../../base/numerics/index.js'
 import { horizonOf, type NestedStandby } from '../../scenario/index.js'
 import type { Component } from './component.js'
+import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
 import { type FailoverDowntime, type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
 import { componentImportances } from './importance.js'
-import type { Delay, DelaysOf, ManualDowntime } from './manual-failover.js'
 import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
 /** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE } from '../../../src/base/units/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
+import { causes, isRare } from '../../../src/simulate/study/unseen/index.js'
+import { Model } from '../../../src/solve/model/index.js'
 import { loadText, scenarioOf } from '../../support/nested.js'
 import { trialsOf } from '../../support/trials.js'
 import { tracedWorld } from '../../support/worlds.js'
@@ -127,6 +129,25 @@ describe.each(['nodes', 'services'])('a standby between %s', kind => {
       expect(count(one) + count(other)).toBeGreaterThan(40)
       expect(Math.abs(count(one) - count(other))).toBeLessThan(3.5 * Math.sqrt(count(one) + count(other)))
     }
+  })
+
+  const rarely = { node: 'mtbf: 1000h, mttr: { constant: 10h }', top: 'horizon: 1y\ncrews: { ops: { response: 2h } }' }
+
+  it('adds (1 - c) λ h to the formulas, and no more than the repair', () => {
+    const added = (standby: string) => {
+      const [automatic, manual] = ['', standby].map(keys => new Model(scenarioOf(group(kind, keys, rarely))).total(0))
+      return manual - automatic
+    }
+    expect(added('fails: 10%, manual: 4h') / (0.1 * 4e-3)).toBeCloseTo(1, 1)
+    expect(added('fails: 10%, manual: 4h, crew: ops') / (0.1 * 6e-3)).toBeCloseTo(1, 1)
+    expect(added('fails: 10%, manual: 4d') / (0.1 * 10e-3)).toBeCloseTo(1, 1)
+  })
+
+  it('bounds a failed failover that trials are too few to show', () => {
+    const plan = compile(scenarioOf(group(kind, 'fails: 0.1%, manual: 6h, crew: ops', rarely)))
+    const failed = causes.outages(plan, 0).filter(({ label }) => label.startsWith('failed failover'))
+    expect(failed.every(cause => isRare(cause, 100))).toBe(true)
+    expect(failed.reduce((sum, { share }) => sum + share, 0)).toBeGreaterThan(0.98 * 0.001 * 8e-3)
   })
 
   it('continues from any snapshot to the same trial', () => {

@@ -8,33 +8,11 @@
  * - `newest`: minus the number of the primary's last heartbeat that the copy includes. This rank falls with time, so
  *   a member reveals it only when it has lost the primary.
  */
-import type { Effects, Stored, Write } from '../contract.js'
-import type { ElectionRule, PrimaryBackupConfig } from './config.js'
+import type { Effects, Write } from '../contract.js'
 import type { PrimaryBackupMessage } from './messages.js'
-import type { PrimaryBackupState } from './state.js'
+import { type Election, type PrimaryBackupState, UNKNOWN } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
-
-export interface Election {
-  readonly rule: ElectionRule
-  rank: number
-  /** Of `random`: the lot for `epoch`, which may not be on disk yet. */
-  lot: number
-  /** Of `newest`: 1 while this member follows a primary, so that its rank is not final. */
-  follows: number
-  /** By peer, from its last heartbeat. */
-  peerRank: number[]
-}
-
-/** Comes before every rank, so that members wait for the real one. */
-const UNKNOWN = Number.MIN_SAFE_INTEGER
-
-export function firstElection({ members, elect: rule }: PrimaryBackupConfig, { values }: Stored): Election | null {
-  if (rule === undefined) return null
-  const { epoch = 0, lot = 0, position = 0 } = values as { epoch?: number; lot?: number; position?: number }
-  const rank = rule === 'random' ? epoch + lot : 0 - position
-  return { rule, rank, lot, follows: 0, peerRank: Array.from({ length: members }, () => UNKNOWN) }
-}
 
 /** Whether `peer` takes over before this member, if their copies are equally good. */
 export function comesFirst({ election, self }: PrimaryBackupState, peer: number): boolean {

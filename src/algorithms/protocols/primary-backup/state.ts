@@ -1,7 +1,6 @@
 import type { Stored, Write } from '../contract.js'
 import { newOutbox, type Outbox } from '../outbox.js'
-import type { PrimaryBackupConfig } from './config.js'
-import { type Election, firstElection } from './election.js'
+import type { ElectionRule, PrimaryBackupConfig } from './config.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
 
 export interface PrimaryBackupState {
@@ -51,6 +50,28 @@ export const isWarned = ({ warned = 0 }: PrimaryBackupState, member: number): bo
 
 export const isServing = ({ part, handOver }: PrimaryBackupState): boolean =>
   part === 'primary' && handOver === undefined
+
+/** What a member keeps for `elect`. `election.ts` has the rules. */
+export interface Election {
+  readonly rule: ElectionRule
+  rank: number
+  /** Of `random`: the lot for `epoch`, which may not be on disk yet. */
+  lot: number
+  /** Of `newest`: 1 while this member follows a primary, so that its rank is not final. */
+  follows: number
+  /** By peer, from its last heartbeat. */
+  peerRank: number[]
+}
+
+/** Comes before every rank, so that members wait for the real one. */
+export const UNKNOWN = Number.MIN_SAFE_INTEGER
+
+function firstElection({ members, elect: rule }: PrimaryBackupConfig, { values }: Stored): Election | null {
+  if (rule === undefined) return null
+  const { epoch = 0, lot = 0, position = 0 } = values as { epoch?: number; lot?: number; position?: number }
+  const rank = rule === 'random' ? epoch + lot : 0 - position
+  return { rule, rank, lot, follows: 0, peerRank: Array.from({ length: members }, () => UNKNOWN) }
+}
 
 export function init(config: PrimaryBackupConfig, self: number, stored: Stored): PrimaryBackupState {
   const { epoch = 0, copy = 1 } = stored.values as { epoch?: number; copy?: Copy }

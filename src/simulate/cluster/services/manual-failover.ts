@@ -23,8 +23,8 @@ export interface ManualState {
   /**
    * - `open`: a member serves, and the next failover is not decided.
    * - `allowed`: the next member takes over by itself.
-   * - `failed`: it does not. Nobody is called while the old primary still serves.
-   * - `called`: the crew has a job, and nobody has come yet.
+   * - `failed`: it does not. No person is called while the old primary still serves.
+   * - `called`: the crew has a job, and no person has come yet.
    * - `working`: a person works until `doneAt`.
    */
   stage: 'open' | 'allowed' | 'failed' | 'called' | 'working'
