@@ -115,6 +115,8 @@ export interface ComparedVariant {
   readonly cost: VariantCost | null
   /** Downtime of the main service in each month of a trial, summed over trials. */
   readonly downtimeByMonth: readonly number[]
+  /** The shares of that downtime that were spent waiting for a person and for a spare; absent if neither occurred. */
+  readonly waiting?: { readonly crew: number; readonly spare: number }
   /** The longest outage of the main service; absent without one, and for curves. */
   readonly worstOutage?: WorstOutage
 }

@@ -57,6 +57,7 @@ export { UNPLANNED_FIELDS, unplannedMark } from './maintenance.js'
 export type { MonthlyDowntime } from './monthly-downtime.js'
 export { notesOnComparing } from './notes-on-comparing.js'
 export type * from './paging.js'
+export type { CrewResult, QueueResult, SparesResult } from './queues.js'
 export type {
   BudgetUse,
   CauseShare,

@@ -11,6 +11,7 @@ import type { AsWritten, Unit } from './comparison.js'
 import type { EqualCauses } from './equal-causes.js'
 import type { FidelityResult } from './fidelity.js'
 import type { MonthlyDowntime } from './monthly-downtime.js'
+import type { CrewResult, SparesResult } from './queues.js'
 import type { SampledTrafficResult } from './sampled-traffic.js'
 import type { SimulatedBy } from './simulated-by.js'
 import type { PeriodsBroken, SlaResult } from './sla.js'
@@ -60,6 +61,10 @@ export interface RunResult {
   readonly sampled?: SampledTrafficResult
   /** Requests between services; absent if there are none. */
   readonly calls?: readonly CallResult[]
+  /** The load of each crew and the waits for it; absent without crews. */
+  readonly crews?: readonly CrewResult[]
+  /** The same for the spares of each group of nodes. */
+  readonly spares?: readonly SparesResult[]
   /** The scenario file, merged with the files that it extends. Absent in results of earlier versions. */
   readonly text?: string
   /** The longest outage of the main service, or else of the first that had one. Absent without `text`. */

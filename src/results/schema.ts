@@ -8,6 +8,7 @@ import { withLaterFields } from './later-fields.js'
 import { UNPLANNED_FIELDS } from './maintenance.js'
 import { monthlyDowntimeSchema } from './monthly-downtime.js'
 import { pagingSchema } from './paging-schema.js'
+import { crewSchema, sparesSchema } from './queue-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
 import type { SameKeys } from './schema-keys.js'
@@ -282,6 +283,8 @@ const runResult = z.strictObject({
   workloads: z.array(z.strictObject(workload)),
   sampled: sampledTrafficSchema.optional(),
   calls: z.array(z.strictObject({ ...workload, caller: z.string(), cancelled: count })).optional(),
+  crews: z.array(crewSchema).optional(),
+  spares: z.array(sparesSchema).optional(),
   text: z.string().optional(),
   worstOutage: worstOutage.optional(),
   notes: z.array(

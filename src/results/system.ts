@@ -21,6 +21,14 @@ export interface SystemView {
     readonly waits: string
     readonly budget: string
   }[]
+  /** The people who repair, and the spares of groups of nodes; each absent if there are none. */
+  readonly crews?: readonly {
+    readonly id: string
+    readonly count: number
+    readonly hours?: string
+    readonly response?: Law
+  }[]
+  readonly spares?: readonly { readonly id: string; readonly count: number; readonly restock: Law }[]
   readonly faults: readonly SystemFault[]
   /** The distinct lists of failure modes. Parts that fail in the same ways share one. */
   readonly profiles: readonly (readonly SystemFailure[])[]
@@ -96,10 +104,13 @@ export interface SystemFailure {
   readonly warning?: { readonly share: number; readonly lead: Law; readonly falseEvery?: number }
   /** The successive steps that take any time, including the boot. `text` replaces a law that is only an estimate. */
   readonly repair: readonly { readonly step: string; readonly law: Law; readonly text?: string }[]
+  /** What the repair waits for: indices into `crews` and `spares`. */
+  readonly crew?: number
+  readonly spares?: number
 }
 
 /** An entry of `faults`. */
-export interface SystemFault extends Pick<SystemFailure, 'effect' | 'amount'> {
+export interface SystemFault extends Pick<SystemFailure, 'effect' | 'amount' | 'crew'> {
   readonly id: string
   /** Ids of what it strikes. It has either nodes, or a domain, or a service, or the sides of links. */
   readonly nodes: readonly string[]

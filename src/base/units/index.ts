@@ -71,7 +71,6 @@ export {
   type ChargePhase,
   OUTAGE_PHASES,
   type OutagePhase,
-  WAIT_PHASES,
 } from './outage-phases.js'
 export { type Parsed, parseCorrecting, type Refusal } from './parsed.js'
 export { formatRate, POSITIVE_RATE_PATTERN, parseRate, printRate, RATE_PATTERN } from './rate.js'

@@ -6,11 +6,8 @@ export const OUTAGE_PHASES = ['detect', 'decide', 'restore', 'repair'] as const
 
 export type OutagePhase = (typeof OUTAGE_PHASES)[number]
 
-/** The waits of a repair for a person and for a spare part. Results have them only where they took time. */
-export const WAIT_PHASES = ['crew', 'spare'] as const
-
-/** All phases that downtime is charged to. */
-export const CHARGE_PHASES = [...OUTAGE_PHASES, ...WAIT_PHASES] as const
+/** The same with the waits for a spare part and for a person. Results have those only where they took time. */
+export const CHARGE_PHASES = ['detect', 'spare', 'crew', 'decide', 'restore', 'repair'] as const
 
 export type ChargePhase = (typeof CHARGE_PHASES)[number]
 

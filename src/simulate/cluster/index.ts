@@ -4,6 +4,7 @@
  */
 export { compile } from './compile.js'
 export { hasFault } from './faults/state.js'
+export { waitOf } from './faults/waits.js'
 export { isSameQuestion, questionOf } from './first-outages/plan.js'
 export type { LeapWatcher } from './leap/state.js'
 export { blamedMembers, viewOfHost, viewOfMember } from './member-view.js'

@@ -2,9 +2,11 @@ import { byText } from '../../base/numerics/index.js'
 import {
   type BalancerUse,
   type Fault,
+  mayWait,
   nodesByMember,
   type Operation,
   receiversOf,
+  repairLoadsOf,
   type Scenario,
   type Service,
   servicesNeeded,
@@ -68,10 +70,23 @@ export function systemOf(scenario: Scenario, id: string, edges = needed): unknow
       machines.map(n => ({ ...nodes[n], ...(onlyCounts && { speed: 1 }), domain: around(nodes[n].domain) })),
       faultsOf(scenario, machines, fault => !(onlyCounts && onlyDegrades(fault))),
       own(scenario.pagers ?? []).map(({ config, offsets }) => [config, offsets]),
+      queuesOf(scenario, machines, service),
       own(restarts).map(restart => ({ ...restart, service: 0 })),
       own(scenario.operations ?? []).flatMap(one => (isForBalancer(one) ? [] : [[one.times, one.order]])),
     ]
   })
+}
+
+/** Where its repairs wait, a service depends on the crews and spares, and on everything else that waits for them. */
+function queuesOf(scenario: Scenario, machines: readonly number[], { manual }: Service): unknown {
+  const { crews, spares, nodes, domains, faults } = scenario
+  const needs = [
+    ...machines.flatMap(n => nodes[n].failures),
+    ...domains.flatMap(({ failures }) => failures),
+    ...faults,
+    { ...manual },
+  ]
+  return needs.some(mayWait) && [crews, spares, repairLoadsOf(scenario)]
 }
 
 const onlyDegrades = ({ effect }: Fault): boolean => ['slow', 'loss', 'delay'].includes(effect.kind)
@@ -82,7 +97,7 @@ const isForBalancer = ({ order }: Operation): boolean =>
 function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChosen: (fault: Fault) => boolean): unknown {
   const ids = (list: readonly number[]): string[] => list.filter(n => among.includes(n)).map(n => nodes[n].id)
   return faults.filter(isChosen).flatMap(({ when, effect, ...fault }): unknown[] => {
-    const duration = [fault.repair ?? fault.duration, fault.planned]
+    const duration = [fault.repair ?? fault.duration, fault.planned, fault.crew]
     if ('from' in effect) return [[when, duration, { ...effect, from: ids(effect.from), to: ids(effect.to) }]]
     if ('groups' in effect) return [[when, duration, effect.groups.map(ids)]]
     if (!('nodes' in effect) || effect.nodes.length === 0) return [[when, duration, effect]]

@@ -72,6 +72,7 @@ export function resultOf(
       ...(requests[v] && { requests: requests[v] }),
       cost: costs[v],
       downtimeByMonth: tally?.downtimeByMonth() ?? [],
+      ...tally?.waiting(),
       ...(traced && tally?.worstOutage(runs[v], seed)),
     }
   })

@@ -1,7 +1,7 @@
 import type { ComparedVariant } from '../../results/index.js'
 import type { Plan } from '../cluster/index.js'
 import { addWindows, byPeriod, unseenFailures, worstOutageIn } from '../study/index.js'
-import type { SampleSummary, TrialSummary } from '../tallies/index.js'
+import type { SampleSummary, ServiceSummary, TrialSummary } from '../tallies/index.js'
 import type { Evidence } from './evidence.js'
 import { type Observer, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'
@@ -20,6 +20,7 @@ export class Tally {
   readonly #failures: readonly (readonly [number, Evidence])[]
   readonly #samples: { readonly samples: SampleSummary[]; requests: number }[] = []
   readonly #windows: number[] = []
+  readonly #waits = { crew: 0, spare: 0, all: 0 }
   readonly #early = new Map<number, TrialSummary>()
   #worst = { trial: 0, start: 0, length: 0 }
 
@@ -45,6 +46,7 @@ export class Tally {
       if (this.#retrying.size > 0) this.#addRetrying(next)
       if (this.#main < 0) continue
       const { windows, longest } = next.services[this.#main]
+      if (next.crews !== undefined) this.#addWaits(next.services[this.#main])
       addWindows(this.#windows, windows)
       if (longest !== null && longest.length > this.#worst.length)
         this.#worst = { trial: next.trial, start: longest.start, length: longest.length }
@@ -65,6 +67,18 @@ export class Tally {
   #addRetrying({ workloads }: TrialSummary): void {
     for (const [w, { retrying }] of workloads.entries())
       if (retrying !== undefined) this.#retrying.get(this.#plan.scenario.workloads[w].id)?.push(retrying)
+  }
+
+  #addWaits({ charges }: ServiceSummary): void {
+    for (const { phase, downtime } of charges) {
+      this.#waits.all += downtime
+      if (phase === 'crew' || phase === 'spare') this.#waits[phase] += downtime
+    }
+  }
+
+  waiting(): Pick<ComparedVariant, 'waiting'> {
+    const { crew, spare, all } = this.#waits
+    return crew + spare === 0 ? {} : { waiting: { crew: crew / all, spare: spare / all } }
   }
 
   downtimeByMonth(): number[] {

@@ -25,11 +25,16 @@ function stepsOf(
 const pageText = ({ most }: PageWait, delay: Law): string =>
   most === null ? 'a page, which may never come' : `a page, after about ${formatRounded(mean(delay))}`
 
-function failureOf({ name, effect, factor, lifetime, repair, warning, page }: FailureMode, boot?: Law): SystemFailure {
+function failureOf(
+  { name, effect, factor, lifetime, repair, warning, page, crew, spares }: FailureMode,
+  boot?: Law,
+): SystemFailure {
   return {
     ...{ name, effect, lifetime, amount: effect === 'slow' ? `${factor} times` : '' },
     repair: stepsOf(repair, page, boot),
     ...(warning && { warning }),
+    ...(crew !== undefined && { crew }),
+    ...(spares !== undefined && { spares }),
   }
 }
 
@@ -45,7 +50,7 @@ export function nodeFailures({ failures, boot, disk }: ClusterNode): SystemFailu
 
 export function faultOf(
   { nodes, domains, services }: Scenario,
-  { id, when, duration, repair, effect, probability, hits, planned, page }: Fault,
+  { id, when, duration, repair, effect, probability, hits, planned, page, crew }: Fault,
 ): SystemFault {
   const recurs = when.kind === 'at' ? when.recurs : undefined
   const hours = when.kind === 'at' ? recurs?.hours : when.hours
@@ -66,6 +71,7 @@ export function faultOf(
     ...(recurs && { recurs: { first: recurs.first, every: recurs.every } }),
     ...(hours && { hours: hours.text }),
     ...(planned && { planned }),
+    ...(crew !== undefined && { crew }),
     duration: effect.kind === 'clock-step' ? null : duration,
   }
 }

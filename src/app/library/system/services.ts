@@ -15,6 +15,7 @@ import {
   type Sharding,
 } from '../../../scenario/index.js'
 import { singlePointsOfFailure } from '../../../solve/model/index.js'
+import { queueDetailsOf } from './queues.js'
 
 const CONTROLLERS: Readonly<Record<PodSet['kind'], string>> = {
   deployment: 'Deployment',
@@ -39,6 +40,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
       ...failoverOf(service),
       ...standbyOf(scenario, service),
       reactionText(scenario, service),
+      ...queueDetailsOf(scenario, s),
       errorsOf(service),
       ...(scenario.pagers ?? []).flatMap(pager => (pager.service === s ? [pagerText(pager)] : [])),
       ...risksOf(scenario, s),

@@ -2,6 +2,7 @@ import { formatRate, grouped } from '../../../base/units/index.js'
 import type { SystemFailure, SystemPod, SystemView } from '../../../results/index.js'
 import { machinesOf, type Scenario } from '../../../scenario/index.js'
 import { domainFailures, faultOf, nodeFailures } from './failures.js'
+import { queuesOf } from './queues.js'
 import { retriesOf } from './retries.js'
 import { serviceOf } from './services.js'
 
@@ -43,6 +44,7 @@ export function systemOf(scenario: Scenario): SystemView {
         load: arrivals?.kind === 'clients' ? `${grouped(arrivals.count)} at once` : formatRate(rate),
       })),
     ...retriesOf(scenario),
+    ...queuesOf(scenario),
     faults: scenario.faults.map(fault => faultOf(scenario, fault)),
     profiles,
   }

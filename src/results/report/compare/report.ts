@@ -14,7 +14,16 @@ import { briefMethod, methodFacts } from './method.js'
 import { briefNotes, notesForPage } from './notes.js'
 import { observedDifference } from './numbers.js'
 import { plainOf } from './sentence.js'
-import { boundsOf, costTable, differenceTable, requestTable, tableOf, type VariantTable, valueTable } from './tables.js'
+import {
+  boundsOf,
+  costTable,
+  differenceTable,
+  requestTable,
+  tableOf,
+  type VariantTable,
+  valueTable,
+  waitTable,
+} from './tables.js'
 import { briefTargetLines, targetAnswer, targetLines, targetText } from './targets.js'
 
 /** In text, a curve with more points is only drawn. */
@@ -129,6 +138,7 @@ function wholeBlocks(result: CompareResult, format: ReportFormat): Blocks {
     block(requestTable(result)),
     !isGrid && block(differenceTable(result)),
     { kind: 'list', items: [...targetLines(result).map(plainOf), ...boundsOf(result)] },
+    !isGrid && block(waitTable(result)),
     block(costTable(result)),
   ]
 }

@@ -1,7 +1,7 @@
 import type { ComparedRequests, ComparedVariant, CompareResult } from '../../index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
-import { levelText, shareText } from '../format/numbers.js'
+import { levelText, percent, shareText } from '../format/numbers.js'
 import { cheapestOf, whyNegligible } from './findings.js'
 import {
   amountText,
@@ -131,6 +131,20 @@ export function requestTable(result: CompareResult): VariantTable | null {
   const isShown = by.metric === 'request-availability' || usual.some(({ title }) => title === own.title)
   const words = question === 'target' ? valueTable(result).columns.slice(-2) : [findingColumn(result)]
   return { variants, columns: [...usual, ...(isShown ? [] : [own]), ...words] }
+}
+
+/** The shares of the downtime that were spent waiting; null if no variant waited. Formulas do not give them. */
+export function waitTable({ variants }: CompareResult): VariantTable | null {
+  if (variants.every(({ waiting }) => waiting === undefined)) return null
+  const column = (title: string, of: 'crew' | 'spare'): Column => ({
+    title,
+    cell: ({ waiting, trials }) =>
+      trials === 0 || variants.every(one => !one.waiting?.[of]) ? '' : percent(waiting?.[of] ?? 0, 1),
+  })
+  return {
+    variants,
+    columns: [column('downtime without a person', 'crew'), column('downtime without a spare', 'spare'), NO_WORDS],
+  }
 }
 
 const byCost = (variants: readonly ComparedVariant[]): ComparedVariant[] =>

@@ -1,4 +1,10 @@
-import { type Calendar, CHARGE_PHASES, formatDuration, yearLength } from '../../../base/units/index.js'
+import {
+  type Calendar,
+  CHARGE_PHASES,
+  type ChargePhase,
+  formatDuration,
+  yearLength,
+} from '../../../base/units/index.js'
 import type { PhaseTimes, QuantileTable } from '../../index.js'
 import { duration, grouped } from './numbers.js'
 
@@ -13,10 +19,14 @@ export function quantileText(table: QuantileTable): string {
   return `p50 ${duration(p50)} · p90 ${duration(p90)} · p99 ${duration(p99)} · max ${duration(max)}${all}`
 }
 
+/** A phase in words that follow `waiting to`. */
+export const phaseWords = (phase: ChargePhase): string =>
+  phase === 'crew' ? 'get a person' : phase === 'spare' ? 'get a spare' : phase
+
 /** The phases of outages that took any time: `detect 3s · repair 5m`. */
 export function phasesText(phases: PhaseTimes, print: (time: number) => string): string {
   return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > 0)
-    .map(phase => `${phase} ${print(phases[phase]!)}`)
+    .map(phase => `${phaseWords(phase)} ${print(phases[phase]!)}`)
     .join(' · ')
 }
 

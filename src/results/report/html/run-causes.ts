@@ -1,8 +1,9 @@
-import { OUTAGE_PHASES } from '../../../base/units/index.js'
+import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { ServiceResult, StepOwner, StepResult } from '../../index.js'
 import { figure, grid, htmlFigure, named } from '../document/html-elements.js'
 import { cellBar, type Stack, stackedBars } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
+import { phaseWords } from '../format/durations.js'
 import { duration, durationValue, percent } from '../format/numbers.js'
 import { downtimeIn } from '../run/facts.js'
 import { halvingText, lengthsText, ownerOfWait, settingText, stepLabels } from '../run/failover-facts.js'
@@ -58,17 +59,39 @@ function causeTable({ charted, designs, period }: RunSubjects): Content {
   return figure({ finding, titles: ['service', 'caused by', 'share', `downtime ${period.text}`], rows }, null)
 }
 
-const WAITS = { detect: 'detection', decide: 'a decision', restore: 'a start or a takeover', repair: 'a repair' }
+const WAITS = {
+  detect: 'detection',
+  decide: 'a decision',
+  restore: 'a start or a takeover',
+  repair: 'a repair',
+  crew: 'a person',
+  spare: 'a spare',
+}
 /** The colours of phases and of the steps of a failover that belong to them. */
-const COLOURS = { detect: 1, decide: 2, agree: 2, restore: 3, promote: 3, attach: 4, learn: 5, repair: 5 }
+const COLOURS = {
+  detect: 1,
+  decide: 2,
+  agree: 2,
+  restore: 3,
+  promote: 3,
+  attach: 4,
+  learn: 5,
+  repair: 5,
+  crew: 4,
+  spare: 6,
+}
 /** A phase or a service with a smaller share of downtime is not worth a chart. */
 const NOTICEABLE = 0.05
 
 /** Left out where all downtime is one phase, or where the chart of failovers has the same parts. */
 function waitChart({ charted, period }: RunSubjects): Content {
-  const isMixed = ({ phases, downtime, failoverSteps }: ServiceResult): boolean =>
-    OUTAGE_PHASES.filter(phase => phases[phase] > NOTICEABLE * downtime).length > 1 &&
-    (failoverSteps === undefined || phases.repair > NOTICEABLE * downtime)
+  const all = CHARGE_PHASES.filter(phase => charted.some(({ phases }) => phase in phases))
+  const timeOf = ({ phases }: ServiceResult, phase: ChargePhase): number => phases[phase] ?? 0
+  const isMixed = (service: ServiceResult): boolean => {
+    const long = all.filter(phase => timeOf(service, phase) > NOTICEABLE * service.downtime)
+    if (long.includes('crew') || long.includes('spare')) return true
+    return long.length > 1 && (service.failoverSteps === undefined || long.includes('repair'))
+  }
   const most = Math.max(...charted.map(({ downtime }) => downtime))
   const first = charted.find(service => service.downtime > NOTICEABLE * most && isMixed(service))
   if (first === undefined) return null
@@ -76,22 +99,22 @@ function waitChart({ charted, period }: RunSubjects): Content {
     (service): Stack => ({
       label: serviceLabel(service),
       text: `${durationValue(downtimeIn(service, period))} ${period.text}`,
-      parts: OUTAGE_PHASES.map(phase => ({
+      parts: all.map(phase => ({
         colour: COLOURS[phase],
-        value: service.phases[phase] / service.measured,
-        label: `${phase} ${percent(service.phases[phase], service.downtime)}`,
+        value: timeOf(service, phase) / service.measured,
+        label: `${phaseWords(phase)} ${percent(timeOf(service, phase), service.downtime)}`,
       })),
     }),
   )
-  const longest = OUTAGE_PHASES.reduce((a, b) => (first.phases[b] > first.phases[a] ? b : a))
+  const longest = all.reduce((a, b) => (timeOf(first, b) > timeOf(first, a) ? b : a))
   return htmlFigure(
     {
-      finding: html`${named(first.id)} waits for ${WAITS[longest]} during ${percent(first.phases[longest], first.downtime)} of its downtime`,
+      finding: html`${named(first.id)} waits for ${WAITS[longest]} during ${percent(timeOf(first, longest), first.downtime)} of its downtime`,
       key: 'Downtime by the phase of the outage.',
-      titles: ['service', ...OUTAGE_PHASES],
-      rows: charted.map(({ id, phases, downtime }) => [
-        named(id),
-        ...OUTAGE_PHASES.map(phase => percent(phases[phase], downtime)),
+      titles: ['service', ...all.map(phaseWords)],
+      rows: charted.map(service => [
+        named(service.id),
+        ...all.map(phase => percent(timeOf(service, phase), service.downtime)),
       ]),
     },
     stackedBars(stacks),

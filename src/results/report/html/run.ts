@@ -15,6 +15,7 @@ import { runFigures } from './run-figures.js'
 import { monthFigures } from './run-months.js'
 import { longestOutages, storedOutage } from './run-outages.js'
 import { pagerFigures } from './run-pagers.js'
+import { queueTable } from './run-queues.js'
 import { detectorTable, sideBySide } from './run-services.js'
 import { type RunSubjects, subjectsOf } from './run-subjects.js'
 import { timelineFigures } from './timeline-figure.js'
@@ -41,6 +42,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     section(
       'Where the time goes',
       phaseFigures(subjects),
+      queueTable(result),
       detectorTable(result.detectors.filter(({ paging }) => !paging)),
     ),
     section('Pages', pagerFigures(result)),

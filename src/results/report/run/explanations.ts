@@ -12,6 +12,7 @@ import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { halvingText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
+import { queueLines } from './queue-facts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { MOST_RISKS, riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
@@ -60,7 +61,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     blocks: [
       { kind: 'ranking', ...(risks === null ? causeRanking(service, MOST_CAUSES) : riskRanking(risks)) },
       ...maintenance,
-      waits !== '' && factsBlock([{ label: 'waiting to', value: waits }]),
+      waits !== '' && factsBlock([{ label: 'waiting to', value: waits }, ...queueLines(service, result)]),
       advice !== undefined && adviceBlock(advice, format, details),
       target?.verdict === 'fail' &&
         (!advice?.steps.length || ignoresWaits(service, advice)) &&

@@ -14,6 +14,7 @@ import { waitLines } from './failover-facts.js'
 import { fidelityLine } from './fidelity.js'
 import { healthFacts } from './health-facts.js'
 import { pagerSection, pagersOf } from './paging.js'
+import { queueSections } from './queue-facts.js'
 import { worstParts } from './ranking.js'
 import { retryFacts } from './retry-facts.js'
 import { sampledFacts } from './sampled-facts.js'
@@ -79,6 +80,7 @@ function sectionsOf(result: RunResult, format: ReportFormat): Section[] {
     ...result.services.map(service => serviceSection(service, result, format)),
     partSection('nodes', result.nodes, format),
     partSection('domains', result.domains, format),
+    ...queueSections(result),
     ...pagersOf(result).map(pager => pagerSection(pager, result)),
     ...result.detectors
       .filter(({ paging }) => paging === undefined)

@@ -20,7 +20,7 @@ interface Family {
 export function assumptionsTable(system: SystemView): Content {
   const families = familiesOf(system)
   const rows = families.flatMap(({ name, parts }) =>
-    system.profiles[parts[0].profile].map(failure => [name, grouped(parts.length), ...cellsOf(failure)]),
+    system.profiles[parts[0].profile].map(failure => [name, grouped(parts.length), ...cellsOf(failure, system)]),
   )
   const sound = families.filter(({ parts }) => system.profiles[parts[0].profile].length === 0)
   const names = sound.map(({ name }, i) => [i > 0 && ', ', name])
@@ -36,6 +36,19 @@ export function assumptionsTable(system: SystemView): Content {
       rows: families.flatMap(({ name, parts }) =>
         system.profiles[parts[0].profile].flatMap(one => warningRows(name, one)),
       ),
+    }),
+    table({
+      titles: ['crew', 'people', 'begins jobs', 'response'],
+      rows: (system.crews ?? []).map(({ id, count, hours, response }) => [
+        named(id),
+        grouped(count),
+        hours ?? 'always',
+        response === undefined ? 'at once' : lengthOf(response),
+      ]),
+    }),
+    table({
+      titles: ['spares of', 'in stock', 'delivery'],
+      rows: (system.spares ?? []).map(({ id, count, restock }) => [named(id), grouped(count), lengthOf(restock)]),
     }),
     table({
       titles: ['injected fault', 'effect', 'when', 'lasts'],
@@ -79,10 +92,19 @@ function familiesOf({ domains, nodes }: SystemView): Family[] {
 
 const meanText = (us: number): string => (us < LONGEST_DURATION ? duration(us) : 'infinite')
 
+const lengthOf = (law: Law): string => (law.kind === 'constant' ? meanText(law.value) : describe(law))
+
+function waitsOf({ crew, spares }: Pick<SystemFailure, 'crew' | 'spares'>, system: SystemView): Content {
+  return [
+    spares !== undefined && html`<div>+ wait for a spare</div>`,
+    crew !== undefined && html`<div>+ wait for ${named(system.crews![crew].id)}</div>`,
+  ]
+}
+
 /** The mean has a column of its own. */
 const shapeOf = (law: Law): string => (law.kind === 'exponential' || law.kind === 'constant' ? law.kind : describe(law))
 
-function cellsOf({ name, effect, amount, lifetime, repair }: SystemFailure): Content[] {
+function cellsOf({ name, effect, amount, lifetime, repair, ...needs }: SystemFailure, system: SystemView): Content[] {
   const steps =
     repair.length === 1 && repair[0].text === undefined
       ? [`repair: ${shapeOf(repair[0].law)}`]
@@ -92,7 +114,7 @@ function cellsOf({ name, effect, amount, lifetime, repair }: SystemFailure): Con
   return [
     html`${`${verbs[effect][0]} ${amount}`.trim()}${name.replace('/', '-') !== effect && html` (${named(name)})`}`,
     meanText(mean(lifetime)),
-    meanText(sum(repair.map(({ law }) => mean(law)))),
+    [meanText(sum(repair.map(({ law }) => mean(law)))), waitsOf(needs, system)],
     isUsual ? 'exponential' : lines.map(line => html`<div>${line}</div>`),
   ]
 }
@@ -136,7 +158,6 @@ function effectOf(
 
 function faultCells(fault: SystemFault, system: SystemView): Content[] {
   const { id, when, recurs, hours, planned, duration: lasts } = fault
-  const lengthOf = (law: Law): string => (law.kind === 'constant' ? meanText(law.value) : describe(law))
   const timesOf = (times: readonly number[]): string =>
     times.length > MOST_NAMED
       ? `${grouped(times.length)} times, from ${duration(times[0])} to ${duration(times.at(-1)!)}`
@@ -149,7 +170,10 @@ function faultCells(fault: SystemFault, system: SystemView): Content[] {
       recurs !== undefined && `, and then every ${duration(recurs.every)}`,
       hours !== undefined && `, only ${hours}`,
     ],
-    fault.repair?.map(({ step, law, text }) => html`<div>${step}: ${text ?? lengthOf(law)}</div>`) ??
-      (lasts === null ? '' : lengthOf(lasts)),
+    [
+      fault.repair?.map(({ step, law, text }) => html`<div>${step}: ${text ?? lengthOf(law)}</div>`) ??
+        (lasts === null ? '' : lengthOf(lasts)),
+      waitsOf(fault, system),
+    ],
   ]
 }

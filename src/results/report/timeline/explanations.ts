@@ -37,6 +37,10 @@ export function explain(layout: TimelineLayout, i: number): string {
     case 'fault':
       return 'The scenario causes this fault, at a stated time or at a time drawn from its failure rate.'
     case 'repair':
+      if (event.text.endsWith('gets its spare'))
+        return 'A delivery has arrived. It goes to the waiting repair that failed first.'
+      if (event.text.includes(' waits for '))
+        return 'A repair needs its spare, and then a person of its crew. Of the repairs that wait, the one that failed first goes first.'
       return 'The time for this part of the repair has passed.'
     case 'down':
       return reasonsOf(layout, lane, i).join(' ')

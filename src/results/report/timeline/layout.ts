@@ -127,8 +127,7 @@ export class TimelineLayout {
     if (kind === 'clients' || run === 'empty') return { label: '', tone: 'faint' }
     if (run !== 'up') return { label: phase || run, tone: run === 'down' || run === 'paused' ? 'bad' : 'warn' }
     if (kind === 'service') return { label: 'available', tone: 'accent' }
-    if (!role)
-      return { label: phase ?? 'up', tone: phase === undefined || phase.startsWith('Ready') ? 'faint' : 'warn' }
+    if (!role) return { label: phase || 'up', tone: !phase || phase.startsWith('Ready') ? 'faint' : 'warn' }
     const label = `${serving ? '★ ' : ''}${role} · ${term} ${round}`
     return { label, tone: serving ? 'good' : ELECTING.test(role) || /^lead/.test(role) ? 'warn' : 'faint' }
   }

@@ -64,6 +64,13 @@ export function waitsOf({ plan, state }: World, s: SourceIndex): string[] {
   return [...new Set(waiting.flatMap(one => plan.sources[s].repair[one.step].waits ?? []))]
 }
 
+/** What the repair of a source waits for on node `n`, or with -1 on any; undefined if it does not wait there. */
+export function waitOf({ plan, state }: World, s: SourceIndex, n: NodeIndex): string | undefined {
+  const { step, victims, shock } = state.sources[s]
+  if (step < 0 || (n >= 0 && !victims.includes(n))) return undefined
+  return plan.sources[s].repair[shock?.repairs.find(({ node }) => node === n)?.step ?? step].waits
+}
+
 /** Returns a time before which no wait of a source for `what` ends. */
 export function earliestWaitEnd(world: World, s: SourceIndex, what: string): number {
   const at: number[] = []

@@ -25,6 +25,7 @@ import { sampledResult, windowsResult } from '../sampled/index.js'
 import { verdictOn } from '../verdicts/verdicts.js'
 import { notesOf } from './notes.js'
 import { pagingResult } from './paging-result.js'
+import { queueResults } from './queue-results.js'
 import { summaryOf } from './scenario-summary.js'
 import { serviceResult } from './service-result.js'
 import { isScripted } from './timing-of-faults.js'
@@ -95,6 +96,7 @@ export function collect(
     ...(sampled?.sample !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
     ...(plan.sampling !== null && seen && { sampled: windowsResult(scenario, trials) }),
     ...(calls.length > 0 && { calls }),
+    ...(seen && queueResults(study)),
     notes: seen ? notesOf(study, level, { leftOut: context.leftOut, precision: missed, judged }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprint)),

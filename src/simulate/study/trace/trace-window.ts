@@ -174,6 +174,7 @@ class Window implements LeapWatcher {
       'managed',
       'fault',
       'repair-step',
+      'waits',
       'repaired',
     ] as const
     return isKind(record, ...kinds) && this.#matters(record)

@@ -25,6 +25,7 @@ export function failedFailovers(scenario: Scenario, s: number, losses: readonly 
     if (!(rate > 0)) return []
     return {
       ...{ label: `${name} failover of ${id} after ${label}`, parts: [], rate, failover: false },
+      ...(manual.crew !== undefined && { crew: manual.crew }),
       unavailability: Math.min(1, rate * finite(Math.min(length, usual + busy * finite(length)))),
       longest: finite(busy > 0 ? longest : Math.min(longest, long)),
     }

@@ -13,6 +13,8 @@ export interface OutageKind {
   readonly longest: number
   /** True if each lasts until there is another leader, which takes a time that only simulation shows. */
   readonly failover: boolean
+  /** Of failovers that wait for a crew: its index. */
+  readonly crew?: number
   /** True if maintenance alone causes it. */
   readonly planned?: true
 }

@@ -13,6 +13,7 @@ import {
   viewOfHost,
   viewOfMember,
   type World,
+  waitOf,
 } from '../../../cluster/index.js'
 import type { TraceRecord } from '../../../kernel/index.js'
 import { concerning } from '../trace-outage.js'
@@ -71,7 +72,7 @@ export class Lanes {
       const ofBalancer = this.#plan.watches.some(({ id, service }) => id === source && service === this.#main)
       return ofBalancer || source === this.all[0].name ? this.#ofEndpoint(record.fields.of) : -1
     }
-    if (isKind(record, 'fault', 'repair-step', 'repaired')) {
+    if (isKind(record, 'fault', 'repair-step', 'waits', 'repaired')) {
       if (!this.#ofFault.has(source)) this.#ofFault.set(source, this.#laneOfFault(record))
       return this.#ofFault.get(source)!
     }
@@ -94,14 +95,31 @@ export class Lanes {
       const strikes = (n: number): boolean => n === node || n === world.state.nodes[node].host
       return hasFault(state) && (node < 0 || state.victims.some(strikes)) ? [this.#plan.sources[source].label] : []
     })
-    if (lane.kind === 'domain') return { state: { run: faults.length > 0 ? 'down' : 'up', faults }, unsynced: [] }
+    const waiting = this.#waitingOf(world, i, node)
+    if (lane.kind === 'domain')
+      return { state: { run: faults.length > 0 ? 'down' : 'up', faults, ...waiting }, unsynced: [] }
     if (lane.kind === 'host') return { state: { ...viewOfHost(world, node), faults }, unsynced: [] }
     const { status, unsynced, ...view } = viewOfMember(world, service, index)
-    const common = { ...view, faults, blamed: blamedMembers(world, service).includes(index) }
+    const common = { ...waiting, ...view, faults, blamed: blamedMembers(world, service).includes(index) }
     if (status === null) return { state: { ...common, role: '', serving: false }, unsynced }
     const { role, term: round, serving, lastIndex: log, commitIndex: commit } = status
     const leader = world.endpointName(this.#plan.scenario.services[service].members[status.leader] ?? -1)
     return { state: { ...common, role, round, serving, leader, log, commit }, unsynced }
+  }
+
+  /** The wait of a lane's repair as its phase, in scenarios that have waits. */
+  #waitingOf(world: World, i: number, node: number): Pick<LaneState, 'phase'> {
+    const { scenario, sources } = this.#plan
+    if (scenario.crews === undefined && scenario.spares === undefined) return {}
+    const phases = this.#sources[i].map(source => {
+      const what = waitOf(world, source, node)
+      return what === 'spare'
+        ? 'waits for a spare'
+        : what === 'crew'
+          ? `waits for ${scenario.crews![sources[source].crew!].id}`
+          : ''
+    })
+    return { phase: phases.find(phase => phase !== '') ?? '' }
   }
 
   /** -1 for a hidden member. A node of a calling service is one of the clients. */

@@ -47,6 +47,7 @@ const AROUND = { time: 15 * DAY, events: 30_000, records: 400 }
 const MAJOR: ReadonlySet<string> = new Set<RecordKind>([
   'fault',
   'repair-step',
+  'waits',
   'repaired',
   'stopped',
   'started',

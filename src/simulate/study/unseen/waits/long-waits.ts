@@ -2,10 +2,11 @@
  * What trials may lack of the downtime that queues, closed hours and empty stocks add. Given the hold-up, repairs count
  * as independent. So the kinds of outages are computed for a series of fixed waits, and weighted by their probabilities.
  */
-import { repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
+import { constant, exponential } from '../../../../base/laws/index.js'
+import { type RepairLoad, repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
 import { isLostForGood, type OutageKind, OutageKinds } from '../../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../../cluster/index.js'
-import { longRunKindsOf, type MissedCause, outageKindsOf, remembered } from '../missed.js'
+import { FOREVER, longRunKindsOf, type MissedCause, outageKindsOf, remembered } from '../missed.js'
 import { largestFirst, type Occurrences } from './largest-first.js'
 import { PER_OCTAVE, TIMES, tailOf } from './masses.js'
 import { withHoldUp, withLeastWaits } from './stand-in.js'
@@ -28,12 +29,29 @@ interface Levels {
   readonly ofCause: ReadonlyMap<string, LoadTail>
 }
 
+const failoverId = (crew: number): string => `failover by ${crew}`
+
+/** A manual failover waits like a repair. It is too brief and too rare to hold up others, and its own time is counted elsewhere. */
+function failoverLoadsOf({ services }: Scenario): RepairLoad[] {
+  const crews = new Set(services.flatMap(({ manual }) => manual?.crew ?? []))
+  const none = constant(0)
+  return [...crews].map(crew => ({
+    crew,
+    ids: [failoverId(crew)],
+    life: exponential(FOREVER),
+    detect: none,
+    work: [none],
+    jobs: 1,
+    mostJobs: 1,
+  }))
+}
+
 const knownLevels = remembered<Levels>()
 
 const levelsOf = (plan: Plan): Levels =>
   knownLevels(plan, '', () => {
     const { scenario } = plan
-    const holdUps = holdUpsOf(scenario, repairLoadsOf(scenario))
+    const holdUps = holdUpsOf(scenario, [...repairLoadsOf(scenario), ...failoverLoadsOf(scenario)])
     const tails = holdUps.map(({ masses }) => tailOf(masses))
     const held = tails.filter(tail => tail[0] > NEGLIGIBLE)
     const low = Math.min(...held.map(tail => tail.findIndex(chance => chance < 0.7 * tail[0])))
@@ -96,7 +114,7 @@ function shareInTrials(plan: Plan, loads: readonly LoadTail[], wait: number): nu
   return horizon / (horizon + building)
 }
 
-const labelOf = (label: string): string => `long waits for the repair of ${label}`
+const labelOf = (label: string): string => `a long wait after ${label}`
 
 /** What long waits add to some kinds of outages. */
 export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
@@ -130,7 +148,10 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
       }
     })
   })
-  return largestFirst(all, plan.scenario.horizon)
+  const failovers = [...long.values()].flatMap(({ crew, label, rate }) =>
+    crew === undefined ? [] : ofWaitingFault(plan, failoverId(crew), label, rate),
+  )
+  return [...largestFirst(all, plan.scenario.horizon), ...failovers]
 }
 
 /** The same for a cause that lasts as long as one fault, which has this rate. */

@@ -56,14 +56,13 @@ function withRepairs(
   loads: readonly RepairLoad[],
   change: (repair: Repair, load: RepairLoad) => Repair,
 ): Scenario {
-  const { crews: _, spares: __, ...rest } = scenario
   const loadOf = new Map(loads.flatMap(load => load.ids.map(id => [id, load] as const)))
   // Equal nodes share their modes, so that each is evaluated once.
   const known = new Map<readonly FailureMode[], FailureMode[]>()
   const modesOf = (part: string, modes: readonly FailureMode[]): readonly FailureMode[] => {
     if (!modes.some(mayWait)) return modes
     if (!known.has(modes)) {
-      const changed = modes.map(({ crew: _, spares: __, ...mode }) => {
+      const changed = modes.map(mode => {
         const load = loadOf.get(`${part}/${mode.name}`)
         return load === undefined ? mode : { ...mode, repair: change(mode.repair, load) }
       })
@@ -71,7 +70,7 @@ function withRepairs(
     }
     return known.get(modes)!
   }
-  const faultOf = ({ crew: _, ...fault }: Fault): Fault => {
+  const faultOf = (fault: Fault): Fault => {
     const load = loadOf.get(fault.id)
     if (load === undefined) return fault
     const repair = change(fault.repair ?? { detect: none, diagnose: none, repair: fault.duration, restore: none }, load)
@@ -83,7 +82,7 @@ function withRepairs(
     }
   }
   return {
-    ...rest,
+    ...scenario,
     domains: scenario.domains.map(domain => ({
       ...domain,
       failures: modesOf(`${domain.kind} ${domain.id}`, domain.failures),
