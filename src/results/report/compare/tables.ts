@@ -143,7 +143,7 @@ export function waitTable({ variants }: CompareResult): VariantTable | null {
   })
   return {
     variants,
-    columns: [column('downtime without a person', 'crew'), column('downtime without a spare', 'spare'), NO_WORDS],
+    columns: [column('waiting for a person', 'crew'), column('waiting for a spare', 'spare'), NO_WORDS],
   }
 }
 

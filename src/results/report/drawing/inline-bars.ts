@@ -11,7 +11,7 @@ export const cellBar = (text: string, value: number, full: number): Markup =>
     ${value > 0 && html`<rect class="bar" width="${Math.max(THINNEST, (100 * value) / full)}%" height="12" rx="2"/>`}</svg></span>`
 
 export interface Part {
-  /** The number of its colour, from 1 to 5. */
+  /** The number of its colour, from 1 to 6. */
   readonly colour: number
   readonly value: number
   readonly label: Content

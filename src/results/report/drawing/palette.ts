@@ -22,6 +22,7 @@ const COLOURS = {
   'part-3': ['#1f9e8f', '#4fc9b9'],
   'part-4': ['#8a56c9', '#bd97ee'],
   'part-5': ['#7d8896', '#8c97a6'],
+  'part-6': ['#c2487f', '#ee8fb8'],
 } as const
 
 export type Tone = 'faint' | 'accent' | 'good' | 'bad' | 'warn'

@@ -3,7 +3,7 @@ import { answerOf } from '../compare/answer.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
 import { compareReport, mainTable } from '../compare/report.js'
-import { boundsOf } from '../compare/tables.js'
+import { boundsOf, waitTable } from '../compare/tables.js'
 import { targetLines } from '../compare/targets.js'
 import { aside, folded, grid, named, notes, section, table } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
@@ -22,6 +22,7 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
   const isCurve = result.question === 'curve'
   const isListed = !isCurve && result.variants.length <= MOST_LISTED
   const curve = curveChart(result)
+  const waits = waitTable(result)
   // A curve, or the chart of costs, has the same values against the same target.
   const hasRanking = curve === null && (cheapestOf(result)?.variant.cost ?? null) === null
   return toHtml(compareReport(result, 'html', []), {
@@ -44,6 +45,7 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
         grid(costChart(result), hasRanking && valueChart(result), hasRanking && differenceChart(result)),
         boundsOf(result).map(aside),
       ),
+      section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
       section('Traffic', trafficFigures(traffic)),
     ],
   })

@@ -22,7 +22,7 @@ export function queueLines({ phases, downtime }: ServiceResult, { crews = [], sp
   const matters = (time = 0, all: readonly QueueResult[]): boolean => all.length === 1 && time >= NOTICEABLE * downtime
   const line = (queue: QueueResult, state: string): Fact => ({
     label: '',
-    value: `${state}; a job waits ${duration(queue.meanWait)} on average`,
+    value: `${state}; mean wait ${duration(queue.meanWait)}`,
   })
   return [
     ...(matters(phases.spare, spares) ? [line(spares[0], `the stock is ${emptyText(spares[0])}`)] : []),

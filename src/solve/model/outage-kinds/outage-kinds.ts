@@ -83,7 +83,7 @@ export class OutageKinds {
     const cycles = [...joined.cycles, ...[...overlaps, ...scheduled].map(() => null)]
     this.#joined = { ...joined, components: [...joined.components, ...overlaps, ...scheduled], cycles }
     this.#stretches = stretchesOf(scenario, this.#joined, view)
-    this.#partKinds = partKindsOf(this.#joined.components)
+    this.#partKinds = partKindsOf(scenario, this.#joined.components)
     this.#scheduled = new Set(this.#partKinds.ofComponent.slice(joined.components.length + overlaps.length))
     for (const { id, uncertain } of coincidences)
       this.#coinciding.set(

@@ -1,3 +1,4 @@
+import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../component.js'
 
 /** Kinds of parts. Parts with equal failures and repairs are of one kind. */
@@ -10,7 +11,7 @@ export interface PartKinds {
   readonly ofCause: ReadonlyMap<string, number>
 }
 
-export function partKindsOf(components: readonly Component[]): PartKinds {
+export function partKindsOf({ nodes, domains }: Scenario, components: readonly Component[]): PartKinds {
   const places = new Map<string, number>()
   const labels: string[] = []
   const known: { readonly id: string; readonly family: string }[] = []
@@ -19,12 +20,16 @@ export function partKindsOf(components: readonly Component[]): PartKinds {
     const failing = component.rate > 0 ? component : (origin(components, component) ?? component)
     const { part, family, meanUp, meanDown, id, label } = failing
     const [owner, failure] = [family.slice(0, family.lastIndexOf(': ')), family.slice(family.lastIndexOf(': ') + 2)]
+    const modes = part.kind === 'fault' ? [] : (part.kind === 'node' ? nodes : domains)[part.index].failures
+    const mode = modes.find(({ name }) => name === failure)
     const key = [
       part.kind,
       part.kind === 'node' ? '' : part.kind === 'fault' ? family : owner,
       failure,
       meanUp,
       meanDown,
+      mode?.crew,
+      mode?.spares,
     ].join('\n')
     const kind = places.get(key) ?? labels.length
     if (kind === labels.length) {
