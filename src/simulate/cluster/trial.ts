@@ -21,7 +21,7 @@ import { World, type WorldSnapshot } from './world/world.js'
 export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace = NO_TRACE): World {
   const sim = new Simulation({ maxEvents: plan.scenario.limits.eventsPerTrial })
   const pastSeed = `${seed}/run-in`
-  const past = plan.runIn && inheritFrom(startWorld(plan.runIn, pastSeed, trial), pastSeed, plan.from)
+  const past = plan.runIn && inheritFrom(startWorld(plan.runIn, pastSeed, trial), pastSeed, plan)
   const state = mergedForTrial<WorldState>([
     { trial, stage: 'warm-up' },
     ...parts.list.map(part => part.state?.(plan)),

@@ -17,6 +17,7 @@ import { lifeLeft } from '../faults/ageing.js'
 import type { Inherited } from '../faults/start.js'
 import { UNKNOWN_END } from '../faults/waits.js'
 import { DELIVERY, FAULTS_FIRST } from '../world/events.js'
+import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import { dispatchAt } from './crews.js'
 import { emptyTally, type Job, type QueueState, type Workshop } from './state.js'
@@ -42,7 +43,7 @@ export function runInScenarioOf(scenario: Scenario): Scenario | null {
   const length = scenario.start === 'steady' ? runInOf(scenario) : 0
   if (length === 0) return null
   const { version, name, description, seed, trials, network, crews, spares } = scenario
-  const modeOf = ({ warning: _, ...mode }: FailureMode): FailureMode =>
+  const modeOf = ({ warning: _, page: __, ...mode }: FailureMode): FailureMode =>
     isSimulated(mode, mode.effect) ? mode : { ...mode, lifetime: NEVER }
   return {
     ...{
@@ -72,7 +73,7 @@ export function runInScenarioOf(scenario: Scenario): Scenario | null {
 }
 
 /** Of the faults on schedule, only those that recur from the start and occupy a crew have a past. */
-function faultInRunIn(fault: Fault, length: number): Fault {
+function faultInRunIn({ page: _, ...fault }: Fault, length: number): Fault {
   const { when } = fault
   const needsService = fault.effect.kind === 'errors' || 'leaderOf' in fault.effect
   const effect = needsService ? ({ kind: 'slow', nodes: [], factor: 1 } as const) : fault.effect
@@ -82,8 +83,8 @@ function faultInRunIn(fault: Fault, length: number): Fault {
   return { ...fault, effect, when: { kind: 'at', times: recurs ? occurrencesOf({ ...recurs, first }, length) : [] } }
 }
 
-/** Simulates a run-in, and returns what a trial that begins measuring at `from` inherits. */
-export function inheritFrom(past: World, seed: string, from: number): { inherited: Inherited; workshop: Workshop } {
+/** Simulates a run-in, and returns what a trial of the plan `next` inherits. */
+export function inheritFrom(past: World, seed: string, next: Plan): { inherited: Inherited; workshop: Workshop } {
   const { plan, state } = past
   // Parts with regular cycles would otherwise always be found in the same phase.
   const early = followsCalendar(plan.scenario)
@@ -93,18 +94,21 @@ export function inheritFrom(past: World, seed: string, from: number): { inherite
   past.run(end)
   const restOf = (due: number): number => (due === UNKNOWN_END ? due : Math.max(0, due - end))
   const sources = state.sources.map(({ stage, step, due, shock }, s): Inherited['sources'][number] => {
-    const { lifetime, times } = plan.sources[s]
+    const { lifetime, times, repair } = plan.sources[s]
     if (lifetime === NEVER || (lifetime === null && times.length === 0)) return null
+    // A run-in has the usual delay of a page as its first step, and a trial waits for the page in a further one.
+    const further = next.sources[s].repair.length - repair.length
     return {
-      step: stage === 'repairing' ? step : -1,
+      step: stage === 'repairing' ? step + further : -1,
       rest: stage === 'suspended' ? lifeLeft(past, s) : restOf(due),
-      victims: shock?.repairs.map(victim => ({ ...victim, due: restOf(victim.due) })) ?? [],
+      victims:
+        shock?.repairs.map(victim => ({ ...victim, step: victim.step + further, due: restOf(victim.due) })) ?? [],
     }
   })
   const boots = state.nodes.flatMap(({ bootingAfter: after, bootAt }, node) =>
     after < 0 ? [] : [{ node, after, rest: restOf(bootAt) }],
   )
-  return { inherited: { sources, boots }, workshop: shifted(state.workshop!, from - end, from) }
+  return { inherited: { sources, boots }, workshop: shifted(state.workshop!, next.from - end, next.from) }
 }
 
 function shifted({ crews, stocks, failedAt }: Workshop, by: number, from: number): Workshop {

@@ -72,7 +72,10 @@ interface Level {
 
 /** Whether some part is not repaired at all, so that the long run says nothing. */
 const isMission = (plan: Plan): boolean =>
-  levelsOf(plan).loads.some(({ load }) => isLostForGood({ life: load.life, repair: load.work }, plan.scenario.horizon))
+  levelsOf(plan).loads.some(({ load: { life, work, spares } }) => {
+    const repair = spares === undefined ? work : [...work, plan.scenario.spares![spares].restock]
+    return isLostForGood({ life, repair }, plan.scenario.horizon)
+  })
 
 /** The formulas for a system that has been in operation, where a wait may be longer than a trial. */
 const inOperation = (plan: Plan, scenario: Scenario): OutageKinds =>
