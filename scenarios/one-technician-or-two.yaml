@@ -1,5 +1,16 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# Question: What helps more: a second technician, or one who also comes at night?
+#
+# The night. Twelve servers can spare one. With one technician in office hours they are down for 1h 36m a month, and
+# with two for 1h 28m. One technician on call, who needs an hour to arrive, brings that to 4 minutes.
+#
+# The first technician is busy for 3% of the office hours, so the second has little to do. But three failures in four
+# happen while nobody is there, and two that fall into one weekend take the service down until Monday.
+#
+# The figures are for illustration. They come from `nines run one-technician-or-two --trials 3000 --details`.
 version: 1
 name: One technician or two, and the night
+description: The same twelve servers with three ways to staff their repairs.
 seed: technicians
 horizon: 1y
 trials: 600

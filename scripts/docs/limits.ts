@@ -26,6 +26,9 @@ const pods = (more: string): Feature => ({
 
 const FEATURES: Readonly<Record<string, Feature>> = {
   'nodes and domains that fail; `needs`': {},
+  '`crew`': { node: 'crew: ops', top: 'crews: { ops: {} }' },
+  '`hours` of a crew': { node: 'crew: ops', top: 'crews: { ops: { hours: 09:00-17:00 } }' },
+  '`spares`': { node: 'spares: { count: 1, restock: { exponential: 1d } }' },
   '`shards`': { service: 'shards: 10, replicas: 2' },
   '`standby`': { service: 'standby: { promotion: 30s }' },
   '`dormancy` of a standby': { service: 'standby: { dormancy: 50% }' },

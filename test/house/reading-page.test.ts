@@ -11,6 +11,7 @@ const SOURCES = [
   'health-facts',
   'maintenance',
   'paging',
+  'queue-facts',
   'report',
   'retry-facts',
   'sampled-facts',

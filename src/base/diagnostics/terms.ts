@@ -30,6 +30,10 @@ export const terms: readonly Term[] = [
     'A sequence of messages and faults after which a protocol violates a property. `nines check` finds and shortens it, and `--story` writes it to a file.',
   ),
   term(
+    'crew, spares',
+    'The people and the spare parts that a repair waits for. A crew does a limited number of jobs at a time, within its hours. Each failure takes a spare from the stock, and orders another.',
+  ),
+  term(
     'coverage, manual failover',
     'Coverage is the share of failovers that work. `fails` of a standby is the rest, and `manual` is the time that a person then needs.',
   ),

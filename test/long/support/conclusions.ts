@@ -86,6 +86,15 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
       ['patience', 'timeout: 250ms', 'timeout: 125ms', 'timeout: 500ms'],
     ],
   },
+  // One technician on call has less than a fifth of the downtime of two by day, who gain little over one.
+  'one-technician-or-two': {
+    trials: 150,
+    holds: r =>
+      down(r, 'one-on-call') < down(r, 'two-technicians') / 5 &&
+      down(r, 'two-technicians') > down(r, 'one-technician') / 2,
+    related: ['response: 30m..90m', 'response: 12h'],
+    unrelated: [['travel', 'response: 30m..90m', 'response: 15m..45m', 'response: 1h..3h']],
+  },
   // A hash modulo ten moves nine keys in ten, a consistent one about one in ten.
   'consistent-hashing': {
     trials: 1,

@@ -86,7 +86,7 @@ const kinds = remembered<OutageKinds>()
 
 /** The kinds of outages of a scenario. They are computed once, and only for requested services. */
 export const outageKindsOf = (plan: Plan): OutageKinds =>
-  kinds(plan, 'trials', () => new OutageKinds(withLeastWaits(plan.scenario), 'trials', plan.scenario))
+  kinds(plan, 'trials', () => new OutageKinds(withLeastWaits(plan.scenario)))
 
 export const longRunKindsOf = (plan: Plan): OutageKinds =>
-  kinds(plan, 'long run', () => new OutageKinds(withLeastWaits(plan.scenario), 'long run', plan.scenario))
+  kinds(plan, 'long run', () => new OutageKinds(withLeastWaits(plan.scenario), 'long run'))

@@ -39,7 +39,6 @@ const longFailover = 2
 /** The outages of a scenario by formula: every kind, its rate and its share of time. */
 export class OutageKinds {
   readonly #scenario: Scenario
-  readonly #withCrews: Scenario
   readonly #layout: Layout
   /** With faults that strike the current leader. */
   readonly #failing: readonly Component[]
@@ -61,9 +60,7 @@ export class OutageKinds {
   readonly #diagrams = new Map<string, CompiledTopEvent | null>()
   #ofNodes: OutageKind[][] | null = null
 
-  /** @param withCrews the scenario that `written` stands in for, if that has no queues */
-  constructor(written: Scenario, view: TimeView = 'trials', withCrews = written) {
-    this.#withCrews = withCrews
+  constructor(written: Scenario, view: TimeView = 'trials') {
     const timed = withWaits(withRestartsAsFaults(written))
     const scenario = uncontrolled(view === 'trials' ? timed : withLateFaults(timed))
     this.#scenario = scenario
@@ -166,7 +163,7 @@ export class OutageKinds {
     const service = this.#scenario.services[s]
     const withFailed = (kinds: readonly OutageKind[], losses: () => readonly Loss[]): OutageKind[] => [
       ...kinds,
-      ...(service.manual === undefined ? [] : failedFailovers(this.#withCrews, s, losses())),
+      ...(service.manual === undefined ? [] : failedFailovers(this.#scenario, s, losses())),
     ]
     if (service.standby !== undefined) {
       const [ofMembers, { horizon }] = [this.#totalOfMembers(s), this.#scenario]

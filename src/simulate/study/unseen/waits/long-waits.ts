@@ -79,7 +79,7 @@ const isMission = (plan: Plan): boolean =>
 
 /** The formulas for a system that has been in operation, where a wait may be longer than a trial. */
 const inOperation = (plan: Plan, scenario: Scenario): OutageKinds =>
-  new OutageKinds(isMission(plan) ? scenario : { ...scenario, start: 'steady' }, 'long run', plan.scenario)
+  new OutageKinds(isMission(plan) ? scenario : { ...scenario, start: 'steady' }, 'long run')
 
 const knownWithoutQueues = remembered<OutageKinds>()
 const knownKinds = remembered<Level>()
