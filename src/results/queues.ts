@@ -6,9 +6,9 @@ export interface QueueResult {
   readonly count: number
   /** Number of jobs that became ready. */
   readonly jobs: number
-  /** Those of them that found nobody free and on duty, or no spare. */
+  /** Those of them that found no person free and on duty, or no spare. */
   readonly delayed: number
-  /** Mean wait of all jobs. For a crew it ends when somebody has arrived, so it contains the response. */
+  /** Mean wait of all jobs. For a crew it ends when a person has arrived, so it contains the response. */
   readonly meanWait: number
   /** The longest wait. One that was open at the end of its trial counts with its length so far. */
   readonly longestWait: number

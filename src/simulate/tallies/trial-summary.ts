@@ -45,7 +45,7 @@ export interface TrialSummary {
 
 /** The jobs that waited for a crew, or for the spares of a stock. */
 export interface QueueSummary {
-  /** Jobs that became ready, and those of them that found nobody free and on duty, or no spare. */
+  /** Jobs that became ready, and those of them that found no person free and on duty, or no spare. */
   readonly jobs: number
   readonly delayed: number
   /** The sum of the times for which jobs waited, response times included. */

@@ -50,7 +50,7 @@ export function queueSections({ crews = [], spares = [] }: RunResult): Section[]
       blocks: [
         factsBlock([
           { label: 'load', value: loadText(crew) },
-          ...waitFacts(crew, crew.hours === undefined ? 'nobody free' : 'nobody free and on duty'),
+          ...waitFacts(crew, crew.hours === undefined ? 'no person free' : 'no person free and on duty'),
         ]),
       ],
     })),

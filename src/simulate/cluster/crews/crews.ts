@@ -95,7 +95,7 @@ function take(world: World, crew: number, job: Job): void {
   const arrivesAt = Math.min(Number.MAX_SAFE_INTEGER, now + Math.round(delay))
   state.taken.push({ ...job, arrivesAt })
   if (job.readyAt < now && job.readyAt >= plan.from) state.tally.delayed++
-  if (world.trace.story && arrivesAt > now) traceJob(world, job, `waits for ${id}: somebody is on the way`)
+  if (world.trace.story && arrivesAt > now) traceJob(world, job, `waits for ${id}: a person is on the way`)
 }
 
 function traceQueue(world: World, crew: number, why: string): void {
@@ -109,7 +109,7 @@ function openingOf({ plan }: World, crew: number, time: number): number {
   return hours === undefined || time > plan.to ? time : plan.from + nextOpening(hours, time - plan.from)
 }
 
-/** Returns a time before which nobody of a crew arrives at a job that waits now. */
+/** Returns a time before which no person of a crew arrives at a job that waits now. */
 export function earliestArrival(world: World, crew: number): number {
   const { now } = world
   const { queue, taken } = stateOf(world, crew)

@@ -14,7 +14,7 @@ declare module '../world/part.js' {
     /** A repair reaches a step that waits for `wait.what`. Its owner sets `isOver`, or calls `endWait` later. */
     waitBegan(world: World, wait: Wait): void
     /**
-     * Adds to `at` a time before which no wait of `source` for `what` ends. If nobody adds one, the nodes of the source
+     * Adds to `at` a time before which no wait of `source` for `what` ends. If no part adds one, the nodes of the source
      * are simulated message by message for as long as it waits.
      */
     findWaitEnds(world: World, source: SourceIndex, what: string, at: number[]): void
