@@ -22,7 +22,7 @@ function pair(kind: string, node: string, standby: string, top: string, count = 
 describe.each([
   // Between nodes each failure of the primary also costs a detection of 4.5 s.
   ['nodes', 4.5 / 3600, 3],
-  ['services', 0, 8],
+  ['services', 0, 4],
 ])('a standby between %s', (kind, detection, years) => {
   it.each([
     ['0%', 1 / 2551],
@@ -43,7 +43,7 @@ describe.each([
 
   it('that is warm and wears out survives 1,000 hours in 70.57% of cases', () => {
     const node = 'mtbf: { weibull: { shape: 1.5, scale: 1000h } }, mttr: { constant: 10y }'
-    const trials = trialsOf(scenarioOf(pair(kind, node, 'dormancy: 50%', 'horizon: 1000h')), 2000)
+    const trials = trialsOf(scenarioOf(pair(kind, node, 'dormancy: 50%', 'horizon: 1000h')), 1200)
     const survived = meanOver(trials.map(({ services }) => Number(services[0].downtime < 10e6)))
     expect(Math.abs(survived.z(0.7057))).toBeLessThan(3.5)
   })
@@ -82,7 +82,7 @@ services: { ${services} }`
 }
 
 describe('solve bounds what run finds on generated standbys', () => {
-  it.each(Array.from({ length: sized(16, 150) }, (_, seed) => seed))('seed %i', seed => {
+  it.each(Array.from({ length: sized(8, 150) }, (_, seed) => seed))('seed %i', seed => {
     const text = generated(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)

@@ -52,7 +52,7 @@ export function tryFailover(world: World, s: ServiceIndex): boolean {
   return state.stage === 'allowed'
 }
 
-/** Lets the next member serve without a draw. A start after a repair and a planned hand-over are no failovers. */
+/** Lets the next member serve without a draw. A start after a repair and a planned hand-over do not fail. */
 export function allowStart(world: World, s: ServiceIndex): void {
   const state = stateOf(world, s)
   if (state.stage === 'open') state.stage = 'allowed'
