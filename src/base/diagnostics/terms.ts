@@ -93,10 +93,6 @@ export const terms: readonly Term[] = [
     'MTBF',
     'Mean time between failures. In a report it is the time from the start of an outage to the start of the next: MTTF plus MTTR. The key `mtbf` is the mean time for which a part is up, which is also called MTTF.',
   ),
-  term(
-    'reliability',
-    'The chance that a system which is all up and new has no outage within a period, by default a year. Availability is a share of time instead.',
-  ),
   term('MTTF', 'Mean time to failure: from the end of an outage to the start of the next.'),
   term('MTTR', 'Mean time to repair: from the start of an outage to its end.'),
   term(
@@ -130,6 +126,10 @@ export const terms: readonly Term[] = [
   term(
     'quorum, majority',
     'A set of members that is enough to elect a leader or to commit a write. Usually it is a majority: two of three, or three of five.',
+  ),
+  term(
+    'reliability',
+    'The chance that a system which is all up and new has no outage within a period, by default a year. Availability is a share of time instead.',
   ),
   term(
     'retry storm',
