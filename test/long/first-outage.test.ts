@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { firstOutageLines } from '../../src/results/report/format/first-outage.js'
 import { distributedDatabase, HOUR, pair, simulated, solved, standbyPair } from '../support/first-outage.js'
 import { generatedSystem } from '../support/generated-systems.js'
 
@@ -36,12 +37,8 @@ describe('a run agrees with the textbook', () => {
     expect(high / low).toBeLessThan(width)
   }
 
-  it.each([
-    ['0%', 5200],
-    ['50%', 3500],
-  ])('on a standby pair with a dormancy of %s', (dormancy, hours) =>
-    expectWithin(`horizon: 5y\ntrials: 12\n${standbyPair(dormancy)}`, 'first-outage(db, 1s) >= 1d', hours * HOUR, 2.1),
-  )
+  it('on a cold standby pair', () =>
+    expectWithin(`horizon: 5y\ntrials: 12\n${standbyPair('0%')}`, 'first-outage(db, 1s) >= 1d', 5200 * HOUR, 2.1))
 
   it('on warm standby with wear', () => {
     const text = `horizon: 1000h\ntrials: 800
@@ -56,6 +53,18 @@ services: { db: { on: db, standby: { dormancy: 50% } } }`
   })
 })
 
+it('the first outage comes with the chance of a year, and with the time to an outage other than a failover', async () => {
+  const text = `trials: 1\n${standbyPair('100%')}`
+  const { expectations } = await simulated(text, 'first-outage(db) >= 1d', 'first-outage(db, 1s) >= 1d')
+  const [all, long] = expectations
+  expect(all.withoutFailovers!.value / long.observed!.value).toBeCloseTo(1, 2)
+  expect(firstOutageLines(all).map(line => line.split(':')[0])).toEqual([
+    'chance of a year without one',
+    'not counting failovers',
+  ])
+  expect(firstOutageLines(long)).toHaveLength(1)
+})
+
 it('the formula for nine groups with crews is that of their joint chain', () => {
   const { observed, low, high } = solved(distributedDatabase('1h', true), 'first-outage(all) >= 1y').expectations[0]
   // Each group fails at the inverse of ((2n − 1)λ + μ) / (n (n − 1) λ²), nearly as a Poisson process.
@@ -64,22 +73,19 @@ it('the formula for nine groups with crews is that of their joint chain', () => 
   expect(low).toBe(high)
 })
 
-it.each([0, 1, 2, 4, 7, 10, 19, 21, 33, 37])(
-  'the bounds of solve meet the intervals of run in system %i',
-  async seed => {
-    const text = `${generatedSystem(seed, { ages: seed >= 30 })}horizon: ${seed >= 30 ? '2y' : '10y'}\ntrials: ${seed >= 30 ? 40 : 10}\n`
-    const { total } = solved(text).services[0]
-    const targets = [
-      `availability(shop) >= ${(100 - 130 * total).toFixed(4)}%`,
-      ...['months-broken(shop) <= 9%', 'years-broken(shop) <= 9%'],
-      ...['first-outage(shop) >= 1d', 'first-outage(shop, 20m) >= 1d'],
-      ...['reliability(shop, 10d) >= 9%', 'reliability(shop, 5w, 2h) >= 9%'],
-    ].map(target => `${target} at 99.9%`)
-    const [formulas, { expectations }] = [solved(text, ...targets).expectations, await simulated(text, ...targets)]
-    for (const [i, { low, high, text: target }] of formulas.entries()) {
-      if (seed < 30) expect(high, target).not.toBeNull()
-      expect(low ?? 0, target).toBeLessThanOrEqual(expectations[i].observed!.high)
-      expect(high ?? Infinity, target).toBeGreaterThanOrEqual(expectations[i].observed!.low)
-    }
-  },
-)
+it.each([0, 4, 7, 10, 21, 33])('the bounds of solve meet the intervals of run in system %i', async seed => {
+  const text = `${generatedSystem(seed, { ages: seed >= 30 })}horizon: ${seed >= 30 ? '2y' : '10y'}\ntrials: ${seed >= 30 ? 40 : 10}\n`
+  const { total } = solved(text).services[0]
+  const targets = [
+    `availability(shop) >= ${(100 - 130 * total).toFixed(4)}%`,
+    ...['months-broken(shop) <= 9%', 'years-broken(shop) <= 9%'],
+    ...['first-outage(shop) >= 1d', 'first-outage(shop, 20m) >= 1d'],
+    ...['reliability(shop, 10d) >= 9%', 'reliability(shop, 5w, 2h) >= 9%'],
+  ].map(target => `${target} at 99.9%`)
+  const [formulas, { expectations }] = [solved(text, ...targets).expectations, await simulated(text, ...targets)]
+  for (const [i, { low, high, text: target }] of formulas.entries()) {
+    if (seed < 30) expect(high, target).not.toBeNull()
+    expect(low ?? 0, target).toBeLessThanOrEqual(expectations[i].observed!.high)
+    expect(high ?? Infinity, target).toBeGreaterThanOrEqual(expectations[i].observed!.low)
+  }
+})

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { NO_UPPER_BOUND } from '../../../src/results/index.js'
 import { observed } from '../../../src/results/report/format/expectation.js'
-import { firstOutageLines } from '../../../src/results/report/format/first-outage.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { HOUR, pair, simulated, standbyPair } from '../../support/first-outage.js'
+import { HOUR, pair, simulated } from '../../support/first-outage.js'
 
 const DAY = 24 * HOUR
 const site = (faults: string): string => `trials: 3\nservices: { site: {} }\nfaults: { ${faults} }\n`
@@ -73,18 +72,6 @@ services: { db: { on: db, protocol: { raft: {} } } }`
   it('counts periods of a microsecond without a loop over them', async () => {
     const { expectations } = await simulated(`trials: 2\n${pair('100h', '2h')}`, 'reliability(db, 1us) >= 99%')
     expect(expectations[0].verdict).toBe('pass')
-  })
-
-  it('comes with the chance of a year, and with the time to an outage other than a failover', async () => {
-    const text = `trials: 1\n${standbyPair('100%')}`
-    const { expectations } = await simulated(text, 'first-outage(db) >= 1d', 'first-outage(db, 1s) >= 1d')
-    const [all, long] = expectations
-    expect(all.withoutFailovers!.value / long.observed!.value).toBeCloseTo(1, 2)
-    expect(firstOutageLines(all).map(line => line.split(':')[0])).toEqual([
-      'chance of a year without one',
-      'not counting failovers',
-    ])
-    expect(firstOutageLines(long)).toHaveLength(1)
   })
 
   it('changes no event', async () => {

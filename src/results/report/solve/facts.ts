@@ -13,7 +13,7 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { qualifierOf } from '../run/maintenance.js'
-import { chanceText, chanceValue, overTimeFacts } from './over-time.js'
+import { chanceText, chanceValue, digitsOf, overTimeFacts } from './over-time.js'
 
 /** The one period of all downtimes in a report. */
 export interface Period {
@@ -202,7 +202,8 @@ function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExp
     case 'duration':
       return metric === 'first-outage' ? longTime(value) : duration(value)
     case 'share':
-      if (metric === 'reliability' || metric.endsWith('-broken')) return chanceValue(value, full ? 4 : 3)
+      if (metric === 'reliability' || metric.endsWith('-broken'))
+        return chanceValue(value, full ? 4 : digitsOf({ value, low: low!, high }))
       return shareInterval(exactly(value))
     default:
       return numberInterval(exactly(value))

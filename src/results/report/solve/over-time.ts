@@ -24,13 +24,17 @@ export function chanceValue(chance: number, digits: number): string {
   return `${(100 * chance).toFixed(Math.min(14, Math.max(0, digits - 1 - exponent)))}%`
 }
 
+/** A third digit needs bounds within a hundredth. */
+export const digitsOf = ({ value, low, high }: SolvedFigure): number =>
+  (high ?? 1) - low <= 0.01 * Math.min(value, 1 - value) ? 3 : 2
+
 export function chanceText(one: SolvedFigure, withBounds = false): string {
   const width = (one.high ?? 1) - one.low
   if (width > 0.999) return 'unknown'
   const size = Math.min(one.value, 1 - one.value)
   return figureText(
     one,
-    chance => chanceValue(chance, width <= (withBounds ? NEAR : 0.01) * size ? 3 : 2),
+    chance => chanceValue(chance, withBounds ? 3 : digitsOf(one)),
     !withBounds && width <= NEAR * size,
   )
 }
