@@ -18,6 +18,7 @@ import { type Reading, report } from '../shape/reading.js'
 import { reportRefusal } from '../shape/scalar.js'
 import { hasObjective } from '../slas.js'
 import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
+import { type Line, lineOf, type Piece, reportPiece } from './expectation-line.js'
 
 /** Ids of all possible subjects of expectations. */
 type Subjects = { readonly [K in SubjectKind]: ReadonlySet<string> }
@@ -36,18 +37,6 @@ export function subjectsOf(parts: Record<`${SubjectKind}s`, Parts> & { readonly 
 }
 
 const mostExpectations = 1000
-
-/** A part of an expectation with its place in the line. */
-interface Piece {
-  readonly text: string
-  readonly at: number
-}
-
-interface Line {
-  readonly tree: ScalarTree
-  readonly reading: Reading
-  piece(name: string): Piece | null
-}
 
 export function resolveExpectations(
   lines: readonly ExpectationLine[],
@@ -117,14 +106,6 @@ export function whyNoMetric(
   return measure.ofWorkload
     ? 'needs a target about the `request-availability` or `good-minutes` of the same workload'
     : 'needs a target about the `availability` of the same service'
-}
-
-function lineOf(tree: ScalarTree, match: RegExpExecArray | null, reading: Reading): Line {
-  const piece = (name: string): Piece | null => {
-    const text = match?.groups?.[name]
-    return text === undefined ? null : { text, at: match?.indices?.groups?.[name]?.[0] ?? 0 }
-  }
-  return { tree, reading, piece }
 }
 
 function resolveLine(
@@ -263,23 +244,6 @@ function boundOf(
   if (measure === null || threshold === null || level === null) return null
   const op = line.piece('op')!.text.replace('≥', '>=').replace('≤', '<=') as Expectation['op']
   return { text: line.tree.text.trim(), ...measure, op, threshold, level }
-}
-
-function reportPiece(
-  line: Line,
-  code: string,
-  piece: Piece,
-  message: ReturnType<typeof say>,
-  meant: string | null,
-  help: ReturnType<typeof say>[] = [],
-): null {
-  const place = partOf(line.tree, piece.at, piece.text.length)
-  const suggestion =
-    meant === null || line.tree.offset === null
-      ? null
-      : { text: say`did you mean ${meant}?`, edits: [{ span: spanOf(place), replacement: meant }] }
-  report(line.reading, code, place, message, { suggestion, help })
-  return null
 }
 
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map([

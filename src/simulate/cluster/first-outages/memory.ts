@@ -27,7 +27,7 @@ export function memoryOf(plan: Plan, needed: readonly ServiceIndex[], sources: r
     if (processFaultsOn(scenario, members).length > 0 && members.some(n => nodes[n].process?.supervisor))
       return `supervisors of ${id} count restarts`
     if (sharding !== undefined && sharding.copysets === undefined && sharding.shards < MANY_SHARDS)
-      return `each trial places the shards of ${id} anew`
+      return `each trial has its own placement of the shards of ${id}`
     if (new Set(leadersOf(plan, s).map(leader => failuresOf(plan, leader, needed, own))).size > 1)
       return `it matters which member of ${id} leads`
   }

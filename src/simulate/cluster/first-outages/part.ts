@@ -16,7 +16,7 @@ declare module '../world/state.js' {
 }
 
 interface FirstOutageState {
-  /** `starting`: the warm-up was too short for the first election, which is no outage. */
+  /** `starting`: the warm-up was too short for the first election, which is not an outage. */
   stage: 'waiting' | 'starting' | 'started'
   /** The sources that may have a fault. */
   changed: SourceIndex[]

@@ -27,7 +27,7 @@ export interface FirstOutagePlan {
   /** The service, its member services and its hard dependencies. */
   readonly needed: readonly ServiceIndex[]
   readonly sources: ReadonlySet<SourceIndex>
-  /** Why a return to all up is no new start; null if it is one. */
+  /** Why a return to all up is not a new start; null if it is one. */
   readonly memory: string | null
   /** Time after a return to all up in which members may still catch up or take the lead back. */
   readonly settling: number

@@ -15,7 +15,7 @@ import { failingOfService } from './determined.js'
 export const countsOf = ({ firstOutages }: ServiceSummary, question: FirstOutageQuestion): FirstOutageCounts =>
   firstOutages!.find(counts => isSameQuestion(counts, question))!
 
-/** Why a return to all up is no new start for service `s`; null if it is one. */
+/** Why a return to all up is not a new start for service `s`; null if it is one. */
 export const memoryIn = ({ firstOutages }: Plan, s: number): string | null =>
   firstOutages.find(({ service }) => service === s)!.memory
 

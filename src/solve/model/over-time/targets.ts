@@ -8,7 +8,7 @@ import { type FirstOutage, firstOutageOf, hasFailovers } from './first-outage.js
 import { workOf } from './outage-lengths.js'
 import { periodsBroken } from './periods-broken.js'
 
-/** What a target may cost, and what a figure may that nobody has asked for. Work is in nodes of diagrams. */
+/** What a target may cost, and what a figure may that no target asks for. Work is in nodes of diagrams. */
 const EFFORT = {
   asked: { mostStates: 4000, work: 3e7 },
   cheap: { mostStates: 60, work: 3e5 },

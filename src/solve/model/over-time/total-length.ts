@@ -48,7 +48,7 @@ export class TotalLength {
     return survival(this.#random[0], x - this.#fixed - 0.5)
   }
 
-  /** The chance that it is at least `x`. A failure that takes no time is no outage, and reaches nothing. */
+  /** The chance that it is at least `x`. A failure that takes no time is not an outage, and reaches nothing. */
   reaches(x: number): number {
     if (x === 0) return this.#fixed > 0 ? 1 : 1 - this.#random.reduce((all, step) => all * cdf(step, 0), 1)
     const rest = x - this.#fixed
