@@ -27,6 +27,7 @@ describe('the short text of solve', () => {
         ✗ availability(checkout) >= 99.99%  99.93854% (exact)
             down 26m 33s a month, 6.1 times the error budget of 4m 19s
             9.12 outages a year, MTTR 35m 24s
+            about 47.5% of months are over the budget
             caused by   cache crashes            63%  single point of failure
                         zone eu-1a loses power   37%  single point of failure
                         6 others                 <1%
