@@ -18,6 +18,7 @@ const shop = (rules: string, more = '', failure = ''): string =>
 
 const DOWN = "{ alert: Down, expr: 'up == 0', for: 5m }"
 const DISK = "{ alert: Disk, expr: 'disk_free_bytes < 1e9' }"
+const FREQUENT = ', mtbf: 9d, repair: { detect: pager, repair: 1h }'
 const PAGED = ', mtbf: 90d, repair: { detect: pager, repair: 1h }'
 
 /** Problems with detectors that are made of alert rules. */
@@ -68,10 +69,14 @@ export const pagerPages: readonly CodePage[] = [
     'R480',
     'repairs that no page began',
     'A repair with `detect: NAME` waits for a page of that detector. These repairs still waited when their trials ended, and no rule was going to page. Their downtime grows with the horizon, so the long run is worse than the figures.',
+    shop(errors(), '', FREQUENT),
+    shop(DOWN, '', FREQUENT),
   ),
   notePage(
     'R481',
     'the time until a page, in formulas',
     'Formulas evaluate the rules for each failure alone, and use the mean time until its page. Verdicts allow for any times of scrapes and evaluations, and for failures that follow each other closely. They assume that further errors never keep an alert from firing. `nines run` simulates every page.',
+    shop(DOWN, '', PAGED),
+    shop(DOWN, '', ', mtbf: 90d, repair: { detect: 6m, repair: 1h }'),
   ),
 ]

@@ -143,7 +143,7 @@ function warnOfSilence(ref: Reference, { share, nodes }: FailureAlone, reading: 
     words('its repair waits until something else pages, or to the end of the trial'),
     share === 0 && nodes.length > 0
       ? say`no request fails, so only a rule such as ${'up == 0'} can page for it`
-      : say`add a rule that does, or write the time after which somebody notices: ${'detect: 4h'}`,
+      : say`add a rule that does, or write the time after which a person notices: ${'detect: 4h'}`,
   ]
   report(reading, 'S363', ref.place, say`no rule of ${ref.value} pages for this failure`, { help }, 'warning')
 }

@@ -8,12 +8,12 @@ import type { BoundedEstimate } from './bounds.js'
 import type { Model } from './model.js'
 
 /** The chance that another failure is in the windows of the rules, or in Alertmanager, while one waits. */
-function chanceOfCompany({ scenario, components, periodic }: Model, { pager, isOutage }: PageWait): number {
+function chanceOfOverlap({ scenario, components, periodic }: Model, { pager, isOutage }: PageWait): number {
   const { nodes, domains, faults, pagers = [] } = scenario
   const isPoisson =
     [...nodes, ...domains].every(({ failures }) => failures.every(({ lifetime }) => lifetime.kind === 'exponential')) &&
     faults.every(({ when }) => when.kind === 'law' && when.law.kind === 'exponential')
-  // A failure that is no outage by itself counts only in company.
+  // A failure that fails no request by itself counts only when it overlaps with another.
   if (!isOutage || !isPoisson || periodic.size > 0) return 1
   const reach = 2 * pagers[pager].memory
   return Math.min(1, sum(components.map(({ unavailability, rate }) => unavailability + rate * reach)))
@@ -25,15 +25,15 @@ const extremes = new WeakMap<Model, readonly Model[]>()
 function extremesOf(model: Model): readonly Model[] {
   const { scenario } = model
   if (pageWaitsOf(scenario).length === 0) return []
-  const delayed = (delayOf: (wait: PageWait, company: number) => number): Model =>
+  const delayed = (delayOf: (wait: PageWait, overlap: number) => number): Model =>
     model.changed(
-      withPageDelays(scenario, wait => constant(delayOf(wait, chanceOfCompany(model, wait)))),
+      withPageDelays(scenario, wait => constant(delayOf(wait, chanceOfOverlap(model, wait)))),
       model.tuning,
     )
   if (!extremes.has(model))
     extremes.set(model, [
-      delayed(({ least }, company) => (1 - company) * least),
-      delayed(({ most, pager }, company) => most! + company * scenario.pagers![pager].config.groupInterval),
+      delayed(({ least }, overlap) => (1 - overlap) * least),
+      delayed(({ most, pager }, overlap) => most! + overlap * scenario.pagers![pager].config.groupInterval),
     ])
   return extremes.get(model)!
 }

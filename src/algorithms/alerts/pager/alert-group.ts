@@ -22,7 +22,7 @@ export function setFiring(group: AlertGroup, config: PagerConfig, alert: number,
   group.due ??= group.firstFlush + Math.ceil(passed / config.groupInterval) * config.groupInterval
 }
 
-/** Returns the firing alerts that nobody has been told of. If there are any, the flush is a page. */
+/** Returns the firing alerts that no notification has had. If there are any, the flush is a page. */
 export function flushGroup(group: AlertGroup, now: number): number[] {
   const notified = new Set(group.notified)
   group.notified = [...group.firing]

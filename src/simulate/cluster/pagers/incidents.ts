@@ -49,7 +49,7 @@ function countOutage(world: World, p: number, unnoticed: PageOutcome): void {
   countIncident(watch.detection, watch.tally, noticed ?? missed)
 }
 
-/** Somebody who has been paged sees all that is wrong, so every waiting repair goes on. */
+/** A person who has been paged sees all that is wrong, so every waiting repair goes on. */
 export function noticeIncidents(world: World, watch: PagerWatch, rule: number, isNewPage: boolean): void {
   const { now } = world
   const noticed = (cause: number, since: number, downtime: number) =>

@@ -52,12 +52,14 @@ function observeAll(world: World): void {
 
 /** A time before which no page comes. It is known only if faults alone change the service while a group leaps. */
 function earliestPage(world: World, p: number): number {
-  const { scenario, sources, groups } = world.plan
+  const { scenario, sources, watches } = world.plan
   const { service: s } = scenario.pagers![p]
   const service = scenario.services[s]
   const isControlled =
     (scenario.kubernetes ?? scenario.restarts ?? scenario.operations ?? service.replacement) !== undefined
-  const isPassive = service.redundancy.kind === 'k-of-n' || groups.length === 1
+  // A protocol may lose its leader by itself while the heartbeats of another group are skipped.
+  const groups = watches.length + scenario.services.filter(({ redundancy }) => redundancy.kind !== 'k-of-n').length
+  const isPassive = service.redundancy.kind === 'k-of-n' || groups === 1
   if (isControlled || !isPassive || servicesNeeded(service).length > 0) return world.now
   let earliest = prometheusOf(world, p).next
   for (const [source, { services, pager }] of sources.entries()) {
