@@ -50,17 +50,16 @@ export {
 } from './metrics.js'
 export { dependenciesOf, needsAll, receiversOf, servicesNeeded, servicesUsed } from './nesting.js'
 export { timetablesOf } from './operations.js'
+export type { Pager, PageWait } from './pagers.js'
 export {
   alertNamesOf,
   allDetectors,
   jitterOf,
-  type Pager,
-  type PageWait,
   pagerAt,
   pageWaitsOf,
   scrapeTargetsOf,
   withPageDelays,
-} from './pagers.js'
+} from './paging.js'
 export { missingPeriod, periodBoundaries } from './periods.js'
 export { printResolved } from './print.js'
 export { type ProcessSettings, type Restart, type Supervisor, strikesProcess, usualProcess } from './processes.js'

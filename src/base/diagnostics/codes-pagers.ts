@@ -65,7 +65,7 @@ export const pagerPages: readonly CodePage[] = [
     shop(errors(), '', PAGED),
     shop(`${errors()}\n${DOWN}`, '', PAGED),
   ),
-  notePage(
+  warningPage(
     'R480',
     'repairs that no page began',
     'A repair with `detect: NAME` waits for a page of that detector. These repairs still waited when their trials ended, and no rule was going to page. Their downtime grows with the horizon, so the long run is worse than the figures.',

@@ -1,4 +1,4 @@
-import { pageWaitsOf } from '../pagers.js'
+import { pageWaitsOf } from '../paging.js'
 import type { BreachFinder } from './rules.js'
 
 export const pagedRepairs: BreachFinder = {

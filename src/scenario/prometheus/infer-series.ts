@@ -1,4 +1,5 @@
 /** Finds out from alert rules which of their series count failed requests, and which are the `up` of a service. */
+
 import {
   ERROR_RATIO,
   type LabelMatcher,
@@ -8,6 +9,7 @@ import {
   selectorsOf,
 } from '../../algorithms/alerts/index.js'
 import { partsOf, recordingsOf } from '../../algorithms/alerts/pager/index.js'
+import { byText } from '../../base/numerics/index.js'
 import { type Counters, labelsFor, type Matchers, OUTCOMES } from './series-labels.js'
 
 const NAME = '__name__'
@@ -36,7 +38,7 @@ function scrapedBy(rules: readonly PromRule[], expression: PromRule['expression'
       return scrapedBy(rules, inner, depth + 1).map(own => [...own, ...lacking(passed, own)])
     })
   })
-  return [...new Map(all.map(one => [one.map(pairText).sort().join(), one])).values()].slice(0, MOST_SELECTORS)
+  return [...new Map(all.map(one => [one.map(pairText).sort(byText).join(), one])).values()].slice(0, MOST_SELECTORS)
 }
 
 const lacking = (matchers: Matchers, other: Matchers): Matchers =>

@@ -1,4 +1,5 @@
 import { bootError, TOLERANCE } from './assumptions.js'
+import type { BoundedEstimate } from './bounded-estimate.js'
 import type { Component } from './component.js'
 import { marginsOfGroups } from './dependent/bounds.js'
 import { domainUnavailability } from './domains.js'
@@ -11,14 +12,7 @@ import type { Model } from './model.js'
 import { overPageDelays } from './page-delays.js'
 import type { CompiledTopEvent } from './top-event.js'
 
-/** The estimate of a metric, with bounds for its true value; null for no bound. */
-export interface BoundedEstimate {
-  readonly observed: number
-  readonly low: number
-  readonly high: number | null
-  /** What lies between the bounds, as a plural noun; empty if they are equal. */
-  readonly because: string
-}
+export type { BoundedEstimate }
 
 export const exactly = (value: number): BoundedEstimate => ({ observed: value, low: value, high: value, because: '' })
 

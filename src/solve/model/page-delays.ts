@@ -4,7 +4,7 @@ import { sum } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import type { Note } from '../../results/index.js'
 import { type PageWait, pageWaitsOf, withPageDelays } from '../../scenario/index.js'
-import type { BoundedEstimate } from './bounds.js'
+import type { BoundedEstimate } from './bounded-estimate.js'
 import type { Model } from './model.js'
 
 /** The chance that another failure is in the windows of the rules, or in Alertmanager, while one waits. */

@@ -36,8 +36,6 @@ export function compileFaultSources(
   const affectedBy = (effect: FaultEffect): Affected => affected(scenario, effect, nodesOfDomain, servicesOfNode)
   const finish = (source: Omit<Source, 'nodes' | 'services' | 'link'>): Source => ({
     ...source,
-    // A run-in has no services to watch, so it draws the time until a page.
-    ...(source.pager !== undefined && scenario.pagers === undefined && { repair: source.repair.map(timedPage) }),
     ...affectedBy(source.effect),
     link: linkFaultOf(source.effect, { nodes: scenario.nodes.length, nodesOfDomain }),
   })
@@ -57,8 +55,6 @@ export function compileFaultSources(
   for (const fault of scenario.faults) sources.push(finish(authorSource(fault)))
   return sources
 }
-
-const timedPage = (step: RepairStep): RepairStep => (step.waits === 'page' ? { ...step, waits: undefined } : step)
 
 const domainName = (domain: Domain): string => `${domain.kind} ${domain.id}`
 
