@@ -72,7 +72,7 @@ nodes: ${each(([id, count, mtbf]) => `${id}: { count: ${count}, mtbf: ${mtbf}, m
 services:
   database: { depends-on: [${groups.map(([id]) => `s${id}`)}] }
 ${groups.map(([id, , , needs]) => `  s${id}: { on: ${id}, needs: ${needs} }`).join('\n')}`
-    expectShare(text, 16, 3.49783e-6, 0.16)
+    expectShare(text, 30, 3.49783e-6, 0.13)
   })
 })
 
@@ -221,7 +221,7 @@ describe('rare outages', () => {
   }
 
   it.each(traps)('%s gives no wrong pass', async (_, text, least) => {
-    const verdicts = await verdictsOf(text, least / 1.1, 20, 3)
+    const verdicts = await verdictsOf(text, least / 1.1, 20, 2)
     expect(verdicts).not.toContain('pass')
     expect(verdicts).toContain('unknown')
   })

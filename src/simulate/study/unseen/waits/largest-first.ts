@@ -3,6 +3,7 @@
  * a cause. But trials can lack only about ten occurrences, and those are at most the ten largest that the figures allow.
  * So the occurrences are ranked by their size, and cut into causes of which each is rare until trials reach its rank.
  */
+import type { Scenario } from '../../../../scenario/index.js'
 import { enoughOutages, type MissedCause, missedOf, type OutageCause } from '../missed.js'
 
 /** Occurrences of about equal size. */
@@ -28,12 +29,15 @@ interface Rank {
   readonly longRun: { share: number; rate: number }
 }
 
-export function largestFirst(all: readonly Occurrences[], horizon: number): MissedCause[] {
+export function largestFirst(all: readonly Occurrences[], { horizon, start }: Scenario): MissedCause[] {
+  // A trial that starts in the steady state may also begin within one.
+  const countOf = ({ occasions, inTrials, share }: Occurrences): number =>
+    occasions * inTrials * horizon + (start === 'steady' ? share : 0)
   const sizeOf = ({ share, occasions }: Occurrences): number => Math.min(Number.MAX_VALUE, share / occasions)
   const ranks = new Map<number, Rank>()
   let [passed, limit] = [0, FIRST_RANK]
   for (const one of all.filter(({ share }) => share > 0).sort((a, b) => sizeOf(b) - sizeOf(a))) {
-    const count = one.occasions * one.inTrials * horizon
+    const count = countOf(one)
     for (let left = 1; left > 0; ) {
       const room = limit >= enoughOutages ? Infinity : limit - passed
       const part = left * count <= room ? left : room / count

@@ -154,7 +154,7 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
   const failovers = [...long.values()].flatMap(({ crew, label, rate }) =>
     crew === undefined ? [] : ofWaitingFault(plan, failoverId(crew), label, rate),
   )
-  return [...largestFirst(all, plan.scenario.horizon), ...failovers]
+  return [...largestFirst(all, plan.scenario), ...failovers]
 }
 
 /** The same for a cause that lasts as long as one fault, which has this rate. */
@@ -186,5 +186,5 @@ const ofLoad = (plan: Plan, load: LoadTail, rate: number): readonly MissedCause[
         inTrials: shareInTrials(plan, [load], wait),
       }
     })
-    return largestFirst(all, plan.scenario.horizon)
+    return largestFirst(all, plan.scenario)
   })
