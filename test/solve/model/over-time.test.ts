@@ -80,6 +80,11 @@ services: { db: { on: db } }`
     expect(renderSolveText(result)).toContain('not counting failovers: 110d 10h')
   })
 
+  it('does not take a repair without a mean for none', () => {
+    const heavy = pair('100h', '{ pareto: { minimum: 1h, shape: 0.9 } }')
+    expect(only(heavy, 'first-outage(db) <= 200h').verdict).toBe('not-solved')
+  })
+
   it('decides nothing that depends on faults at given times', () => {
     const text = `${pair('100h', '2h')}faults: { oops: { at: 1h, crash: db, for: 1m } }`
     const { expectations } = solved(text, 'first-outage(db) >= 1d', 'first-outage(db) >= 1y')

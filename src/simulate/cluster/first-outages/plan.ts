@@ -67,6 +67,7 @@ export function firstOutagesOf(plan: Plan): FirstOutagePlan[] {
     )
     const settling = sum([
       ...leads,
+      ...(scenario.pagers ?? []).map(({ memory }) => memory),
       // An outage that is still in the windows of alert rules brings the next page forward.
       ...[...new Set(sources.flatMap(f => plan.sources[f].pager ?? []))].map(p => scenario.pagers![p].memory),
       ...needed.map(s => plan.settle[s] + timesIn([services[s].redundancy, services[s].standby])),

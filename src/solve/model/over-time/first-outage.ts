@@ -34,6 +34,9 @@ export interface FirstOutage {
 export function firstOutageOf(model: Model, s: number, asked: OutagesAsked): FirstOutage {
   let answer: Answer | undefined
   const bounded = (find: (answer: Answer) => Range): BoundedEstimate | string => {
+    // Components take such a time for endless, which holds only in the long run.
+    const endless = model.components.find(({ meanUp, meanDown }) => meanUp === Infinity || meanDown === Infinity)
+    if (endless !== undefined) return `a time of ${endless.label} has no mean; use \`nines run\``
     try {
       answer ??= answerTo(model, s, asked)
       const { low, value, high } = find(answer)

@@ -1,9 +1,11 @@
 /** The metrics that depend on more than shares of time and rates, for targets and for the figures of a service. */
+
 import { yearLength } from '../../../base/units/index.js'
 import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService } from '../../../results/index.js'
 import { allowedShare, type Measure, periodOf } from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounds.js'
 import type { Model } from '../model.js'
+import { overPageDelays } from '../page-delays.js'
 import { type FirstOutage, firstOutageOf, hasFailovers } from './first-outage.js'
 import { workOf } from './outage-lengths.js'
 import { periodsBroken } from './periods-broken.js'
@@ -18,6 +20,8 @@ const EVALUATIONS = 300
 
 type Found = BoundedEstimate | string
 
+const withPages = (model: Model, of: (model: Model) => Found): Found => overPageDelays(model, of(model), of)
+
 const known = new WeakMap<Model, Map<string, FirstOutage>>()
 
 function firstOutage(
@@ -29,7 +33,15 @@ function firstOutage(
 ): FirstOutage {
   const own = known.get(model) ?? known.set(model, new Map()).get(model)!
   const key = `${s} ${minLength} ${withFailovers} ${mostStates}`
-  if (!own.has(key)) own.set(key, firstOutageOf(model, s, { minLength, withFailovers, mostStates }))
+  if (!own.has(key)) {
+    const each = new Map<Model, FirstOutage>()
+    const of = (one: Model): FirstOutage =>
+      each.get(one) ?? each.set(one, firstOutageOf(one, s, { minLength, withFailovers, mostStates })).get(one)!
+    own.set(key, {
+      mean: () => withPages(model, one => of(one).mean()),
+      reliability: period => withPages(model, one => of(one).reliability(period)),
+    })
+  }
   return own.get(key)!
 }
 
@@ -52,7 +64,7 @@ export function firstOutageFor(model: Model, s: number, measure: Measure, withFa
 export function periodsBrokenFor(model: Model, s: number, { metric }: Measure, work = EFFORT.asked.work): Found {
   const allowed = allowedShare(model.scenario, { subject: model.scenario.services[s].id })
   if (allowed === null) return 'there is no formula; use `nines run`'
-  return periodsBroken(model, s, periodOf(metric)!, allowed, work)
+  return withPages(model, one => periodsBroken(one, s, periodOf(metric)!, allowed, work))
 }
 
 const fieldOf = <K extends string>(key: K, found: Found | null): { [key in K]?: SolvedFigure } =>
