@@ -23,7 +23,7 @@ export interface AdvisedChange {
   readonly unavailability: number
   /** Whether the upper bound of the unavailability meets the target, and not only its estimate. */
   readonly meets: boolean
-  /** Present if the figure depends on hours or distributions that the formulas only estimate. */
+  /** Present if the figure depends on hours, distributions or manual failovers that the formulas only estimate. */
   readonly isEstimate?: true
   /** The change in the scenario file, with the steps before it. Absent if no key of the file expresses it. */
   readonly edits?: readonly ScenarioEdit[]
@@ -36,6 +36,9 @@ export interface ScenarioEdit {
   /** The value as one line of YAML; null removes the key. */
   readonly value: string | null
 }
+
+/** A change of crews or spares comes early in the advice if it removes this share of the downtime. */
+export const LARGE_GAIN = 0.25
 
 /** Whether less downtime helps to meet a target. */
 export const limitsDowntime = ({ metric, op }: { readonly metric: string; readonly op: string }): boolean =>

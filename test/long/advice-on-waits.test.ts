@@ -78,6 +78,40 @@ describe('advice on people, spares and warnings', () => {
   })
 })
 
+describe('the steps where bounds are loose', () => {
+  const STORE = `crews: { site: { hours: Mon-Fri 09:00-17:00, response: 30m } }
+nodes: { db: { count: 3, mtbf: 60d, mttr: 2h, crew: site, spares: { count: 1, restock: 5d } } }
+services: { db: { on: db, needs: 2 } }`
+  const adviceOf = (text: string) => servicesOf(load(text))[0].advice!
+  const said = (changes: readonly { instruction: string }[]) => changes.map(({ instruction }) => instruction)
+
+  it('shorten the waits, end by the estimate without a mark, and pass a run', async () => {
+    const text = file(STORE, '99.95%')
+    const { steps, alternatives } = adviceOf(text)
+    expect(said(steps)).toEqual(['Keep a second spare for db', 'Let site work every day, 09:00-17:00'])
+    expect(steps[1]).toMatchObject({ meets: false, isEstimate: true })
+    expect(alternatives[0].instruction).toContain('Add a fourth db node')
+    const on = fake({ files: { 'a.yaml': editedText(text, steps[1].edits!)! }, experiments })
+    await main(['run', 'a.yaml', '--trials', '200'], { ...on.environment, cpus: 1 })
+    expect(on.out()).toMatch(/^PASS/)
+  })
+
+  it('count several spares as one step', () => {
+    const disks = `nodes: { db: { count: 12, mtbf: 120d, mttr: 1h, spares: { count: 1, restock: 14d } } }
+services: { db: { on: db, needs: 10 } }`
+    const text = file(disks, '99.9%')
+    const { steps } = adviceOf(text)
+    expect(said(steps)).toEqual(['Keep 4 spares for db instead of 1'])
+    expect(editedText(text, steps[0].edits!)).toContain('count: 4, restock')
+  })
+
+  it('leave out a shorter wait that a later step makes needless', () => {
+    const { steps, alternatives } = adviceOf(file(withCrew('count: 1'), '99.999%'))
+    expect(said(steps)).toEqual(['Add a third db node'])
+    expect(said(alternatives)).toContain('Add a second person to ops')
+  })
+})
+
 describe('a failing run that mostly waits', () => {
   const told = async (text: string) => {
     const on = fake({ files: { 'a.yaml': file(text, '99.97%') }, experiments })
@@ -87,7 +121,7 @@ describe('a failing run that mostly waits', () => {
 
   it('names the hours or the spares', async () => {
     expect(await told(FILES['office hours'])).toContain('Let ops work around the clock')
-    expect(await told(FILES.spares)).toContain('Keep a spare for db')
+    expect(await told(FILES.spares)).toContain('Keep 4 spares for db instead of none')
   })
 
   it('names them where formulas have no advice', async () => {

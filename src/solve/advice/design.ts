@@ -18,18 +18,23 @@ export interface SolvedDesign {
 }
 
 /** What repairs wait for: the size of a crew, its hours or its days, a stock, and the time of a response or delivery. */
-type WaitKind = 'crew' | 'hours' | 'days' | 'spare' | 'delay'
+const WAIT_KINDS = ['crew', 'hours', 'days', 'spare', 'delay'] as const
+type WaitKind = (typeof WAIT_KINDS)[number]
 
 /** `members` and `domains` change the structure. The others change times, waits, false alarms or the share of a fault. */
 export type ChangeKind = 'members' | 'domains' | 'failover' | 'alarms' | WaitKind | FailureTime | FaultPart
 
 export const isStructural = (kind: ChangeKind): boolean => kind === 'members' || kind === 'domains'
 
+export const isOfWaits = (kind: ChangeKind): boolean => WAIT_KINDS.some(one => one === kind)
+
 export interface Described {
   /** The wording of `Change.what`. */
   readonly what: string
   readonly instruction: string
   readonly names: readonly string[]
+  /** The instruction to make the change several times in a row. */
+  readonly repeated?: (times: number) => string
 }
 
 /** A possible change: its description, and the design with it. */

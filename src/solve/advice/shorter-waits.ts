@@ -31,6 +31,7 @@ function ofCrew({ id, count, hours, response }: Crew): Setting[] {
     {
       ...{ kind: 'crew', what: `${id}: a crew of ${count + 1}`, ...setTo('count', `${count + 1}`) },
       instruction: `Add ${further(count + 1)} person to ${id}`,
+      repeated: times => `Add ${times} people to ${id} (${count + times} in all)`,
     },
   ]
   if (hours !== undefined) {
@@ -58,6 +59,7 @@ function ofStock({ id, count, restock }: SpareStock): Setting[] {
   const more: Setting = {
     ...{ kind: 'spare', what: `${id}: a stock of ${count + 1}`, names: [id] },
     instruction: count === 0 ? `Keep a spare for ${id}` : `Keep ${further(count + 1)} spare for ${id}`,
+    repeated: times => `Keep ${count + times} spares for ${id} instead of ${count || 'none'}`,
     edit: draft => draft.withEdits([{ path: [...path, 'count'], value: `${count + 1}` }]),
   }
   const sooner = (length: number): Setting => ({

@@ -1,11 +1,12 @@
 import { nearly } from '../../base/numerics/index.js'
-import type { Advice, AdvisedChange } from '../../results/index.js'
+import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../results/index.js'
 import { needsQuorum, type Scenario } from '../../scenario/index.js'
 import { isEstimate, noTuning, serviceBounds } from '../model/index.js'
 import { candidatesFor } from './changes.js'
 import {
   type CandidateChange,
   type ChangeKind,
+  isOfWaits,
   isStructural,
   type LazyChanges,
   placesOf,
@@ -21,6 +22,10 @@ const MOST_ALTERNATIVES = 4
 const MOST_VOTERS = 7
 /** A step is small if it removes less than this share of the unavailability. */
 const SMALL = 0.05
+/** Where bounds are loose, the steps end when this multiple of the estimate meets the target. */
+const MARGIN = 1.25
+/** A large gain from shorter waits counts this many times, because further nodes only hide that repairs wait. */
+const WAITS_FIRST = 2.5
 
 /**
  * How much the gain of a change counts. A team can add or move a node or buy a spare today, and people take longer. It
@@ -50,13 +55,29 @@ export interface Goal {
 }
 
 /** A change that was made in the file, if the file can express it. */
-interface Applied {
-  readonly what: string
+interface Applied extends Pick<CandidateChange, 'kind' | 'what' | 'repeated'> {
   readonly solved: SolvedDesign
   readonly advised: AdvisedChange
-  /** The upper bound of the unavailability without the rest, or its estimate if it has no bound. */
+  /** The figure that must meet the target for the steps to end, without the rest. */
   readonly high: number
 }
+
+/** Whether the figure depends on hours, on distributions of waits, or on manual failovers. Its bounds are then loose. */
+const isLoose = ({ model, topEvent }: SolvedDesign, s: number): boolean =>
+  isEstimate(model, topEvent) ||
+  model.needed(s).some(n => {
+    const found = model.failover(n)
+    return found !== null && 'estimate' in found && (found.estimate.manual?.unavailability ?? 0) > 0
+  })
+
+/** The upper bound, or the estimate if there is none. A loose bound would ask for steps that the service does not need. */
+function cautious(solved: SolvedDesign, s: number, bound: number | null): number {
+  const { unavailability } = solved
+  return isLoose(solved, s) ? Math.min(bound ?? 1, MARGIN * unavailability) : (bound ?? unavailability)
+}
+
+const shortensMuch = (kind: ChangeKind, gain: number, from: SolvedDesign): boolean =>
+  isOfWaits(kind) && gain >= LARGE_GAIN * from.unavailability
 
 /** Steps to the target, each the best after those before it, and other single changes. */
 export function changesToTarget(
@@ -65,18 +86,21 @@ export function changesToTarget(
   search: Search,
 ): Pick<Advice, 'steps' | 'alternatives'> {
   const { s, target, rest } = goal
-  const steps: Applied[] = []
+  let steps: Applied[] = []
   let singles: SolvedChange[] = []
-  let last = { solved: start, high: serviceBounds(start.model, s, start.topEvent).high ?? start.unavailability }
+  let last = { solved: start, high: cautious(start, s, serviceBounds(start.model, s, start.topEvent).high) }
   while (steps.length < MOST_STEPS && !target.isMetBy(last.high + rest)) {
     const { solved: from, high } = last
     // Bounds are assumed to keep their ratio to the estimate.
     const needed = from.unavailability * (1 - Math.max(0, target.allowed - rest) / high)
-    const scoreOf = (kind: ChangeKind, gain: number): number => nearly(WEIGHT[kind] * Math.min(needed, gain))
+    const scoreOf = (kind: ChangeKind, gain: number): number =>
+      nearly(WEIGHT[kind] * (shortensMuch(kind, gain, from) ? WAITS_FIRST : 1) * Math.min(needed, gain))
     const score = ({ kind, solved }: SolvedChange): number => scoreOf(kind, from.unavailability - solved.unavailability)
     const isWorth = ({ kind, mostGain }: LazyChanges, found: readonly SolvedChange[]): boolean =>
       steps.length === 0 || found.every(one => scoreOf(kind, mostGain) >= score(one))
     const candidates = [...survivingDomainLoss(from, s, MOST_STEPS - steps.length), ...candidatesFor(from, s)]
+    // Chains of queues take much work, so the search may end before it has tried every kind.
+    candidates.sort((a, b) => Number(isOfWaits(b.kind)) - Number(isOfWaits(a.kind)))
     const isAllowed = ({ kind, what, design }: CandidateChange): boolean =>
       // A time is halved only once, or any target would seem within reach.
       isStructural(kind) ? !overgrows(design.scenario, from.design.scenario) : steps.every(step => step.what !== what)
@@ -92,8 +116,32 @@ export function changesToTarget(
     steps.push(...next)
     last = next[next.length - 1]
   }
-  const advised = steps.map(step => step.advised)
-  return { steps: advised, alternatives: alternativesOf(singles, advised, start, goal, search) }
+  const alternatives = alternativesOf(singles, steps, start, goal, search)
+  // Shorter waits came first. They are not needed if a later step is enough by itself.
+  const isLater = ({ what }: Applied): boolean => steps.slice(1).some(step => step.what === what)
+  const alone = alternatives.find(one => isLater(one) && isEnough(one, goal))
+  if (alone !== undefined && isOfWaits(steps[0].kind)) {
+    alternatives.splice(alternatives.indexOf(alone), 1)
+    alternatives.push(steps[0])
+    steps = [alone]
+  }
+  return { steps: withoutRepeats(steps), alternatives: alternatives.map(({ advised }) => advised) }
+}
+
+const isEnough = ({ advised, high, solved }: Applied, { s, target, rest }: Goal): boolean =>
+  advised.meets || (isLoose(solved, s) && target.isMetBy(high + rest))
+
+/** A second, a third and a fourth spare are one step. */
+function withoutRepeats(steps: readonly Applied[]): AdvisedChange[] {
+  const isSame = (a: Applied, b?: Applied): boolean =>
+    a.repeated !== undefined && a.kind === b?.kind && a.advised.names?.[0] === b.advised.names?.[0]
+  let first = 0
+  return steps.flatMap((step, i) => {
+    if (isSame(step, steps[i + 1])) return []
+    const [{ repeated }, times] = [steps[first], i + 1 - first]
+    first = i + 1
+    return repeated === undefined || times === 1 ? step.advised : { ...step.advised, instruction: repeated(times) }
+  })
 }
 
 const overgrows = (after: Scenario, before: Scenario): boolean =>
@@ -110,7 +158,7 @@ function firstPossible(all: readonly SolvedChange[], from: SolvedDesign, goal: G
     for (const part of [...(change.after ?? []), change]) {
       const step = applied(part, from, goal, search)
       steps.push(step)
-      if (step === null || step.advised.meets) break
+      if (step === null || isEnough(step, goal)) break
     }
     if (steps.every(step => step !== null) && !mayHarm(steps[steps.length - 1].solved, from, goal, search)) return steps
   }
@@ -119,22 +167,24 @@ function firstPossible(all: readonly SolvedChange[], from: SolvedDesign, goal: G
 
 function alternativesOf(
   singles: readonly SolvedChange[],
-  steps: readonly AdvisedChange[],
+  steps: readonly Applied[],
   start: SolvedDesign,
   goal: Goal,
   search: Search,
-): AdvisedChange[] {
-  const found: AdvisedChange[] = []
+): Applied[] {
+  const found: Applied[] = []
   for (const change of singles) {
     if (found.length === MOST_ALTERNATIVES) break
+    // The last place is for a change of something other than waits.
+    if (isOfWaits(change.kind) && found.filter(({ kind }) => isOfWaits(kind)).length === MOST_ALTERNATIVES - 1) continue
     // A later step is worth a second row only if it is enough by itself.
     const known = goal.target.isMetBy(change.solved.unavailability + goal.rest) ? steps.slice(0, 1) : steps
-    if ([...known, ...found].some(({ instruction }) => instruction === change.instruction)) continue
+    if ([...known, ...found].some(({ advised }) => advised.instruction === change.instruction)) continue
     if (search.isExhausted()) break
     const one = applied(change, start, goal, search)
-    if (one !== null && !mayHarm(one.solved, start, goal, search)) found.push(one.advised)
+    if (one !== null && !mayHarm(one.solved, start, goal, search)) found.push(one)
   }
-  return found.sort((a, b) => Number(b.meets) - Number(a.meets))
+  return found.sort((a, b) => Number(isEnough(b, goal)) - Number(isEnough(a, goal)))
 }
 
 /** Reads the edited file and solves it, so that the figure is the one that the user will get. Null if the file is refused. */
@@ -144,7 +194,7 @@ function applied(
   { s, target, rest }: Goal,
   search: Search,
 ): Applied | null {
-  const { what, instruction, names, times, design, kind } = change
+  const { what, instruction, names, times, design, kind, repeated } = change
   search.countReads(design.scenario, REREAD)
   const read = times ? design.draft?.withTimes(times.family, times.time, times.factor) : design.draft?.reread()
   if (!read && isStructural(kind)) return null
@@ -159,10 +209,10 @@ function applied(
     names,
     unavailability,
     meets: high !== null && target.isMetBy(high + rest),
-    ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true as const }),
+    ...(isLoose(solved, s) && { isEstimate: true as const }),
     ...(edits && { edits }),
   }
-  return { what, solved, advised, high: high ?? solved.unavailability }
+  return { kind, what, repeated, solved, advised, high: cautious(solved, s, high) }
 }
 
 /** Whether another service misses its target after a change of the structure, and by more than before. True if there is no work left to find out. */

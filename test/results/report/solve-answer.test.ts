@@ -116,6 +116,24 @@ describe('advice', () => {
     expect(linesOf({ steps }, true)).toHaveLength(5)
   })
 
+  it('gives an estimate no mark, and says how to confirm it, although another change has one', () => {
+    const lines = linesOf({ steps: [{ ...step(9), isEstimate: true }], alternatives: [step(19, true), step(1)] })
+    expect(lines).toEqual([
+      'Add node 9: about 99.90%, 1/10 of the downtime',
+      'or add node 19: 99.950% ✓',
+      'by formulas; confirm an estimate with nines run or compare',
+    ])
+  })
+
+  it.each([1, 2, 4])('keeps a row for a change that shortens long waits, after %d steps', length => {
+    const edits = [{ path: ['nodes', 'db', 'spares', 'count'], value: '1' }]
+    const spare = { instruction: 'Keep a spare', unavailability: 0.005, meets: false, edits }
+    const steps = Array.from({ length }, (_, i) => step(9 + i, i === length - 1))
+    const lines = linesOf({ steps, alternatives: [step(20, true), step(21, true), spare] })
+    expect(lines).toHaveLength(4)
+    expect(lines[2]).toMatch(/^or (just )?keep a spare: 99.50%/)
+  })
+
   it('says what it could not reach or confirm', () => {
     expect(linesOf({ steps: [step(1)], truncated: true }).at(-1)).toBe(
       'by formulas; none of these reaches 99.8%; the search was cut short',

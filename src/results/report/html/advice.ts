@@ -6,7 +6,7 @@ import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { availabilityAfter } from '../format/exact.js'
 import { counted, duration } from '../format/numbers.js'
-import { type AdviceRow, adviceRemark, adviceRows, effectText, outcomeText } from '../run/advice.js'
+import { type AdviceRow, adviceRemark, adviceRows, effectText, isUnconfirmed, outcomeText } from '../run/advice.js'
 import type { Period } from '../solve/facts.js'
 
 /**
@@ -22,9 +22,11 @@ export function adviceFigure(advice: Advice, period: Period): Content {
   const rows = adviceRows(advice)
   if (rows.length === 0 || before === null) return aside(`No advice: ${why}.`)
   const goal = formatAvailability(Math.min(1, target))
-  const finding = steps.at(-1)?.meets
-    ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}`
-    : `These changes bring it closer to the target of ${goal}`
+  const byEstimate = steps.slice(-1).some(step => isUnconfirmed(step, target)) ? ', by the estimate' : ''
+  const finding =
+    steps.at(-1)?.meets || byEstimate !== ''
+      ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
+      : `These changes bring it closer to the target of ${goal}`
   return changesFigure(rows, { finding, before, target, period, remark: adviceRemark(advice) })
 }
 

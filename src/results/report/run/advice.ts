@@ -1,6 +1,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { formatAvailability } from '../../../base/units/index.js'
-import type { Advice, AdvisedChange } from '../../index.js'
+import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
 import { type Block, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
 import { availabilityAfter } from '../format/exact.js'
@@ -9,6 +9,7 @@ import { counted, grouped, percent } from '../format/numbers.js'
 const TITLE = 'would help'
 export const MOST_ROWS = 3
 export const CUT_SHORT = 'the search was cut short'
+const TO_CONFIRM = 'confirm an estimate with nines run or compare'
 
 /** A change as a row. Its text begins with `and` if it builds on the row above, and with `or` if it does not. */
 export interface AdviceRow extends AdvisedChange {
@@ -18,16 +19,38 @@ export interface AdviceRow extends AdvisedChange {
 export const joined = (word: string, { instruction }: Pick<AdvisedChange, 'instruction'>): string =>
   `${word} ${instruction.replace(/^[A-Z](?=[a-z]+ )/, letter => letter.toLowerCase())}`
 
-/** The steps, then the alternatives. If the steps do not fit, the last row stands for the rest of them. */
-export function adviceRows({ steps, alternatives }: Advice, most = Infinity): AdviceRow[] {
+/** Whether only the estimate of a change meets the target, and not its loose upper bound. */
+export const isUnconfirmed = ({ meets, isEstimate, unavailability }: AdvisedChange, target: number): boolean =>
+  !meets && isEstimate === true && unavailability <= target
+
+/** The steps, then the alternatives. A change that shortens long waits always has a row. */
+export function adviceRows({ steps, alternatives, target, before }: Advice, most = Infinity): AdviceRow[] {
+  const reaches = (one: AdvisedChange): boolean => one.meets || isUnconfirmed(one, target)
+  const ofWaits = alternatives.filter(
+    one => shortensWaits([one]) && one.unavailability <= (1 - LARGE_GAIN) * (before ?? 0),
+  )
+  // If the steps reach the target, one screen leaves out the other alternatives that miss it.
+  const isBrief = most < Infinity && steps.slice(-1).some(reaches)
+  const shown = alternatives.filter(one => !isBrief || reaches(one) || ofWaits.includes(one))
+  const rows = rowsOf(steps, shown, most)
+  if (ofWaits.length === 0 || shortensWaits(rows)) return rows
+  const others = [...shown.slice(0, Math.max(0, most - 1 - steps.length)), ofWaits[0]]
+  return rowsOf(steps, others, most, most - 1)
+}
+
+/** If the steps need more than `mostSteps` rows, the last of these stands for the rest of them. */
+function rowsOf(
+  steps: readonly AdvisedChange[],
+  alternatives: readonly AdvisedChange[],
+  most: number,
+  mostSteps = most,
+): AdviceRow[] {
   const chain = steps.map((step, i) => ({ ...step, text: i === 0 ? step.instruction : joined('and', step) }))
-  if (chain.length > most) {
-    const text = `and ${counted(chain.length - most + 1, 'more change')} (--details)`
-    return [...chain.slice(0, most - 1), { ...chain[chain.length - 1], text }]
+  if (chain.length > mostSteps) {
+    const text = `and ${counted(chain.length - mostSteps + 1, 'more change')} (--details)`
+    chain.splice(mostSteps - 1, Infinity, { ...chain[chain.length - 1], text })
   }
-  // If the steps meet the target, one screen leaves out the alternatives that miss it.
-  const shown = most < Infinity && steps.at(-1)?.meets ? alternatives.filter(({ meets }) => meets) : alternatives
-  const others = shown.map((one, i) => ({
+  const others = alternatives.map((one, i) => ({
     ...one,
     text: i + chain.length === 0 ? one.instruction : joined(chain.length > 1 && i === 0 ? 'or just' : 'or', one),
   }))
@@ -49,16 +72,19 @@ export function effectText(before: number, after: number): string {
 }
 
 /** Whether one of the rows changes a crew or a stock of spares. */
-export const shortensWaits = (rows: readonly AdviceRow[]): boolean =>
+export const shortensWaits = (rows: readonly AdvisedChange[]): boolean =>
   rows.some(({ edits = [] }) => edits.some(({ path }) => path[0] === 'crews' || path[2] === 'spares'))
 
 /** How the figures were obtained, and what they cannot say. */
-export function adviceRemark({ target, steps, alternatives, truncated, why }: Advice): string {
+export function adviceRemark(advice: Advice, rows = adviceRows(advice)): string {
+  const { target, steps, alternatives, truncated, why } = advice
   const all = [...steps, ...alternatives]
   const isNear = all.some(({ unavailability }) => unavailability <= target)
   const goal = formatAvailability(Math.min(1, target))
   const outcome = isNear ? `only a run can confirm ${goal}` : `none of these reaches ${goal}`
-  const parts = ['by formulas', why, all.some(({ meets }) => meets) ? '' : outcome, truncated ? CUT_SHORT : '']
+  const unmet = all.some(({ meets }) => meets) ? '' : outcome
+  const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
+  const parts = ['by formulas', why, caveat, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
 }
 
@@ -71,7 +97,7 @@ export function adviceBlock(advice: Advice, format: ReportFormat, details = fals
   const { before, target, why } = advice
   const rows = adviceRows(advice, format === 'text' && !details ? MOST_ROWS : Infinity)
   if (rows.length === 0 || before === null) return factsBlock([{ label: TITLE, value: `no advice: ${why}` }])
-  if (format === 'text') return sentences(rows, before, adviceRemark(advice), target)
+  if (format === 'text') return sentences(rows, before, adviceRemark(advice, rows), target)
   return {
     kind: 'ranking',
     titles: [TITLE, 'availability', 'effect'],
