@@ -262,7 +262,7 @@ expect:
 
 describe('codes', () => {
   it('in the source all have a page, and every page has its code in the source', () => {
-    const files = ['src/scenario', 'src/algorithms/protocols', 'src/app/cli'].flatMap(room =>
+    const files = ['src/scenario', 'src/algorithms/protocols', 'src/app/cli', 'src/base/incidents'].flatMap(room =>
       readdirSync(room, { recursive: true, encoding: 'utf8' }).map(name => join(room, name)),
     )
     const used = files

@@ -33,7 +33,7 @@ describe.each(shippedNames)('the scenario %s', name => {
     expect(expectations.filter(({ verdict }) => verdict !== 'pass')).toEqual([])
     for (const { downtime, causes, phases } of services) {
       expect(causes.reduce((sum, cause) => sum + cause.downtime, 0)).toBe(downtime)
-      expect(phases.detect + phases.decide + phases.restore + phases.repair).toBe(downtime)
+      expect(Object.values(phases).reduce((sum, time) => sum + time)).toBe(downtime)
     }
   })
 

@@ -1,3 +1,4 @@
+import { CHARGE_PHASES } from '../../src/base/units/index.js'
 import type { Fault, FaultEffect, Scenario } from '../../src/scenario/index.js'
 import { compile, type Plan, startWorld, type World } from '../../src/simulate/cluster/index.js'
 import { Trace, type TraceRecord } from '../../src/simulate/kernel/index.js'
@@ -24,11 +25,11 @@ export function turns(records: readonly TraceRecord[], service: string): [number
 /** Downtime of a service by cause and phase: `{ 'zone a: power/repair': 5 }`. */
 export function spent(world: World, service: number): { [charge: string]: number } {
   const { tallies } = world.state.services[service].ledger
-  const phases = ['detect', 'decide', 'restore', 'repair']
+  const { length } = CHARGE_PHASES
   return Object.fromEntries(
     Object.entries(tallies).map(([key, tally]) => {
-      const cause = world.plan.causes[Math.floor(Number(key) / 4)]
-      return [`${cause.id}/${phases[Number(key) % 4]}`, tally.downtime]
+      const cause = world.plan.causes[Math.floor(Number(key) / length)]
+      return [`${cause.id}/${CHARGE_PHASES[Number(key) % length]}`, tally.downtime]
     }),
   )
 }

@@ -18,7 +18,6 @@ const shop = (rules: string, more = '', failure = ''): string =>
 
 const DOWN = "{ alert: Down, expr: 'up == 0', for: 5m }"
 const DISK = "{ alert: Disk, expr: 'disk_free_bytes < 1e9' }"
-const FREQUENT = ', mtbf: 9d, repair: { detect: pager, repair: 1h }'
 const PAGED = ', mtbf: 90d, repair: { detect: pager, repair: 1h }'
 
 /** Problems with detectors that are made of alert rules. */
@@ -69,8 +68,8 @@ export const pagerPages: readonly CodePage[] = [
     'R480',
     'repairs that no page began',
     'A repair with `detect: NAME` waits for a page of that detector. These repairs still waited when their trials ended, and no rule was going to page. Their downtime grows with the horizon, so the long run is worse than the figures.',
-    shop(errors(), '', FREQUENT),
-    shop(DOWN, '', FREQUENT),
+    shop(errors(), '', PAGED),
+    shop(DOWN, '', PAGED),
   ),
   notePage(
     'R481',
