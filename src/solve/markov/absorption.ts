@@ -37,15 +37,13 @@ export function meanTimeToAbsorption(
 }
 
 /**
- * The chances that the chain has been absorbed by a time, from state 0, and that it has not.
- *
- * @throws {AnalysisLimitError} if it takes more than `mostWork` multiplications
+ * Returns the chances that the chain has been absorbed by a time, from state 0, and that it has not. That function
+ * throws an `AnalysisLimitError` if it takes more than `mostWork` multiplications.
  */
-export function absorptionBy(
+export function absorptionOverTime(
   chain: Chain,
   isAbsorbing: (state: number) => boolean,
-  time: number,
   mostWork = MOST_WORK,
-): Absorption {
-  return isAbsorbing(0) ? { absorbed: 1, survived: 0 } : absorptionOf(merged(chain, isAbsorbing), time, mostWork)
+): (time: number) => Absorption {
+  return isAbsorbing(0) ? () => ({ absorbed: 1, survived: 0 }) : absorptionOf(merged(chain, isAbsorbing), mostWork)
 }

@@ -16,26 +16,37 @@ export interface Absorption {
 const SETTLED = 1e-11
 /** States below this share are too close to underflow to settle. */
 const TINY = 1e-280
-/** The shortest matrix covers so many steps on average, and is squared at least so often. */
+/** The shortest matrix covers so many steps on average. */
 const SHORT = 0.5
-const LEAST_SQUARINGS = 10
 /** Its Poisson series has so many terms. */
 const TERMS = 24
+/** A chain may always take so many steps. They keep the digits of an absorption that is more than `TERMS` steps away. */
+const LEAST_STEPS = 1000
+/** Steps may not settle. So where squaring is possible, they get only this share of its work. */
+const TRY = 0.05
 
-/** @param chain its last state is the absorbing one */
-export function absorptionOf(chain: Chain, time: number, mostWork: number): Absorption {
+/**
+ * Returns the chances by time. An integral asks for hundreds of times, so all share their steps and their matrices.
+ *
+ * @param chain its last state is the absorbing one
+ */
+export function absorptionOf(chain: Chain, mostWork: number): (time: number) => Absorption {
   // The margin lets each state keep some of its chance in a step, so that the steps cannot oscillate.
   const pace = 1.125 * chain.reduce((most, { rates }) => Math.max(most, sum(rates)), 0)
-  if (pace * time === 0) return { absorbed: 0, survived: 1 }
   const steps = new Steps(chain, pace)
-  let [short, squarings] = [pace * time, 0]
-  for (; short > SHORT || squarings < LEAST_SQUARINGS; squarings++) short /= 2
+  const [byStepping, bySquaring] = [stepping(steps), squaring(steps)]
   const n = chain.length
-  const ofSquaring = n * (n * n * squarings + TERMS * steps.work)
-  const found = byStepping(steps, pace * time, Math.min(mostWork, ofSquaring) / steps.work)
-  if (found !== null) return found
-  if (ofSquaring > mostWork) throw tooMuchWork(mostWork)
-  return absorptionIn(bySquaring(steps, short, squarings))
+  return time => {
+    if (pace * time === 0) return { absorbed: 0, survived: 1 }
+    let squarings = 0
+    for (let short = pace * time; short > SHORT; squarings++) short /= 2
+    const ofSquaring = n * (n * n * squarings + TERMS * steps.work)
+    const most = (ofSquaring > mostWork ? mostWork : ofSquaring * TRY) / steps.work
+    const found = byStepping(pace * time, Math.max(LEAST_STEPS, most))
+    if (found !== null) return found
+    if (ofSquaring > mostWork) throw tooMuchWork(mostWork)
+    return absorptionIn(bySquaring(pace * time, squarings))
+  }
 }
 
 const absorptionIn = (chances: Float64Array): Absorption => ({
@@ -71,29 +82,43 @@ class Steps {
   }
 }
 
-/** Null if it takes more than `most` steps. */
-function byStepping(steps: Steps, mean: number, most: number): Absorption | null {
-  const spread = 12 * Math.sqrt(mean)
-  const [first, last] = [Math.max(0, Math.floor(mean - spread)), Math.ceil(mean + spread) + 100]
+/** Returns the chances after a Poisson number of steps with this mean; null if that takes more than `most` steps. */
+function stepping(steps: Steps): (mean: number, most: number) => Absorption | null {
   let chances = steps.start(0)
-  let earlier = chances
-  for (let step = 0, look = 16; step < first; step++) {
-    if (step > most) return null
-    if (step === look) {
-      if (isSettled(earlier, chances)) return atConstantRate(steps, chances, step, mean)
-      earlier = chances
-      look *= 2
-    }
+  let [earlier, look] = [chances, 16]
+  let settled: { readonly chances: Float64Array; readonly taken: number } | undefined
+  const history = [absorptionIn(chances)]
+  const takeStep = (): void => {
     chances = steps.after(chances)
+    const taken = history.push(absorptionIn(chances)) - 1
+    if (taken !== look || settled !== undefined) return
+    if (isSettled(earlier, chances)) settled = { chances, taken }
+    earlier = chances
+    look *= 2
   }
-  return last > most ? null : absorptionIn(poissonMean(steps, chances, mean, first, last))
+  return (mean, most) => {
+    const spread = 12 * Math.sqrt(mean)
+    const [first, last] = [Math.max(0, Math.floor(mean - spread)), Math.ceil(mean + spread) + 100]
+    const early = Math.min(first, most)
+    while (settled === undefined && history.length <= early) takeStep()
+    if (settled !== undefined && settled.taken <= early)
+      return atConstantRate(steps, settled.chances, settled.taken, mean)
+    if (last > most) return null
+    while (history.length <= last) takeStep()
+    let [absorbed, survived] = [0, 0]
+    for (let step = first, weight = 1; step <= last; weight *= mean / ++step) {
+      absorbed += weight * history[step].absorbed
+      survived += weight * history[step].survived
+    }
+    return { absorbed: absorbed / (absorbed + survived), survived: survived / (absorbed + survived) }
+  }
 }
 
-/** The mean over a Poisson number of steps from `first` to `last`, given the chances after `first` steps. */
-function poissonMean(steps: Steps, start: Float64Array, mean: number, first: number, last: number): Float64Array {
+/** The chances after a Poisson number of steps whose mean is at most `SHORT`. */
+function afterShort(steps: Steps, start: Float64Array, mean: number): Float64Array {
   const total = new Float64Array(steps.size)
   let [chances, weight] = [start, 1]
-  for (let step = first; step <= last; step++) {
+  for (let step = 0; step <= TERMS; step++) {
     for (let i = 0; i < total.length; i++) total[i] += weight * chances[i]
     weight *= mean / (step + 1)
     chances = steps.after(chances)
@@ -117,20 +142,35 @@ function atConstantRate(steps: Steps, chances: Float64Array, taken: number, mean
   return { absorbed: Math.min(1, absorbed - survived * expm1(exponent)), survived: survived * exp(exponent) }
 }
 
-function bySquaring(steps: Steps, short: number, squarings: number): Float64Array {
-  let rows = Array.from({ length: steps.size }, (_, i) => poissonMean(steps, steps.start(i), short, 0, TERMS))
-  for (let round = 0; round < squarings; round++) {
-    const before = rows
-    rows = before.map(row => {
-      const next = new Float64Array(row.length)
-      for (let k = 0; k < row.length; k++) {
-        const [chance, onward] = [row[k], before[k]]
-        if (chance !== 0) for (let j = 0; j < next.length; j++) next[j] += chance * onward[j]
-      }
-      // Each squaring would double the rounding error in the sum of a row.
-      const all = sum(next)
-      return next.map(chance => chance / all)
-    })
+/** Returns the chances for a mean of at most `SHORT` × 2^squarings steps, with one matrix for each binary digit. */
+function squaring(steps: Steps): (mean: number, squarings: number) => Float64Array {
+  const powers: Float64Array[][] = []
+  return (mean, squarings) => {
+    while (powers.length < squarings) {
+      const before = powers.at(-1)
+      powers.push(
+        before?.map(row => times(row, before)) ??
+          Array.from({ length: steps.size }, (_, i) => afterShort(steps, steps.start(i), SHORT)),
+      )
+    }
+    let [chances, left, length] = [steps.start(0), mean, SHORT]
+    for (let k = 1; k < squarings; k++) length *= 2
+    for (let k = squarings - 1; k >= 0; k--, length /= 2) {
+      if (left < length) continue
+      chances = times(chances, powers[k])
+      left -= length
+    }
+    return afterShort(steps, chances, left)
   }
-  return rows[0]
+}
+
+function times(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
+  const next = new Float64Array(row.length)
+  for (let k = 0; k < row.length; k++) {
+    const [chance, onward] = [row[k], matrix[k]]
+    if (chance !== 0) for (let j = 0; j < next.length; j++) next[j] += chance * onward[j]
+  }
+  // Each squaring would double the rounding error in the sum of a row.
+  const all = sum(next)
+  return next.map(chance => chance / all)
 }

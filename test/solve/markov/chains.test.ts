@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { stationaryDistribution } from '../../../src/base/numerics/index.js'
 import {
-  absorptionBy,
+  absorptionOverTime,
   chainFrom,
   longRunShares,
   type Move,
@@ -73,7 +73,7 @@ describe('absorption', () => {
   it('takes forever if the chain can avoid it, and no time if it starts there', () => {
     const { chain } = chainFrom(0, (k): Move<number>[] => (k === 0 ? [1, 2].map(to => [to, 1]) : []))
     expect(meanTimeToAbsorption(chain, k => k === 1)).toBe(Infinity)
-    expectClose(absorptionBy(chain, k => k === 1, 1e6).absorbed, 0.5, 1e-10)
+    expectClose(absorptionOverTime(chain, k => k === 1)(1e6).absorbed, 0.5, 1e-10)
     expect(meanTimeToAbsorption(chain, k => k === 0)).toBe(0)
   })
 
@@ -86,7 +86,7 @@ describe('absorption', () => {
   ])('of a pair with μ = %d λ by the time %d has the chance of its two exponentials', (repairs, time) => {
     const fast = (3 + repairs + Math.sqrt((3 + repairs) ** 2 - 8)) / 2
     const slow = 2 / fast
-    const found = absorptionBy(repairShop(2, 1, 1, repairs), down => down === 2, time)
+    const found = absorptionOverTime(repairShop(2, 1, 1, repairs), down => down === 2)(time)
     expectClose(
       found.absorbed,
       (slow * Math.expm1(-fast * time) - fast * Math.expm1(-slow * time)) / (fast - slow),
@@ -97,14 +97,20 @@ describe('absorption', () => {
 
   it('keeps its digits in a large chain with a long time', () => {
     const { chain, states } = independent(Array(8).fill(1e-3), Array(8).fill(1))
-    const lumped = absorptionBy(repairShop(8, 8, 1e-3, 1), down => down === 8, 1e7)
-    expectClose(absorptionBy(chain, i => states[i] === 255, 1e7).absorbed, lumped.absorbed, 1e-9)
+    const lumped = absorptionOverTime(repairShop(8, 8, 1e-3, 1), down => down === 8)(1e7)
+    expectClose(absorptionOverTime(chain, i => states[i] === 255)(1e7).absorbed, lumped.absorbed, 1e-9)
     expectClose(lumped.absorbed, 1e7 / meanTimeToAbsorption(chain, i => states[i] === 255), 1e-6)
+  })
+
+  it('gives the same chances in any order of the times', () => {
+    const anew = () => absorptionOverTime(repairShop(4, 1, 1e-2, 1), down => down === 4)
+    const times = [1e9, 3, 1e4, 0.01, 700]
+    expect(times.map(anew())).toEqual(times.map(time => anew()(time)))
   })
 
   it('without repairs is that of independent lives', () => {
     const { chain, states } = independent([1, 2, 3], [0, 0, 0])
     const truth = [1, 2, 3].reduce((all, rate) => all * -Math.expm1(-rate * 1e-6), 1)
-    expectClose(absorptionBy(chain, i => states[i] === 7, 1e-6).absorbed, truth, 1e-12)
+    expectClose(absorptionOverTime(chain, i => states[i] === 7)(1e-6).absorbed, truth, 1e-12)
   })
 })

@@ -2,7 +2,7 @@
 
 import { exp, log, log1p, sum } from '../../../base/numerics/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
-import { absorptionBy, type Chain, meanTimeToAbsorption } from '../../markov/index.js'
+import { absorptionOverTime, type Chain, meanTimeToAbsorption } from '../../markov/index.js'
 import { chainOfComponents } from '../dependent/component-chain.js'
 import type { CompiledTopEvent } from '../top-event.js'
 import type { Parts } from './outage-lengths.js'
@@ -99,8 +99,9 @@ const STRAIGHT = 1e-10
 
 /** Once a chain has forgotten its start, the logarithm is a straight line, and costs nothing. */
 function logarithmOf(chain: Chain, isOver: (state: number) => boolean, work: number): (time: number) => number {
+  const absorptionBy = absorptionOverTime(chain, isOver, work)
   const at = (time: number): number => {
-    const { absorbed, survived } = absorptionBy(chain, isOver, time, work)
+    const { absorbed, survived } = absorptionBy(time)
     return absorbed < 0.5 ? log1p(-absorbed) : log(survived)
   }
   const rates = chain.slice(1).map(moves => sum(moves.rates))
