@@ -344,3 +344,27 @@ expect: [availability(s) >= 99.97%]`
     expect(services[0].unavailability.high).toBeGreaterThan(0.99 / 2400)
   })
 })
+
+describe('a rare wait for a crew', () => {
+  const upperBound = async (text: string) => {
+    const { unavailability } = (await study(`horizon: 1y\nseed: a\n${text}`, { trials: 5 })).services[0]
+    expect(unavailability.value).toBeLessThan(0.001)
+    return unavailability.high
+  }
+
+  it('counts behind the manual failover of another service', async () => {
+    const high = await upperBound(`crews: { c: {} }
+nodes: { u: { mtbf: 10d, mttr: 1m, crew: c }, big: { count: 2, mtbf: 20y, mttr: 900d } }
+services: { s: { on: u }, other: { on: big, standby: { manual: 30d, crew: c } } }`)
+    // Once in twenty years, the crew is away for thirty days. The node fails after ten of them.
+    expect(high).toBeGreaterThan(20 / (20 * 365))
+  })
+
+  it('counts if few responses are very late', async () => {
+    const high =
+      await upperBound(`crews: { c: { response: { mixture: [{ weight: 99.9%, law: 1m }, { weight: 0.1%, law: 30d }] } } }
+nodes: { u: { mtbf: 30d, mttr: 1m, crew: c } }
+services: { s: { on: u } }`)
+    expect(high).toBeGreaterThan(0.001)
+  })
+})

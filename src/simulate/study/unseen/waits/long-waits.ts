@@ -3,6 +3,7 @@
  * as independent. So the kinds of outages are computed for a series of fixed waits, and weighted by their probabilities.
  */
 import { constant, exponential } from '../../../../base/laws/index.js'
+import { sum } from '../../../../base/numerics/index.js'
 import { type RepairLoad, repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
 import { isLostForGood, type OutageKind, OutageKinds } from '../../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../../cluster/index.js'
@@ -31,19 +32,27 @@ interface Levels {
 
 const failoverId = (crew: number): string => `failover by ${crew}`
 
-/** A manual failover waits like a repair. It is too brief and too rare to hold up others, and its own time is counted elsewhere. */
-function failoverLoadsOf({ services }: Scenario): RepairLoad[] {
-  const crews = new Set(services.flatMap(({ manual }) => manual?.crew ?? []))
+/**
+ * A manual failover waits like a repair. Its own time is counted elsewhere, so its wait is that of a job without work.
+ * The failovers of each service are a further load, which holds up the others.
+ */
+function failoverLoadsOf(plan: Plan): RepairLoad[] {
+  const { services, crews = [] } = plan.scenario
   const none = constant(0)
-  return [...crews].map(crew => ({
-    crew,
-    ids: [failoverId(crew)],
-    life: exponential(FOREVER),
-    detect: none,
-    work: [none],
-    jobs: 1,
-    mostJobs: 1,
+  const job = { detect: none, jobs: 1, mostJobs: 1 }
+  const ofServices = services.flatMap(({ id, manual }, s): RepairLoad[] => {
+    if (manual?.crew === undefined) return []
+    const { crew, time } = manual
+    const kinds = longRunKindsOf(plan).of(s)
+    const rate = sum(kinds.map(kind => (kind.crew === crew ? kind.rate : 0)))
+    const life = exponential(Math.min(FOREVER, 1 / rate))
+    return [{ ...job, crew, ids: [`failover of ${id}`], life, work: [crews[crew].response ?? none, time] }]
+  })
+  const waits = [...new Set(ofServices.map(({ crew }) => crew!))].map(crew => ({
+    ...{ ...job, crew, ids: [failoverId(crew)] },
+    ...{ life: exponential(FOREVER), work: [none], mostJobs: 0 },
   }))
+  return [...waits, ...ofServices]
 }
 
 const knownLevels = remembered<Levels>()
@@ -51,7 +60,7 @@ const knownLevels = remembered<Levels>()
 const levelsOf = (plan: Plan): Levels =>
   knownLevels(plan, '', () => {
     const { scenario } = plan
-    const holdUps = holdUpsOf(scenario, [...repairLoadsOf(scenario), ...failoverLoadsOf(scenario)])
+    const holdUps = holdUpsOf(scenario, [...repairLoadsOf(scenario), ...failoverLoadsOf(plan)])
     const tails = holdUps.map(({ masses }) => tailOf(masses))
     const held = tails.filter(tail => tail[0] > NEGLIGIBLE)
     const low = Math.min(...held.map(tail => tail.findIndex(chance => chance < 0.7 * tail[0])))
@@ -133,7 +142,7 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
       const rate = Math.max(kind.rate, kind.unavailability / longest)
       return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
     })
-    const outages = held.reduce((sum, { kind }) => sum + kind.rate, 0)
+    const outages = sum(held.map(({ kind }) => kind.rate))
     return held.map(({ kind, loads }): Occurrences => {
       const { label, longest, failing } = kind
       const [chance, usual] = [chanceOfLevel(loads, level), long.get(label)]

@@ -46,10 +46,23 @@ export function holdUpsOf(scenario: Scenario, loads: readonly RepairLoad[]): Hol
     const parts = [
       ...(load.spares === undefined ? [] : [stocks[load.spares]]),
       ...(load.crew === undefined ? [] : [waitForOpening(crews[load.crew].hours, load)]),
-      ...(queue === null ? [] : [queue.wait, blockingOf(crews[load.crew!], load)]),
+      ...(queue === null ? [lateResponseOf(load)] : [queue.wait, blockingOf(crews[load.crew!], load)]),
     ]
     const includesWork = queue !== null && crews[load.crew!].count === 1
     return { load, masses: parts.reduce(plus), includesWork, persistence: queue?.persistence ?? 1 }
+  })
+}
+
+/**
+ * The formulas know only the mean of a response. This is the time by which one exceeds it. A response that outlasts
+ * several lives of its part counts once for each, because a hold-up is weighted as a share of time.
+ */
+function lateResponseOf({ work: [response], life }: RepairLoad): Masses {
+  const usual = mean(response)
+  if (usual === 0 || usual === Infinity) return NO_TIME
+  return massesOf(time => {
+    const late = survival(response, usual + time)
+    return late && late + (late * time + usual * equilibriumSurvival(response, usual + time)) / mean(life)
   })
 }
 
