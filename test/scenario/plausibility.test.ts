@@ -32,6 +32,7 @@ describe('warnings about what is hardly meant', () => {
   it.each([
     ['mtbf: 5m, mttr: 5m', []],
     ['mtbf: 5m, mttr: 301s', ['S302']],
+    ['mtbf: 1y, mttr: 1000000y', []],
     ['mtbf: 5m, repair: { diagnose: 3m, repair: 3m }', ['S302']],
     ['failures: { f: { mtbf: 1m, mttr: 2m } }', ['S302']],
   ])('a repair that takes longer than the part lasts: %s', (body, expected) => {

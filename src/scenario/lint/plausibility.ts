@@ -3,7 +3,7 @@ import { traitsFor } from '../../algorithms/protocols/index.js'
 import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.js'
 import { type Law, mean, quantile } from '../../base/laws/index.js'
 import { failuresBy, meanRepair, type RenewalCycle } from '../../base/laws/renewal/index.js'
-import { formatDuration, MINUTE, SECOND } from '../../base/units/index.js'
+import { formatDuration, MINUTE, SECOND, YEAR } from '../../base/units/index.js'
 import { thinned } from '../common-causes.js'
 import { presetOf } from '../failover-owners.js'
 import type { Nested } from '../language/domains.js'
@@ -96,6 +96,9 @@ function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
   }
 }
 
+/** A repair of a thousand years is how a file says that there is none. */
+const NEVER_REPAIRED = 1000 * YEAR
+
 function warnOfRepairs(root: Root, warn: Warn): void {
   const check = (what: Phrase, body: Failing) => {
     const place = body.mttr?.place ?? body.repair?.place
@@ -103,7 +106,7 @@ function warnOfRepairs(root: Root, warn: Warn): void {
     if (upTime === null || place === undefined) return
     const down = meanRepairOf(body)
     const up = mean(upTime)
-    if (!(down > up)) return
+    if (!(down > up) || (down >= NEVER_REPAIRED && down < Infinity)) return
     warn(
       'S302',
       place,
