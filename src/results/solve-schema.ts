@@ -106,6 +106,7 @@ const service = wholeService.extend({
     .pick({
       unavailability: true,
       total: true,
+      waiting: true,
       causes: true,
       changes: true,
       nextNine: true,

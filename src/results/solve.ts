@@ -135,7 +135,7 @@ export interface SolvedService {
 /** The figures of a service without maintenance. */
 export type SolvedUnplanned = Pick<
   SolvedService,
-  'unavailability' | 'total' | 'causes' | 'changes' | 'nextNine' | 'changesTruncated' | 'advice'
+  'unavailability' | 'total' | 'waiting' | 'causes' | 'changes' | 'nextNine' | 'changesTruncated' | 'advice'
 >
 
 /** Equal components, or the failovers of a service. */

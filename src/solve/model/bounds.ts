@@ -1,7 +1,7 @@
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { BoundedEstimate } from './bounded-estimate.js'
 import type { Component } from './component.js'
-import { marginsOfGroups } from './dependent/bounds.js'
+import { marginOfStoppedParts, marginsOfGroups } from './dependent/bounds.js'
 import { domainUnavailability } from './domains.js'
 import { earlyFactors } from './early-failures.js'
 import { type FailoverDowntime, TRUST } from './failover.js'
@@ -151,9 +151,11 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
     ],
     [groupsOf(model), ...marginsOfGroups(model, topEvent)],
     [FIRST_YEARS, 0, fastest === 1 ? 0 : changeBy((_, i) => early[i]) + (fastest - 1) * failovers],
-    ...(isSuspended
-      ? [['parts that do not age', changeBy(ageingShare), changeBy(part => 1 / ageingShare(part))] as const]
-      : []),
+    [
+      'parts that do not age',
+      (isSuspended ? changeBy(ageingShare) : 0) + marginOfStoppedParts(model, topEvent),
+      isSuspended ? changeBy(part => 1 / ageingShare(part)) : 0,
+    ],
   ]
 }
 

@@ -99,17 +99,22 @@ function merged(delays: readonly Delay[]): Delay[] {
 }
 
 /** The crew that repairs a component, and the mean time after which it gets the job. */
-function repairOf({ nodes, domains, faults }: Scenario, { id, part }: Component): { crew?: number; detect: number } {
-  const modes = (part.kind === 'node' ? nodes : domains)[part.index]?.failures
-  const cause = part.kind === 'fault' ? faults[part.index] : modes.find(({ name }) => id.endsWith(`/${name}`))
-  return { crew: cause?.crew, detect: cause?.repair === undefined ? 0 : mean(cause.repair.detect) }
+function repairOf(scenario: Scenario, { id, part }: Component): { crew?: number; ready: number } {
+  const { nodes, domains, faults, spares = [] } = scenario
+  const mode = (part.kind === 'node' ? nodes : domains)[part.index]?.failures.find(({ name }) =>
+    id.endsWith(`/${name}`),
+  )
+  const cause = part.kind === 'fault' ? faults[part.index] : mode
+  const stock = spares[(part.kind === 'node' ? mode?.spares : undefined) ?? -1]
+  const delivery = stock?.count === 0 ? mean(stock.restock) : 0
+  return { crew: cause?.crew, ready: Math.max(delivery, cause?.repair === undefined ? 0 : mean(cause.repair.detect)) }
 }
 
 /** Whether the only person of the crew begins the repair of the old primary before the failover has failed. */
 function isRepairedFirst(scenario: Scenario, { crew }: ManualFailover, one: Component | undefined, notice: number) {
   if (crew === undefined || one === undefined || scenario.crews![crew].count > 1) return false
   const repair = repairOf(scenario, one)
-  return repair.crew === crew && repair.detect <= notice
+  return repair.crew === crew && repair.ready <= notice
 }
 
 /**

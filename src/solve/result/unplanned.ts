@@ -1,13 +1,13 @@
-import type { SolvedCause, SolvedUnplanned } from '../../results/index.js'
+import type { SolvedCause, SolvedService, SolvedUnplanned } from '../../results/index.js'
 import type { Draft } from '../../scenario/index.js'
 import { adviceByFormula, improvements } from '../advice/index.js'
-import { causesOf, type UnplannedModel } from '../model/index.js'
+import { causesOf, figuresOfGroups, type UnplannedModel } from '../model/index.js'
 
 /** The figures of a service without maintenance. `causes` are those of all its downtime, whose share is `whole`. */
 export function solvedUnplanned(
   model: UnplannedModel,
   s: number,
-  { causes = [], total: whole }: { readonly causes?: readonly SolvedCause[]; readonly total: number },
+  { causes = [], total: whole, waiting }: Pick<SolvedService, 'causes' | 'total' | 'waiting'>,
   { draft, work }: { readonly draft: Draft | null; readonly work: number },
 ): SolvedUnplanned {
   const { scenario, structure, planned, tuning } = model
@@ -17,9 +17,12 @@ export function solvedUnplanned(
   const [all, excluded] = [model.structural(topEvent).value, planned.structural(ofPlanned).value]
   const solved = { design: { scenario, draft, tuning }, model, topEvent, unavailability: total }
   const advice = adviceByFormula(solved, s, scenario.expectations.length)
+  const waitsOfPlanned = (figuresOfGroups(planned, s, ofPlanned).waiting ?? 0) * model.excluded(s).value
+  const waits = Math.max(0, (waiting ?? 0) * whole - waitsOfPlanned) / (1 - model.excluded(s).value)
   return {
     unavailability: all === whole || total === 0 ? total : Math.max(0, (all - excluded) / (1 - excluded)),
     total,
+    ...(waiting !== undefined && { waiting: total === 0 ? 0 : Math.min(1, waits / total) }),
     causes: total === 0 ? [] : without(causes, causesOf(planned, s, ofPlanned), model.excluded(s).value / whole),
     ...improvements(solved, s, work),
     ...(advice && { advice }),

@@ -10,6 +10,7 @@ import {
   notesOnGroups,
   serviceBounds,
 } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { written } from '../../support/common-causes.js'
 
 /** The figures of the last service. */
@@ -315,5 +316,35 @@ services: { s: { on: n, shards: 2, replicas: 3, needs: 1 } }`)
     )
     expect(leftOutOf(model, 0)).toContain('f: its victims wait for the crew ops')
     expect(bounds.high).toBeNull()
+  })
+})
+
+describe('a crew beside other keys', () => {
+  it('has bounds that allow for a zone that keeps its nodes out of the queue', () => {
+    const { bounds } = solved(`crews: { c: {} }
+zones: { z: { mtbf: 500h, mttr: 10h, crew: c }, y: {} }
+nodes: { a: { in: z, mtbf: 100h, mttr: 5h, crew: c }, b: { in: y, mtbf: 100h, mttr: 5h, crew: c } }
+services: { s: { on: [a, b], needs: 1 } }`)
+    // From the chain of all orders of the queue, in which `a` cannot fail while `z` is down.
+    const truth = 0.00674278
+    expect(bounds.low).toBeLessThan(truth)
+    expect(bounds.high).toBeGreaterThan(truth)
+  })
+
+  it('does a failover before a repair that waits for its delivery', () => {
+    const { bounds } = solved(`crews: { c: {} }
+nodes: { n: { count: 4, mtbf: 10y, mttr: 10h, crew: c, spares: { count: 0, restock: 1d } } }
+services: { s: { on: n, standby: { promotion: 0s, manual: 1h, crew: c } } }`)
+    expectClose(bounds.observed, 1 / 87_600, 0.01)
+  })
+
+  it('has a share of the unplanned downtime that maintenance does not dilute', () => {
+    const scenario = written(`crews: { c: { response: 30m } }
+nodes: { n: { mtbf: 1y, mttr: 30m, crew: c } }
+services: { s: { on: n } }
+faults: { patch: { at: 1h, every: 30d, for: 1h, crash: n, planned: true } }`)
+    const [service] = solveScenario(scenario, { file: 'f', cutSets: null, reproduce: '' }).services
+    expect(service.waiting).toBeLessThan(0.05)
+    expectClose(service.unplanned!.waiting, 0.5, 0.01)
   })
 })

@@ -58,6 +58,36 @@ function computed(model: Model, topEvent: CompiledTopEvent): Margins {
   return [Math.min(usual[0], other[0]), Math.min(usual[1], other[1])]
 }
 
+/**
+ * A chain lets nodes fail and queue while their zone is down, which they cannot. So others may wait less during that
+ * outage than the chain says, and at best not at all. Returns the share of time by which the truth may be lower.
+ */
+export function marginOfStoppedParts(model: Model, topEvent: CompiledTopEvent): number {
+  if (!model.hasDependence) return 0
+  const { components } = model
+  const doubted = doubtsOf(model, topEvent)?.groups
+  const groups = new Set(groupsIn(model, topEvent).filter(group => !isAlone(group) && !doubted?.has(group)))
+  const queuing = new Set(
+    components.flatMap(({ part, dependence, ageingShare }) => {
+      if (dependence === undefined || !groups.has(dependence.group) || part.kind !== 'node') return []
+      return ageingShare < 1 && mayQueue(dependence.group.group.kinds[dependence.kind]) ? [part.index] : []
+    }),
+  )
+  const stopping = topEvent.components.filter(c => {
+    const { part, effect } = components[c]
+    return part.kind !== 'node' && effect.kind === 'stop' && effect.nodes.some(n => queuing.has(n))
+  })
+  if (stopping.length === 0) return 0
+  const independent = without(model, topEvent, groups)
+  const ofQueues = (spared: readonly number[]): number => {
+    const [chained, unqueued] = [model.probabilities, leastProbabilities(model, independent, groups)]
+    for (const c of spared) chained[c] = unqueued[c] = 0
+    return topEvent.probability(chained) - independent.probability(unqueued)
+  }
+  const margin = ofQueues([]) - ofQueues(stopping)
+  return margin > TOLERANCE * topEvent.probability(model.probabilities) ? margin : 0
+}
+
 const earlyFactorsOf = ({ scenario, components }: Model, asked: readonly number[]): number[] =>
   earlyFactors(
     scenario,
@@ -96,6 +126,17 @@ function lowerBound(
   groups: ReadonlySet<DependentGroup>,
   speeds?: Doubts['speeds'],
 ): number {
+  const trial = leastProbabilities(model, topEvent, groups, speeds)
+  return Math.max(0, topEvent.probability(trial) - topEvent.margins(trial)[0])
+}
+
+/** The probabilities of components if the parts of these groups never queue. */
+function leastProbabilities(
+  model: Model,
+  topEvent: CompiledTopEvent,
+  groups: ReadonlySet<DependentGroup>,
+  speeds?: Doubts['speeds'],
+): Float64Array {
   const hours = new Set([...groups].flatMap(({ group }) => group.crews.flatMap(crew => crew.hours?.text ?? [])))
   const trial = model.probabilities
   for (const c of topEvent.components) {
@@ -124,7 +165,7 @@ function lowerBound(
     // A queue can move regular failures apart for good.
     trial[c] = isAlone(group) || !mayQueue(kind) || isRandom(group, kind) ? share * ageingShare : 0
   }
-  return Math.max(0, topEvent.probability(trial) - topEvent.margins(trial)[0])
+  return trial
 }
 
 /** The components of one kind that may queue. The arrays have a figure for each point of the grid. */
