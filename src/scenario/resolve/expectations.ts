@@ -249,6 +249,9 @@ function boundOf(
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
   ...['mttff', 'mttdl', 'first-failure', 'time-to-first-outage'].map(name => [name, 'first-outage'] as const),
   ['survival', 'reliability'],
+  ['mttf', 'first-outage'],
+  ['mtbf', 'mean-up'],
+  ['mttr', 'mean-outage'],
 ])
 
 function metricOf(line: Line): Metric | null {

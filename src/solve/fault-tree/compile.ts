@@ -15,6 +15,8 @@ export interface AnalysisLimits {
   readonly maxNodes?: number
   /** A lower limit for the last attempt, which reorders variables and is slow. By default there is none. */
   readonly maxSiftedNodes?: number
+  /** Whether further orders of variables are searched if the usual ones fail; true by default. */
+  readonly searchesOrder?: boolean
   /** Whether modules are solved separately; true by default. */
   readonly modules?: boolean
   /**
@@ -83,7 +85,9 @@ function compileTree(tree: FaultTree, limits: AnalysisLimits, splits: { left: nu
   const structure = structureOf(tree)
   const diagram =
     compileStructure(tree, structure, limits, splits, quickDiagram) ??
-    compileStructure(tree, rewritten(tree, structure), limits, splits, searchedDiagram)
+    (limits.searchesOrder === false
+      ? null
+      : compileStructure(tree, rewritten(tree, structure), limits, splits, searchedDiagram))
   if (diagram === null) throw tooManyNodes(limits.maxNodes ?? DEFAULT_MAX_NODES)
   return diagram
 }

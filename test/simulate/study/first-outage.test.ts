@@ -94,3 +94,12 @@ it.each([
   const text = `version: 1\nname: a\nhorizon: 1y\n${pair('1y', '2h')}expect: ["${target}"]`
   expect(loadScenario(text, 'a.yaml').problems.map(problem => problem.code)).toEqual([code])
 })
+
+it.each([
+  ['mttf', 'first-outage'],
+  ['MTBF', 'mean-up'],
+  ['mttr', 'mean-outage'],
+])('suggests for %s the metric %s', (name, meant) => {
+  const text = `version: 1\nname: a\nhorizon: 1y\n${pair('1y', '2h')}expect: ["${name}(db) >= 1h"]`
+  expect(loadScenario(text, 'a.yaml').problems[0].suggestion?.edits[0].replacement).toBe(meant)
+})

@@ -127,9 +127,14 @@ export function layersOf(tree: FaultTree, components: readonly (Component | unde
   return { layers, ends: Float64Array.from(functions, f => Number(f === TRUE)), cells }
 }
 
+/** The diagram of a gate with more nodes than this is large in every order, so a search takes seconds in vain. */
+const LARGE_GATE = 5000
+
 /** One diagram for a whole tree, because a group ties its modules together. */
 function wholeDiagram(tree: FaultTree): Pick<DiagramModule, 'manager' | 'root' | 'variables'> {
-  const { modules, top } = compileDiagram(tree, { modules: false, countedFrom: Infinity, maxNodes: MOST_NODES })
+  const searchesOrder = tree.gates.every(({ k, args }) => k * (args.length - k + 1) <= LARGE_GATE)
+  const limits = { modules: false, countedFrom: Infinity, maxNodes: MOST_NODES, searchesOrder }
+  const { modules, top } = compileDiagram(tree, limits)
   const manager = new BddManager({ variables: 1 })
   if (typeof top === 'boolean') return { manager, root: manager.constant(top), variables: [0] }
   const whole = (modules[0] as DiagramModule) ?? { manager, root: manager.var(0), variables: [Math.abs(top) - 1] }
