@@ -95,7 +95,7 @@ function allSections(): Section[] {
     const section = { ...place, path, schema, block: own === undefined ? outer!.block : path }
     sections.push(section)
     for (const [key, value] of Object.entries(schema.properties as Schemas))
-      for (const map of mapsIn(value)) add(path === ROOT ? key : `${path}.${key}`, map, section)
+      for (const map of mapsIn(value)) add(path === ROOT ? topPath(key, map) : `${path}.${key}`, map, section)
   }
   const schema = scenarioJsonSchema()
   add(ROOT, schema)
@@ -108,6 +108,10 @@ function allSections(): Section[] {
     )
   return sections.filter((section, i) => sections.findIndex(({ path }) => path === section.path) === i)
 }
+
+/** A detector has two forms, and each needs a path of its own. */
+const topPath = (key: string, map: JsonSchema): string =>
+  key === 'detectors' && 'prometheus' in (map.properties as Schemas) ? 'pagers' : key
 
 /** The maps with fixed keys that a value may be or contain. */
 function mapsIn(schema: JsonSchema): JsonSchema[] {

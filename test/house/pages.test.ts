@@ -79,8 +79,8 @@ describe.each(pages)('$path', ({ path, text }) => {
 
 describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ text }) => {
   it('shows scenarios that load', () => {
-    // Tiers of an agreement and OpenSLO are read by the command that names their file.
-    for (const block of blocks(text, 'yaml').filter(each => !/^(tiers:|apiVersion: openslo)/m.test(each))) {
+    // Tiers of an agreement, OpenSLO and alert rules are read where their file is named.
+    for (const block of blocks(text, 'yaml').filter(each => !/^(tiers:|groups:|apiVersion: openslo)/m.test(each))) {
       const whole = /^version:/m.test(block)
       const { problems } = loadScenario(whole ? block : completed(block), 'page.yaml', { readFile: fileOf })
       // A protocol of a page's own is loaded by the command line.

@@ -4,12 +4,10 @@
  */
 export { readFailureRecords } from './failure-records.js'
 export type {
-  ColumnUse,
   Incident,
   IncidentList,
   IncidentOptions,
   RowFilter,
-  Series,
   TimeSpan,
 } from './incident-list.js'
 export type { LifeData, LifeDataOptions, SampleKind } from './life-data.js'

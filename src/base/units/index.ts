@@ -70,7 +70,6 @@ export {
   CHARGE_PHASES,
   type ChargePhase,
   OUTAGE_PHASES,
-  type OutagePhase,
 } from './outage-phases.js'
 export { type Parsed, parseCorrecting, type Refusal } from './parsed.js'
 export { formatRate, POSITIVE_RATE_PATTERN, parseRate, printRate, RATE_PATTERN } from './rate.js'

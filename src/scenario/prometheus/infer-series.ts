@@ -70,9 +70,9 @@ function roleOf(part: Matchers, whole: Matchers, known: Role = null): Role {
     if (outcome !== undefined) return fits(outcome.errors) ? 'errors' : 'good'
   }
   for (const { label, operator, value } of own) {
-    const said = label === NAME || !/^(true|false|)$/i.test(value) ? value : label
+    const text = label === NAME || !/^(true|false|)$/i.test(value) ? value : label
     const isDenied = operator.startsWith('!') !== /^(false|)$/i.test(value)
-    if (FAILURE.test(said) !== SUCCESS.test(said)) return FAILURE.test(said) === isDenied ? 'good' : 'errors'
+    if (FAILURE.test(text) !== SUCCESS.test(text)) return FAILURE.test(text) === isDenied ? 'good' : 'errors'
   }
   return null
 }

@@ -49,8 +49,8 @@ export function faultsOnMembers(
     const isFatal = !(hasQuorum && candidates.some(isSpared))
     const within = withBoot(cycle, meanDown)
     // A member is not dormant while it leads.
-    const awake = rate * (component.dependence?.slowedBy ?? 1)
-    return [{ label, ...found, isFatal, rate: awake / (1 - share), share, meanDown, within, component }]
+    const activeRate = rate * (component.dependence?.slowedBy ?? 1)
+    return [{ label, ...found, isFatal, rate: activeRate / (1 - share), share, meanDown, within, component }]
   })
 }
 

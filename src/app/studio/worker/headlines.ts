@@ -51,7 +51,8 @@ export function headlinesOf(stored: RunResult | SolveResult): Headline[] {
     if (value === null || verdict === 'not-solved') return []
     const isExact = typeof value === 'number'
     const estimate: Estimate = isExact ? { low: value, value, high: value, level: 1, method: 'exact' } : value
-    const figure: ExpectationResult = { ...one, verdict, observed: estimate, moreTrials: null }
+    const asides = { yearWithoutOutage: undefined, withoutFailovers: undefined }
+    const figure: ExpectationResult = { ...one, ...asides, verdict, observed: estimate, moreTrials: null }
     const label = `${metric}(${subject})`
     const namesakes = all.slice(0, i).filter(other => other.metric === metric && other.subject === subject)
     return {

@@ -31,8 +31,8 @@ export function countWait({ tally }: QueueState, { readyAt }: Job, now: number):
 }
 
 /** Records what happens to a repair. Other parts describe their own jobs. */
-export function traceJob(world: World, { source, victim }: Job, said: string): void {
+export function traceJob(world: World, { source, victim }: Job, text: string): void {
   if (source < 0) return
   const on = victim < 0 ? '' : `on ${world.endpointName(victim)} `
-  world.trace.record(world.now, 'story', world.plan.sources[source].label, 'waits', { said: `${on}${said}` })
+  world.trace.record(world.now, 'story', world.plan.sources[source].label, 'waits', { said: `${on}${text}` })
 }

@@ -126,6 +126,7 @@ export function nextManualStep(world: World, s: ServiceIndex): number {
   return state?.stage === 'working' ? state.doneAt : Number.POSITIVE_INFINITY
 }
 
-function trace(world: World, s: ServiceIndex, said: string): void {
-  if (world.trace.story) world.trace.record(world.now, 'story', world.plan.scenario.services[s].id, 'managed', { said })
+function trace(world: World, s: ServiceIndex, text: string): void {
+  if (world.trace.story)
+    world.trace.record(world.now, 'story', world.plan.scenario.services[s].id, 'managed', { said: text })
 }

@@ -13,7 +13,7 @@ import type { Component } from '../component.js'
 import { earlyFactors } from '../early-failures.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
-import { type Doubts, doubtsOf, groupsIn, timedParts } from './doubts.js'
+import { type Approximations, approximationsOf, groupsIn, timedParts } from './approximations.js'
 import type { DependentGroup, Group, Kind } from './group-data.js'
 import { isExponential } from './insensitivity.js'
 import { NO_TIME } from './parts.js'
@@ -37,24 +37,26 @@ const ROUNDING = 1e-12
 
 function computed(model: Model, topEvent: CompiledTopEvent): Margins {
   const value = topEvent.probability(model.probabilities)
-  const doubts = doubtsOf(model, topEvent)
+  const approximations = approximationsOf(model, topEvent)
   const groups = groupsIn(model, topEvent)
   // The margin for early failures adds independent ones, which do not queue.
   const young = groups.filter(group => earlyFactorsOf(model, membersOf(model, topEvent, group)).some(by => by > 1))
-  const marginsWith = (doubted: ReadonlySet<DependentGroup>): Margins => {
-    const cut = sum(groups.map(group => (doubted.has(group) ? 0 : group.solved.beyond)))
+  const marginsWith = (approximated: ReadonlySet<DependentGroup>): Margins => {
+    const cut = sum(groups.map(group => (approximated.has(group) ? 0 : group.solved.beyond)))
     const beyond = cut > ROUNDING * value ? cut : 0
-    const loose = new Set([...doubted, ...young])
-    const isExact = doubts === null && doubted.size === 0
-    const less = isExact ? 0 : value - lowerBound(model, without(model, topEvent, doubted), doubted, doubts?.speeds)
+    const loose = new Set([...approximated, ...young])
+    const isExact = approximations === null && approximated.size === 0
+    const less = isExact
+      ? 0
+      : value - lowerBound(model, without(model, topEvent, approximated), approximated, approximations?.speeds)
     const more = loose.size === 0 ? 0 : upperBound(model, without(model, topEvent, loose), loose) - value
     return [Math.max(0, less) + beyond, Math.max(0, more) + beyond]
   }
-  const doubted = doubts?.groups ?? new Set()
-  const usual = marginsWith(doubted)
-  const short = groups.filter(group => !doubted.has(group) && group.solved.beyond > TOLERANCE * value)
+  const approximated = approximations?.groups ?? new Set()
+  const usual = marginsWith(approximated)
+  const short = groups.filter(group => !approximated.has(group) && group.solved.beyond > TOLERANCE * value)
   if (short.length === 0) return usual
-  const other = marginsWith(new Set([...doubted, ...short]))
+  const other = marginsWith(new Set([...approximated, ...short]))
   return [Math.min(usual[0], other[0]), Math.min(usual[1], other[1])]
 }
 
@@ -124,7 +126,7 @@ function lowerBound(
   model: Model,
   topEvent: CompiledTopEvent,
   groups: ReadonlySet<DependentGroup>,
-  speeds?: Doubts['speeds'],
+  speeds?: Approximations['speeds'],
 ): number {
   const trial = leastProbabilities(model, topEvent, groups, speeds)
   return Math.max(0, topEvent.probability(trial) - topEvent.margins(trial)[0])

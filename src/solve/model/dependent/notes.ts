@@ -8,8 +8,8 @@ import { TOLERANCE } from '../assumptions.js'
 import { partsOfUnavailability } from '../causes.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../top-event.js'
+import { approximationsOf, groupsIn } from './approximations.js'
 import { marginsOfGroups } from './bounds.js'
-import { doubtsOf, groupsIn } from './doubts.js'
 import { queuedCrews } from './group.js'
 import { partsOf } from './parts.js'
 
@@ -33,7 +33,7 @@ export function figuresOfGroups(
 function rangeOf(model: Model, topEvent: CompiledTopEvent): NonNullable<SolvedService['range']> | null {
   const { value } = model.structural(topEvent)
   const isCut = sum(groupsIn(model, topEvent).map(({ solved }) => solved.beyond)) > UNSEEN * value
-  if (!isCut && doubtsOf(model, topEvent) === null) return null
+  if (!isCut && approximationsOf(model, topEvent) === null) return null
   const [less, more] = marginsOfGroups(model, topEvent)
   return { low: Math.max(0, value - less), high: value + more < 1 ? value + more : null }
 }
@@ -62,7 +62,7 @@ export function notesOnGroups(model: Model): Note[] {
     const topEvent = model.ask(model.structure.serviceDown(s))
     const range = rangeOf(model, topEvent)
     if (range === null) return []
-    const { times = [], lacks = [] } = doubtsOf(model, topEvent) ?? {}
+    const { times = [], lacks = [] } = approximationsOf(model, topEvent) ?? {}
     const reasons = [...(times.length === 0 ? [] : [`it depends on ${times.join(' and ')}`]), ...lacks]
     const code = reasons.length > 0 ? 'R475' : 'R476'
     return [{ id, range, code, why: reasons.join('; ') || CUT_SHORT, size: topEvent.components.length }]

@@ -5,7 +5,7 @@ import { AnalysisLimitError } from '../../bdd/index.js'
 import { type BoundedEstimate, exactly } from '../bounds.js'
 import { isOfShock } from '../component.js'
 import { componentsOf } from '../components.js'
-import { doubtsOf } from '../dependent/doubts.js'
+import { approximationsOf } from '../dependent/approximations.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { Structure } from '../structure.js'
@@ -176,7 +176,7 @@ function ofStructure(
             .flat(),
     ),
   )
-  const lacksDependence = doubtsOf(model, topEvent)?.lacks.some(lack => !/too large|shards/.test(lack)) === true
+  const lacksDependence = approximationsOf(model, topEvent)?.lacks.some(lack => !/too large|shards/.test(lack)) === true
   const question = { model: parts, lacksDependence, topEvent, singles, minLength, dormant, mostStates }
   const isKept = (c: number): boolean => c < components.length && !model.calendar.has(components[c].id)
   const split =

@@ -74,5 +74,3 @@ export function tailOf(masses: Masses): Float64Array {
   for (let i = LAST - 1; i >= 0; i--) tail[i] = tail[i + 1] + masses[i + 1]
   return tail
 }
-
-export const meanOf = (masses: Masses): number => masses.reduce((sum, mass, i) => sum + mass * TIMES[i], 0)

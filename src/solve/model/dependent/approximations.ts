@@ -7,14 +7,14 @@ import type { DependentGroup } from './group-data.js'
 import { sensitiveTimes } from './insensitivity.js'
 import { followedStandbys } from './parts.js'
 
-export interface Doubts {
+export interface Approximations {
   /** The groups whose chains are estimates. */
   readonly groups: ReadonlySet<DependentGroup>
   /** The times that matter beyond their means. */
   readonly times: readonly string[]
   /** What else the chains lack, each as a clause. */
   readonly lacks: readonly string[]
-  /** For each node of a standby in doubt, the lowest speed at which it ages. */
+  /** For each node of a standby that is approximated, the lowest speed at which it ages. */
   readonly speeds: ReadonlyMap<number, number>
 }
 
@@ -23,10 +23,11 @@ export const groupsIn = ({ components }: Model, topEvent: CompiledTopEvent): Dep
 ]
 
 /** Whether distributions or hours matter that the chains of a question do not know. */
-export const isEstimate = (model: Model, topEvent: CompiledTopEvent): boolean => doubtsOf(model, topEvent) !== null
+export const isEstimate = (model: Model, topEvent: CompiledTopEvent): boolean =>
+  approximationsOf(model, topEvent) !== null
 
 /** Null if the figure is exact. */
-export function doubtsOf(model: Model, topEvent: CompiledTopEvent): Doubts | null {
+export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Approximations | null {
   if (!model.hasDependence) return null
   const { services } = model.scenario
   const asked = topEvent.components.map(c => model.components[c])
@@ -43,18 +44,18 @@ export function doubtsOf(model: Model, topEvent: CompiledTopEvent): Doubts | nul
     ]
     return { group, lacks, times: sensitiveTimes(group.group) }
   })
-  const doubted = each.filter(({ lacks, times }) => lacks.length + times.length > 0)
-  const lacks = [...new Set([...doubted.flatMap(one => one.lacks), ...[...ofStandbys.values()].flat()])]
-  if (doubted.length + lacks.length === 0) return null
-  const inGroups = new Set(doubted.flatMap(({ group }) => group.group.standbys.map(({ id }) => id)))
+  const approximated = each.filter(({ lacks, times }) => lacks.length + times.length > 0)
+  const lacks = [...new Set([...approximated.flatMap(one => one.lacks), ...[...ofStandbys.values()].flat()])]
+  if (approximated.length + lacks.length === 0) return null
+  const inGroups = new Set(approximated.flatMap(({ group }) => group.group.standbys.map(({ id }) => id)))
   const speeds = new Map<number, number>()
   for (const s of dormant) {
     const { id, dormancy } = services[s]
     if (!inGroups.has(id) && ofStandbys.get(id)!.length === 0) continue
     for (const n of nodesByMember(services, s).flat()) speeds.set(n, Math.min(dormancy!, speeds.get(n) ?? 1))
   }
-  const times = [...new Set(doubted.flatMap(one => one.times))]
-  return { groups: new Set(doubted.map(({ group }) => group)), times, lacks, speeds }
+  const times = [...new Set(approximated.flatMap(one => one.times))]
+  return { groups: new Set(approximated.map(({ group }) => group)), times, lacks, speeds }
 }
 
 const WITH_SHARDS = 'shards are counted as if their nodes were down independently'
