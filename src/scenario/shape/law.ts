@@ -48,6 +48,11 @@ function lawShape(bare: Bare): Shape<Law> {
         )
         return shape.fallback()
       }
+      if (bare === 'exponential' && /^(?:never|forever)$/i.test(tree.text)) {
+        const suggestion = replacing(tree, '1000000y', say`write a time that outlasts the question: ${'1000000y'}`)
+        report(reading, 'S106', tree.place, say`a mean must be finite: ${tree.text}${inWhere(reading)}`, { suggestion })
+        return shape.fallback()
+      }
       const value = lawDuration.read(tree, reading)
       return buildLaw(tree, reading, () => (bare === 'exponential' ? laws.exponential(value) : laws.constant(value)))
     },

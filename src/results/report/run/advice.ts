@@ -108,7 +108,7 @@ export function adviceBlock(advice: Advice, format: ReportFormat, details = fals
 
 /** `99.99986% ✓` */
 export const outcomeText = ({ unavailability, meets, isEstimate }: AdviceRow, target?: number): string =>
-  (isEstimate ? 'about ' : '') + availabilityAfter(unavailability, target) + (meets ? ' ✓' : '')
+  availabilityAfter(unavailability, target).replace(/^(?=\d)/, isEstimate ? 'about ' : '') + (meets ? ' ✓' : '')
 
 /** `Add a seventh web node: 99.988%, a third of the downtime`. The effect is left out where it needs a further line. */
 export function sentences(rows: readonly AdviceRow[], before: number, remark?: string, target?: number): Block {

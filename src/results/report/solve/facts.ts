@@ -64,7 +64,7 @@ export const downtimeText = (service: SolvedService, { length, text }: Period): 
 export const waitingText = ({ waiting, range }: SolvedService): string =>
   waiting === undefined
     ? ''
-    : `${range === undefined ? '' : 'about '}${percent(waiting, 1)} of the downtime is spent waiting for a person or a spare`
+    : `${percent(waiting, 1).replace(/^(?=\d)/, range === undefined ? '' : 'about ')} of the downtime is spent waiting for a person or a spare`
 
 /** `9.03 outages a year, MTTR 35m`, after the failovers if there are any. */
 export function outagesText({ outages, failover, total, unavailability }: SolvedService): string {

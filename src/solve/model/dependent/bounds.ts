@@ -67,8 +67,8 @@ function computed(model: Model, topEvent: CompiledTopEvent): Margins {
 export function marginOfStoppedParts(model: Model, topEvent: CompiledTopEvent): number {
   if (!model.hasDependence) return 0
   const { components } = model
-  const doubted = doubtsOf(model, topEvent)?.groups
-  const groups = new Set(groupsIn(model, topEvent).filter(group => !isAlone(group) && !doubted?.has(group)))
+  const approximated = approximationsOf(model, topEvent)?.groups
+  const groups = new Set(groupsIn(model, topEvent).filter(group => !isAlone(group) && !approximated?.has(group)))
   const queuing = new Set(
     components.flatMap(({ part, dependence, ageingShare }) => {
       if (dependence === undefined || !groups.has(dependence.group) || part.kind !== 'node') return []
@@ -137,7 +137,7 @@ function leastProbabilities(
   model: Model,
   topEvent: CompiledTopEvent,
   groups: ReadonlySet<DependentGroup>,
-  speeds?: Doubts['speeds'],
+  speeds?: Approximations['speeds'],
 ): Float64Array {
   const hours = new Set([...groups].flatMap(({ group }) => group.crews.flatMap(crew => crew.hours?.text ?? [])))
   const trial = model.probabilities
