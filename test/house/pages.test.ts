@@ -125,6 +125,7 @@ const own: Readonly<Record<string, string>> = {
   'shop.yaml': templateFor('shop.yaml'),
   'year.yaml': blocks(read('docs/model/sampled-traffic.md'), 'yaml')[0],
   'incidents.csv': blocks(read('docs/model/failure-data.md'), 'csv')[0],
+  'alerts.yaml': blocks(read('docs/model/pager.md'), 'yaml')[0],
   'tree.xml': faultTree,
   'plant.xml': faultTree,
   'data.xml': '<opsa-mef><model-data/></opsa-mef>',
