@@ -22,7 +22,7 @@ const victims = scalar<Victims>({
   fallback: { kind: 'count', count: 1 },
   schema: {
     anyOf: [
-      { type: 'integer', minimum: 1 },
+      { type: 'integer', minimum: 0 },
       { type: ['string', 'object'], required: ['uncertain'], pattern: `^[0-9]{1,15}$|${RATIO_PATTERN}` },
     ],
     examples: [2, '30%'],

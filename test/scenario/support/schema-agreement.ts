@@ -94,6 +94,8 @@ const beyondSchema: { readonly [kind: string]: RegExp } = {
     /^S107 .*(the rate must be above zero|the number of hot keys must be|phase `\d|`every` must be longer|must be a prime)/,
   'a share of one, in any notation without a percent sign': /^S107 a share of .* is ambiguous/,
   'the grammar of hours': /^S106 .* in `hours`/,
+  'the range of a time in a text': /^S107 this time must be from \w+ to \w+ in /,
+  'the contents of alert rules': /^S131 /,
   'the grammar of PromQL': /^S275 .* is not the selector of a metric/,
   'a sum of weights, an order of parameters': /^S118 /,
   'whole seconds, which a text may make of any units': /^S107 this must be a whole number of seconds/,
@@ -181,7 +183,7 @@ export class Agreement {
         .join()
         .matchAll(/`([^`]+)`/g),
     ].map(([, key]) => key)
-    const { named, allowed } = this.#sampler.keysAt(path)
+    const { named, allowed } = this.#sampler.keysAt(path, map ?? {})
     this.maps++
     return [
       ...told.filter(key => !named.includes(key) && !allowed.test(key)),

@@ -49,8 +49,11 @@ export class Sampler {
   }
 
   /** The keys of the maps that may stand in a place, without second names, and those that a pattern allows. */
-  keysAt(path: Path): { readonly named: readonly string[]; readonly allowed: RegExp } {
-    const maps = this.#forms(this.#at(path))
+  keysAt(path: Path, map: object): { readonly named: readonly string[]; readonly allowed: RegExp } {
+    // Of several forms, the program names the keys of the one that the map has.
+    const forms = this.#forms(this.#at(path))
+    const fitting = forms.filter(({ required }) => (required as string[] | undefined)?.every(key => key in map))
+    const maps = fitting.length > 0 ? fitting : forms
     const properties = maps.flatMap(form => Object.entries((form.properties ?? {}) as Schemas))
     const named = properties.filter(([, { description }]) => !String(description).startsWith('The same as'))
     const patterns = maps.flatMap(form => Object.keys((form.patternProperties ?? {}) as Schemas))
