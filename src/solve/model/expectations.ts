@@ -9,11 +9,11 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { type Expectation, isAboutFirstOutage, metrics, periodOf } from '../../scenario/index.js'
+import { type Expectation, isAboutFirstOutage, metrics } from '../../scenario/index.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { overlapsWithDown } from './member-shares.js'
 import type { Model } from './model.js'
-import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
+import { besideFirstOutage, firstOutageFor, monthsBrokenFor } from './over-time/targets.js'
 import { overPageDelays } from './page-delays.js'
 import { shardsDownBounds } from './shards-down.js'
 import type { UnplannedModel } from './unplanned.js'
@@ -52,7 +52,7 @@ export function judged(
     }
     const { verdict: byBounds, why } = held(known, op, threshold, unit)
     // Files with such targets pass without a formula for them, and must not stop passing because it is too rough.
-    const verdict = byBounds === 'unknown' && periodOf(metric) !== null ? 'not-solved' : byBounds
+    const verdict = byBounds === 'unknown' && metric === 'months-broken' ? 'not-solved' : byBounds
     const { observed, low, high } = known
     const found = { value: observed, low, high }
     const beside =
@@ -77,8 +77,8 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   const s = services.findIndex(({ id }) => id === subject)
   const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)
   if (isAboutFirstOutage(expectation)) return bounded(one => firstOutageFor(one, s, expectation))
-  if (periodOf(metric) !== null && !expectation.ofWorkload)
-    return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => periodsBrokenFor(one, s, expectation))
+  if (metric === 'months-broken' && !expectation.ofWorkload)
+    return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => monthsBrokenFor(one, s))
   if (!solvable.has(metric)) return NO_FORMULA
   if (metric === 'shards-down') return bounded(one => shardsDownBounds(one, s))
   const u = s < 0 ? bounded(one => partBounds(one, subject)) : serviceBounds(model, s)

@@ -2,13 +2,13 @@
 
 import { yearLength } from '../../../base/units/index.js'
 import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService } from '../../../results/index.js'
-import { allowedShare, type Measure, periodOf } from '../../../scenario/index.js'
+import { allowedShare, type Measure } from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounds.js'
 import type { Model } from '../model.js'
 import { overPageDelays } from '../page-delays.js'
 import { type FirstOutage, firstOutageOf, hasFailovers } from './first-outage.js'
+import { monthsBroken } from './months-broken.js'
 import { workOf } from './outage-lengths.js'
-import { periodsBroken } from './periods-broken.js'
 
 /** What a target may cost, and what a figure may that no target asks for. Work is in nodes of diagrams. */
 const EFFORT = {
@@ -60,11 +60,11 @@ export function firstOutageFor(model: Model, s: number, measure: Measure, withFa
     : finite(first.mean())
 }
 
-/** `months-broken` or `years-broken` of a service, or why there is no formula. */
-export function periodsBrokenFor(model: Model, s: number, { metric }: Measure, work = EFFORT.asked.work): Found {
+/** `months-broken` of a service, or why there is no formula. */
+export function monthsBrokenFor(model: Model, s: number, work = EFFORT.asked.work): Found {
   const allowed = allowedShare(model.scenario, { subject: model.scenario.services[s].id })
   if (allowed === null) return 'there is no formula; use `nines run`'
-  return withPages(model, one => periodsBroken(one, s, periodOf(metric)!, allowed, work))
+  return withPages(model, one => monthsBroken(one, s, allowed, work))
 }
 
 const fieldOf = <K extends string>(key: K, found: Found | null): { [key in K]?: SolvedFigure } =>
@@ -96,7 +96,7 @@ export function figuresOverTime(
   share: number,
 ): Pick<SolvedService, 'firstOutage' | 'monthsBroken'> {
   const { work, mostStates } = EFFORT.cheap
-  const months = periodsBrokenFor(model, s, { metric: 'months-broken', subject: '', quantile: 0 }, work)
+  const months = monthsBrokenFor(model, s, work)
   const isCheap = EVALUATIONS * workOf(model.ask(model.structure.serviceDown(s)), model) <= share * work
   const telling = (found: Found): Found | null =>
     typeof found !== 'string' && found.high !== null && found.high <= TELLING * found.low && found.low < Infinity

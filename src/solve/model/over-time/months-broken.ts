@@ -1,9 +1,9 @@
-/** The chance that a month or a year has more downtime than a target allows. */
+/** The chance that a month has more downtime than a target allows. */
 
 import { exponential, mean, quantile } from '../../../base/laws/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { monthLength, YEAR, yearLength } from '../../../base/units/index.js'
-import { type Period, periodBoundaries } from '../../../scenario/index.js'
+import { monthLength, YEAR } from '../../../base/units/index.js'
+import { periodBoundaries } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { errorsOf } from '../component.js'
 import { TRUST } from '../failover.js'
@@ -47,21 +47,15 @@ const CELLS = { least: 16, most: 2048 }
 const SHORTEST = 1000
 
 /**
- * The share of months or years that exceed the unavailability `allowed`, or why there is no formula.
+ * The share of months that exceed the unavailability `allowed`, or why there is no formula.
  *
  * @param work limits the grid; in nodes of diagrams
  */
-export function periodsBroken(
-  model: Model,
-  s: number,
-  period: Period,
-  allowed: number,
-  work: number,
-): BoundedEstimate | string {
+export function monthsBroken(model: Model, s: number, allowed: number, work: number): BoundedEstimate | string {
   const topEvent = model.ask(model.structure.serviceDown(s))
   if (topEvent.components.some(c => model.periodic.has(model.components[c].id)))
     return 'it depends on the times of periodic faults; use `nines run`'
-  const lengths = lengthsOf(model, period)
+  const lengths = lengthsOf(model)
   const share = work / lengths.length
   const cells = Math.floor(Math.min(CELLS.most, Math.sqrt(share), share / workOf(topEvent, model)))
   if (cells < CELLS.least) return 'the system is too large for its formula; use `nines run`'
@@ -87,12 +81,11 @@ export function periodsBroken(
   }
 }
 
-/** The lengths of the periods of a trial, with their shares. */
-function lengthsOf({ scenario }: Model, period: Period): { readonly length: number; readonly weight: number }[] {
-  const ends = scenario.calendar === 'gregorian' ? periodBoundaries(scenario, period) : []
+/** The lengths of the months of a trial, with their shares. */
+function lengthsOf({ scenario }: Model): { readonly length: number; readonly weight: number }[] {
+  const ends = scenario.calendar === 'gregorian' ? periodBoundaries(scenario, 'month') : []
   const all = ends.slice(1).map((end, p) => end - ends[p])
-  if (all.length === 0)
-    return [{ length: (period === 'month' ? monthLength : yearLength)(scenario.calendar), weight: 1 }]
+  if (all.length === 0) return [{ length: monthLength(scenario.calendar), weight: 1 }]
   return [...groupBy(all, length => length)].map(([length, equal]) => ({ length, weight: equal.length / all.length }))
 }
 
