@@ -44,7 +44,6 @@ export {
   type MetricName,
   type MetricUnit,
   metrics,
-  type Period,
   periodOf,
   type SubjectKind,
 } from './metrics.js'
