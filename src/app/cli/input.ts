@@ -1,7 +1,6 @@
-import { type Problem, renderText } from '../../base/diagnostics/index.js'
+import { type Problem, renderText, STDIN } from '../../base/diagnostics/index.js'
 import { counted } from '../../results/report/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
-import { STDIN } from '../library/files/index.js'
 import { type ColorChoice, framePaintFor } from './appearance.js'
 import type { Environment } from './environment.js'
 import { fileError } from './failure.js'

@@ -21,7 +21,7 @@ export {
 export { renderGithub } from './render-github.js'
 export { renderJson } from './render-json.js'
 export { renderConcise, renderText, wrap } from './render-text.js'
-export { lineAt, lineText, makeSource, type SourceText, type Span, spanIn } from './source.js'
+export { lineAt, lineText, makeSource, type SourceText, type Span, STDIN, spanIn } from './source.js'
 export { distance, suggest } from './suggest.js'
 export { reasonOf } from './system-error.js'
 export { terms } from './terms.js'

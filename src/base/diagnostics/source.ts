@@ -1,3 +1,6 @@
+/** The name of standard input in diagnostics. */
+export const STDIN = '<stdin>'
+
 /** A range in a file. `start` and `end` are UTF-16 offsets. Line and column count from 1, columns in characters. */
 export interface Span {
   readonly file: string

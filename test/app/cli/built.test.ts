@@ -68,6 +68,16 @@ describe('the built program', () => {
     expect(validating).not.toContain('simulate/cluster')
   })
 
+  it('judges a history without loading the scenario language or a protocol', () => {
+    writeFileSync(
+      join(dir, 'one.edn'),
+      '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil}\n',
+    )
+    const judging = foldersFor(['check', 'one.edn'])
+    expect(judging).toContain('check/histories')
+    for (const folder of ['scenario', 'algorithms/protocols']) expect(judging).not.toContain(folder)
+  })
+
   it.runIf(FULL_SIZE)('loads the CSV library with the first CSV file', () => {
     writeFileSync(join(dir, 'repairs.csv'), 'minutes\n5\n')
     const nodes = 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: repairs.csv, unit: m } } } }\n'

@@ -65,8 +65,8 @@ export function looksLikeHistory({ file, bytes }: InputFile): boolean {
   if (/\.(edn|log|jsonl|ndjson)(\.gz)?$/i.test(file)) return true
   if (/\.ya?ml$/i.test(file)) return false
   // The signs of a history are ASCII. This filter finds them in any encoding, even if a character is cut.
-  const ascii = bytes.subarray(0, SAMPLE_BYTES).filter(byte => byte > 0 && byte < 0x80)
-  return resemblesHistory(new TextDecoder().decode(ascii))
+  const sample = Buffer.from(bytes.subarray(0, SAMPLE_BYTES)).toString('latin1')
+  return resemblesHistory(sample.replaceAll('\0', '').replace(/[\x80-\xff]+/g, ''))
 }
 
 /** Judges each file, prints the verdicts and returns the exit code. */

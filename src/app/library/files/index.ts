@@ -1,3 +1,3 @@
 /** Reads scenario files. This folder is apart from studies, so that reading a file loads no simulator. */
 export { loadFile, readWhole } from './load-file.js'
-export { readBeside, STDIN, scenarioIn } from './scenario-in.js'
+export { readBeside, scenarioIn } from './scenario-in.js'

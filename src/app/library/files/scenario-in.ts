@@ -1,9 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import { decodeText, reasonOf } from '../../../base/diagnostics/index.js'
+import { decodeText, reasonOf, STDIN } from '../../../base/diagnostics/index.js'
 import { decodeScenario, type LoadedScenario, loadScenario, type ReadFile } from '../../../scenario/index.js'
-
-/** The name of standard input in diagnostics. */
-export const STDIN = '<stdin>'
 
 /** Maximum size of a file beside a scenario, which may contain many measured values. */
 const MOST_BESIDE = 64 * 1024 * 1024
