@@ -26,7 +26,7 @@ const settings = {
   'other-replicas': {
     is: 'nodes',
     default: null,
-    about: 'the replicas of the other shards, dealt to their masters in turn',
+    about: 'the replicas of the other shards, assigned to their masters in turn',
   },
   'cluster-node-timeout': {
     ...positive('15s', 'time without an answer to a ping after which a node is suspected'),
