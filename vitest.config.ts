@@ -2,6 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
+import { slowFiles } from './test/support/slow-files.js'
+
+/** The modes that test `dist`. `mutants` runs the files of `built` and of `slow`. */
+const BUILT_MODES = ['built', 'slow', 'mutants', 'full', 'house', 'long']
 
 /** These tests replace modules, which requires that vitest loads the source. */
 const mocking = ['test/simulate/study/traces.test.ts']
@@ -48,13 +52,15 @@ function excludedIn(mode: string): string[] {
   return files.filter(path => {
     if (mode === 'long' || mode === 'house') return !isIn(mode, path)
     if (mode === 'full') return isIn('long', path) || !hasSizes(path)
-    return isIn('long', path) || (mode === 'built' && isIn('house', path))
+    if (mode === 'slow') return !slowFiles.includes(path)
+    if (mode === 'built' && slowFiles.includes(path)) return true
+    return isIn('long', path) || (BUILT_MODES.includes(mode) && isIn('house', path))
   })
 }
 
 // The npm scripts choose a mode, and run the build. `npx vitest` runs the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
-  const plugins = ['built', 'full', 'house', 'long'].includes(mode) ? [builtModules] : []
+  const plugins = BUILT_MODES.includes(mode) ? [builtModules] : []
   const exclude = ['**/node_modules/**', ...excludedIn(mode)]
   // Loading the modules takes longer than most tests do, so all other files share them.
   const isolated = [...loadingProtocols, ...(mode === 'full' ? computing : []), 'test/long/*.test.ts']

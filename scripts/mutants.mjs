@@ -1,4 +1,4 @@
-// Estimates the share of small mistakes in the source that `npm test` catches. reports/measured/mutants.md has the method.
+// Estimates the share of small mistakes in the source that the tests catch. reports/measured/mutants.md has the method.
 //
 //   npm run mutants -- [FOLDER...] [--seed S] [--count N]
 import { execFileSync } from 'node:child_process'
