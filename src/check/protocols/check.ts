@@ -39,7 +39,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
       ? searchExhaustively(of, options)
       : searchRandomly(of, search)
   const { subject, explored, finding, isComplete, notes, reproduction } = answer
-  const counterexample = finding && counterexampleOf(finding)
+  const counterexample = finding && counterexampleOf(finding, seed)
   const properties = propertiesOf(answer, [counterexample?.property, ...(counterexample?.story.at(-1)?.broken ?? [])])
   const gap = finding === null && isComplete ? gapIn(properties, of, answer) : null
   // A bound on the depth cuts a search short, as a limit does.

@@ -44,6 +44,11 @@ export function serviceAlone(
   return printTree(withEntry(treeOf(head, tree.place) as MapTree, 'services', services))
 }
 
+/** The whole file without its section `schedule`, and with this seed. */
+export function withoutSchedule(tree: MapTree, seed: string): string {
+  return printTree(withEntry(withoutKeys(tree, ['schedule']), 'seed', treeOf(seed, tree.place)))
+}
+
 /** The section `schedule` for a scenario, with one line for each step. */
 export function scheduleText(tree: MapTree, scenario: Scenario, schedule: Schedule): string {
   const { id } = scenario.services[schedule.service]

@@ -6,7 +6,7 @@ import { CONTRACT } from '../host/step.js'
 import { hasReads, writesOf } from '../host/workload.js'
 import { prepare } from '../prepare.js'
 import { searchRandomly, shrinkStory } from '../sampling.js'
-import type { Case } from '../story/counterexample.js'
+import type { Case, Finding } from '../story/counterexample.js'
 import { checksBuiltIn, type FaultKind } from '../subject.js'
 import type { Work } from '../work.js'
 import { Explorer } from './explorer.js'
@@ -21,6 +21,12 @@ const TIMED_RUNS = 16
 
 /** A set of messages and timers without time include all of these. */
 const inherent: readonly FaultKind[] = ['loss', 'delay', 'duplicate', 'reorder', 'slow-disk', 'pause']
+
+/** The file of a counterexample keeps what the user selected. The limits of this search would weaken its later checks. */
+const asSelectedIn = ({ faults, properties }: Case, finding: Finding): Finding => ({
+  ...finding,
+  of: { ...finding.of, faults, properties },
+})
 
 /** Visits all states of a scope. */
 export function* searchExhaustively(of: Case, { scope: given, symmetry = true }: ExhaustiveOptions): Work<Answer> {
@@ -46,7 +52,7 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
   // A store that answers nothing has no wrong state, and the default scope has no reads.
   if (prepared.module !== null && (behaviour.isStore || eventual.length > 0)) {
     const timed = yield* searchRandomly({ ...of, faults: ['none'] }, { strategy: 'random', seed: '', runs: TIMED_RUNS })
-    if (timed.finding !== null) return timed
+    if (timed.finding !== null) return { ...timed, finding: asSelectedIn(of, timed.finding) }
   }
   const dropped = timeless.map(name => [name, 'exhaustive search has no time'] as const)
   const subject = {
@@ -93,12 +99,15 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
     },
     finding:
       failure &&
-      (yield* shrinkStory(
-        { ...of, faults: undefined, properties: [...properties] },
-        subject,
-        guarded(() => explorer.story()),
-        failure.violation,
-      )),
+      asSelectedIn(
+        of,
+        yield* shrinkStory(
+          { ...of, faults: undefined, properties: [...properties] },
+          subject,
+          guarded(() => explorer.story()),
+          failure.violation,
+        ),
+      ),
     events,
     isComplete,
     notes: [

@@ -85,7 +85,8 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> {
       const { machine } = member
       const stated = workload !== null && isCommand(workload, given) ? given : null
       const command = stated?.value ?? commandOf(given, workload === null)
-      host.observe({ kind: 'applied', member: m, index, command, count: machine.count, after: machine.index })
+      const keys = stated === null ? undefined : stated.op === 'txn' ? [...stated.write!] : [stated.key!]
+      host.observe({ kind: 'applied', member: m, index, command, keys, count: machine.count, after: machine.index })
       machine.index = index
       if (command === 0) return null
       machine.count += 1

@@ -78,6 +78,8 @@ export type Observation = { readonly member: number } & (
       readonly kind: 'applied'
       readonly index: number
       readonly command: number | string
+      /** The keys that a command of a stated workload writes. */
+      readonly keys?: readonly string[]
       readonly count: number
       readonly after: number
     }

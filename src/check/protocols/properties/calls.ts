@@ -59,9 +59,15 @@ export function resultOf(model: Model, call: ClientCall, given: Plain | undefine
   )
 }
 
-/** What a read shows beyond the writes that were requested and not rejected, in words; null for nothing. */
-export function invented(model: Model, history: readonly ClientCall[], { key, result }: ClientCall): string | null {
-  const possible = history.filter(call => writesTo(call, key!)).map(({ value }) => value)
+/** What a result shows beyond the writes that were requested and not rejected, in words; null for nothing. */
+export function invented(model: Model, history: readonly ClientCall[], call: ClientCall): string | null {
+  if (call.op !== 'txn') return inventedIn(model, history, call.key!, call.result)
+  const results = call.result as readonly Plain[]
+  return call.read!.map((key, i) => inventedIn(model, history, key, results[i])).find(why => why !== null) ?? null
+}
+
+function inventedIn(model: Model, history: readonly ClientCall[], key: string, result: Plain): string | null {
+  const possible = history.filter(call => writesTo(call, key)).map(({ value }) => value)
   if (model === 'counter')
     return (result as number) >= 0 && (result as number) <= possible.length
       ? null
@@ -72,6 +78,10 @@ export function invented(model: Model, history: readonly ClientCall[], { key, re
   if (stray === undefined) return null
   return possible.includes(stray) ? `which has ${stray} twice` : `but no client has put ${stray} there`
 }
+
+/** Whether one client made both writes at one member, one after the other. Only the protocol knows the order of others. */
+const precedes = (first: ClientCall, second: ClientCall): boolean =>
+  first.end! < second.start && first.member >= 0 && first.member === second.member && first.client === second.client
 
 /** An acknowledged write that none of the results of final reads shows, in words; null for none. */
 export function missingFrom(
@@ -89,9 +99,9 @@ export function missingFrom(
       : `${key} is ${most}, but ${acknowledged.length} of its increments ${acknowledged.length === 1 ? 'was' : 'were'} acknowledged`
   }
   const shows = new Set(results.flat())
-  // A later write may have replaced the value of a register, in an order that only the protocol knows.
+  const sources = results.filter(one => one !== null).map(one => acknowledged.find(({ value }) => value === one))
   const lost = holdsList(model)
     ? acknowledged.find(({ value }) => !shows.has(value))
-    : results.every(one => one === null) && acknowledged[0]
+    : acknowledged.find(write => sources.every(source => source !== undefined && precedes(source, write)))
   return lost ? `the write of ${lost.value} to ${key} was acknowledged, but no read shows it` : null
 }

@@ -157,7 +157,7 @@ export class Monitor implements Judge {
     )
   }
 
-  #applied({ member, index, command, count, after }: Of<'applied'>): void {
+  #applied({ member, index, command, keys, count, after }: Of<'applied'>): void {
     const { ledger } = this
     const { commands, indices, reached } = ledger
     const does = (): string => `${this.#subject.names[member]} applies ${this.textOf(command)} at index ${index}`
@@ -165,6 +165,8 @@ export class Monitor implements Judge {
     if (command !== 0) this.events |= APPLIED
     // The run goes on after a failure of a property that is not selected. So each test must stand by itself.
     if (index <= after) this.fail('agreement', `${does()}, after it applied index ${after}`)
+    const stray = keys && this.#unrequestedKey(command, keys)
+    if (stray) this.fail('validity', `${does()}, but to the key ${stray}`)
     if (count < commands.length) {
       const known = commands[count]
       if (command === 0 ? index < indices[count] : command === known && index === indices[count]) return
@@ -197,6 +199,12 @@ export class Monitor implements Judge {
       )
     if (written.open === 0) this.fail('validity', `${does()}, which was rejected`)
     written.applied = true
+  }
+
+  /** Only keys are compared, because a primary may replicate the effect of a `cas` as a `write`. */
+  #unrequestedKey(command: number | string, keys: readonly string[]): string | undefined {
+    const call = this.ledger.history?.findLast(({ value }) => value === command)
+    return call && keys.find(key => !(call.write?.includes(key) ?? call.key === key))
   }
 
   /** A protocol without terms always says 0. Its members may serve one after another. */
@@ -259,7 +267,8 @@ export class Monitor implements Judge {
     for (const [name, holds] of conditions) {
       try {
         activity.callsInvariant(name)
-        const answer = holds(views, config, this.ledger.history ?? unrecorded)
+        // A copy, because a condition may reverse or sort it in place.
+        const answer = holds(views, config, this.ledger.history?.slice() ?? unrecorded)
         if (answer === true) continue
         if (answer === false || typeof answer === 'string') unmet.push([name, answer || ''])
         else

@@ -61,7 +61,7 @@ export class HistoryRecorder {
       const instead = possible === undefined ? '' : `; it could have answered ${shown(possible)}`
       this.#verdicts.fail('linearizable', `${answers()}, which fits no order of the operations${instead}`)
     }
-    if (call.op === 'read') this.#checkRead(call, answers)
+    if (hasResult(call)) this.#checkResult(call, answers)
     return call
   }
 
@@ -87,7 +87,7 @@ export class HistoryRecorder {
     return verdict !== 'breaks'
   }
 
-  #checkRead(read: ClientCall, answers: () => string): void {
+  #checkResult(read: ClientCall, answers: () => string): void {
     const { workload, properties } = this.#subject
     const verdicts = this.#verdicts
     const model = workload?.model ?? 'register'
@@ -96,6 +96,7 @@ export class HistoryRecorder {
     }
     if (workload !== null && this.#linearization === null && properties.has('validity'))
       judge('validity', invented(model, this.#history, read))
+    if (read.op !== 'read') return
     const [ownWrites, monotonic] = ['read-your-writes', 'monotonic-reads'].map(name =>
       checksBuiltIn(this.#subject, name),
     )

@@ -66,7 +66,14 @@ function awaitRounds(
     round++, wait *= 1.2
   ) {
     const test = begin(round)
-    if (!liveness.wait(wait)) break
+    if (!liveness.wait(wait)) {
+      // A storm of messages can use up the steps before any round has shown what is lacking.
+      if (last.length === 0 && host.judge.violation === null && !liveness.isCutShort) {
+        last = test() ?? []
+        tested = host.now
+      }
+      break
+    }
     const lacks = test()
     good = lacks?.length === 0 ? good + 1 : 0
     if (good === 2) return []

@@ -1,7 +1,7 @@
 import { SECOND } from '../../../base/units/index.js'
 import type { Counterexample } from '../../../results/index.js'
 import { loadScenario, type Scenario, type Schedule } from '../../../scenario/index.js'
-import { type Original, printTree, scheduleText, serviceAlone } from '../../../scenario/variants/index.js'
+import { type Original, scheduleText, serviceAlone, withoutSchedule } from '../../../scenario/variants/index.js'
 import { CheckError } from '../check-error.js'
 import { DETERMINISM } from '../host/audit.js'
 import { guarded } from '../host/guard.js'
@@ -96,13 +96,15 @@ function choices({ story, host }: Played, size: number): number[][] {
     .map(set => set.sort((a, b) => a - b))
 }
 
-export function counterexampleOf({ of, subject, played, foundSteps, searchedMembers }: Finding): Counterexample {
+/** `seed` is that of the search, which the file repeats after a repair. */
+export function counterexampleOf(finding: Finding, seed: string): Counterexample {
+  const { of, subject, played, foundSteps, searchedMembers } = finding
   const { property, message, help = '' } = played.violation!
   const told = guarded(() => tell(subject, played))
   const nearest = nearestPassing(subject, played, told.story)
   // A run that passes names no broken property, or its file would search for the bug.
   const fileOf = (run: Played): string =>
-    storyFile(of, {
+    storyFile(of, seed, {
       ...run.story,
       service: of.service,
       breaks: run === played ? property : '',
@@ -131,15 +133,12 @@ export function counterexampleOf({ of, subject, played, foundSteps, searchedMemb
   }
 }
 
-function storyFile({ original: { tree }, scenario, service }: Case, schedule: Schedule): string {
+function storyFile({ original: { tree }, scenario, service }: Case, seed: string, schedule: Schedule): string {
   const horizon = (Math.floor((schedule.steps.at(-1)?.at ?? 0) / SECOND) + 1) * SECOND
-  const alone = serviceAlone(tree, scenario, service, horizon)
+  const alone = serviceAlone(tree, { ...scenario, seed }, service, horizon)
   const groupOf = (of: Scenario | null, s: number): string =>
     JSON.stringify(of && [modelOf(of, s)?.config ?? of.services[s].redundancy, membersOfCheck(of, s)])
   // A service can depend on other parts of its file, such as a zone that `on` names.
   const isSame = groupOf(loadScenario(alone, '').scenario, 0) === groupOf(scenario, service)
-  return (
-    (isSame ? alone : printTree({ ...tree, entries: tree.entries.filter(({ key }) => key !== 'schedule') })) +
-    scheduleText(tree, scenario, schedule)
-  )
+  return (isSame ? alone : withoutSchedule(tree, seed)) + scheduleText(tree, scenario, schedule)
 }
