@@ -127,7 +127,7 @@ export function checkProtocol<C, S, M>(
   const exported =
     'protocol' in Object(protocol) ? (protocol as ProtocolModule<C, S, M>) : { protocol: protocol as Protocol<C, S, M> }
   const source = { file: options.module ?? `${exported.protocol?.name}.mjs`, url: '', digest: '' }
-  const own = readOwnProtocol({ ...exported, invariants: { ...exported.invariants, ...options.invariants } }, source)
+  const own = readOwnProtocol({ ...exported, invariants: joined(exported.invariants, options.invariants) }, source)
   if (typeof own === 'string') throw new TypeError(`the first argument is not a protocol: ${own}`)
   const misspelt = misspeltExport(
     'protocol' in protocol ? { ...exported } : { ...exported, invariants: options.invariants },
@@ -180,4 +180,22 @@ function caseOf(
       `write \`protocol: { own: { name: ${name} } }\``,
     )
   return [file, { scenario, original: original!, service, faults, properties }]
+}
+
+type Conditions<C, S> = NonNullable<CheckProtocolOptions<C, S>['invariants']>
+
+/** The invariants of a module and those of the options. Two of one name must both hold. */
+function joined<C, S>(own: Conditions<C, S> = {}, added: Conditions<C, S> = {}): Conditions<C, S> {
+  // `readOwnProtocol` refuses this, but a spread would turn it into no invariants.
+  if (typeof own !== 'object') return own
+  const all = { ...own, ...added }
+  for (const [name, second] of Object.entries(added)) {
+    const first = Object.hasOwn(own ?? {}, name) ? own[name] : second
+    if (first === second) continue
+    all[name] = (members, config, history) => {
+      const answer = first(members, config, history)
+      return answer === true ? second(members, config, history) : answer
+    }
+  }
+  return all
 }

@@ -103,3 +103,36 @@ it('a storm of messages does not hide an unmet eventual condition', () => {
   const options = { ...runs(10), faults: ['crash'], properties: ['never-restarted'] }
   expect(findingIn(resultOf({ protocol, eventually }, options, 1))).toMatch(/^never-restarted:/)
 })
+
+describe('session guarantees', () => {
+  it('cover the reads of a txn', () => {
+    const traits = { staleReads: true, claims: ['read-your-writes', 'monotonic-reads'] }
+    const workload = { model: 'multi-register' }
+    const blind = altered(workload, (out, input) => ({
+      reply: (id, reply) => out.reply(id, input.command?.op === 'txn' ? { ...reply, result: [null, null] } : reply),
+    }))
+    expect(findingIn(resultOf({ ...blind, traits }, runs(5), 1))).toMatch(/^(read-your-writes|monotonic-reads):/)
+    expect(findingIn(resultOf({ ...server(workload), traits }, runs(5), 1))).toBe('pass')
+  })
+
+  it('are not kept by refusing every client that has a context', () => {
+    const refusing = altered({ ...register, clients: 'roaming' }, (out, input) => ({
+      reply: (id, reply) =>
+        out.reply(id, input.kind === 'read' && input.context !== null ? { kind: 'busy' } : { ...reply, context: 1 }),
+    }))
+    expect(findingIn(resultOf(refusing, runs(5), 1))).toMatch(
+      /^progress: no `read` of x succeeds with the context of client/,
+    )
+  })
+})
+
+describe('the invariants of a module', () => {
+  it('are not replaced by those of the options', () => {
+    const module = { ...server(register), invariants: { never: () => false } }
+    expect(findingIn(resultOf(module, { invariants: { never: () => true } }, 1))).toMatch(/^never:/)
+  })
+
+  it('are refused if they are one function', () => {
+    expect(() => resultOf({ ...server(register), invariants: () => false })).toThrow(/must be an object of functions/)
+  })
+})

@@ -16,11 +16,14 @@ export function tolerates({ down, roles = {} }: FaultBudget, gone: readonly Memb
   return gone.length <= down && Object.entries(roles).every(([role, own]) => countOf(role) <= (own.down ?? down))
 }
 
+/** Whether a member keeps nothing across a crash. */
+export const forgets = ({ roles, keeps }: FaultBudget, member: Member): boolean =>
+  (roles?.[roleOf(member)]?.keeps ?? keeps) === 'nothing'
+
 /** Whether the budget allows a crash of member `m`. Those without a disk crash only as far as it tolerates. */
 export function mayCrash({ budget }: Subject, members: readonly Member[], m: number): boolean {
-  const forgets = (member: Member): boolean => (budget.roles?.[roleOf(member)]?.keeps ?? budget.keeps) === 'nothing'
-  if (!forgets(members[m])) return true
-  const gone = members.filter((member, other) => (other === m || isOut(member)) && forgets(member))
+  if (!forgets(budget, members[m])) return true
+  const gone = members.filter((member, other) => (other === m || isOut(member)) && forgets(budget, member))
   return tolerates(budget, gone)
 }
 

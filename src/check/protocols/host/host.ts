@@ -128,7 +128,7 @@ export class Host implements EffectsHost {
       case 'crash':
         for (const timer of member.timers) timer.since = -1
         member.storage.crash()
-        if (!member.status?.recovering) member.crashedAs = member.status!.role
+        if (!member.status?.recovering || member.crashedAs === '') member.crashedAs = member.status!.role
         member.state = member.status = null
         member.paused = false
         member.timers = []
@@ -177,7 +177,8 @@ export class Host implements EffectsHost {
   }
 
   #contextOf({ operation }: Step): { readonly context: Plain } | null {
-    return operation?.client ? { context: this.#roaming.get(operation.client)!.context } : null
+    if (!this.subject.workload?.isRoaming) return null
+    return { context: this.#roaming.get(operation?.client ?? 0)?.context ?? null }
   }
 
   #boot(m: number): void {

@@ -7,7 +7,7 @@ import { checksBuiltIn, type Subject } from '../subject.js'
 import { askedIn, hasResult, invented, type OpenCall, resultOf, writesTo } from './calls.js'
 import { READ_AGAIN, READ_BACK, READ_OWN, UNDECIDED } from './exercise.js'
 import { Linearization } from './linearization.js'
-import { missedOwnRead, missedOwnWrite, pastOf } from './sessions.js'
+import { missedOwnRead, missedOwnWrite, pastOf, readsIn } from './sessions.js'
 
 interface Verdicts {
   events: number
@@ -87,7 +87,7 @@ export class HistoryRecorder {
     return verdict !== 'breaks'
   }
 
-  #checkResult(read: ClientCall, answers: () => string): void {
+  #checkResult(call: ClientCall, answers: () => string): void {
     const { workload, properties } = this.#subject
     const verdicts = this.#verdicts
     const model = workload?.model ?? 'register'
@@ -95,18 +95,19 @@ export class HistoryRecorder {
       if (why !== null) verdicts.fail(property, `${answers()}, ${why}`)
     }
     if (workload !== null && this.#linearization === null && properties.has('validity'))
-      judge('validity', invented(model, this.#history, read))
-    if (read.op !== 'read') return
+      judge('validity', invented(model, this.#history, call))
     const [ownWrites, monotonic] = ['read-your-writes', 'monotonic-reads'].map(name =>
       checksBuiltIn(this.#subject, name),
     )
     // Without a workload, nothing says what other results than values mean.
-    if (!(ownWrites || monotonic) || (workload === null && typeof (read.result ?? 0) !== 'number')) return
-    const past = pastOf(this.#history, read, workload?.isRoaming === true)
-    if (past.writes.length > 0) verdicts.events |= READ_OWN
-    if (past.reads.some(({ result }) => result !== null && result !== 0 && String(result) !== ''))
-      verdicts.events |= READ_AGAIN
-    if (ownWrites) judge('read-your-writes', missedOwnWrite(model, read, past))
-    if (monotonic) judge('monotonic-reads', missedOwnRead(model, read, past))
+    if (!(ownWrites || monotonic) || (workload === null && typeof (call.result ?? 0) !== 'number')) return
+    for (const read of readsIn(call)) {
+      const past = pastOf(this.#history, read, workload?.isRoaming === true)
+      if (past.writes.length > 0) verdicts.events |= READ_OWN
+      if (past.reads.some(({ result }) => result !== null && result !== 0 && String(result) !== ''))
+        verdicts.events |= READ_AGAIN
+      if (ownWrites) judge('read-your-writes', missedOwnWrite(model, read, past))
+      if (monotonic) judge('monotonic-reads', missedOwnRead(model, read, past))
+    }
   }
 }

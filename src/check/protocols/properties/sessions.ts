@@ -1,4 +1,4 @@
-import type { ClientCall } from '../../../algorithms/protocols/index.js'
+import type { ClientCall, Plain } from '../../../algorithms/protocols/index.js'
 import { shown } from '../host/contract.js'
 import type { StatedWorkload } from '../host/workload.js'
 import { writesTo } from './calls.js'
@@ -9,6 +9,12 @@ interface ClientPast {
   readonly reads: readonly ClientCall[]
 }
 
+/** An answered read, or a read for each key that a `txn` has read. */
+export function readsIn(call: ClientCall): ClientCall[] {
+  if (call.op !== 'txn' || call.outcome !== 'ok') return call.op === 'read' ? [call] : []
+  return call.read!.map((key, i) => ({ ...call, op: 'read', key, result: (call.result as readonly Plain[])[i] }))
+}
+
 /** A roaming client gives up on a request when it sends the next one. The checker's own final reads belong to none. */
 export function pastOf(history: readonly ClientCall[], read: ClientCall, isRoaming: boolean): ClientPast {
   const own = history.filter(({ client, member }) =>
@@ -17,7 +23,7 @@ export function pastOf(history: readonly ClientCall[], read: ClientCall, isRoami
   const known = own.filter(({ end }, i) => end !== null && end < read.start && (!isRoaming || end < own[i + 1].start))
   return {
     writes: known.filter(call => writesTo(call, read.key!)),
-    reads: known.filter(({ op, key }) => op === 'read' && key === read.key),
+    reads: known.flatMap(readsIn).filter(({ key }) => key === read.key),
   }
 }
 

@@ -1,12 +1,13 @@
 import type { Reply } from '../../../algorithms/protocols/index.js'
 import { SeedTree } from '../../../base/random/index.js'
 import type { ClientOperation } from '../../../scenario/index.js'
-import { tolerates } from '../host/budget.js'
+import { forgets, tolerates } from '../host/budget.js'
 import type { Host } from '../host/host.js'
 import type { Member } from '../host/member.js'
 import { isUnsupported, KEY, type Observation, stepOf } from '../host/step.js'
 import { operationOn, writesOf } from '../host/workload.js'
 import { decidesOnce } from '../subject.js'
+import { ROAMING_CLIENTS } from './operations.js'
 import { RandomChoices } from './random-choices.js'
 import { Timeline } from './timeline.js'
 
@@ -46,7 +47,7 @@ export class LivenessPhase {
   readonly #host: Host
   readonly line: Timeline
   readonly #asked = new Map<number, Extract<Observation, { kind: 'asked' }>>()
-  /** Of a stated workload: each operation on each key, until it succeeds. */
+  /** Of a stated workload: each operation on each key, and a read of each roaming client, until it succeeds. */
   #unanswered: ClientOperation[] = []
   /** The step and the time at which the steps were last renewed, and the step at which they run out. */
   #firstStep = 0
@@ -91,6 +92,14 @@ export class LivenessPhase {
       if (!host.reconfigured && tolerates(host.subject.budget, [...down, member])) down.push(member)
       else line.attempt(stepOf('restart', m))
     }
+    // A member without a disk uses up the budget until it has recovered.
+    const { budget } = host.subject
+    const recovering = (): Member[] => host.members.filter(one => one.status?.recovering && forgets(budget, one))
+    while (down.length > 0 && !tolerates(budget, [...down, ...recovering()]))
+      line.attempt(stepOf('restart', host.members.indexOf(down.pop()!)))
+    // A context may name a write that only a member which stays down has.
+    if (workload?.isRoaming && down.length === 0)
+      this.#unanswered.push(...ROAMING_CLIENTS.map(client => ({ ...operationOn('read', KEY), client })))
   }
 
   /** Allows as many further steps as at the beginning. */
@@ -154,7 +163,8 @@ export class LivenessPhase {
   /** The requests of a kind that have not succeeded, in words. */
   lackOf(kind: 'write' | 'read'): string {
     const [first] = this.#unansweredOf(kind)
-    return first === undefined ? `no ${kind} succeeds` : `no \`${first.op}\` of ${first.key} succeeds`
+    if (first === undefined) return `no ${kind} succeeds`
+    return `no \`${first.op}\` of ${first.key} succeeds${first.client > 0 ? ` with the context of client ${first.client}` : ''}`
   }
 
   #unansweredOf(kind: 'write' | 'read'): ClientOperation[] {
@@ -167,7 +177,10 @@ export class LivenessPhase {
     const reply = observation.reply as Reply | null
     const { what, operation } = this.#asked.get(observation.id) ?? {}
     if (operation && reply?.kind === 'done')
-      this.#unanswered = this.#unanswered.filter(({ op, key }) => op !== operation.op || key !== operation.key)
+      this.#unanswered = this.#unanswered.filter(
+        ({ op, key, client }) =>
+          op !== operation.op || key !== operation.key || (client > 0 && client !== operation.client),
+      )
     if (what !== undefined && isUnsupported(reply)) this.unsupported.add(what)
     if (what === 'write') {
       this.wrote ||=

@@ -59,8 +59,11 @@ export class Network {
   send(envelope: Envelope): void {
     const line = this.#line
     if (envelope.from === envelope.to) this.#carry(envelope)
-    else if (this.#stops(envelope)) this.#held.push(envelope)
-    else if (line.random.chance(this.#loss)) this.#swarm.count('loss')
+    else if (this.#stops(envelope)) {
+      // A filter lets later messages pass, so one that it has stopped could only arrive out of order.
+      const isCut = this.#cut[line.link(envelope.from, envelope.to)]
+      if (isCut || line.host.subject.faults.has('reorder')) this.#held.push(envelope)
+    } else if (line.random.chance(this.#loss)) this.#swarm.count('loss')
     else {
       this.#carry(envelope)
       if (!line.random.chance(this.#duplicate)) return

@@ -4,7 +4,7 @@ import type { Observation } from '../host/step.js'
 import { expects, keysFor, operationOn, type StatedWorkload, writesOf } from '../host/workload.js'
 import type { RandomChoices } from './random-choices.js'
 
-const ROAMING_CLIENTS = [1, 2, 3]
+export const ROAMING_CLIENTS = [1, 2, 3]
 /** The chance that `cas` or `release` expects the value that was seen last. Otherwise it expects any earlier one. */
 const INFORMED = 0.75
 
