@@ -49,6 +49,7 @@ export {
   podsLostToBadRelease,
   protectedPods,
   rollingLimits,
+  timeToStart,
 } from './kubernetes.js'
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'

@@ -137,11 +137,18 @@ export function rollingLimits(
   return { surge, unavailable: Math.max(surge === 0 ? 1 : 0, Math.floor(podsOf(rolling.unavailable, replicas))) }
 }
 
-/** The number of pods that a bad release takes out of service. Only a probe can stall its rollout. */
+/** The most pods that a bad release takes out of service. Only a probe can stall its rollout. */
 export function podsLostToBadRelease({ kind, rolling, replicas, readiness, startup }: PodSet): number {
   if (readiness === null && startup === undefined) return replicas
-  if (kind === 'stateful-set') return 1
+  // A StatefulSet replaces every pod that it loses meanwhile with a bad one, even after a mere drain.
+  if (kind === 'stateful-set') return replicas
   return rolling === null ? replicas : Math.min(replicas, rollingLimits(rolling, replicas).unavailable)
+}
+
+/** The time after which a probe can kill a container that has not started yet; Infinity if none does. */
+export function timeToStart({ startup, liveness }: PodSet): number {
+  const probe = startup ?? liveness
+  return probe === null ? Infinity : probe.initialDelay + (probe.failures - 1) * probe.period
 }
 
 /** The number of ready pods that an eviction must leave. Both kinds of percentages are rounded up. */

@@ -5,11 +5,11 @@ import { causes, isRare } from '../../src/simulate/study/unseen/index.js'
 import { written } from '../support/stories.js'
 
 /** The outages that 100 trials of a year cannot be trusted to contain. A lost worker is not among them. */
-function unseen(set: string, { settings = '', rest = '', needs = 'any' } = {}) {
+function unseen(set: string, { settings = '', rest = '', needs = 'any', kind = 'deployments' } = {}) {
   const scenario = written(
     `zones: { a: {}, b: {}, c: {} }
 nodes: { worker: { count: 6, spread: zones, mtbf: 1y, mttr: 2d }, master: { mtbf: 50y, mttr: 1d } }
-kubernetes: { deployments: { web: { on: worker, ${set} } }, ${settings} }
+kubernetes: { ${kind}: { web: { on: worker, ${set} } }, ${settings} }
 services: { shop: { on: web, needs: ${needs} } }\n${rest}`,
     '1y',
   )
@@ -44,5 +44,21 @@ describe('the bound on unseen outages of pods', () => {
     expect([isBounded('readiness-probe: {}', '3'), isBounded('readiness-probe: {}', '4')]).toEqual([false, true])
     expect([isBounded('', 'any'), isBounded('readiness-probe: {}, strategy: recreate', 'any')]).toEqual([true, true])
     expect(unseen('', { rest }).share / (HOUR / (100 * YEAR))).toBeCloseTo(1, 1)
+  })
+
+  it('has a rare bad release of a StatefulSet, whose other pods a drain would make bad too', () => {
+    const rest = 'faults: { release: { mtbf: 100y, for: 1h, bad-release: web } }'
+    expect(unseen('replicas: 3, readiness-probe: {}', { rest, needs: '2', kind: 'stateful-sets' }).labels).toContain(
+      'release',
+    )
+  })
+
+  it('has half a trial for a rare crash after which a probe kills every new container', () => {
+    const shareWith = (threshold: number) =>
+      unseen(
+        `start: 5m, failures: { bug: { mtbf: 200y } }, startup-probe: { period: 5s, failure-threshold: ${threshold} }`,
+      ).share
+    expect(shareWith(3) / (0.5 / 200)).toBeCloseTo(1, 1)
+    expect(shareWith(100)).toBeLessThan(1e-6)
   })
 })

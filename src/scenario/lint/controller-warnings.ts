@@ -2,7 +2,7 @@ import { listing, say, words } from '../../base/diagnostics/index.js'
 import { type Law, quantile } from '../../base/laws/index.js'
 import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
 import { isAutoscaled } from '../controllers.js'
-import { type Kubernetes, type PodSet, protectedPods, rollingLimits } from '../kubernetes.js'
+import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../kubernetes.js'
 import type { Root } from '../language/root.js'
 import { setEntries } from '../resolve/pods.js'
 import type { Scenario } from '../scenario.js'
@@ -88,10 +88,9 @@ function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: 
   })
 }
 
-function warnOfShortProbe({ id, liveness, startup }: PodSet, start: Law, place: Place, warn: Warn): void {
-  const probe = startup ?? liveness
-  if (probe === null) return
-  const patience = probe.initialDelay + (probe.failures - 1) * probe.period
+function warnOfShortProbe(set: PodSet, start: Law, place: Place, warn: Warn): void {
+  const { id, startup } = set
+  const patience = timeToStart(set)
   const slow = slowTime(start)
   if (slow <= patience) return
   const message = say`${id} may need ${formatDuration(slow)} to start, but its ${words(startup ? 'startup' : 'liveness')} probe can kill it after ${formatDuration(patience)}`

@@ -94,7 +94,6 @@ function onMachines(scenario: Scenario, fault: Fault): Fault {
   const { effect, duration, repair } = fault
   if (effect.kind !== 'bad-release') return fault
   const set = scenario.kubernetes!.sets[effect.set]
-  // A StatefulSet begins with its last pod.
   const homes = new Set(
     set.slots
       .slice(0, set.replicas)

@@ -13,6 +13,7 @@ import {
   repairSteps,
   type Scenario,
   type Service,
+  timeToStart,
 } from '../../../scenario/index.js'
 import { layoutOf } from '../layout.js'
 import type { OutageKind } from './outage-kind.js'
@@ -34,6 +35,7 @@ export const pendingKinds = (
 ): OutageKind[] => [
   ...constrainedKinds(scenario, s, written, cutsIn),
   ...uncontrolledKinds(scenario, s, written, harm, cutsIn),
+  ...unstartableKinds(scenario, written, cutsIn),
 ]
 
 interface Part {
@@ -107,6 +109,18 @@ function uncontrolledKinds(
     ...kind,
     label: `${kind.label}, while the control plane is down`,
   }))
+}
+
+/** The kinds in which a probe kills most new containers. A lost pod then stays lost, on average for half of a trial. */
+function unstartableKinds(scenario: Scenario, written: Service, cutsIn: CutsIn): OutageKind[] {
+  const isStuck = scenario.kubernetes!.sets.some(
+    set =>
+      set.slots.some(n => written.members.includes(n)) &&
+      quantile(scenario.nodes[set.slots[0]].process!.start, 0.5) > timeToStart(set),
+  )
+  if (!isStuck) return []
+  const longer = withLongerRepairs(scenario, [...homesOf(scenario, written), ...written.members], scenario.horizon / 2)
+  return cutsIn(longer).map(kind => ({ ...kind, label: `${kind.label}, and a probe kills the new container` }))
 }
 
 /** Three means of an exponential distribution. That covers the moments by which up to six lost nodes are weighted. */
