@@ -5,7 +5,7 @@ import { causes, isRare } from '../../src/simulate/study/unseen/index.js'
 import { written } from '../support/stories.js'
 
 /** The outages that 100 trials of a year cannot be trusted to contain. A lost worker is not among them. */
-function unseen(set: string, { settings = '', rest = '', needs = 'any', kind = 'deployments' } = {}) {
+function unseen(set: string, { settings = '', rest = '', needs = 'any', kind = 'deployments', cutOff = false } = {}) {
   const scenario = written(
     `zones: { a: {}, b: {}, c: {} }
 nodes: { worker: { count: 6, spread: zones, mtbf: 1y, mttr: 2d }, master: { mtbf: 50y, mttr: 1d } }
@@ -13,8 +13,8 @@ kubernetes: { ${kind}: { web: { on: worker, ${set} } }, ${settings} }
 services: { shop: { on: web, needs: ${needs} } }\n${rest}`,
     '1y',
   )
-  const rare = causes.outages(compile(scenario), 0).filter(cause => !cause.cutOff && isRare(cause, 100))
-  return { labels: rare.map(({ label }) => label), share: rare.reduce((sum, { share }) => sum + share, 0) }
+  const rare = causes.outages(compile(scenario), 0).filter(cause => (cutOff || !cause.cutOff) && isRare(cause, 100))
+  return { rare, labels: rare.map(({ label }) => label), share: rare.reduce((sum, { share }) => sum + share, 0) }
 }
 
 const worker = (2 * DAY) / (YEAR + 2 * DAY)
@@ -54,11 +54,20 @@ describe('the bound on unseen outages of pods', () => {
   })
 
   it('has half a trial for a rare crash after which a probe kills every new container', () => {
-    const shareWith = (threshold: number) =>
-      unseen(
-        `start: 5m, failures: { bug: { mtbf: 200y } }, startup-probe: { period: 5s, failure-threshold: ${threshold} }`,
-      ).share
+    const shareWith = (threshold: number) => {
+      const probe = `startup-probe: { period: 5s, failure-threshold: ${threshold} }`
+      const { rare } = unseen(`start: 5m, failures: { bug: { mtbf: 200y } }, ${probe}`, { cutOff: true })
+      return rare.filter(({ label }) => label.includes('bug')).reduce((sum, { share }) => sum + share, 0)
+    }
     expect(shareWith(3) / (0.5 / 200)).toBeCloseTo(1, 1)
     expect(shareWith(100)).toBeLessThan(1e-6)
+  })
+
+  it('has a rare fault of a container, alone or together with a lost node', () => {
+    const hang = 'failures: { bug: { mtbf: 200y, effect: hang-process, for: 1d } }'
+    const hung = DAY / (200 * YEAR)
+    expect(unseen(hang).share / hung).toBeCloseTo(1, 1)
+    const pair = (set: string) => unseen(`replicas: 2, anti-affinity: true, ${set}`).share
+    expect((pair(hang) - pair('start: 1s')) / (2 * hung * worker)).toBeCloseTo(1, 1)
   })
 })

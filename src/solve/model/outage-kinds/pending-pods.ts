@@ -35,7 +35,7 @@ export const pendingKinds = (
 ): OutageKind[] => [
   ...constrainedKinds(scenario, s, written, cutsIn),
   ...uncontrolledKinds(scenario, s, written, harm, cutsIn),
-  ...unstartableKinds(scenario, written, cutsIn),
+  ...containerKinds(scenario, s, written, harm, cutsIn),
 ]
 
 interface Part {
@@ -111,16 +111,38 @@ function uncontrolledKinds(
   }))
 }
 
-/** The kinds in which a probe kills most new containers. A lost pod then stays lost, on average for half of a trial. */
-function unstartableKinds(scenario: Scenario, written: Service, cutsIn: CutsIn): OutageKind[] {
+/**
+ * The kinds with a fault of a container, which the structure lacks because it has the nodes in place of the pods. If a
+ * probe kills most new containers, every lost pod stays lost, on average for half of a trial.
+ */
+function containerKinds(scenario: Scenario, s: number, written: Service, harm: PodHarm, cutsIn: CutsIn): OutageKind[] {
+  const { nodes, faults, horizon } = scenario
+  const pods = written.members.filter(n => nodes[n].pod?.vacant === false)
+  const canFail = pods.some(n => nodes[n].failures.length > 0) || faults.some(strikingAny(scenario, pods))
   const isStuck = scenario.kubernetes!.sets.some(
     set =>
-      set.slots.some(n => written.members.includes(n)) &&
-      quantile(scenario.nodes[set.slots[0]].process!.start, 0.5) > timeToStart(set),
+      set.slots.some(n => pods.includes(n)) && quantile(nodes[set.slots[0]].process!.start, 0.5) > timeToStart(set),
   )
-  if (!isStuck) return []
-  const longer = withLongerRepairs(scenario, [...homesOf(scenario, written), ...written.members], scenario.horizon / 2)
-  return cutsIn(longer).map(kind => ({ ...kind, label: `${kind.label}, and a probe kills the new container` }))
+  if (!canFail && !isStuck) return []
+  const parts = pods.map(n => ({ members: [n, nodes[n].pod!.home], needs: 2 }))
+  const needs =
+    harm === 'requests'
+      ? pods.length
+      : placesNeeded(
+          written,
+          pods.map(() => 1),
+        )
+  const structure = canFail ? withParts(scenario, s, parts, needs) : scenario
+  if (isStuck) {
+    const longer = withLongerRepairs(
+      structure,
+      parts.flatMap(({ members }) => members),
+      horizon / 2,
+    )
+    return cutsIn(longer).map(kind => ({ ...kind, label: `${kind.label}, and a probe kills the new container` }))
+  }
+  const labels = new Set(cutsIn(scenario).map(({ label }) => label))
+  return cutsIn(structure).filter(({ label }) => !labels.has(label))
 }
 
 /** Three means of an exponential distribution. That covers the moments by which up to six lost nodes are weighted. */
