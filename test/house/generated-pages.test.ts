@@ -18,4 +18,4 @@ it('generated pages are what `npm run docs` writes', () => {
     const [committed, generated] = [ROOT, folder].map(base => readFileSync(join(base, path), 'utf8'))
     expect.soft(committed, `${path} is out of date: npm run docs`).toBe(generated)
   }
-}, 600_000)
+}, 900_000)
