@@ -4,8 +4,8 @@ import ts from 'typescript'
 /** The fields of results as Markdown, from the types that carry them and the comments above them. */
 
 const FILES = [
-  ...readdirSync(new URL('../../src/results', import.meta.url))
-    .filter(name => name.endsWith('.ts') && !name.includes('schema'))
+  ...readdirSync(new URL('../../src/results', import.meta.url), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.ts') && !name.includes('schema') && !name.startsWith('report'))
     .sort()
     .map(name => `results/${name.slice(0, -3)}`),
   ...['interval', 'quantile'].map(name => `base/statistics/${name}`),

@@ -1,16 +1,5 @@
 export { operand, shellCommand } from '../base/diagnostics/index.js'
-export {
-  type Advice,
-  type AdvisedChange,
-  LARGE_GAIN,
-  type LossAdvice,
-  type LossChange,
-  limitsDowntime,
-  limitsLosses,
-  type ScenarioEdit,
-} from './advice.js'
-export type { HealthResult, MemberResult, TrafficResult } from './balancing.js'
-export type { BugCost, CostOfWrites, MeasuredCost, UnknownCost, YearlyCost } from './bug-cost.js'
+export type { BugCost, CostOfWrites, MeasuredCost, UnknownCost, YearlyCost } from './check/bug-cost.js'
 export type {
   CheckedProperty,
   CheckResult,
@@ -24,7 +13,10 @@ export type {
   Sibling,
   StoryOperation,
   StoryRow,
-} from './check.js'
+} from './check/check.js'
+export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './check/history.js'
+export type { Arrived, Happened, Happening, Lane, Moment, Sent, SpaceTime } from './check/space-time.js'
+export { spaceTimeSchema, writeSpaceTime } from './check/space-time-schema.js'
 export type {
   ComparedAxis,
   ComparedMetric,
@@ -35,12 +27,17 @@ export type {
   InfluenceResult,
   RunningCost,
   VariantCost,
-} from './compared.js'
-export { INFINITE_LATENCY } from './compared.js'
+} from './compare/compared.js'
+export { INFINITE_LATENCY } from './compare/compared.js'
+export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
-export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './durability.js'
-export type { CausingFault, EqualCauses } from './equal-causes.js'
-export { notesOnErrors } from './error-notes.js'
+export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
+export { type JudgeContext, judge, type Threshold } from './judge.js'
+export { withLaterFields } from './later-fields.js'
+export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
+export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
+export type { CausingFault, EqualCauses } from './run/equal-causes.js'
+export { notesOnErrors } from './run/error-notes.js'
 export type {
   FailoverData,
   FailoverSteps,
@@ -50,28 +47,14 @@ export type {
   StepOwner,
   StepResult,
   WarningCounts,
-} from './failover.js'
-export type {
-  EventImportance,
-  FaultTreeResult,
-  RankedSet,
-  SolvedCutSets,
-  SolvedTop,
-  SolvedUncertainty,
-} from './fault-tree.js'
-export { faultTreeResultSchema, writeFaultTreeResult } from './fault-tree-schema.js'
-export type { FidelityResult, GroupFidelity } from './fidelity.js'
-export type { Forecast } from './forecast.js'
-export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './history.js'
-export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
-export { type JudgeContext, judge, type Threshold } from './judge.js'
-export { withLaterFields } from './later-fields.js'
-export { UNPLANNED_FIELDS, unplannedMark } from './maintenance.js'
-export type { MonthlyDowntime } from './monthly-downtime.js'
-export { notesOnComparing } from './notes-on-comparing.js'
-export type * from './paging.js'
-export type { CrewResult, QueueResult, SparesResult } from './queues.js'
-export type { LossBin, LossCause, ReplicationResult, StaleReads, WorstLoss } from './replication.js'
+} from './run/failover.js'
+export type { FidelityResult, GroupFidelity } from './run/fidelity.js'
+export type { Forecast } from './run/forecast.js'
+export { UNPLANNED_FIELDS, unplannedMark } from './run/maintenance.js'
+export type { MonthlyDowntime } from './run/monthly-downtime.js'
+export type * from './run/paging.js'
+export type { CrewResult, QueueResult, SparesResult } from './run/queues.js'
+export type { LossBin, LossCause, ReplicationResult, StaleReads, WorstLoss } from './run/replication.js'
 export type {
   BudgetUse,
   CauseShare,
@@ -91,17 +74,38 @@ export type {
   UnplannedResult,
   Verdict,
   WorstOutage,
-} from './result.js'
+} from './run/result.js'
 export type {
   SampledConfiguration,
   SampledService,
   SampledTrafficResult,
   SampledTransient,
   SampledWorkload,
-} from './sampled-traffic.js'
-export { type ParsedResult, parseResult, runResultSchema, writeResult } from './schema.js'
-export type { SimulatedBy } from './simulated-by.js'
-export type { PeriodsBroken, SlaResult } from './sla.js'
+} from './run/sampled-traffic.js'
+export { type ParsedResult, parseResult, runResultSchema, writeResult } from './run/schema.js'
+export type { SimulatedBy } from './run/simulated-by.js'
+export type { PeriodsBroken, SlaResult } from './run/sla.js'
+export type { TrialRow } from './run/trial-row.js'
+export type { CallResult, ClassResult, WorkloadResult } from './run/workload.js'
+export {
+  type Advice,
+  type AdvisedChange,
+  LARGE_GAIN,
+  type LossAdvice,
+  type LossChange,
+  limitsDowntime,
+  limitsLosses,
+  type ScenarioEdit,
+} from './solve/advice.js'
+export type {
+  EventImportance,
+  FaultTreeResult,
+  RankedSet,
+  SolvedCutSets,
+  SolvedTop,
+  SolvedUncertainty,
+} from './solve/fault-tree.js'
+export { faultTreeResultSchema, writeFaultTreeResult } from './solve/fault-tree-schema.js'
 export type {
   Change,
   ComponentImportance,
@@ -115,18 +119,22 @@ export type {
   SolvedService,
   SolvedUnplanned,
   SolveResult,
-} from './solve.js'
-export { solveResultSchema, writeSolveResults } from './solve-schema.js'
-export type { Arrived, Happened, Happening, Lane, Moment, Sent, SpaceTime } from './space-time.js'
-export { spaceTimeSchema, writeSpaceTime } from './space-time-schema.js'
+} from './solve/solve.js'
+export { solveResultSchema, writeSolveResults } from './solve/solve-schema.js'
 export { type Baseline, type Part, partOptions, storedSchemas } from './stored.js'
-export type { Culprit, OutageStory } from './story.js'
 export type * from './system.js'
-export type { LaneChange, LaneState, Stretch, Timeline, TimelineEvent, TimelineLane, TimelineLoss } from './timeline.js'
-export type { TraceLine } from './trace-line.js'
-export { tracedService } from './traced-service.js'
-export type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from './traffic-over-time.js'
-export type { TrialRow } from './trial-row.js'
+export type { Culprit, OutageStory } from './trace/story.js'
+export type {
+  LaneChange,
+  LaneState,
+  Stretch,
+  Timeline,
+  TimelineEvent,
+  TimelineLane,
+  TimelineLoss,
+} from './trace/timeline.js'
+export type { TraceLine } from './trace/trace-line.js'
+export { tracedService } from './trace/traced-service.js'
+export type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from './trace/traffic-over-time.js'
 export { exitCode, worst } from './verdict.js'
 export { version } from './version.js'
-export type { CallResult, ClassResult, WorkloadResult } from './workload.js'

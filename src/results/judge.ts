@@ -1,6 +1,6 @@
 import { moreTrialsNeeded } from '../base/statistics/index.js'
 import { asWritten, keeps, type Operator } from './comparison.js'
-import type { Estimate, ExpectationResult, Verdict } from './result.js'
+import type { Estimate, ExpectationResult, Verdict } from './run/result.js'
 
 /** A promise. Expectations of a scenario have these fields. */
 export interface Threshold {

@@ -1,5 +1,5 @@
 import type { Law } from '../base/laws/index.js'
-import type { SolvedService } from './solve.js'
+import type { SolvedService } from './solve/solve.js'
 
 /**
  * What the picture of a scenario and the table of its assumptions are made from. It is not a versioned format, because

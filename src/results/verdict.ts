@@ -1,4 +1,4 @@
-import type { Verdict } from './result.js'
+import type { Verdict } from './run/result.js'
 
 /** From best to worst. A check without an answer ranks between one that holds and one that does not. */
 const ORDER: readonly Verdict[] = ['pass', 'unknown', 'fail']

@@ -2,8 +2,8 @@ import { type ConsulConfig, failsAfter } from '../algorithms/protocols/index.js'
 import { type Law, mean } from '../base/laws/index.js'
 import { SECOND } from '../base/units/index.js'
 import { scenarioDigest } from './digest.js'
-import type { PodSet } from './kubernetes.js'
 import type { Scenario, Service } from './scenario.js'
+import type { PodSet } from './services/kubernetes.js'
 
 /**
  * Parts and files of `--resume` name a scenario by its digest, and the latter do not contain it. So a release that

@@ -1,9 +1,9 @@
 import { describePreset } from '../algorithms/protocols/index.js'
 import { printDuration } from '../base/units/index.js'
-import { productOf } from './failover-owners.js'
 import { fields, root } from './language/root.js'
 import type { LoadedScenario } from './load.js'
 import type { Service } from './scenario.js'
+import { productOf } from './services/failover-owners.js'
 import { printTree, withOrigin } from './text/print-tree.js'
 import { entryOf, type MapTree, treeOf, withEntry } from './text/tree.js'
 

@@ -3,8 +3,8 @@
  * entry.
  */
 
-import type { ProcessSettings } from '../processes.js'
 import type { ClusterNode, Domain, FailureMode, Fault, Operation, Repair, Scenario, Service } from '../scenario.js'
+import type { ProcessSettings } from '../services/processes.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
 import {
@@ -81,7 +81,7 @@ const ofNode: Rules<keyof ClusterNode> = {
   pod: [movingPods],
 }
 
-/** The keys of each protocol have their table beside its formula, in `solve/model/protocol-keys.ts`. */
+/** The keys of each protocol have their table beside its formula, in `solve/model/failover/protocol-keys.ts`. */
 const ofService: Rules<keyof Service> = {
   id: null,
   members: null,

@@ -1,4 +1,4 @@
-import { pageWaitsOf } from '../paging.js'
+import { pageWaitsOf } from '../monitoring/paging.js'
 import type { BreachFinder } from './rules.js'
 
 export const pagedRepairs: BreachFinder = {

@@ -1,11 +1,11 @@
 import { type Law, mean, variance } from '../../base/laws/index.js'
-import { memoryOf } from '../common-causes.js'
-import { isAutoscaled, machinesOf } from '../controllers.js'
-import type { RepairNeeds } from '../crews.js'
-import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../fault-kinds.js'
-import { obstacleToRunIn } from '../run-in.js'
+import { memoryOf } from '../faults/common-causes.js'
+import type { RepairNeeds } from '../faults/crews.js'
+import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../faults/fault-kinds.js'
+import { obstacleToRunIn } from '../faults/run-in.js'
+import { preventionOf, warningsOf } from '../faults/warnings.js'
 import type { FailureMode, FailureWarning, FaultEffect, Operation, Scenario } from '../scenario.js'
-import { preventionOf, warningsOf } from '../warnings.js'
+import { isAutoscaled, machinesOf } from '../services/controllers.js'
 import type { Assumption, Breach } from './assumptions.js'
 
 type Found = Omit<Breach, 'assumption'>

@@ -1,4 +1,4 @@
-import { nodesByMember } from '../standby.js'
+import { nodesByMember } from '../services/standby.js'
 import type { BreachFinder } from './rules.js'
 
 export const dormantMembers: BreachFinder = {

@@ -1,6 +1,7 @@
 /** The members that take requests, and how they reach the replicas of one shard. */
-import type { Replication } from '../replication.js'
+
 import type { Scenario } from '../scenario.js'
+import type { Replication } from '../services/replication.js'
 
 /** A message takes one draw of each of these delays, which are indices into those of `SteadyRates`. */
 export type Way = readonly number[]

@@ -1,8 +1,8 @@
 /** The keys of a service's load, in classes of keys that are requested equally often. */
 import { expm1, pow, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
-import type { DataLoad } from '../replication.js'
-import type { Keys } from '../requests.js'
+import type { DataLoad } from '../services/replication.js'
+import type { Keys } from '../traffic/requests.js'
 
 /** Rates are those of one key, for each microsecond. */
 export interface KeyClass {

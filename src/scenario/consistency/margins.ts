@@ -1,7 +1,7 @@
 /** How far stale reads and conflicts may be from their rates, where a scenario breaks what those assume. */
-import { messagesHit } from '../fault-kinds.js'
-import { type DataLoad, hasPrimary } from '../replication.js'
+import { messagesHit } from '../faults/fault-kinds.js'
 import type { Scenario, Service } from '../scenario.js'
+import { type DataLoad, hasPrimary } from '../services/replication.js'
 import { hasTooManyChoices } from './coordinator.js'
 
 /** The truth is between `less` times the figure, and `more` times the figure plus a share `plus` of the requests. */

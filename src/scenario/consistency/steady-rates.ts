@@ -11,8 +11,8 @@ import {
 import type { Law } from '../../base/laws/index.js'
 import { byText, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
-import { hasPrimary } from '../replication.js'
 import type { Scenario } from '../scenario.js'
+import { hasPrimary } from '../services/replication.js'
 import { type Coordinator, placesReachedBy, type Reader, type Way, writesOverlap } from './coordinator.js'
 import { type KeyClass, keyClassesOf } from './key-classes.js'
 

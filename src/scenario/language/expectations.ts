@@ -1,10 +1,10 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { metrics } from '../metrics.js'
 import { byForm, isMapTree, isScalarTree, listOf, refine } from '../shape/collection.js'
 import { object, preset, required } from '../shape/object.js'
 import { report } from '../shape/reading.js'
 import { text } from '../shape/scalar.js'
 import { defined, type Shape } from '../shape/shape.js'
+import { metrics } from '../targets/metrics.js'
 import type { ScalarTree } from '../text/tree.js'
 
 /** A line of `expect` that is not parsed yet, because that needs the names of everything else. */

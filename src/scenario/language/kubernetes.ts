@@ -1,4 +1,4 @@
-import type { Amount } from '../kubernetes.js'
+import type { Amount } from '../services/kubernetes.js'
 import { mapOf, oneOrMany } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type FieldsOf, type KeyFields, maybe, object, preset, required } from '../shape/object.js'

@@ -1,4 +1,4 @@
-import type { ProcessSettings, Supervisor } from '../processes.js'
+import type { ProcessSettings, Supervisor } from '../services/processes.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { maybe, object, preset } from '../shape/object.js'

@@ -1,5 +1,4 @@
 import { say } from '../../base/diagnostics/index.js'
-import type { BackOff, RetryBudget } from '../requests.js'
 import { byForm, isMapTree, isScalarTree, mapOf, type Named, refine } from '../shape/collection.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
@@ -7,6 +6,7 @@ import type { KeyRule } from '../shape/rule.js'
 import { choice, count, duration, numberBetween, positiveDuration, share } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
 import { type Tree, withEntry } from '../text/tree.js'
+import type { BackOff, RetryBudget } from '../traffic/requests.js'
 
 const jitters = { none: 0, equal: 0.5, full: 1, false: 0, true: 1 } as const
 const jitterWords = Object.keys(jitters) as (keyof typeof jitters)[]

@@ -1,8 +1,8 @@
-import { usualSampling } from '../sampled-traffic.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { maybe, object, preset } from '../shape/object.js'
 import { choice, count, positiveDuration, share } from '../shape/scalar.js'
 import { tagged } from '../shape/tagged.js'
+import { usualSampling } from '../traffic/sampled-traffic.js'
 
 /** The settings of sampled traffic. */
 export interface SampledBody {

@@ -1,6 +1,6 @@
 /** What the presets of data stores share. Each stands for keys that a service could have without it. */
 import { MILLISECOND } from '../../base/units/index.js'
-import type { Replication } from '../replication.js'
+import type { Replication } from '../services/replication.js'
 import { byForm, refine } from '../shape/collection.js'
 import { numberBetween, positiveDuration } from '../shape/scalar.js'
 import { type Located, located, type Shape } from '../shape/shape.js'

@@ -11,11 +11,11 @@ import {
   printDuration,
   WEEK,
 } from '../../base/units/index.js'
-import { rateOf, repetitionOf, type Timetable } from '../calendar.js'
+import { rateOf, repetitionOf, type Timetable } from '../faults/calendar.js'
+import { timetablesOf } from '../faults/operations.js'
 import type { Root } from '../language/root.js'
-import { plannedCauses } from '../maintenance.js'
-import { timetablesOf } from '../operations.js'
 import type { Fault, Scenario } from '../scenario.js'
+import { plannedCauses } from '../targets/maintenance.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 

@@ -1,11 +1,11 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
 import { type Law, quantile } from '../../base/laws/index.js'
 import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
-import { isAutoscaled } from '../controllers.js'
-import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../kubernetes.js'
 import type { Root } from '../language/root.js'
 import { setEntries } from '../resolve/pods.js'
 import type { Scenario } from '../scenario.js'
+import { isAutoscaled } from '../services/controllers.js'
+import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../services/kubernetes.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 

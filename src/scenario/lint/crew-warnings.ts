@@ -1,6 +1,6 @@
 import { say, words } from '../../base/diagnostics/index.js'
+import { offeredLoadOf, repairLoadsOf } from '../faults/repair-loads.js'
 import type { Root } from '../language/root.js'
-import { offeredLoadOf, repairLoadsOf } from '../repair-loads.js'
 import type { Scenario } from '../scenario.js'
 import type { Warn } from './warn.js'
 

@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
-import { mayErase } from '../storage.js'
+import { mayErase } from '../services/storage.js'
 import type { Warn } from './warn.js'
 
 /** Warns of a target on durability that cannot fail, because nothing erases a node of its service. */

@@ -1,10 +1,10 @@
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
 import { formatRounded } from '../../base/units/index.js'
+import { handOverOf, preventionOf, reactionOf } from '../faults/warnings.js'
 import type { Root } from '../language/root.js'
 import { writtenWarnings } from '../resolve/warnings.js'
 import type { Scenario, Service } from '../scenario.js'
-import { handOverOf, preventionOf, reactionOf } from '../warnings.js'
 import type { Warn } from './warn.js'
 
 /** Warns of a `warning` or a `hand-over` that has no effect. */

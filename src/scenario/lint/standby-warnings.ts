@@ -4,7 +4,7 @@ import type { Root } from '../language/root.js'
 import { keysOf } from '../resolve/standby.js'
 import { horizonOf } from '../resolve/warmup.js'
 import type { Scenario } from '../scenario.js'
-import { nodesByMember, servicesWithin } from '../standby.js'
+import { nodesByMember, servicesWithin } from '../services/standby.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 

@@ -1,5 +1,5 @@
 import { log } from '../../base/numerics/index.js'
-import type { PodSet, SpreadConstraint, Topology } from '../kubernetes.js'
+import type { PodSet, SpreadConstraint, Topology } from '../services/kubernetes.js'
 
 /** What the scheduler knows of one node of a set. */
 export interface HostView {

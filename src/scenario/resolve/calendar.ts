@@ -16,7 +16,7 @@ import {
   printDuration,
   printTimeOfWeek,
 } from '../../base/units/index.js'
-import { occurrencesOf, type Recurrence, rateOf, type Timetable } from '../calendar.js'
+import { occurrencesOf, type Recurrence, rateOf, type Timetable } from '../faults/calendar.js'
 import type { FaultEntry } from '../language/faults.js'
 import type { OperationEntry } from '../language/operations.js'
 import type { Root } from '../language/root.js'

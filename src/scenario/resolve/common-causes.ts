@@ -1,5 +1,5 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
-import { leaderStruck } from '../fault-kinds.js'
+import { leaderStruck } from '../faults/fault-kinds.js'
 import type { EffectKey, FaultEntry } from '../language/faults.js'
 import type { Fault, FaultEffect, Victims } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'

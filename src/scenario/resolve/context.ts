@@ -1,5 +1,5 @@
 import { listing, say, suggest, words } from '../../base/diagnostics/index.js'
-import type { RepairNeeds } from '../crews.js'
+import type { RepairNeeds } from '../faults/crews.js'
 import { full, type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { type Place, spanOf } from '../text/tree.js'

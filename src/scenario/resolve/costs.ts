@@ -1,9 +1,9 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
-import type { Costs } from '../costs.js'
 import type { CostsEntry } from '../language/costs.js'
-import { leadService } from '../lead-service.js'
 import type { Scenario } from '../scenario.js'
+import { leadService } from '../services/lead-service.js'
 import { type Reading, report } from '../shape/reading.js'
+import type { Costs } from '../targets/costs.js'
 import { membersOf, type NameIndex, reportUnknownName, reportUnknownService } from './context.js'
 
 /** Applies prices to the nodes and services of a scenario that has no errors. */

@@ -2,7 +2,7 @@
 import { say } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
 import { openShare } from '../../base/units/index.js'
-import type { Crew, RepairNeeds, SpareStock } from '../crews.js'
+import type { Crew, RepairNeeds, SpareStock } from '../faults/crews.js'
 import type { FaultEntry } from '../language/faults.js'
 import type { NodeGroup } from '../language/nodes.js'
 import type { Root } from '../language/root.js'

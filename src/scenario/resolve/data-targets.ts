@@ -1,6 +1,5 @@
 /** What targets on data need of their service. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { isAboutData, LOG_PROTOCOLS, lackOf } from '../data-metrics.js'
 import { differenceParts, type ExpectationLine, partsOf } from '../language/expectations.js'
 import type { ProtocolBody } from '../language/protocols.js'
 import { replication } from '../language/replication.js'
@@ -8,6 +7,7 @@ import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Expectation, Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
+import { isAboutData, LOG_PROTOCOLS, lackOf } from '../targets/data-metrics.js'
 import { type Place, treeOf } from '../text/tree.js'
 
 const ASYNCHRONOUS: readonly string[] = ['redis-sentinel', 'redis-cluster', 'patroni']

@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { ServiceEntry } from '../language/services.js'
-import { servicesUsed } from '../nesting.js'
 import type { Service } from '../scenario.js'
+import { servicesUsed } from '../services/nesting.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Maximum length of a chain of dependencies. Each service reports on all below it, so work grows with its square. */

@@ -1,6 +1,6 @@
 import { say, suggest, words } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
-import { mayWait } from '../crews.js'
+import { mayWait } from '../faults/crews.js'
 import type { DomainBody, Nested } from '../language/domains.js'
 import {
   type Ageing,

@@ -1,7 +1,7 @@
 import { say } from '../../base/diagnostics/index.js'
 import { mean } from '../../base/laws/index.js'
 import { formatDuration } from '../../base/units/index.js'
-import { paceOf } from '../fault-hours.js'
+import { paceOf } from '../faults/fault-hours.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'

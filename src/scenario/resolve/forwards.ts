@@ -1,7 +1,7 @@
-import { keepsData } from '../keeps-log.js'
 import type { ServiceEntry } from '../language/services.js'
-import { receiversOf } from '../nesting.js'
 import type { Service, Workload } from '../scenario.js'
+import { keepsData } from '../services/keeps-log.js'
+import { receiversOf } from '../services/nesting.js'
 
 /** The names of the services that get requests, with the members to which services of services pass them. */
 export function withReceivers(called: readonly string[], entries: readonly ServiceEntry[]): Set<string> {

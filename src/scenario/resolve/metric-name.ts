@@ -1,5 +1,5 @@
 import { listing, say, suggest } from '../../base/diagnostics/index.js'
-import { COST, type Metric, metrics } from '../metrics.js'
+import { COST, type Metric, metrics } from '../targets/metrics.js'
 import { type Line, reportPiece } from './expectation-line.js'
 
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
-import type { Restart } from '../processes.js'
 import type { Operation, Service } from '../scenario.js'
+import type { Restart } from '../services/processes.js'
 import { type Reading, report } from '../shape/reading.js'
 import { balancerOrderOf, isForBalancer } from './balancer-orders.js'
 import type { TimedOperation } from './calendar.js'

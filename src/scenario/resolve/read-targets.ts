@@ -1,10 +1,10 @@
 /** The words `reads` and `writes` in a target. */
 import { listing, say, suggest } from '../../base/diagnostics/index.js'
-import { unplannedMetrics } from '../maintenance.js'
-import type { Metric } from '../metrics.js'
-import { readsId } from '../reads.js'
 import type { Measure, Service } from '../scenario.js'
+import { readsId } from '../services/reads.js'
 import { type Reading, report } from '../shape/reading.js'
+import { unplannedMetrics } from '../targets/maintenance.js'
+import type { Metric } from '../targets/metrics.js'
 import type { Place } from '../text/tree.js'
 import { type Line, reportPiece } from './expectation-line.js'
 

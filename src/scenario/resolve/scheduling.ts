@@ -1,9 +1,9 @@
 /** The rules of a set for the scheduler, and the nodes of its first pods. */
 import { listing, say, words } from '../../base/diagnostics/index.js'
-import { claimOf, type PodSet, type SpreadConstraint, type Topology } from '../kubernetes.js'
 import type { PodSetEntry } from '../language/kubernetes.js'
 import { type HostView, placePod } from '../placement/pod-spread.js'
 import type { ClusterNode, Domain } from '../scenario.js'
+import { claimOf, type PodSet, type SpreadConstraint, type Topology } from '../services/kubernetes.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'

@@ -3,8 +3,8 @@ import type { BuiltInBody } from '../language/protocols.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { StandbyKeys } from '../language/standby.js'
 import type { Service } from '../scenario.js'
+import { nodesByMember, servicesWithin } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
-import { nodesByMember, servicesWithin } from '../standby.js'
 import type { NameIndex } from './context.js'
 
 /** A lifetime divided by a lower speed could overflow. */

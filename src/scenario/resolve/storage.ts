@@ -3,9 +3,9 @@ import { leastOf } from '../language/needs.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { FailureMode, Service } from '../scenario.js'
-import { mayLead } from '../service-quorums.js'
+import { mayLead } from '../services/service-quorums.js'
+import { holdsCopies } from '../services/storage.js'
 import { type Reading, report } from '../shape/reading.js'
-import { holdsCopies } from '../storage.js'
 
 /** Whether any failure or fault of a file erases data. */
 export const erasesData = (root: Root, parts: readonly { readonly failures: readonly FailureMode[] }[]): boolean =>

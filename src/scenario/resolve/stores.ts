@@ -2,8 +2,8 @@
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { StoreBody } from '../language/store-body.js'
-import { writeRateOf } from '../replication.js'
 import type { Scenario } from '../scenario.js'
+import { writeRateOf } from '../services/replication.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 

@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { nodesStruck } from '../fault-kinds.js'
+import { nodesStruck } from '../faults/fault-kinds.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'

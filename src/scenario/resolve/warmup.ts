@@ -2,8 +2,8 @@ import { healthCheckNamed } from '../../algorithms/balancers/index.js'
 import { detectorFor } from '../../algorithms/detectors/index.js'
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import { type Law, quantile } from '../../base/laws/index.js'
-import { ownersOf } from '../failover-owners.js'
 import type { BalancerUse, DetectorGroup, Monitor, Scenario, Service } from '../scenario.js'
+import { ownersOf } from '../services/failover-owners.js'
 
 /** Default length of the warm-up, as a multiple of the longest wait. */
 const waits = 10

@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
-import { hasNoNodes } from '../service-kind.js'
+import { hasNoNodes } from '../services/service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Reports services without members that would always be up, and those that get restarts. */

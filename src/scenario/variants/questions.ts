@@ -1,12 +1,12 @@
 import { type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
-import { lackOf } from '../data-metrics.js'
 import { differenceParts, measureParts } from '../language/expectations.js'
-import { COST, MEAN_LATENCY, metricNamed } from '../metrics.js'
-import { missingPeriod } from '../periods.js'
-import { readIdOf } from '../reads.js'
 import { resolveDifference, resolveMeasure, subjectsOf, whyNoMetric } from '../resolve/expectations.js'
 import type { DifferenceExpectation, Measure, Scenario } from '../scenario.js'
+import { readIdOf } from '../services/reads.js'
 import { readingAside, report } from '../shape/reading.js'
+import { lackOf } from '../targets/data-metrics.js'
+import { COST, MEAN_LATENCY, metricNamed } from '../targets/metrics.js'
+import { missingPeriod } from '../targets/periods.js'
 import type { ScalarTree } from '../text/tree.js'
 
 /** The value in the text of an option, such as `--by downtime(shop)`. */

@@ -1,8 +1,8 @@
 import { printDuration } from '../../base/units/index.js'
-import { checkedMembers } from '../checked-members.js'
 import { standbyFields } from '../language/standby.js'
 import type { Scenario } from '../scenario.js'
 import type { ClientOperation, Schedule, ScheduleStep } from '../schedule.js'
+import { checkedMembers } from '../services/checked-members.js'
 import { printTree } from '../text/print-tree.js'
 import { entryOf, type MapTree, type PlainYaml, treeOf, treeWith, withEntry, withoutKeys } from '../text/tree.js'
 

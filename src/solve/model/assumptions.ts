@@ -1,11 +1,11 @@
 import { formatRounded, inPercent } from '../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../results/index.js'
 import { writtenServices } from '../../scenario/index.js'
-import type { ManualDowntime } from './delays.js'
+import type { ManualDowntime } from './failover/delays.js'
+import { notesOnPages } from './failover/page-delays.js'
+import { unelectableTimeOf } from './failover/unelectable.js'
 import type { Model } from './model.js'
-import { notesOnPages } from './page-delays.js'
 import type { Stall } from './replication/strikes.js'
-import { unelectableTimeOf } from './unelectable.js'
 
 /** A value counts as exact while each assumption in the notes changes it by at most this share. */
 export const TOLERANCE = 0.01

@@ -3,13 +3,13 @@ import { yearLength } from '../../base/units/index.js'
 import type { CausingFault, SolvedCause } from '../../results/index.js'
 import { readIdOf } from '../../scenario/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
-import type { HandOverDowntime, HandOvers } from './hand-overs.js'
-import { componentImportances } from './importance.js'
+import type { HandOverDowntime, HandOvers } from './failover/hand-overs.js'
 import { largestFirst } from './largest-first.js'
 import type { Model } from './model.js'
 import type { Stall } from './replication/strikes.js'
 import type { DownAndUp } from './shocks/weighted-states.js'
-import type { CompiledTopEvent } from './top-event.js'
+import { componentImportances } from './structure/importance.js'
+import type { CompiledTopEvent } from './structure/top-event.js'
 
 /** Points and weights of Gauss–Legendre quadrature from 0 to 1. They are exact for cut sets of up to six components. */
 const QUADRATURE = [

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/numerics/index.js'
 import type { CausingFault } from '../../results/index.js'
 import { domainStruck, type Fault, leaderStruck, nodesStruck, type Scenario, shareHit } from '../../scenario/index.js'
-import type { Layout } from './layout.js'
+import type { Layout } from './structure/layout.js'
 
 /** What a fault of the file strikes. */
 export function namedFault(

@@ -1,13 +1,13 @@
 import { type Breach, breaches, touches } from '../../scenario/assumptions/index.js'
 import { hasLeader, type Service, serviceStruck, writtenIndex } from '../../scenario/index.js'
-import type { Component } from './component.js'
+import { NEAR } from './calendar/periodic.js'
+import type { Component } from './components/component.js'
 import { uncountedGroups, waitingShocks } from './dependent/notes.js'
-import { type OmittedCause, TRUST } from './failover.js'
+import { type OmittedCause, TRUST } from './failover/failover.js'
+import { omittedBySettings } from './failover/protocol-keys.js'
 import type { Model } from './model.js'
-import { NEAR } from './periodic.js'
-import { omittedBySettings } from './protocol-keys.js'
 import { omittedLinks, omittedStalls } from './replication/uncounted.js'
-import type { CompiledTopEvent } from './top-event.js'
+import type { CompiledTopEvent } from './structure/top-event.js'
 
 /**
  * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are

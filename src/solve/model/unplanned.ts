@@ -1,8 +1,8 @@
 import type { Scenario, Timetable } from '../../scenario/index.js'
-import { noTuning, type Tuning } from './component.js'
+import type { BoundedShare } from './calendar/periodic.js'
+import { noTuning, type Tuning } from './components/component.js'
 import { Model } from './model.js'
-import type { BoundedShare } from './periodic.js'
-import type { CompiledTopEvent } from './top-event.js'
+import type { CompiledTopEvent } from './structure/top-event.js'
 
 /**
  * A model whose figures leave out maintenance. What the planned causes alone take down is down with all causes too. So

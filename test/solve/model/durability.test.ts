@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { solve } from '../../../src/app/library/solve.js'
 import { YEAR } from '../../../src/base/units/index.js'
-import { solveResultSchema } from '../../../src/results/solve-schema.js'
+import { solveResultSchema } from '../../../src/results/solve/solve-schema.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { disks, fileOf, solvedLoss } from '../../support/durability.js'
 

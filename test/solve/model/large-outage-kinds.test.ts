@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { layeredSystem } from '../../../bench/layered-system.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, obstacleToForcing } from '../../../src/simulate/cluster/index.js'
-import { noTuning } from '../../../src/solve/model/component.js'
-import { componentsOf } from '../../../src/solve/model/components.js'
-import { layoutOf } from '../../../src/solve/model/layout.js'
+import { noTuning } from '../../../src/solve/model/components/component.js'
+import { componentsOf } from '../../../src/solve/model/components/components.js'
 import { OutageKinds } from '../../../src/solve/model/outage-kinds/index.js'
 import { anyDown } from '../../../src/solve/model/outage-kinds/nested.js'
+import { layoutOf } from '../../../src/solve/model/structure/layout.js'
 
 const HOUR = 3600e6
 

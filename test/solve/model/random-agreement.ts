@@ -3,8 +3,8 @@ import type { Note } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { assumptionsOf } from '../../../src/solve/model/assumptions.js'
-import { componentImportances } from '../../../src/solve/model/importance.js'
 import { Model } from '../../../src/solve/model/index.js'
+import { componentImportances } from '../../../src/solve/model/structure/importance.js'
 import { meanOver } from '../../support/trials.js'
 
 /** One figure by formula and by simulation. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { lostShare } from '../../../src/solve/model/unelectable.js'
+import { lostShare } from '../../../src/solve/model/failover/unelectable.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** Members that fail and are repaired one by one, and a leader among them, played out. */

@@ -4,7 +4,7 @@ import { type Law, mean } from '../../../base/laws/index.js'
 import { expm1, groupBy, sum } from '../../../base/numerics/index.js'
 import { keysWrittenByBoth, sidesOf, writesOverlap } from '../../../scenario/consistency/index.js'
 import { onlyIsolates, type Service } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
 import type { Asked } from './steady.js'
 

@@ -24,9 +24,9 @@ import {
   writeRateOf,
 } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
-import { isOfShock } from '../component.js'
-import { earlyFactors } from '../early-failures.js'
-import { TRUST } from '../failover.js'
+import { isOfShock } from '../components/component.js'
+import { earlyFactors } from '../components/early-failures.js'
+import { TRUST } from '../failover/failover.js'
 import type { Model } from '../model.js'
 import { resyncOf } from '../replication/awaited.js'
 import { guaranteeOf, lossFor } from '../replication/losses.js'

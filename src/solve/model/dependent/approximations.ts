@@ -1,8 +1,8 @@
 /** Where the chains of a question are estimates. */
 import { nodesByMember } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import type { DependentGroup } from './group-data.js'
 import { sensitiveTimes } from './insensitivity.js'
 import { followedStandbys } from './parts.js'

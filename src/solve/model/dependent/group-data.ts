@@ -1,7 +1,7 @@
 /** Parts that depend on each other, and the solution of their chain, as plain data. */
 import type { Law } from '../../../base/laws/index.js'
 import type { Crew, RepairNeeds, SpareStock } from '../../../scenario/index.js'
-import type { ModeCycle } from '../cycles.js'
+import type { ModeCycle } from '../components/cycles.js'
 
 export interface PartMode extends RepairNeeds {
   /** That of its component. A mode that only slows something down has none, but may occupy a crew. */

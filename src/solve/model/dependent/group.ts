@@ -4,7 +4,7 @@ import { mean } from '../../../base/laws/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import type { Hours } from '../../../base/units/index.js'
 import { nodesByMember, type Scenario, writtenServices } from '../../../scenario/index.js'
-import type { CalendarFault } from '../calendar-faults.js'
+import type { CalendarFault } from '../calendar/calendar-faults.js'
 import type { GroupOfParts, Kind, OtherJob, Part, PartMode, Standby } from './group-data.js'
 import { NO_TIME } from './parts.js'
 

@@ -2,7 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { FaultTree } from '../../fault-tree/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import type { DownAndUp } from '../shocks/weighted-states.js'
 import type { DownTogether } from './group-data.js'
 import { type CountMove, factorsOf, type Layer, type Layers, layersOf } from './layers.js'

@@ -5,7 +5,7 @@
  */
 import { AnalysisLimitError, BddManager, TRUE } from '../../bdd/index.js'
 import { compileDiagram, type DiagramModule, type FaultTree } from '../../fault-tree/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import type { DependentGroup, Part } from './group-data.js'
 
 /** Where each count of a layer goes, or -1, and the factor on the way. */

@@ -1,10 +1,10 @@
 /** A scenario as parts that have at most one failure at a time. */
 import { constant } from '../../../base/laws/index.js'
 import { nodesByMember, repairSteps, type Scenario } from '../../../scenario/index.js'
-import type { Tuning } from '../component.js'
-import { cycleOf } from '../cycles.js'
-import type { Layout } from '../layout.js'
-import { cycleOfFault, domainModes, factors, nodeModes } from '../modes.js'
+import type { Tuning } from '../components/component.js'
+import { cycleOf } from '../components/cycles.js'
+import { cycleOfFault, domainModes, factors, nodeModes } from '../components/modes.js'
+import type { Layout } from '../structure/layout.js'
 import type { Part, PartMode } from './group-data.js'
 
 export const NO_TIME = constant(0)

@@ -1,5 +1,5 @@
 import { needsPeers, type Scenario } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import { rolesIn } from '../shocks/victim-classes.js'
 import type { Part } from './group-data.js'
 

@@ -1,5 +1,5 @@
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 
 /** How many times as often as independent ones these components are down together. */
 export function togetherFactor(set: readonly Component[]): number {

@@ -15,7 +15,7 @@ import {
   thinned,
   type Victims,
 } from '../../../scenario/index.js'
-import type { FailingPart } from '../component.js'
+import type { FailingPart } from '../components/component.js'
 import type { Model } from '../model.js'
 
 /** When erasures begin: after each up time, or at given times. A shock does not wait for its victims. */

@@ -3,9 +3,9 @@
 import { exponential, mean } from '../../../base/laws/index.js'
 import { sweep } from '../../../base/numerics/index.js'
 import { type Fault, isUncertain, type Scenario } from '../../../scenario/index.js'
-import type { Component, Effect } from '../component.js'
-import { faultEffect } from '../fault-effect.js'
-import type { Layout } from '../layout.js'
+import type { Component, Effect } from '../components/component.js'
+import { faultEffect } from '../components/fault-effect.js'
+import type { Layout } from '../structure/layout.js'
 import type { ShareAndRate } from './chance.js'
 import { isPartial, union } from './in-step.js'
 

@@ -2,8 +2,8 @@
 import { constant, exponential, type Law, mean } from '../../../base/laws/index.js'
 import { type Hours, openShare, openTimeUntil } from '../../../base/units/index.js'
 import { type Fault, rateOf, type Scenario, type Timetable } from '../../../scenario/index.js'
-import { asRenewal, type CalendarFault } from '../calendar-faults.js'
-import { concentrationOf } from '../calendar-states.js'
+import { asRenewal, type CalendarFault } from '../calendar/calendar-faults.js'
+import { concentrationOf } from '../calendar/calendar-states.js'
 
 /** A trial that lacks a smaller share of the occurrences has them all. */
 const SAME = 1e-3

@@ -1,4 +1,4 @@
-import { type Component, isOfShock } from '../component.js'
+import { type Component, isOfShock } from '../components/component.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
 import { never, type ShareAndRate } from './chance.js'
 import { type CutFinder, type CutKind, cutKinds } from './cut-kinds.js'

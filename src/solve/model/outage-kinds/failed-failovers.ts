@@ -1,7 +1,7 @@
 /** Failovers that fail are far rarer and longer than the others, so they are kinds of their own. */
 import type { Scenario } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
-import { busyChanceOf, personTimeOf } from '../manual-failover.js'
+import type { Component } from '../components/component.js'
+import { busyChanceOf, personTimeOf } from '../failover/manual-failover.js'
 import type { OutageKind } from './outage-kind.js'
 
 /** A way to lose the primary: its rate, and the mean and a long time until that primary is back. */

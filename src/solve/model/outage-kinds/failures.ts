@@ -1,5 +1,5 @@
 import { needsPeers, type Scenario } from '../../../scenario/index.js'
-import type { Component, Effect } from '../component.js'
+import type { Component, Effect } from '../components/component.js'
 import { either, plus, type ShareAndRate } from './chance.js'
 import type { PartKinds } from './part-kinds.js'
 

@@ -1,6 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import { meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
-import { type Component, type Effect, errorsOf, isOfShock } from '../component.js'
+import { type Component, type Effect, errorsOf, isOfShock } from '../components/component.js'
 import type { Ageing } from './within-horizon.js'
 
 /** Components in which those that always fail together are one. */

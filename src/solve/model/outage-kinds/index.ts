@@ -1,11 +1,11 @@
 /** Kinds of outages of a scenario, computed from the sizes of groups. This is fast enough for every study. */
 
 export { namedFault, ofDomains, ofNodes } from '../causing-fault.js'
-export { askedBy, inSeries, neededBy } from '../needed.js'
 export { resyncOf } from '../replication/awaited.js'
 export { IndependentMembers } from '../shards/independent-members.js'
 export { poisson, tailsOf, victimsLeft } from '../shocks/counts.js'
-export { type SinglePoints, singlePointsOfAny } from '../single-points.js'
+export { askedBy, inSeries, neededBy } from '../structure/needed.js'
+export { type SinglePoints, singlePointsOfAny } from '../structure/single-points.js'
 export { absencesOf, machineOf } from './absences.js'
 export { lackingLife, shareOfHoursIn } from './calendar.js'
 export { atLeast, type ShareAndRate } from './chance.js'

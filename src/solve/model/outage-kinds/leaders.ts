@@ -9,9 +9,9 @@ import {
   type Service,
   writtenIndex,
 } from '../../../scenario/index.js'
-import type { Component, Effect } from '../component.js'
-import { leadingNodes, rateOfStops, ratesWithWarnings, termsOf } from '../failover.js'
-import type { Layout } from '../layout.js'
+import type { Component, Effect } from '../components/component.js'
+import { leadingNodes, rateOfStops, ratesWithWarnings, termsOf } from '../failover/failover.js'
+import type { Layout } from '../structure/layout.js'
 
 /** Time without a leader, which structure functions do not contain. */
 export interface Leaderless {

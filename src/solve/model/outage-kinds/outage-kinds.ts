@@ -7,13 +7,13 @@ import {
   withReadsAsWritten,
   writtenIndex,
 } from '../../../scenario/index.js'
-import { type Component, errorsOf, noTuning } from '../component.js'
-import { componentsOf } from '../components.js'
-import { type Layout, layoutOf } from '../layout.js'
-import { askedBy, hasSpareServices, neededBy, outermostOf } from '../needed.js'
+import { type Component, errorsOf, noTuning } from '../components/component.js'
+import { componentsOf } from '../components/components.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
 import { shockComponents } from '../shocks/components.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import { type Layout, layoutOf } from '../structure/layout.js'
+import { askedBy, hasSpareServices, neededBy, outermostOf } from '../structure/needed.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import { withAbsencesAsFaults } from './absences.js'
 import { coincidencesOf, withRandomTimes } from './by-chance.js'
 import { asWritten, overlapFactor, withWaits } from './calendar.js'

@@ -1,8 +1,8 @@
 import { groupBy, log } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
 import { type FailureMode, mayWait, type Scenario } from '../../../scenario/index.js'
-import type { CalendarFault } from '../calendar-faults.js'
-import { type Component, errorsOf, isOfShock } from '../component.js'
+import type { CalendarFault } from '../calendar/calendar-faults.js'
+import { type Component, errorsOf, isOfShock } from '../components/component.js'
 
 /** Kinds of parts. Parts with equal failures and repairs are of one kind. Among many kinds, similar ones are too. */
 export interface PartKinds {

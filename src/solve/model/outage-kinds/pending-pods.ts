@@ -15,7 +15,7 @@ import {
   type Service,
   timeToStart,
 } from '../../../scenario/index.js'
-import { layoutOf } from '../layout.js'
+import { layoutOf } from '../structure/layout.js'
 import type { OutageKind } from './outage-kind.js'
 import { placesNeeded } from './uncontrolled.js'
 

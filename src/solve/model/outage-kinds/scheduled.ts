@@ -1,8 +1,8 @@
 import { mean } from '../../../base/laws/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
-import { faultEffect } from '../fault-effect.js'
-import type { Layout } from '../layout.js'
+import type { Component } from '../components/component.js'
+import { faultEffect } from '../components/fault-effect.js'
+import type { Layout } from '../structure/layout.js'
 
 /**
  * Scheduled faults with their share of a trial. Every trial shows them, and what they do together. It may not show a

@@ -3,9 +3,9 @@
  * above them. So the kinds of each service are found once, and added up. The sum over cut sets is an upper bound.
  */
 import type { Service } from '../../../scenario/index.js'
-import { errorsOf, isOfShock } from '../component.js'
-import { hasSpareServices, inSeries, neededBy } from '../needed.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import { errorsOf, isOfShock } from '../components/component.js'
+import { hasSpareServices, inSeries, neededBy } from '../structure/needed.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import { countedCuts } from './counted.js'
 import type { CutFinder } from './cut-kinds.js'
 import type { FailingParts, Failures } from './failures.js'

@@ -9,9 +9,9 @@ import {
   repetitionOf,
   type Scenario,
 } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
-import { faultEffect } from '../fault-effect.js'
-import type { Layout } from '../layout.js'
+import type { Component } from '../components/component.js'
+import { faultEffect } from '../components/fault-effect.js'
+import type { Layout } from '../structure/layout.js'
 import { asComponents, type Overlap, scheduledOverlapsOf } from './by-chance.js'
 import { isPartial } from './in-step.js'
 

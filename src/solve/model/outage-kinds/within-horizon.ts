@@ -2,7 +2,7 @@ import { constant, type Law, mean } from '../../../base/laws/index.js'
 import { downtimeBy, failuresBy, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import { type Hours, YEAR } from '../../../base/units/index.js'
 import { repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import { lackingFaults, shareOfHoursIn } from './calendar.js'
 import type { ShareAndRate } from './chance.js'
 

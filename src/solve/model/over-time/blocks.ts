@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import { dependentSets, queuedCrews } from '../dependent/group.js'
 import { partsOf } from '../dependent/parts.js'
-import type { Structure } from '../structure.js'
+import type { Structure } from '../structure/structure.js'
 import { downtimeOf, type Parts } from './outage-lengths.js'
 
 export interface Block {

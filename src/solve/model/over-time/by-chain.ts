@@ -4,7 +4,7 @@ import { exp, log, log1p, sum } from '../../../base/numerics/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { absorptionOverTime, type Chain, meanTimeToAbsorption } from '../../markov/index.js'
 import { chainOfComponents } from '../dependent/component-chain.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import type { Parts } from './outage-lengths.js'
 
 export interface ChainAnswer {

@@ -1,8 +1,8 @@
 /** The failovers of a service and of what it needs, with the distributions of their lengths. */
 import { constant, type Law, mean, mixture, quantile, uniform } from '../../../base/laws/index.js'
 import { handOverOf, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
-import { type FailoverDowntime, TRUST } from '../failover.js'
-import { lengthOf } from '../member-failovers.js'
+import { type FailoverDowntime, TRUST } from '../failover/failover.js'
+import { lengthOf } from '../failover/member-failovers.js'
 import type { Model } from '../model.js'
 import { TotalLength } from './total-length.js'
 

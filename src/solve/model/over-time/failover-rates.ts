@@ -1,10 +1,10 @@
 /** How often failovers are outages of some length. Rates are per microsecond. */
 import { exp, sum } from '../../../base/numerics/index.js'
 import { hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
+import { successionOf } from '../failover/succession.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
-import { successionOf } from '../succession.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
 import { downtimeOf } from './outage-lengths.js'
 

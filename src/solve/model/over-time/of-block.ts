@@ -1,8 +1,8 @@
 /** The reliability of parts of a top event, each by all methods that apply to it. */
 import { cdf, survival } from '../../../base/laws/index.js'
 import { exp, pow, sum } from '../../../base/numerics/index.js'
-import { isOfShock } from '../component.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import { isOfShock } from '../components/component.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import type { Block } from './blocks.js'
 import { byChain, type ChainAnswer } from './by-chain.js'
 import { downtimeOf, isPlain, OutageLengths, type Parts } from './outage-lengths.js'

@@ -5,10 +5,10 @@
  */
 import { constant, type Law, mean, variance } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import { type Component, isOfShock } from '../component.js'
-import { componentImportances } from '../importance.js'
+import { type Component, isOfShock } from '../components/component.js'
 import type { Model } from '../model.js'
-import type { CompiledTopEvent } from '../top-event.js'
+import { componentImportances } from '../structure/importance.js'
+import type { CompiledTopEvent } from '../structure/top-event.js'
 import { TotalLength } from './total-length.js'
 
 /** What the formulas for lengths need of a model. */

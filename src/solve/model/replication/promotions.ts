@@ -3,9 +3,9 @@ import { discreteMean, discreteOf, kthSmallest } from '../../../base/laws/discre
 import { type Law, mean, survival } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario, Service } from '../../../scenario/index.js'
-import type { LeaderFault } from '../leader-faults.js'
-import { chanceToOutlast, type FailoverTiming, type LeaderLosses } from '../leadership.js'
-import type { Succession } from '../succession.js'
+import type { LeaderFault } from '../failover/leader-faults.js'
+import { chanceToOutlast, type FailoverTiming, type LeaderLosses } from '../failover/leadership.js'
+import type { Succession } from '../failover/succession.js'
 
 /** Rates are for a microsecond, and for one fault at a time. */
 export interface Promotions {

@@ -2,8 +2,8 @@
 import { type Law, quantile } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { refusesStale, type Service } from '../../../scenario/index.js'
-import type { LeaderFault } from '../leader-faults.js'
-import type { Succession } from '../succession.js'
+import type { LeaderFault } from '../failover/leader-faults.js'
+import type { Succession } from '../failover/succession.js'
 import { awaitingOf, keepsWriting, resyncOf } from './awaited.js'
 
 /** One kind of wait. Its figures are shares of time. */

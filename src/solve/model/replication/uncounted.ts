@@ -2,11 +2,11 @@
 
 import { sum } from '../../../base/numerics/index.js'
 import { hasPrimary, nodesByMember, standbyOf, writtenIndex } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
-import { type OmittedCause, TRUST } from '../failover.js'
-import { lengthOf } from '../member-failovers.js'
+import type { Component } from '../components/component.js'
+import { type OmittedCause, TRUST } from '../failover/failover.js'
+import { lengthOf } from '../failover/member-failovers.js'
+import { omittedBySettings } from '../failover/protocol-keys.js'
 import type { Model } from '../model.js'
-import { omittedBySettings } from '../protocol-keys.js'
 import { awaitingOf, resyncOf } from './awaited.js'
 
 /** The cuts between the members of a service of services. Its structure function has only their own outages. */

@@ -1,5 +1,5 @@
 import type { RankedSet } from '../../../results/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import { totalOf } from './counts.js'
 
 export function mergedRanks(sets: readonly RankedSet[], most: number): RankedSet[] {

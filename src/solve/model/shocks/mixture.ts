@@ -1,7 +1,7 @@
 /** A question with shocks. Its probability is the mean over the states of their victims. */
 import type { Scenario } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import { addTo, type Counts, scaled, totalOf } from './counts.js'
 import { byChances, byCounts, type JointStates, numberOfStates } from './joint-states.js'
 import { countedLevels, independentLevels, type Levels } from './levels.js'

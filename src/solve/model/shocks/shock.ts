@@ -2,7 +2,7 @@
 import { empirical, exponential, type Law, mean, shifted, variance } from '../../../base/laws/index.js'
 import { openShare } from '../../../base/units/index.js'
 import { type Fault, occurrencesOf, repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
-import type { CalendarFault } from '../calendar-faults.js'
+import type { CalendarFault } from '../calendar/calendar-faults.js'
 import type { ShockProcess, VictimsDown } from './victims-down.js'
 
 export interface Shock {

@@ -10,7 +10,7 @@ import {
   type Scenario,
   type Service,
 } from '../../../scenario/index.js'
-import type { Component } from '../component.js'
+import type { Component } from '../components/component.js'
 import { firstNeeded } from '../replication/awaited.js'
 import type { VictimClass } from './joint-states.js'
 

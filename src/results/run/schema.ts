@@ -1,0 +1,376 @@
+import { ZodError, z } from 'zod'
+import { commentInJson } from '../../base/diagnostics/index.js'
+import { byPhase } from '../../base/units/index.js'
+import { withLaterFields } from '../later-fields.js'
+import type { SameKeys } from '../schema-keys.js'
+import { adviceSchema, lossAdviceSchema } from '../solve/advice-schema.js'
+import { version } from '../version.js'
+import { durabilitySchema } from './durability-schema.js'
+import { equalCausesSchema } from './equal-causes.js'
+import { failoverFields } from './failover-schema.js'
+import { UNPLANNED_FIELDS } from './maintenance.js'
+import { monthlyDowntimeSchema } from './monthly-downtime.js'
+import { pagingSchema } from './paging-schema.js'
+import { crewSchema, sparesSchema } from './queue-schema.js'
+import { replicationSchema } from './replication-schema.js'
+import type { RunResult } from './result.js'
+import { sampledTrafficSchema } from './sampled-traffic.js'
+
+const number = z.number()
+const count = z.int().nonnegative()
+const time = z.number().nonnegative()
+const verdict = z.enum(['pass', 'unknown', 'fail'])
+
+export const scenarioSchema = z.strictObject({
+  name: z.string(),
+  description: z.string(),
+  file: z.string(),
+  digest: z.string(),
+  seed: z.string(),
+  horizon: time,
+  start: z.enum(['new', 'steady']),
+  calendar: z.string(),
+  options: z.array(z.string()),
+})
+
+const estimate = z.strictObject({ value: number, low: number, high: number, level: number, method: z.string() })
+
+const quantiles = z.strictObject({
+  count,
+  mean: number,
+  min: number,
+  p50: number,
+  p90: number,
+  p99: number,
+  max: number,
+})
+
+export const asWrittenSchema = z.strictObject({
+  value: number.nullable(),
+  low: number.nullable(),
+  high: number.nullable(),
+  op: z.string(),
+  threshold: number,
+})
+
+const expectation = z.strictObject({
+  text: z.string(),
+  name: z.string(),
+  verdict,
+  metric: z.string(),
+  subject: z.string(),
+  errorShare: number.optional(),
+  yearWithoutOutage: estimate.optional(),
+  withoutFailovers: estimate.optional(),
+  unplanned: z.literal(true).optional(),
+  op: z.string(),
+  threshold: number,
+  unit: z.enum(['unavailability', 'duration', 'share', 'count', 'nines']),
+  observed: estimate.nullable(),
+  moreTrials: count.nullable(),
+  why: z.string(),
+  asWritten: asWrittenSchema.optional(),
+  failedShare: number.optional(),
+  exact: z.literal(true).optional(),
+})
+
+const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
+
+const cause = z.strictObject({
+  id: z.string(),
+  label: z.string(),
+  downtime: time,
+  outages: count,
+  planned: z.literal(true).optional(),
+})
+
+const outages = z.strictObject({
+  count,
+  censored: count,
+  meanUp: estimate.nullable(),
+  meanOutage: estimate.nullable(),
+  meanBetweenStarts: estimate.nullable(),
+  lengths: quantiles.nullable(),
+  longest: z.strictObject({ trial: count, start: time, length: time }).nullable(),
+  worst: z.array(
+    z.strictObject({ trial: count, start: time, length: time, censored: z.boolean(), phases, causes: z.array(cause) }),
+  ),
+})
+
+const periods = z.strictObject({ total: count, broken: count, objective: number, share: estimate })
+
+const sla = z.strictObject({
+  errorShare: number.optional(),
+  objective: number.nullable(),
+  unavailability: estimate,
+  stretches: count.optional(),
+  months: periods.nullable(),
+  years: periods.nullable(),
+  monthly: monthlyDowntimeSchema.optional(),
+  shareByMonth: z.array(number),
+})
+
+const forcing = z.strictObject({
+  sideRuns: count,
+  outagesPerYear: estimate,
+  meanOutage: time,
+  downtime: time,
+  phases,
+  causes: z.array(cause.pick({ id: true, label: true, downtime: true })),
+  equalCauses: equalCausesSchema,
+  unreached: z.array(z.strictObject({ label: z.string(), unavailability: number })),
+})
+
+const wholeService = z.strictObject({
+  id: z.string(),
+  kind: z.string(),
+  unavailability: estimate,
+  weakBound: z.literal(true).optional(),
+  forcing: forcing.optional(),
+  of: z.array(z.string()).optional(),
+  readsOf: z.string().optional(),
+  lossAdvice: lossAdviceSchema.optional(),
+  exact: z.literal(true).optional(),
+  degraded: estimate.nullable(),
+  shardsDown: estimate.optional(),
+  durability: durabilitySchema.optional(),
+  outages,
+  phases,
+  downtime: time,
+  measured: time,
+  causes: z.array(cause),
+  equalCauses: equalCausesSchema.optional(),
+  budget: z
+    .strictObject({
+      objective: number,
+      window: z.enum(['month', 'year']),
+      windowLength: time,
+      allowed: time,
+      expected: estimate,
+    })
+    .nullable(),
+  months: periods.nullable(),
+  years: periods.nullable().optional(),
+  downtimeByMonth: z.array(time).optional(),
+  variesOverTime: z.literal(true).optional(),
+  monthlyDowntime: monthlyDowntimeSchema.optional(),
+  slas: z.array(sla).optional(),
+  failover: quantiles.nullable(),
+  ...failoverFields,
+  replication: replicationSchema(estimate, quantiles).optional(),
+  decision: quantiles.nullable(),
+  dual: time,
+  advice: adviceSchema.optional(),
+  worstDual: z.strictObject({ trial: count, start: time }).optional(),
+  health: z
+    .strictObject({
+      check: z.string(),
+      takenOut: quantiles.nullable(),
+      unnoticed: count,
+      open: count,
+      lastRequest: quantiles.nullable(),
+      spared: count,
+      sent: count,
+      falseSuspicions: count,
+      falseSuspicionTime: time,
+    })
+    .optional(),
+  traffic: z
+    .strictObject({
+      attempts: count,
+      refused: count,
+      repeated: count,
+      waits: quantiles.nullable(),
+      latency: quantiles.nullable().optional(),
+      imbalance: z.strictObject({ attempts: number, work: number, interval: estimate.optional() }),
+      members: z.array(
+        z.strictObject({
+          id: z.string(),
+          attempts: count,
+          failed: count,
+          utilization: number,
+          latency: quantiles.nullable(),
+          keys: z.strictObject({ lookUps: count, hits: count }).optional(),
+        }),
+      ),
+    })
+    .optional(),
+})
+
+const unplannedFields = Object.fromEntries(UNPLANNED_FIELDS.map(field => [field, true])) as Record<
+  (typeof UNPLANNED_FIELDS)[number],
+  true
+>
+
+const service = wholeService.extend({ unplanned: wholeService.pick(unplannedFields).optional() })
+
+const component = z.strictObject({ id: z.string(), kind: z.string(), unavailability: estimate, failures: count })
+
+const detector = z.strictObject({
+  id: z.string(),
+  detection: quantiles.nullable(),
+  undetected: count,
+  falseSuspicions: count,
+  falseSuspicionTime: time,
+  pairs: count,
+  paging: pagingSchema.optional(),
+})
+
+const workload = {
+  id: z.string(),
+  service: z.string(),
+  requests: count,
+  failed: count,
+  unavailability: estimate,
+  latency: quantiles.nullable(),
+  errors: z.array(z.strictObject({ kind: z.string(), count })),
+  goodput: estimate.optional(),
+  classes: z
+    .array(
+      z.strictObject({
+        id: z.string(),
+        requests: count,
+        failed: count,
+        unavailability: estimate,
+        latency: quantiles.nullable(),
+      }),
+    )
+    .optional(),
+  charges: z.array(z.strictObject({ id: z.string(), label: z.string(), requests: count })).optional(),
+  retries: z.strictObject({ made: count, denied: count.optional() }).optional(),
+  worstTrial: count.optional(),
+  slas: z.array(sla).optional(),
+  equalCauses: equalCausesSchema.optional(),
+}
+
+const fidelity = z.strictObject({
+  mode: z.enum(['leap', 'full']),
+  timeOnly: z.boolean(),
+  simulated: time,
+  leapt: number.nullable(),
+  byMessage: time.nullable(),
+  leaps: count,
+  groups: z.array(
+    z.strictObject({
+      id: z.string(),
+      label: z.string(),
+      treatment: z.enum(['certain', 'neglected', 'drawn', 'simulated']),
+      why: z.string(),
+      neglected: number,
+      leapt: number,
+      leaps: count,
+    }),
+  ),
+})
+
+const traceLine = z.strictObject({
+  at: number,
+  subject: z.string(),
+  kind: z.enum(['fault', 'repair', 'suspect', 'trust', 'protocol', 'down', 'up', 'note']),
+  text: z.string(),
+})
+
+const worstOutage = z.strictObject({
+  service: z.string(),
+  trial: count,
+  start: time,
+  length: time,
+  lines: z.array(traceLine),
+  omitted: count,
+})
+
+const runResult = z.strictObject({
+  format: z.literal('nines.run/1'),
+  version: z.string(),
+  simulatedBy: z.array(z.strictObject({ version: z.string(), trials: count })).optional(),
+  scenario: scenarioSchema,
+  trials: z.strictObject({
+    asked: count,
+    done: count,
+    incomplete: z.boolean(),
+    stopped: z.enum(['count', 'precision', 'interrupted']),
+    batches: count.optional(),
+  }),
+  fidelity,
+  scripted: z.literal(true).optional(),
+  verdict,
+  expectations: z.array(expectation),
+  services: z.array(service),
+  nodes: z.array(component),
+  domains: z.array(component),
+  detectors: z.array(detector),
+  workloads: z.array(z.strictObject(workload)),
+  sampled: sampledTrafficSchema.optional(),
+  calls: z.array(z.strictObject({ ...workload, caller: z.string(), cancelled: count })).optional(),
+  crews: z.array(crewSchema).optional(),
+  spares: z.array(sparesSchema).optional(),
+  text: z.string().optional(),
+  worstOutage: worstOutage.optional(),
+  notes: z.array(
+    z.strictObject({
+      code: z.string(),
+      severity: z.enum(['note', 'warning']),
+      message: z.string(),
+      services: z.array(z.string()).optional(),
+    }),
+  ),
+  events: count,
+  fingerprint: z.string(),
+  reproduce: z.string(),
+})
+
+/** The schema of `nines.run/1`. Its keys have the order of the JSON output. */
+export const runResultSchema: z.ZodType<RunResult> = runResult satisfies SameKeys<typeof runResult, RunResult>
+
+export type ParsedResult =
+  | { readonly ok: true; readonly value: RunResult }
+  | { readonly ok: false; readonly reason: string; readonly path: string }
+
+/** Parses what `--format json` wrote, with the fields that a later version may have added. `reason` explains the error at `path`. */
+export function parseResult(json: string): ParsedResult {
+  let data: unknown
+  try {
+    data = JSON.parse(json)
+  } catch {
+    const comment = commentInJson(json)
+    return {
+      ok: false,
+      reason: `not JSON${comment === null ? '' : `: ${comment.why} (line ${comment.line})`}`,
+      path: '',
+    }
+  }
+  const format = formatOf(data)
+  if (format !== 'nines.run/1') {
+    const found = format === null ? 'it has no format' : `the format is ${JSON.stringify(format)}`
+    return { ok: false, reason: `not a result of nines: ${found}, not "nines.run/1"`, path: 'format' }
+  }
+  try {
+    return { ok: true, value: withLaterFields(runResultSchema, data) }
+  } catch (error) {
+    if (!(error instanceof ZodError)) throw error
+    const [issue] = error.issues
+    return { ok: false, reason: issue.message, path: issue.path.map(String).join('.') }
+  }
+}
+
+function formatOf(data: unknown): string | null {
+  if (typeof data !== 'object' || data === null || !('format' in data)) return null
+  return typeof data.format === 'string' ? data.format : null
+}
+
+/**
+ * The result as one JSON document: keys in the order of the schema, two spaces of indentation, a newline at the end.
+ * Numbers are the shortest decimals that read back as the same number, so the bytes are the same everywhere.
+ *
+ * @throws ZodError when the result does not match its schema, for example for a NaN
+ */
+export function writeResult(result: RunResult | readonly RunResult[]): string {
+  const checked = (one: RunResult): RunResult =>
+    one.version === version ? runResultSchema.parse(one) : withLaterFields(runResultSchema, one)
+  const document = isOne(result) ? checked(result) : result.map(checked)
+  return JSON.stringify(document, null, 2) + '\n'
+}
+
+function isOne(result: RunResult | readonly RunResult[]): result is RunResult {
+  return !Array.isArray(result)
+}

@@ -1,0 +1,30 @@
+import type { Law } from '../../base/laws/index.js'
+import type { Hours } from '../../base/units/index.js'
+
+/** People who repair. Each does one job at a time. Of the jobs that are ready, the one that failed first goes first. */
+export interface Crew {
+  readonly id: string
+  readonly count: number
+  /** When a job may begin; absent for always. Time 0 is the start of measuring. A job goes on past closing time. */
+  readonly hours?: Hours
+  /** Time from taking a job until work begins, during which the person is occupied; absent for none. */
+  readonly response?: Law
+}
+
+/** The spare parts of one group of nodes. Each failure orders one, and each repair takes one. */
+export interface SpareStock {
+  /** The name of the group. */
+  readonly id: string
+  /** The number of spares while none is on order. */
+  readonly count: number
+  /** Time from an order to its delivery. Deliveries are independent. */
+  readonly restock: Law
+}
+
+/** What a repair waits for: indices into `Scenario.crews` and `Scenario.spares`, each absent for nothing. */
+export interface RepairNeeds {
+  readonly crew?: number
+  readonly spares?: number
+}
+
+export const mayWait = ({ crew, spares }: RepairNeeds): boolean => crew !== undefined || spares !== undefined

@@ -1,8 +1,0 @@
-import type { Timetable } from './calendar.js'
-import type { Scenario } from './scenario.js'
-
-/** Operations of all kinds: orders to services and balancers, rolling restarts, and orders to Kubernetes. */
-export function timetablesOf(scenario: Scenario): (Timetable & { readonly id: string })[] {
-  const { operations = [], restarts = [], kubernetes } = scenario
-  return [...operations, ...restarts, ...(kubernetes?.orders ?? [])]
-}

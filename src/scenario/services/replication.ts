@@ -1,0 +1,84 @@
+import { type Law, quantile } from '../../base/laws/index.js'
+import type { Arrivals, Keys } from '../traffic/requests.js'
+
+/** How the members of a service copy writes to each other. All counts include the member that takes the write. */
+export interface Replication {
+  /** Members that hold the data: the first so many, or with shards the replicas of one. */
+  readonly copies: number
+  /** Copies that a write waits for. */
+  readonly acks: number
+  /** With fewer members in sync, writes are refused. Equal to `acks` without `fallBack`. */
+  readonly minAcks: number
+  /** After this wait, a silent replica leaves the in-sync set. Absent for never. */
+  readonly fallBack?: Law
+  /** A write waits for the first replicas of the in-sync set, in the order of the members. Absent for any of them. */
+  readonly awaits?: 'first'
+  /** Time until a write is sent to a replica. The network adds its latency. */
+  readonly lag: Law
+  /** A number: so many members, chosen at random. `replicas`: any one but the primary. */
+  readonly readFrom: 'primary' | 'replicas' | number
+  /** Without a primary: how long into a member's absence its writes are kept for it. */
+  readonly hints: number
+  /** The product whose keys set it. */
+  readonly preset?: 'kafka' | 'mysql' | 'cassandra' | 'patroni'
+  /** In place of `fallBack`, for a replica that is alive and only cut off from its primary. */
+  readonly cutOff?: Law
+  /** A replica that lacks more writes than this is not promoted. */
+  readonly maxLag?: number
+  /** Without a primary: how the balancer spreads the load. Absent for evenly and at random. */
+  readonly spread?: 'round-robin' | 'uneven'
+  /** The requests that reach the service. They stay when a run leaves its workloads out. */
+  readonly load: readonly DataLoad[]
+}
+
+/** The reads and writes of one workload, or the `writes` of the block. */
+export interface DataLoad {
+  /** The name of the workload; absent for `writes`. */
+  readonly workload?: string
+  /** Mean number of requests a second. */
+  readonly rate: number
+  /** The share of them that read. */
+  readonly reads: number
+  /** How long a client waits for a write that stalls; absent for `writes`, which have no client. */
+  readonly timeout?: number
+  /** The work of a member before it reads its copy; absent for `writes`. */
+  readonly work?: Law
+  /** Absent if all requests have the same key. */
+  readonly keys?: Keys
+  /** Absent for Poisson arrivals at a constant rate. */
+  readonly arrivals?: Arrivals
+}
+
+/** Whether one member takes the writes. Otherwise all do, and the last writer wins. */
+export const hasPrimary = ({
+  redundancy,
+  standby,
+}: {
+  readonly redundancy: { readonly kind: string }
+  readonly standby?: object
+}): boolean => standby !== undefined || redundancy.kind !== 'k-of-n'
+
+/**
+ * Whether the copies decide who may take over. Without awaited replicas no member knows that it has all writes, and
+ * only the rules of a product exclude one.
+ */
+export const limitsCandidates = ({ acks, preset, maxLag }: Replication): boolean =>
+  acks > 1 || preset === 'kafka' || maxLag !== undefined
+
+/**
+ * How long a slow replica is awaited by its primary, and a write by its client: at least (0) or at most (1). Infinite
+ * for a wait without an end.
+ */
+export function waitLimitsOf(replication: Replication, end: 0 | 1): { fallBack: number; timeout: number } {
+  const law = limitsCandidates(replication) ? (replication.cutOff ?? replication.fallBack) : undefined
+  const timeouts = replication.load.filter(({ reads }) => reads < 1).map(({ timeout = Infinity }) => timeout)
+  const timeout = timeouts.length === 0 ? Infinity : (end === 0 ? Math.min : Math.max)(...timeouts)
+  return { fallBack: law === undefined ? Infinity : quantile(law, end), timeout }
+}
+
+/** A primary and its replicas send a lost message again after this time, which doubles with each loss. */
+export const RETRANSMISSION = 200_000
+
+/** Mean number of writes a second. */
+export const writeRateOf = ({ load }: Replication): number =>
+  load.reduce((sum, { rate, reads }) => sum + rate * (1 - reads), 0)

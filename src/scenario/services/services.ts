@@ -1,0 +1,141 @@
+import type { BalancerConfig, ServerConfig } from '../../algorithms/balancers/index.js'
+import type { DetectorConfig } from '../../algorithms/detectors/index.js'
+import type { BuiltInConfig, BuiltInKind, ElectionRule, WatchedKind } from '../../algorithms/protocols/index.js'
+import type { Law } from '../../base/laws/index.js'
+import type { Calls } from './calls.js'
+import type { OnPods } from './kubernetes.js'
+import type { Replacement } from './processes.js'
+import type { Replication } from './replication.js'
+import type { Sharding } from './sharding.js'
+
+export interface Service {
+  readonly id: string
+  /** Indices into `nodes`. */
+  readonly members: readonly number[]
+  /** Indices of the services that are its members. `members` is then empty, and `redundancy` is k of these. */
+  readonly of?: readonly number[]
+  /** One of the services in `of` serves at a time. `redundancy` then needs one. */
+  readonly standby?: NestedStandby
+  /**
+   * Of a standby between nodes or services: the speed, below 1, at which the `while-up` lifetimes of a member's nodes
+   * pass while it is neither the primary nor being promoted. Absent for hot standby.
+   */
+  readonly dormancy?: number
+  /** Of a standby between nodes or services; absent if every failover works by itself. */
+  readonly manual?: ManualFailover
+  readonly redundancy: Redundancy
+  readonly dependsOn: readonly { readonly service: number; readonly kind: 'hard' | 'soft' }[]
+  /** The balancer of the service; null if no workload targets it. */
+  readonly balancer: BalancerUse | null
+  /** Number of requests that a member handles at once, and maximum number that wait. */
+  readonly concurrency: number
+  readonly queue: number
+  /** `refuse`: a request beyond the queue gets no connection. Absent: it gets an error. */
+  readonly whenFull?: 'refuse'
+  /** Work of a request by member, where it differs from the workload's. */
+  readonly work?: readonly (Law | null)[]
+  /** By member, the share of attempts that it answers with an error. The service stays up. */
+  readonly errors?: readonly number[]
+  /**
+   * Each member caches this number of recently used keys. A request with another key costs this additional work, and
+   * its calls.
+   */
+  readonly cache?: { readonly entries: number; readonly miss: Law }
+  /** After a boot, work takes `factor` times as long. The factor falls linearly. */
+  readonly warmUp?: { readonly window: number; readonly factor: number }
+  /** Calls to other services after the work of a request; absent for none. */
+  readonly calls?: Calls
+  readonly pods?: OnPods
+  readonly replacement?: Replacement
+  readonly sharding?: Sharding
+  readonly replication?: Replication
+  /** Index of the replicated service whose reads it stands for. The file does not name such a service. */
+  readonly readsOf?: number
+  /** Of such reads, if they depend on who the primary is. `redundancy` then only approximates what they need. */
+  readonly readsFrom?: 'primary' | 'replicas'
+  /** Absent if it keeps no data, and in a scenario that erases none. */
+  readonly storage?: Storage
+}
+
+/** Where the data of a service is. */
+interface Storage {
+  /** Indices into `nodes` of the members that hold data. */
+  readonly holders: readonly number[]
+  /** Number of intact copies or blocks from which a shard can be rebuilt. */
+  readonly rebuildFrom: number
+}
+
+/** What happens to a failover of a standby that does not work by itself. */
+export interface ManualFailover {
+  /** The share of failovers that wait for a person, above 0. */
+  readonly fails: number
+  /** Time that the person needs. The promotion follows. */
+  readonly time: Law
+  /** Index into `Scenario.crews` of the crew that the failover waits for; absent if a person begins at once. */
+  readonly crew?: number
+}
+
+/** Failover between whole services, which are preferred in their order. */
+export interface NestedStandby {
+  /** Watches the active member from outside, and never errs. Its detector has no memory. */
+  readonly monitor: Monitor
+  /** Time from the suspicion until clients reach the next member. */
+  readonly promotion: Law
+  /** Time for which a member that has missed writes copies from the active one. */
+  readonly resync: Law
+  readonly failback: boolean
+  /** Whether a member that has missed writes is promoted if no other is up. */
+  readonly stale: 'allow' | 'refuse'
+  /** Which member takes over; absent for the first in order. */
+  readonly elect?: ElectionRule
+}
+
+export type Redundancy =
+  | { readonly kind: 'k-of-n'; readonly needs: number }
+  | { readonly [K in BuiltInKind]: BuiltInRedundancy<K> }[BuiltInKind]
+  | OwnRedundancy
+
+/** A protocol that comes with the program, by its name in the list of `algorithms/protocols`. */
+export type BuiltInRedundancy<K extends BuiltInKind> = {
+  readonly kind: K
+  readonly config: BuiltInConfig<K>
+} & (K extends WatchedKind ? { readonly monitor: Monitor } : unknown)
+
+/** A loaded protocol of the user. `config` has `members` and its settings. */
+export interface OwnRedundancy {
+  readonly kind: 'own'
+  readonly name: string
+  /** Digest of the text of its module, so that the scenario's digest differs for different texts. */
+  readonly digest: string
+  readonly config: { readonly members: number }
+}
+
+/** Heartbeats and their detector. */
+export interface Monitor {
+  readonly heartbeat: number
+  readonly detector: DetectorConfig
+}
+
+/** A policy of `algorithms/balancers`: its name, its options, and server settings for every member, in order. */
+export interface PolicyUse {
+  readonly name: string
+  readonly config: { readonly servers: readonly ServerConfig[]; readonly [option: string]: unknown }
+}
+
+export interface BalancerUse {
+  readonly config: BalancerConfig | PolicyUse
+  /** Time-out for connecting to a member; absent for that of the whole attempt. */
+  readonly connectTimeout?: number
+  /** Heartbeats from members to the balancer. If null and there is no `check`, the balancer never detects a failure. */
+  readonly monitor: Monitor | null
+  /** Health checks by the balancer; absent for none. */
+  readonly check?: CheckUse
+}
+
+/** A health check of `algorithms/balancers`: its name and its configuration. */
+export interface CheckUse {
+  readonly name: string
+  readonly config: { readonly [option: string]: unknown }
+  /** Work of a member for an answer; absent for none. */
+  readonly work?: Law
+}

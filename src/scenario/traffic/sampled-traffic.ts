@@ -1,0 +1,97 @@
+import { sum } from '../../base/numerics/index.js'
+import { MINUTE } from '../../base/units/index.js'
+import { breaches, touches } from '../assumptions/index.js'
+import { processFaultsOn } from '../faults/fault-kinds.js'
+import type { SampledTraffic, Scenario, Workload } from '../scenario.js'
+import { keepsLog } from '../services/keeps-log.js'
+import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
+import { whyRetriesUnsampled } from './retries.js'
+
+/** Default settings. */
+export const usualSampling = { precision: 0.05, floor: null, quiet: null, requests: 1_000_000 } as const
+
+/** Allowed share of failures if no expectation gives one. */
+const usual = 0.001
+
+/** Computes the absolute half-width from the expectations about requests. */
+export function sampledTraffic(
+  { expectations, workloads = [] }: Pick<Scenario, 'expectations'> & Partial<Pick<Scenario, 'workloads'>>,
+  body: Omit<SampledTraffic, 'floor'> & { readonly floor: number | null } = usualSampling,
+): SampledTraffic {
+  const promised = expectations
+    .filter(({ metric, threshold }) => metric === 'request-availability' && threshold > 0)
+    .map(({ threshold }) => threshold)
+  const strictest = promised.length === 0 ? usual : Math.min(...promised)
+  const ofMinutes = Math.min(...sharesForMinutes(expectations, workloads))
+  // So small a share takes many requests, and matters only in the configurations that have most of the minutes.
+  if (body.floor === null && ofMinutes < strictest) return { ...body, floor: body.precision * ofMinutes, byShare: true }
+  return { ...body, floor: body.floor ?? body.precision * strictest }
+}
+
+/** Windows of requests must show every phase of the arrivals, so each must recur within this time on average. */
+const LONGEST_CYCLE = 10 * MINUTE
+
+/** Mean time between two visits to the rarest phase of a workload's arrivals; 0 if they have no phases. */
+export function cycleOfPhases({ arrivals }: Workload): number {
+  if (arrivals?.kind !== 'phases') return 0
+  const all = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))
+  return Math.max(...arrivals.phases.map(({ share, mean }) => (share === 0 ? 0 : (mean * all) / (share ?? mean))))
+}
+
+/** The workloads, services and expectations that sampled traffic does not support, with the reasons. */
+export function unsampled(scenario: Scenario): { readonly of: string; readonly why: string }[] {
+  const { workloads, services, expectations } = scenario
+  const refused: { of: string; why: string }[] = []
+  for (const workload of workloads) {
+    const { id, service: s, arrivals, keys } = workload
+    const service = services[s]
+    if (service === undefined) continue
+    if (arrivals?.kind === 'replay')
+      refused.push({ of: id, why: 'its arrivals come from a file, each at its own time' })
+    if (arrivals?.kind === 'clients')
+      refused.push({ of: id, why: 'its clients wait for answers, so it has no fixed rate' })
+    if (cycleOfPhases(workload) > LONGEST_CYCLE && needsWindows(scenario))
+      refused.push({ of: id, why: 'a phase of its arrivals recurs after more than 10m, so a sample could miss it' })
+    if (keys?.kind === 'sessions')
+      refused.push({ of: id, why: 'its visitors make several requests, so it depends on earlier ones' })
+    const ofRetries = whyRetriesUnsampled(scenario, workload)
+    if (ofRetries !== null) refused.push({ of: id, why: ofRetries })
+    if (service.cache !== undefined)
+      refused.push({ of: id, why: `members of ${service.id} have a cache, which depends on earlier requests` })
+  }
+  for (const { of } of breaches(scenario, 'time-only')) refused.push({ of, why: 'its autoscaler needs every request' })
+  for (const { text, metric } of expectations)
+    if (metric === 'imbalance') refused.push({ of: text, why: 'a sample has no figures of single members' })
+  return [...refused, ...unsampledSlas(scenario)]
+}
+
+/**
+ * Whether the fate of a request depends on more than the configuration of its service: which members run, and which
+ * dependencies are up. Requests must then be sampled within the trials.
+ */
+export function needsWindows(scenario: Scenario): boolean {
+  const { workloads, services, operations = [], faults } = scenario
+  const broken = breaches(scenario, 'sampled-traffic')
+  return workloads.some(({ service: s }) => {
+    const service = services[s]
+    if (service === undefined) return false
+    const { members, calls } = service
+    return (
+      keepsLog(service) ||
+      calls !== undefined ||
+      members.length === 0 ||
+      faults.some(({ effect }) => effect.kind === 'errors') ||
+      // Any restart would be repeated in each simulation of a configuration.
+      broken.some(breach => breach.assumption === 'no-restarts' || touches(breach, members)) ||
+      processFaultsOn(scenario, members).length > 0 ||
+      operations.some(operation => operation.service === s)
+    )
+  })
+}
+
+/** Whether the trials have requests in windows of time. */
+export const samplesWindows = (scenario: Scenario): boolean => scenario.traffic !== undefined && needsWindows(scenario)
+
+/** Whether the trials run without requests, which are then simulated for each configuration of a service. */
+export const samplesConfigurations = (scenario: Scenario): boolean =>
+  scenario.traffic !== undefined && !needsWindows(scenario)

@@ -1,0 +1,46 @@
+import { SECOND } from '../../base/units/index.js'
+import { breaches } from '../assumptions/index.js'
+import type { Expectation, Scenario } from '../scenario.js'
+import { isOfWorkload } from '../targets/metrics.js'
+
+/** The expectations about requests. They cannot be checked without requests. */
+export function requestExpectations({ expectations }: Scenario): readonly Expectation[] {
+  return expectations.filter(isOfWorkload)
+}
+
+/** In all trials together. A replicated request has about ten events, so more take over a quarter of a minute. */
+const MOST_REQUESTS = 2e6
+
+/**
+ * Whether a scenario about data has more requests than a run should simulate, and no target that needs them. Its losses
+ * and stale reads follow from their rates.
+ */
+export function hasTooManyRequests(scenario: Scenario): boolean {
+  const { services, workloads, expectations, horizon, trials, traffic } = scenario
+  if (traffic !== undefined || services.every(({ replication }) => replication === undefined)) return false
+  const inTrial = (workloads.reduce((sum, { rate }) => sum + rate, 0) * horizon) / SECOND
+  if (inTrial * trials <= MOST_REQUESTS) return false
+  const isNeeded = expectations.some(target => isOfWorkload(target) || target.metric === 'imbalance')
+  return !isNeeded && breaches(scenario, 'time-only').length === 0
+}
+
+/**
+ * The scenario without workloads and balancers. Requests do not change the state of any service, and health checks and
+ * orders to balancers only affect requests. Outages stay the same to the microsecond, because every purpose has its own
+ * random stream. The exception is a service with a replicated log, whose requests share disks and timers with its
+ * elections.
+ *
+ * @throws RangeError if the scenario has expectations about requests, or an autoscaler
+ */
+export function timeOnly(scenario: Scenario): Scenario {
+  const [judged] = requestExpectations(scenario)
+  if (judged !== undefined) throw new RangeError(`without requests ${judged.text} cannot be checked`)
+  const [breach] = breaches(scenario, 'time-only')
+  if (breach !== undefined) throw new RangeError(breach.reason)
+  const services = scenario.services.map(({ calls: _, ...service }) => ({ ...service, balancer: null }))
+  const { operations = [], ...rest } = scenario
+  const left = operations.filter(({ order }) => !forBalancers.has(order.kind))
+  return { ...rest, services, workloads: [], ...(left.length > 0 && { operations: left }) }
+}
+
+const forBalancers: ReadonlySet<string> = new Set(['drain', 'maintenance', 'ready', 'weight'])

@@ -1,0 +1,263 @@
+/**
+ * The failovers of a standby between services, to first order. An outage of the active member that lasts R costs R if
+ * it ends before its detection D, and otherwise D and a promotion. Outages during which no other member is up belong to
+ * the structure function.
+ */
+
+import { mean } from '../../../base/laws/index.js'
+import { exp, expm1, sum } from '../../../base/numerics/index.js'
+import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
+import type { Component } from '../components/component.js'
+import { failoverFactor } from '../components/component.js'
+import { componentImportances } from '../structure/importance.js'
+import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
+import { type FailoverDowntime, type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
+import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
+
+/** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */
+interface Times {
+  readonly earliest: number
+  readonly latest: number
+  readonly switching: number
+  /** What failovers that fail add to the detection. */
+  readonly delays: readonly Delay[]
+}
+
+/** What the outages of a member cost while it is active: promotions per microsecond, and shares of time. */
+interface Losses {
+  readonly rate: number
+  readonly estimate: number
+  readonly least: number
+  readonly most: number
+}
+
+interface Member extends Losses {
+  /** Share of time in which it is down or copies. */
+  readonly unready: number
+  /** Share of time in which it is down while the service is not. */
+  readonly replaced: number
+}
+
+/** A chain of n members takes n² diagrams. Of more members, the first two are assumed to take turns. */
+const MOST_IN_CHAIN = 6
+
+export function nestedFailoverOf(
+  model: NestedModel,
+  s: number,
+  standby: NestedStandby,
+  delaysOf: DelaysOf,
+): FailoverEstimate {
+  const { id, of = [] } = model.scenario.services[s]
+  if (mean(standby.promotion) === Infinity) return { why: 'its promotion has no mean' }
+  const factor = failoverFactor(model.tuning, id)
+  const latest = factor * horizonOf(standby.monitor)
+  const promotion = factor * mean(standby.promotion)
+  const handBack = standby.failback ? promotion : 0
+  const times = { earliest: latest - factor * standby.monitor.heartbeat, latest, switching: promotion + handBack }
+  const tree = withFailovers(model, model.needed(s).slice(1))
+  const members = of.map(m =>
+    memberOf(model, tree, { s, m }, one => ({ ...times, delays: delaysOf(one) }), mean(standby.resync)),
+  )
+  const active = activeShares(members, standby, model.scenario.horizon)
+  const isChain = !standby.failback && of.length > 2 && of.length <= MOST_IN_CHAIN
+  const chain = isChain ? [longRunShares(movesOf(model, tree, of, members))] : []
+  const [usual, ...others] = [...chain, ...active].map(shares => {
+    const weighed = (key: keyof Losses): number => sum(members.map((member, m) => shares[m] * member[key]))
+    return { rate: weighed('rate'), estimate: weighed('estimate'), least: weighed('least'), most: weighed('most') }
+  })
+  const worst = Math.max(usual.most, ...others.map(({ most }) => most))
+  const detection = (times.earliest + latest) / 2
+  const omissions: OmittedCause[] = [
+    { reason: 'outages of its members may outlast the detection', most: usual.most - TRUST * usual.estimate },
+    { reason: 'its members fail at different rates, and the first is active at the start', most: worst - usual.most },
+    { reason: 'with `stale: refuse`, no member takes over that was down', most: waitsForActive(members, standby) },
+  ]
+  return {
+    estimate: {
+      rate: usual.rate,
+      length: detection + promotion,
+      unavailability: Math.min(1, usual.estimate),
+      cutOff: 0,
+      active,
+      terms: [
+        { what: 'notice', mean: detection },
+        { what: 'promotion', mean: promotion },
+      ],
+      handBack,
+      // Where promotions take much of the time, further outages fall into them.
+      least: Math.min(usual.least, ...others.map(({ least }) => least)) / (1 + usual.most),
+      omissions: omissions.filter(({ most }) => most > 0),
+    },
+  }
+}
+
+function memberOf(
+  model: NestedModel,
+  tree: WithFailovers,
+  { s, m }: { readonly s: number; readonly m: number },
+  timesOf: (component: Component) => Times,
+  resync: number,
+): Member {
+  const { structure, components, probabilities, events } = tree
+  const { builder } = structure
+  const down = model.ask(structure.totalOutage(m), tree)
+  const replaced = model.ask(builder.and([structure.totalOutage(m), builder.not(structure.totalOutage(s))]), tree)
+  const alone = down.eachDownAndUp(new Float64Array(components.length))
+  const fatal = new Set(down.components.filter((_, i) => alone[i].down === 1))
+  const eventOf = new Map(events.map(event => [event.c, event]))
+  const causes = componentImportances(replaced, components, probabilities).filter(
+    ({ component: c }) => c < model.components.length || eventOf.has(c),
+  )
+  const losses = causes.map(({ component: c, rate }): Losses => {
+    const event = eventOf.get(c)
+    const { meanDown } = components[c]
+    const times = timesOf(components[c])
+    const one =
+      event !== undefined
+        ? ofInterruptions(event.failover, meanDown, times)
+        : fatal.has(c)
+          ? ofRepair(components[c], times)
+          : ofOverlap(meanDown, times)
+    // A member is not dormant while it is active.
+    const often = Math.max(0, rate) * (components[c].dependence?.slowedBy ?? 1)
+    // Omitted failovers of the member, such as false ones, may cost a promotion too.
+    const more = event === undefined ? 0 : sum(event.failover.omissions.map(({ most }) => most)) / probabilities[c]
+    const most = often && often * (1 + more) * one.most
+    return { rate: often * one.rate, estimate: often * one.estimate, least: often * one.least, most }
+  })
+  const total = (key: keyof Losses): number => sum(losses.map(one => one[key]))
+  const outages = sum(componentImportances(down, components, probabilities).map(({ rate }) => rate))
+  return {
+    ...{ rate: total('rate'), estimate: total('estimate'), least: total('least'), most: total('most') },
+    unready: Math.min(1, down.probability(probabilities) + (outages && outages * resync)),
+    replaced: replaced.probability(probabilities),
+  }
+}
+
+/** The chance of a promotion and the downtime of one outage. `within(t)` is the mean of its length, cut at t. */
+function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'least' | 'most'> {
+  const cost = { rate: 0, estimate: 0 }
+  for (const { chance, time } of times.delays) {
+    const [earliest, latest] = [times.earliest + time, times.latest + time]
+    const [first, last] = [within(earliest), within(latest)]
+    // The slope of `within` is the chance that the outage lasts longer.
+    const rate = Math.min(1, Math.max(0, (last - first) / (latest - earliest)))
+    cost.rate += chance * rate
+    cost.estimate += chance * ((first + 4 * within((earliest + latest) / 2) + last) / 6 + rate * times.switching)
+  }
+  return cost
+}
+
+const constantly = (length: number) => (t: number) => Math.min(t, length)
+const exponentially = (length: number) => (t: number) =>
+  length === Infinity ? t : length && -length * expm1(-t / length)
+
+/** An outage that one component causes lasts for its repair and a boot. */
+function ofRepair({ cycle, meanDown }: Component, times: Times): Losses {
+  const boot = cycle === undefined ? meanDown : meanDown - cycle.meanRepair || 0
+  const cost = costOf(t => Math.min(t, boot) + (t > boot && cycle ? cycle.repairWithin(t - boot) : 0), times)
+  return { ...cost, least: cost.estimate, most: TRUST * cost.estimate }
+}
+
+/** An outage that needs several components ends with the first repair. Only its mean length is roughly known. */
+function ofOverlap(meanDown: number, times: Times): Losses {
+  const cost = costOf(exponentially(meanDown / 2), times)
+  const waiting = sum(times.delays.map(({ chance, time }) => chance * Math.min(time, TRUST * meanDown)))
+  const whole = (times.earliest + times.latest) / 2 + times.switching + waiting
+  return { ...cost, least: 0, most: Math.max(whole, TRUST * cost.estimate) }
+}
+
+/** Many short hand-overs and a few long failovers are noticed otherwise than outages of their mean length. */
+function ofInterruptions(failover: FailoverDowntime, meanDown: number, times: Times): Losses {
+  const { rate, length, handOvers, manual } = failover
+  if (manual !== undefined) return withFailed(failover, manual, times)
+  if (handOvers === undefined) return ofFailover(meanDown, times)
+  const part = (handOvers.warned.rate + handOvers.falseAlarms.rate) / rate
+  const [short, long] = [ofFailover(handOvers.length, times), ofFailover(length, times)]
+  const mixed = (of: keyof Losses): number => part * short[of] + (1 - part) * long[of]
+  // A failback may follow each of them.
+  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') + short.most }
+}
+
+/** The failovers within a member that fail end with a person or with a repair, so only their mean length is known. */
+function withFailed(failover: FailoverDowntime, { fails, unavailability }: ManualDowntime, times: Times): Losses {
+  const automatic = (failover.unavailability - unavailability) / failover.rate || 0
+  const short = ofInterruptions({ ...failover, manual: undefined, length: lengthOf(failover) }, automatic, times)
+  const { handOvers, rate } = failover
+  const planned = handOvers === undefined ? 0 : handOvers.warned.rate + handOvers.falseAlarms.rate
+  const part = fails * (1 - planned / rate || 0)
+  const long = ofOverlap(2 * (automatic + (unavailability / rate / part || 0)), times)
+  const mixed = (of: keyof Losses): number => part * long[of] + (1 - part) * short[of]
+  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') }
+}
+
+/** A failover within a member may take twice its estimate, or vary as an exponential time does. */
+function ofFailover(length: number, times: Times): Losses {
+  const costs = [constantly(length), constantly(length / TRUST), constantly(TRUST * length), exponentially(length)]
+  const [usual, short, long, varied] = costs.map(within => costOf(within, times))
+  const most = Math.max(long.estimate, varied.estimate, TRUST * usual.estimate)
+  return { ...usual, least: Math.min(short.estimate, varied.estimate), most }
+}
+
+/**
+ * The share of time for which each member is active, in the long run and then in other possible cases. Without failback
+ * the first two members take turns. A later one gets a turn only while both are down, but may then keep it for long.
+ */
+function activeShares(members: readonly Member[], { failback }: NestedStandby, horizon: number): number[][] {
+  if (failback) return [members.map((_, m) => members.slice(0, m).reduce((all, { unready }) => all * unready, 1))]
+  const [{ rate: away }, { rate: back }] = members
+  const only = (m: number): number[] => members.map((_, other) => Number(other === m))
+  const ofTwo = (first: number): number[] => members.map((_, m) => [first, 1 - first][m] ?? 0)
+  if (away === 0) return [only(0)]
+  const first = back / (away + back)
+  const turns = (away + back) * horizon
+  const early = first + (1 - first) * (turns < 1e-6 ? 1 : (1 - exp(-turns)) / turns)
+  return [ofTwo(first), ofTwo(early), ...(members.length > 2 ? members.map((_, m) => only(m)) : [])]
+}
+
+/** The rate at which each member is replaced by each other one, which is then the first that is up. */
+function movesOf(
+  model: NestedModel,
+  tree: WithFailovers,
+  of: readonly number[],
+  members: readonly Member[],
+): number[][] {
+  const { structure, components, probabilities } = tree
+  const down = of.map(m => structure.totalOutage(m))
+  return members.map(({ rate }, from) => {
+    const outages = of.map((_, to) => {
+      if (to === from) return 0
+      const top = structure.builder.and([down[from], ...down.slice(0, to), structure.builder.not(down[to])])
+      return sum(
+        componentImportances(model.ask(top, tree), components, probabilities).map(one => Math.max(0, one.rate)),
+      )
+    })
+    return outages.map(often => often && (rate * often) / sum(outages))
+  })
+}
+
+/** The shares of time of a Markov chain that starts in its first state, and need not return there. */
+function longRunShares(rates: readonly (readonly number[])[]): number[] {
+  const pace = 2 * Math.max(...rates.map(row => sum(row))) || 1
+  let steps = rates.map((row, i) => row.map((rate, j) => (i === j ? 1 - sum(row) / pace : rate / pace)))
+  for (let doubled = 0; doubled < 64; doubled++) {
+    const last = steps
+    const squared = last.map(row => row.map((_, j) => sum(row.map((chance, k) => chance * last[k][j]))))
+    steps = squared.map(row => row.map(chance => chance / sum(row)))
+  }
+  return steps[0]
+}
+
+/** With `stale: refuse`, a member that fails while no other is ready keeps the service down for its whole outage. */
+function waitsForActive(members: readonly Member[], { stale }: NestedStandby): number {
+  if (stale === 'allow') return 0
+  const leastReady = (m: number): number =>
+    Math.max(...members.map(({ unready }, other) => (other === m ? 0 : unready)))
+  return TRUST * Math.max(...members.map(({ replaced }, m) => replaced * leastReady(m)))
+}
+
+/** The shares of time in which each member of a standby is active, in the long run and in other cases. */
+export function activeOf(model: NestedModel, s: number): readonly (readonly number[])[] {
+  const found = model.failover(s)
+  return found !== null && 'estimate' in found ? (found.estimate.active ?? []) : []
+}

@@ -1,0 +1,242 @@
+import type { RankedSet, SolvedCutSets } from '../../../results/index.js'
+import {
+  type AnalysisLimits,
+  type BasicEvent,
+  compileDiagram,
+  conditionals,
+  type Diagram,
+  type FaultTree,
+  FlatDiagram,
+  minimalCutSets,
+  mostProbable,
+  type Overrides,
+  probabilitiesWith,
+  topProbability,
+} from '../../fault-tree/index.js'
+import { type Component, errorsOf } from '../components/component.js'
+import { hasJointParts, JointDiagram } from '../dependent/joint-diagram.js'
+import { togetherFactor } from '../dependent/together.js'
+import { remembering } from '../remembering.js'
+import { isOfShards, ShardedTree } from '../shards/sharded-tree.js'
+import { mergedRanks, shareOfSet } from '../shocks/cut-sets.js'
+import { ShockMixture } from '../shocks/mixture.js'
+import type { DownAndUp, Independent } from '../shocks/weighted-states.js'
+import type { Structure } from './structure.js'
+
+/** A compiled formula of a structure. It can be evaluated for different probabilities. */
+export class CompiledTopEvent {
+  readonly #solved: Diagram | ShardedTree | FlatDiagram
+  /** The component or chance of each event of the diagram. */
+  readonly #place: readonly number[]
+  /** The event of each component that it depends on, in their order. */
+  readonly #events: readonly number[]
+  /** Compiles it apart from other top events, as cut sets need it. */
+  readonly #apart: () => OwnDiagram
+  /** The components that it depends on, ascending. */
+  readonly components: readonly number[]
+  /** The probabilities of the events that are not components, and the number of the first. */
+  readonly #chances: readonly number[]
+  readonly #first: number
+  /** The same with partial outages in full, which gives the number and the lengths of outages. */
+  readonly onClock: CompiledTopEvent
+  /** Null if it depends on no victim of a shock. */
+  readonly shocks: ShockMixture | null
+  /** Its literal in the structure. */
+  readonly top: number
+  /** Null if its components are independent, or are taken to be because of shards or its size. */
+  readonly #joint: JointDiagram | null
+  /** True if components that depend on each other are taken to be independent. */
+  readonly ignoresGroups: boolean
+  readonly #evaluated: Omit<Independent, 'size'>
+
+  /** @throws {AnalysisLimitError} if its diagram grows too large */
+  constructor(
+    structure: Structure,
+    components: readonly Component[],
+    top: number,
+    limits: AnalysisLimits = {},
+    compile = (other: number): CompiledTopEvent => new CompiledTopEvent(structure, components, other, limits),
+  ) {
+    this.#chances = structure.requests.chances
+    this.#first = components.length
+    const eventAt = (c: number): BasicEvent =>
+      components[c] ?? { id: `chance ${c}`, label: '', probability: this.#chances[c - this.#first] }
+    this.#apart = () => {
+      const { tree, eventOf } = structure.builder.tree(top, eventAt)
+      const diagram = tree.gates.some(isOfShards) ? new ShardedTree(tree, limits) : compileDiagram(tree, limits)
+      return { tree, diagram, eventOf }
+    }
+    const shared = structure.isShared ? structure.builder.sharedDiagram(top, limits.maxNodes) : null
+    const compiled = shared === null || hasJointParts(shared.eventOf.map(c => components[c])) ? this.#apart() : shared
+    const { diagram, eventOf } = compiled
+    this.#solved = diagram
+    this.#place = eventOf
+    this.top = top
+    const own = eventOf.map(c => components[c])
+    const isJoint = 'tree' in compiled && hasJointParts(own)
+    this.#joint = isJoint && !this.hasShards ? JointDiagram.of(compiled.tree as FaultTree, own) : null
+    this.ignoresGroups = isJoint && this.#joint === null
+    this.#events = ascending(eventOf, components.length)
+    const plain = this.#independent(this.#events.map(i => eventOf[i]))
+    const hasVictims = plain.components.some(c => components[c].isVictim)
+    this.shocks = hasVictims ? new ShockMixture(structure.scenario, components, plain) : null
+    this.#evaluated = remembering(this.shocks ?? plain)
+    this.components = this.#evaluated.components
+    const whole = structure.onClock(top)
+    this.onClock = whole === top ? this : compile(whole)
+  }
+
+  #independent(components: readonly number[]): Independent {
+    const [solved, joint] = [this.#solved, this.#joint]
+    const places = this.#events
+    return {
+      components,
+      size: this.work,
+      probability: probabilities => {
+        const own = this.#ofEvents(probabilities)
+        if (joint !== null) return joint.probability(own)
+        if (solved instanceof FlatDiagram) return solved.probability(own)
+        return solved instanceof ShardedTree ? solved.chance(own).value : topProbability(solved, own)
+      },
+      margins: probabilities =>
+        solved instanceof ShardedTree ? solved.margins(this.#ofEvents(probabilities)) : [0, 0],
+      eachDownAndUp: probabilities => {
+        const own = this.#ofEvents(probabilities)
+        const each = joint?.eachDownAndUp(own)
+        if (each !== undefined) return places.map(i => each[i])
+        const { topIfTrue, topIfFalse } =
+          'conditionals' in solved ? solved.conditionals(own) : conditionals(solved, own)
+        return places.map(i => ({ down: topIfTrue[i], up: topIfFalse[i] }))
+      },
+    }
+  }
+
+  #ofEvents(probabilities: ArrayLike<number>): Float64Array {
+    const own = new Float64Array(this.#place.length)
+    for (let i = 0; i < own.length; i++) {
+      const c = this.#place[i]
+      own[i] = c < this.#first ? probabilities[c] : this.#chances[c - this.#first]
+    }
+    return own
+  }
+
+  /** Number of nodes of the diagrams. */
+  get size(): number {
+    return this.#solved.nodes
+  }
+
+  /** About the number of diagram nodes that take as long as one probability. */
+  get work(): number {
+    return this.size + (this.#joint?.cells ?? 0)
+  }
+
+  /** Whether it is a copy from diagrams that all services share, which takes little work. */
+  get isShared(): boolean {
+    return this.#solved instanceof FlatDiagram
+  }
+
+  get hasShards(): boolean {
+    return this.#solved instanceof ShardedTree
+  }
+
+  /** Equal for components that may be exchanged, where that saves work. In the order of `components`. */
+  get classes(): readonly number[] {
+    if (!(this.#solved instanceof ShardedTree) || this.shocks !== null) return this.components
+    const { classes } = this.#solved
+    return this.#events.map(i => classes[i])
+  }
+
+  /** The probability if component i is down with probability `probabilities[i]`. */
+  probability(probabilities: ArrayLike<number>): number {
+    return this.#evaluated.probability(probabilities)
+  }
+
+  /** The probability for each of many overrides of the probabilities of components. */
+  probabilitiesWith(probabilities: Float64Array, all: readonly Overrides[]): number[] {
+    const solved = this.#solved
+    if (solved instanceof ShardedTree || this.shocks !== null || this.#joint !== null)
+      return this.eachWith(probabilities, all)
+    const eventOf = new Map(this.#place.map((c, i) => [c, i]))
+    const own = all.map(overrides =>
+      overrides.filter(([c]) => eventOf.has(c)).map(([c, p]) => [eventOf.get(c)!, p] as const),
+    )
+    const usual = this.#ofEvents(probabilities)
+    return solved instanceof FlatDiagram ? solved.probabilitiesWith(usual, own) : probabilitiesWith(solved, usual, own)
+  }
+
+  /** The same with a whole evaluation for each. */
+  protected eachWith(probabilities: Float64Array, all: readonly Overrides[]): number[] {
+    return all.map(overrides => {
+      if (overrides.length === 0) return this.probability(probabilities)
+      const trial = probabilities.slice()
+      for (const [c, probability] of overrides) trial[c] = probability
+      return this.probability(trial)
+    })
+  }
+
+  /** How much lower and higher than `probability` the truth may be. Only shards and shocks are not always exact. */
+  margins(probabilities: ArrayLike<number>): readonly [less: number, more: number] {
+    return this.#evaluated.margins(probabilities)
+  }
+
+  /**
+   * The probabilities if each component is down and if it is up, with everything else unchanged. One pass computes them
+   * in the order of `components`.
+   */
+  eachDownAndUp(probabilities: ArrayLike<number>): DownAndUp[] {
+    return this.#evaluated.eachDownAndUp(probabilities)
+  }
+
+  /** The numbers of minimal cut sets by size, and the most probable ones. */
+  cutSets(components: readonly Component[], { most, maxOrder }: CutSetsAsked): CutSetsFound {
+    if (this.onClock !== this) return this.onClock.cutSets(components, { most, maxOrder })
+    const { diagram, eventOf } =
+      this.#solved instanceof FlatDiagram ? this.#apart() : { diagram: this.#solved, eventOf: this.#place }
+    const sets = minimalCutSets(diagram instanceof ShardedTree ? diagram.forCutSets() : diagram, {
+      maxOrder: maxOrder ?? undefined,
+    })
+    const shareOf = (c: number): number => components[c].unavailability * (errorsOf(components[c])?.share ?? 1)
+    const likeliest = (weightOf: (c: number) => number): RankedSet[] => {
+      const found: RankedSet[] = []
+      for (const { literals, probability } of mostProbable(sets, eventOf.map(weightOf))) {
+        if (found.length >= most) break
+        const set = literals.map(literal => eventOf[literal - 1])
+        const events = set.map(c => components[c].label)
+        const apart = this.shocks === null ? probability : shareOfSet(components, set, shareOf)
+        found.push({ events, probability: apart * togetherFactor(set.map(c => components[c])) })
+      }
+      return found
+    }
+    // Victims that are down together are far more probable than the product of their shares.
+    const ofVictims = (): RankedSet[] => likeliest(c => (components[c].isVictim ? 0.5 : shareOf(c)))
+    const ranked =
+      this.shocks === null && this.#joint === null
+        ? likeliest(shareOf)
+        : mergedRanks([...likeliest(shareOf), ...(this.shocks === null ? [] : ofVictims())], most)
+    const byOrder = sets.countByOrder.flatMap((count, order) => (count > 0n ? [{ order, count: String(count) }] : []))
+    return { maxOrder, count: String(sets.count), byOrder, sets: ranked }
+  }
+}
+
+interface OwnDiagram {
+  readonly tree: FaultTree
+  readonly diagram: Diagram | ShardedTree
+  readonly eventOf: readonly number[]
+}
+
+/** The indices of the values below a limit, in the order of the values. Numbers in a typed array sort fastest. */
+function ascending(values: readonly number[], limit: number): number[] {
+  const { length } = values
+  const keys = Float64Array.from(values, (value, i) => value * length + i).sort()
+  const found: number[] = []
+  for (const key of keys) if (key < limit * length) found.push(key % length)
+  return found
+}
+
+/** The number of most probable sets to list, and the maximum number of components in one; null for no maximum. */
+export interface CutSetsAsked {
+  readonly most: number
+  readonly maxOrder: number | null
+}
+
+type CutSetsFound = Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'>
