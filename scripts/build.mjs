@@ -1,23 +1,22 @@
-// Builds dist, unless no input has changed since the last build. npm runs this script before every `npx nines` in the
-// checkout, so the check loads no package and reads no source file.
+// Builds dist, unless no input has changed since the last build. It checks no types: `npm run typecheck` does.
+//
+//   node scripts/build.mjs             the package
+//   node scripts/build.mjs --modules   also the single modules that tests and scripts load
+//
+// npm runs this script before every `npx nines` in the checkout, so the check loads no package and reads no source file.
+import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { chmodSync, existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { compile, ROOT, runNode } from './run-node.mjs'
+import { once } from 'node:events'
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { MODULES, ROOT } from './run-node.mjs'
 
-const STAMP = 'dist/.stamp'
-const BUNDLERS = ['scripts/bundle.mjs', 'scripts/bundle-studio.mjs']
-const INPUTS = [
-  'src',
-  'package.json',
-  'package-lock.json',
-  'tsconfig.json',
-  'scripts/build.mjs',
-  'scripts/licences.mjs',
-  ...BUNDLERS,
+const INPUTS = ['src', 'package.json', 'package-lock.json', 'tsconfig.json', 'scripts/build.mjs', 'scripts/build']
+
+/** Each folder, with the files of scripts/build that write it. They all run at once. */
+const OUTPUTS = [
+  { folder: 'dist', steps: ['declarations', 'package', 'studio'] },
+  ...(process.argv.includes('--modules') ? [{ folder: MODULES, steps: ['modules'] }] : []),
 ]
-
-/** The bundlers empty these folders themselves. */
-const BUNDLES = ['dist/cli', 'dist/studio']
 
 /** The name, size and time of the last change of every file at or under a path. */
 function versionsOf(path) {
@@ -26,26 +25,22 @@ function versionsOf(path) {
   return [`${path} ${stats?.size} ${stats?.mtimeMs}`]
 }
 
-/** tsc leaves the output of a source file that was moved or deleted. */
-function removeStaleOutputs(folder) {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const path = `${folder}/${entry.name}`
-    if (entry.name.startsWith('.') || BUNDLES.includes(path)) continue
-    if (entry.isDirectory()) removeStaleOutputs(path)
-    else if (!existsSync(path.replace(/^dist/, 'src').replace(/\.(js|d\.ts)$/, '.ts'))) rmSync(path)
-  }
-  if (readdirSync(folder).length === 0) rmdirSync(folder)
+async function succeeds(step) {
+  const [code] = await once(spawn(process.execPath, [`scripts/build/${step}.mjs`], { stdio: 'inherit' }), 'exit')
+  return code === 0
+}
+
+async function renew({ folder, steps }, stamp) {
+  const file = `${folder}/.stamp`
+  if (existsSync(file) && readFileSync(file, 'utf8') === stamp) return
+  rmSync(folder, { recursive: true, force: true })
+  if ((await Promise.all(steps.map(succeeds))).every(Boolean)) writeFileSync(file, stamp)
+  else process.exitCode = 1
 }
 
 process.chdir(ROOT)
 // Taken before the build, so that a file that is edited meanwhile causes another build.
-const stamp = createHash('sha256').update(INPUTS.flatMap(versionsOf).join('\n')).digest('hex')
-if (!existsSync(STAMP) || readFileSync(STAMP, 'utf8') !== stamp) {
-  rmSync(STAMP, { force: true })
-  compile('src')
-  removeStaleOutputs('dist')
-  for (const bundler of BUNDLERS) runNode(bundler)
-  // npx sets this mode only when it first links the checkout, and a build replaces the file.
-  chmodSync('dist/cli/main.js', 0o755)
-  writeFileSync(STAMP, stamp)
-}
+const stamp = createHash('sha256')
+  .update([ROOT, ...INPUTS.flatMap(versionsOf)].join('\n'))
+  .digest('hex')
+await Promise.all(OUTPUTS.map(output => renew(output, stamp)))

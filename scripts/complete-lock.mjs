@@ -1,10 +1,12 @@
-// Completes package-lock.json with the optional packages of other platforms. npm leaves out those that its registry does
+// Completes a package-lock.json with the optional packages of other platforms. npm leaves out those that its registry does
 // not offer (a mirror may carry only the platforms it serves), and then refuses the lock file in `npm ci`. Entries made
 // here have no integrity; nothing of them is fetched on a platform they are not for.
+//
+//   node scripts/complete-lock.mjs [FILE]
 
 import { readFileSync, writeFileSync } from 'node:fs'
 
-const FILE = new URL('../package-lock.json', import.meta.url)
+const FILE = process.argv[2] ?? 'package-lock.json'
 const SYSTEMS = ['aix', 'android', 'darwin', 'freebsd', 'linux', 'netbsd', 'openbsd', 'openharmony', 'sunos', 'win32']
 const MACHINES = ['arm', 'arm64', 'ia32', 'loong64', 'mips64el', 'ppc64', 'riscv64', 's390x', 'wasm32', 'x64']
 

@@ -8,19 +8,19 @@ import { copyFileSync, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { rolldown } from 'rolldown'
-import { ROOT, runNode } from './run-node.mjs'
+import { MODULES, ROOT, runNode } from './run-node.mjs'
 
 const MEASURED = '.cache/measured'
 const BUNDLE = '.cache/docs/main.mjs'
 
-/** Only TypeScript outside src is bundled. The source is loaded from dist, where its workers are. */
+/** Only TypeScript outside src is bundled. The source is loaded from the modules of the build, where its workers are. */
 const againstBuild = {
   name: 'against-build',
   resolveId(id, importer) {
     if (importer === undefined) return null
     if (!id.startsWith('.')) return { id, external: true }
     const [folder, ...path] = relative(ROOT, resolve(dirname(importer), id)).split(sep)
-    return folder === 'src' ? { id: pathToFileURL(join(ROOT, 'dist', ...path)).href, external: true } : null
+    return folder === 'src' ? { id: pathToFileURL(join(MODULES, ...path)).href, external: true } : null
   },
   // Modules find files by their own place, not by that of the bundle.
   transform: (code, id) => code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)),
@@ -48,7 +48,7 @@ if (args.join(' ') === 'measured') copyMeasuredPages()
 else if (args.length > pages.length && out === undefined)
   fail('usage: npm run docs [-- PAGE... | -- measured | -- --out FOLDER]')
 
-runNode('scripts/build.mjs')
+runNode('scripts/build.mjs', '--modules')
 const bundle = await rolldown({ input: 'scripts/docs/main.ts', platform: 'node', plugins: [againstBuild] })
 await bundle.write({ file: BUNDLE })
 await bundle.close()

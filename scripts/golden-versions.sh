@@ -9,6 +9,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/node-binary.sh
+node scripts/build.mjs --modules
 
 all=false
 if [ "${1:-}" = --all ]; then

@@ -1,26 +1,24 @@
 // Golden fingerprints: what the built package computes, digested, held against test/golden/digests.json. The same file
 // must hold on every Node version and machine, and for one thread and for two.
 //
-//   node scripts/golden.mjs            compare, exit 1 on any difference
-//   node scripts/golden.mjs --update   write what is computed now
-//   --dist FOLDER                      another build than dist
+//   npm run golden                     compare, exit 1 on any difference
+//   npm run golden -- --update         write what is computed now
 //   --workers N                        only N threads, instead of one and then two
 //   --sample                           only every tenth scenario, comparison and search, which take nearly all the time
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { goldenTrials } from '../test/golden/trials.mjs'
+import { MODULES, ROOT } from './run-node.mjs'
 
-const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 const FILE = join(ROOT, 'test/golden/digests.json')
 
 const { values: options } = parseArgs({
   options: {
     update: { type: 'boolean' },
-    dist: { type: 'string', default: join(ROOT, 'dist') },
     workers: { type: 'string' },
     sample: { type: 'boolean' },
   },
@@ -28,7 +26,7 @@ const { values: options } = parseArgs({
 if (options.update && (options.sample || options.workers)) throw new Error('--update needs all cases on both threads')
 const WORKERS = options.workers === undefined ? [1, 2] : [Number(options.workers)]
 
-const load = folder => import(pathToFileURL(resolve(options.dist, folder, 'index.js')).href)
+const load = folder => import(pathToFileURL(join(MODULES, folder, 'index.js')).href)
 
 const numerics = await load('base/numerics')
 const laws = await load('base/laws')
@@ -36,7 +34,7 @@ const random = await load('base/random')
 const kernel = await load('simulate/kernel')
 const statistics = await load('base/statistics')
 const checking = await load('check/protocols')
-const nines = await load('.')
+const nines = await import('nines')
 
 /** Digest of the bits of numbers. */
 function ofNumbers(values) {

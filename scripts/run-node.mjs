@@ -3,13 +3,21 @@ import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
+/** Where `scripts/build.mjs --modules` writes each file of src without its types. */
+export const MODULES = `${ROOT}.cache/modules`
+
 /** Runs a script from the root of the repository. If the script fails, this process exits with its code. */
 export function runNode(...args) {
   const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' })
   if (status !== 0) process.exit(status ?? 1)
 }
 
-/** Compiles the folder that holds a tsconfig.json. */
-export function compile(folder) {
-  runNode(fileURLToPath(import.meta.resolve('typescript/bin/tsc')), '-p', folder)
+/** Runs the native compiler on a folder that holds a tsconfig.json. `typescript` is there for its API. */
+export function compile(folder, ...options) {
+  runNode(
+    fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript-native/package.json'))),
+    '-p',
+    folder,
+    ...options,
+  )
 }

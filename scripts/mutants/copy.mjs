@@ -16,11 +16,7 @@ export function buildCopy(files, mutants) {
     const own = mutants.filter(mutant => mutant.file === file)
     writeFileSync(join(COPY, file), withSwitches(file, readFileSync(file, 'utf8'), own, { plan, log }))
   }
-  // The switches have no types.
-  const config = JSON.parse(readFileSync('tsconfig.json', 'utf8'))
-  config.compilerOptions.noCheck = true
-  writeFileSync(join(COPY, 'tsconfig.json'), JSON.stringify(config))
-  execFileSync('npm', ['run', '--silent', 'build'], { cwd: COPY, stdio: 'inherit' })
+  execFileSync(process.execPath, ['scripts/build.mjs', '--modules'], { cwd: COPY, stdio: 'inherit' })
 }
 
 /** Each process gets `seconds` of processor time, which a busy machine does not use up as it does wall time. */

@@ -8,7 +8,7 @@ interface Locked {
   readonly optionalDependencies?: Readonly<Record<string, string>>
 }
 
-const FILES = ['package-lock.json', 'test/app/testing/foreign-raft/package-lock.json']
+const FILES = ['package-lock.json', '.ci/tools/package-lock.json', 'test/app/testing/foreign-raft/package-lock.json']
 
 describe.each(FILES)('%s', file => {
   const text = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8')
@@ -24,7 +24,7 @@ describe.each(FILES)('%s', file => {
         name => !(`node_modules/${name}` in packages || `${path}/node_modules/${name}` in packages),
       ),
     )
-    // After a change of dependencies: node scripts/complete-lock.mjs
+    // After a change of dependencies: node scripts/complete-lock.mjs FILE
     expect(missing).toEqual([])
   })
 })

@@ -5,7 +5,6 @@ import type { RunResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { example } from '../support/checking.js'
-import { FULL_SIZE } from '../support/effort.js'
 
 /** Runs a scenario of docs/own-protocol with the protocol of the page. */
 async function studied(file: string, edit = (text: string): string => text): Promise<RunResult> {
@@ -18,7 +17,7 @@ async function studied(file: string, edit = (text: string): string => text): Pro
 }
 
 describe('docs/protocols/own.md', () => {
-  it.runIf(FULL_SIZE)('compares the protocol with Raft, and gives it clients', async () => {
+  it('compares the protocol with Raft, and gives it clients', async () => {
     const { verdict, services } = await studied('lease-beside-raft.yaml')
     expect(verdict).toBe('pass')
     const [own, raft] = services.map(({ failover }) => failover!.p50 / 1e6)
@@ -29,12 +28,9 @@ describe('docs/protocols/own.md', () => {
     expect((await studied('lease-clients.yaml')).verdict).toBe('pass')
   })
 
-  it.runIf(FULL_SIZE)(
-    'hunts for two holders, and finds them where clocks are worse than the lease allows for',
-    async () => {
-      expect((await studied('lease-hunt.yaml')).services[0].dual).toBe(0)
-      const drifting = await studied('lease-hunt.yaml', text => text.replace('drift: 500ppm', 'drift: 100000ppm'))
-      expect(drifting.services[0].dual).toBeGreaterThan(0)
-    },
-  )
+  it('hunts for two holders, and finds them where clocks are worse than the lease allows for', async () => {
+    expect((await studied('lease-hunt.yaml')).services[0].dual).toBe(0)
+    const drifting = await studied('lease-hunt.yaml', text => text.replace('drift: 500ppm', 'drift: 100000ppm'))
+    expect(drifting.services[0].dual).toBeGreaterThan(0)
+  })
 })

@@ -2,11 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { FULL_SIZE } from '../support/effort.js'
 import { ROOT } from '../support/sources.js'
 
 describe('the package', () => {
-  it.runIf(FULL_SIZE)('contains every file that its pages link to', () => {
+  it('contains every file that its pages link to', () => {
     const args = ['pack', '--dry-run', '--json', '--ignore-scripts']
     const { stdout, stderr } = spawnSync('npm', args, {
       cwd: ROOT,

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
@@ -28,28 +28,30 @@ it('are there for every shipped scenario', () => {
   expect(Object.keys(conclusions).sort()).toEqual(shippedNames)
 })
 
-describe.each(Object.entries(conclusions))('the conclusion of %s', (name, told) => {
-  it('holds in its report', async () => {
-    const scenario = load(name)
-    expect('solved' in told ? await holds(name, scenario) : told.holds(reportOf(name), scenario)).toBe(true)
-  })
+it.each(shippedNames)('the conclusion of %s holds in its report', async name => {
+  const [told, scenario] = [conclusions[name], load(name)]
+  expect('solved' in told ? await holds(name, scenario) : told.holds(reportOf(name), scenario)).toBe(true)
+})
 
-  it.runIf('holds' in told && isAffordable(name))('holds with another seed', async () => {
-    expect(await holds(name, load(name), 'another')).toBe(true)
-  })
+const affordable = shippedNames.filter(isAffordable)
 
-  const variations = told.unrelated.flatMap(([input, from, ...to]) => to.map(value => [input, from, value] as const))
-  it.runIf('solved' in told || isAffordable(name)).each(variations)(
-    'does not hang on %s: %s becomes %s',
-    async (_, from, to) => {
-      expect(await holds(name, load(name, from, to))).toBe(true)
-    },
+it.each(affordable.filter(name => 'holds' in conclusions[name]))('that of %s holds with another seed', async name => {
+  expect(await holds(name, load(name), 'another')).toBe(true)
+})
+
+const variations = shippedNames
+  .filter(name => 'solved' in conclusions[name] || isAffordable(name))
+  .flatMap(name =>
+    conclusions[name].unrelated.flatMap(([input, from, ...to]) => to.map(value => [name, input, from, value])),
   )
 
-  it.runIf(isAffordable(name))('is one of promises that can break', async () => {
-    const changed = load(name, ...told.related)
-    // So broken that a quarter of the trials shows it.
-    const trials = Math.max(2, Math.ceil(changed.trials / 4))
-    expect((await runStudy(changed, { workers: 1, file: name, trials })).verdict).toBe('fail')
-  })
+it.each(variations)('that of %s does not hang on %s: %s becomes %s', async (name, _, from, to) => {
+  expect(await holds(name, load(name, from, to))).toBe(true)
+})
+
+it.each(affordable)('the targets of %s can be missed', async name => {
+  const changed = load(name, ...conclusions[name].related)
+  // So broken that a quarter of the trials shows it.
+  const trials = Math.max(2, Math.ceil(changed.trials / 4))
+  expect((await runStudy(changed, { workers: 1, file: name, trials })).verdict).toBe('fail')
 })

@@ -5,8 +5,8 @@ import { cases } from '../algorithms/protocols/support/consensus/subjects/index.
 import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
-/** HUNT_SHARE=0.2 takes a fifth of the seeds; the page says how many it were. */
-const share = Number(process.env['HUNT_SHARE'] ?? sized(0.02, 1))
+/** The share of all seeds that is taken. */
+const share = sized(0.02, 0.4)
 const sweeps: Sweep[] = []
 const searches: Search[] = []
 

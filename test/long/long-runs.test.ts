@@ -4,6 +4,7 @@ import type { TrialRow } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions, type TrialStore } from '../../src/simulate/study/index.js'
 import type { TrialSummary } from '../../src/simulate/tallies/index.js'
+import { sized } from '../support/effort.js'
 
 const server = (more = '') => `version: 1
 name: One server
@@ -85,7 +86,7 @@ describe('a run whose trials are added up to batches', () => {
 
   // An alternating renewal process is down for MTTR / (MTTF + MTTR). Exponential outages have the median MTTR × ln 2.
   it('has intervals that cover the exact values', async () => {
-    const seeds = Number(process.env['NINES_SEEDS'] ?? 20)
+    const seeds = sized(20, 200)
     const text = server(
       'expect:\n  - availability(shop) >= 99%\n  - outage-length(shop, p50) <= 1h\n  - mean-up(shop) >= 1d',
     )

@@ -1,10 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
 import { Simulation } from '../../src/simulate/kernel/index.js'
-import { FULL_SIZE } from '../support/effort.js'
-import { shippedFolder } from '../support/shipped.js'
-import { kept, keptScenarios, linesOf, nines, stillRuns } from './kept.js'
+import { kept, keptScenarios, linesOf, nines } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
 import { keysMissing } from './support/scenario-keys.js'
 
@@ -56,18 +54,11 @@ describe.each(keptScenarios)('%s', file => {
     expect(parseResult(result)).toEqual({ ok: true, value: JSON.parse(result) })
   })
 
-  // What was shipped is only read here: test/long/released.test.ts runs it.
+  // test/long/released.test.ts runs it.
   it('is still understood', async () => {
     const made = await nines(['validate', `scenarios/${file}`])
     expect(made.code, made.err).toBe(0)
   })
-
-  it.runIf(FULL_SIZE && !existsSync(new URL(file, shippedFolder)))(
-    'still runs, and its result has the fields it had',
-    () => {
-      return stillRuns(file)
-    },
-  )
 })
 
 describe('results of other commands', () => {

@@ -8,7 +8,6 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { digestsOfReleases } from '../../src/scenario/variants/index.js'
 import { compile } from '../../src/simulate/cluster/index.js'
 import { folder } from '../support/comparing.js'
-import { FULL_SIZE } from '../support/effort.js'
 import { kept, linesOf } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
 
@@ -118,7 +117,7 @@ describe('parts of version 0.7.0', () => {
 })
 
 describe('a file of --resume of version 0.7.0', () => {
-  it.runIf(FULL_SIZE).each([
+  it.each([
     ['run shop.yaml', 'shop', 1],
     ['run pods.yaml', 'pods', 1],
     ['compare shop.yaml --vary db.mttr=1h,2h', 'compare', 2],
@@ -163,7 +162,7 @@ describe('a file of --resume of version 0.7.0', () => {
 describe('results of version 0.7.0', () => {
   const calls = linesOf('0.7.0/calls.txt').flatMap(line => (line.includes('> results/') ? [line.split(' > ')] : []))
 
-  it.runIf(FULL_SIZE).each(calls)('have only fields that `%s` still writes', async (call, file) => {
+  it.each(calls)('have only fields that `%s` still writes', async (call, file) => {
     const made = JSON.parse((await folder(all).nines(call)).out)
     expect(fieldsMissing(stored(file), made)).toEqual([])
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, mostBytes } from '../../src/scenario/index.js'
-import { FULL_SIZE, sized } from '../support/effort.js'
+import { sized } from '../support/effort.js'
 
 const head = 'version: 1\nname: x\nhorizon: 1y\n'
 const node = 'nodes: { web: { mtbf: 60d, mttr: 5m } }\n'
@@ -61,7 +61,7 @@ describe('YAML meant to break its reader', () => {
     expect(codesOf(text)).toEqual(['S111'])
   })
 
-  it.runIf(FULL_SIZE).each([
+  it.each([
     ['commas', `[${','.repeat(5 * size)}]`],
     ['items', '- a\n'.repeat(2 * size)],
     ['closing braces', '}'.repeat(5 * size)],

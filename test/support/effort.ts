@@ -1,4 +1,4 @@
-/** True under `npm run test:full`, which runs every test file that imports this module. */
+/** The size of the tests. It sets numbers of trials, seeds and cases, and never whether a test runs. */
 export const FULL_SIZE = process.env['NINES_FULL_SIZE'] === '1'
 
 /** The usual size of a test, and its full size. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 import { hostilities } from './support/consensus/hostilities.js'
 import { cases } from './support/consensus/subjects/index.js'
 import { reproduction, seedOf } from './support/consensus/suite.js'
@@ -51,7 +51,7 @@ for (const of of chosen === undefined ? cases : []) {
       timeout,
     )
 
-    it.runIf(FULL_SIZE)('goes on the same from a state that has been JSON at every step', () => {
+    it('goes on the same from a state that has been JSON at every step', () => {
       for (let n = 0; n < sized(1, 2); n++) {
         const { judged: _, ...through } = of.run(`plain/${n}`, { gap: 1 })
         const { judged: __, ...untouched } = of.run(`plain/${n}`, { gap: 1_000_000_000 })

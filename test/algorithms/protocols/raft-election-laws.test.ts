@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { etcdWays } from '../../../src/algorithms/protocols/raft/config.js'
 import { normalQuantile } from '../../../src/base/numerics/index.js'
 import { clopperPearson } from '../../../src/base/statistics/index.js'
-import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { meanOver } from '../../support/trials.js'
@@ -135,7 +135,7 @@ describe('the protocol splits its first vote as often', () => {
    * latencies after its own timeout T, has reached it by T + 3l: it stands when t < T + l, as without. Votes for the
    * question bind nobody. So the same elections are split, and the others take one round trip longer.
    */
-  it.runIf(FULL_SIZE).each([
+  it.each([
     { name: "the thesis' ways", ways: {} },
     { name: "etcd's ways", ways: etcdWays },
   ])('in the same elections with PreVote, one round trip later: $name', ({ ways }) => {
@@ -148,7 +148,7 @@ describe('the protocol splits its first vote as often', () => {
     }
   })
 
-  it.runIf(FULL_SIZE).each([
+  it.each([
     { live: 4, thesis: 'about 16 %', least: 0.155, most: 0.165 },
     { live: 3, thesis: 'nearly 40 %', least: 0.37, most: 0.4 },
   ])('as the small simulation, latency uniform on 0.1 to 0.2 of the range: $live of 5, $thesis', cell => {

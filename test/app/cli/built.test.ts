@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { FULL_SIZE } from '../../support/effort.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 let dir = ''
@@ -78,7 +77,7 @@ describe('the built program', () => {
     for (const folder of ['scenario', 'algorithms/protocols']) expect(judging).not.toContain(folder)
   })
 
-  it.runIf(FULL_SIZE)('loads the CSV library with the first CSV file', () => {
+  it('loads the CSV library with the first CSV file', () => {
     writeFileSync(join(dir, 'repairs.csv'), 'minutes\n5\n')
     const nodes = 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: repairs.csv, unit: m } } } }\n'
     writeFileSync(join(dir, 'measured.yaml'), `version: 1\nname: measured\nhorizon: 10y\n${nodes}`)
@@ -98,7 +97,7 @@ describe('the built program', () => {
     expect(status).toBe(2)
   })
 
-  it.runIf(FULL_SIZE)('runs a study to the same bytes on one thread and on two', () => {
+  it('runs a study to the same bytes on one thread and on two', () => {
     const one = nines(['run', 'one.yaml', '--format', 'json', '--workers', '1'])
     const two = nines(['run', 'one.yaml', '--format', 'json', '--workers', '2'])
     expect(one.stderr).toBe('')
@@ -115,7 +114,7 @@ describe('the built program', () => {
     for (const line of lines) JSON.parse(line)
   })
 
-  it.runIf(FULL_SIZE).each(['SIGINT', 'SIGTERM'] as const)(
+  it.each(['SIGINT', 'SIGTERM'] as const)(
     'ends at %s while it writes a trace, and leaves no part of it',
     async signal => {
       const args = ['run', 'long.yaml', '--fidelity', 'full', '--trace', 'long.ndjson']
@@ -137,14 +136,14 @@ describe('the built program', () => {
     })
   })
 
-  it.runIf(FULL_SIZE)('survives a reader that leaves', () => {
+  it('survives a reader that leaves', () => {
     const script = `"$0" "$1" run one.yaml --format json | head -c 10; echo " \${PIPESTATUS[0]}"`
     const run = spawnSync('bash', ['-c', script, process.execPath, main], { cwd: dir, encoding: 'utf8' })
     expect(run.stdout).toMatch(/^\{\n {2}"forma 0\n$/)
     expect(run.stderr).toBe('')
   })
 
-  it.runIf(FULL_SIZE)('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
+  it('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
     let out = ''
     let code: number | null = null
     // A signal that comes while the program is still loading ends it: on a busy machine it is given more time.

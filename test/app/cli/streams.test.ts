@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { server } from '../../support/comparing.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 const dir = mkdtempSync(join(tmpdir(), 'nines-'))
@@ -41,7 +41,7 @@ describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () 
     expect(shell(`nines ${line} >&4 2>&4`).status).toBe(code)
   })
 
-  it.runIf(FULL_SIZE).each(['2>&4', '2>/dev/full'])('loses no file with %s', redirection => {
+  it.each(['2>&4', '2>/dev/full'])('loses no file with %s', redirection => {
     const line = 'rm -f r.json r.resume r.jsonl; nines run broken.yaml -o r.json --resume r.resume --trace r.jsonl'
     expect(shell(`${line} ${redirection}`).status).toBe(1)
     expect(JSON.parse(read('r.json')).verdict).toBe('fail')
@@ -49,13 +49,10 @@ describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () 
     expect(read('r.jsonl')).toMatch(/\}\n$/)
   })
 
-  it.runIf(FULL_SIZE).each(['>/dev/full', '-o /dev/full'])(
-    'is an error with %s, and the baseline is written',
-    output => {
-      expect(shell(`rm -f b.json; nines compare kept.yaml --save-baseline b.json ${output}`).status).toBe(2)
-      expect(JSON.parse(read('b.json')).trials).toBe(30)
-    },
-  )
+  it.each(['>/dev/full', '-o /dev/full'])('is an error with %s, and the baseline is written', output => {
+    expect(shell(`rm -f b.json; nines compare kept.yaml --save-baseline b.json ${output}`).status).toBe(2)
+    expect(JSON.parse(read('b.json')).trials).toBe(30)
+  })
 
   it('is an error if a file takes only a part of the results', () => {
     const { status, stderr } = shell('ulimit -f 1; NODE_DISABLE_COMPILE_CACHE=1 nines schema > cut.json')

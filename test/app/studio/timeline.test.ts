@@ -21,7 +21,7 @@ import {
 import { eventMarks } from '../../../src/results/report/timeline/marks.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
 const read = (text: string) => {
@@ -225,7 +225,7 @@ describe('the split vote of raft-three-or-five', () => {
     }
   })
 
-  it.runIf(FULL_SIZE)('is replayed with the same faults under any timeout', () => {
+  it('is replayed with the same faults under any timeout', () => {
     const again = (value: string) => {
       const change = { path: 'services.raft-5.protocol.raft.election-timeout', value }
       return replay({ ...timeline, carried: { file: 'a.yaml', text, files: [] }, change })

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
-import { FULL_SIZE } from '../../support/effort.js'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const PACKAGE = 'test/app/testing/foreign-raft'
@@ -17,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 beforeEach(({ skip }) => {
   if (existsSync(NODE_PATH)) return
   const message = `the Raft packages are not installed: npm ci --prefix ${PACKAGE}`
-  if (FULL_SIZE) throw new Error(message)
+  if (process.env.CI) throw new Error(message)
   skip(message)
 })
 
@@ -55,9 +54,7 @@ const stories = [
 ] as const
 
 describe('the report on foreign code', () => {
-  const quick = stories.filter(([, story]) => story === 'stale-read' || story === 'forgotten-vote')
-
-  it.each(FULL_SIZE ? [...stories] : quick)('has a story that breaks %s: %s', (name, story, broken) => {
+  it.each(stories)('has a story that breaks %s: %s', (name, story, broken) => {
     expect(verdict(name, join(reports, `${name}-${story}.story.yaml`))).toMatch(broken)
   })
 
@@ -65,13 +62,13 @@ describe('the report on foreign code', () => {
     expect(readdirSync(reports).filter(file => file.endsWith('.yaml'))).toHaveLength(stories.length)
   })
 
-  it.runIf(FULL_SIZE).each(['coaty-raft', 'liferaft'])('shows what %s does without an adapter', name => {
+  it.each(['coaty-raft', 'liferaft'])('shows what %s does without an adapter', name => {
     const { stdout: printed } = node('--no-deprecation', join(reports, `${name}-alone.cjs`))
     expect(readFileSync(join(reports, 'README.md'), 'utf8')).toContain(`$ node ${name}-alone.cjs\n${printed}\`\`\``)
   })
 })
 
-describe.runIf(FULL_SIZE)('a search through an adapter', () => {
+describe('a search through an adapter', () => {
   it('finds messages that are sent before the sync, and nothing without that bug', () => {
     expect(search('coaty-raft', 'bug: send-before-sync, follower-reads: false')).toMatch(/^agreement/)
     expect(search('coaty-raft', 'bug: none, follower-reads: false')).toBe('pass')

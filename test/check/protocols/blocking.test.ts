@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { group } from '../../support/checking.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { ROOT } from '../../support/sources.js'
 
 /** A module that runs some code when it is loaded, at a request, and in an invariant. `block` reads a silent pipe. */
@@ -27,7 +26,7 @@ export const invariants = { calm(members) { ${invariant}; return true } }
 `
 
 // Each case waits for the watchdog in a process of its own.
-describe.runIf(FULL_SIZE && process.platform !== 'win32').concurrent('code that blocks', { timeout: 120_000 }, () => {
+describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { timeout: 120_000 }, () => {
   let cwd = ''
   beforeAll(() => {
     cwd = mkdtempSync(join(tmpdir(), 'nines-blocking-'))

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { example, group, moduleOf, repairedLock } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
-import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 
 const modules = {
   'wrong.mjs': await moduleOf(example('lock-server.mjs')),
@@ -78,7 +78,7 @@ describe('a story as a regression test', () => {
       expect((await check('lock.story.yaml --runs 1')).code).toBe(1)
     })
 
-    it.runIf(FULL_SIZE)('fails if only a search shows the bug', async () => {
+    it('fails if only a search shows the bug', async () => {
       const { check } = await changed(wrong, story.replace(/^ +- .*receive.*\n|^ +- .*sync.*\n/gm, ''))
       expect((await check('lock.story.yaml')).code).toBe(1)
     })
@@ -95,7 +95,7 @@ describe('a story as a regression test', () => {
     expect(files['a.yaml']).toBe(text)
   })
 
-  it.runIf(FULL_SIZE)('does not replace another story', async () => {
+  it('does not replace another story', async () => {
     const { files, check } = project({ 'lock.story.yaml': 'mine' })
     for (const _ of [1, 2]) expect((await check('lock.yaml --protocol wrong.mjs')).out).toContain('lock-2.story.yaml')
     expect(files['lock.story.yaml']).toBe('mine')
@@ -121,7 +121,7 @@ describe('a story as a regression test', () => {
 })
 
 describe('nines check', () => {
-  it.runIf(FULL_SIZE).each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
+  it.each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
     'prints the command that repeats %s',
     async line => {
       const { json } = project()
@@ -198,7 +198,7 @@ describe('nines check', () => {
     expect((await project({ 'h.edn': history }).check('h.edn --model register')).code).toBe(1)
   })
 
-  it.runIf(FULL_SIZE)('gives the same bytes on one thread and on three', () => {
+  it('gives the same bytes on one thread and on three', () => {
     const [one, three] = ['1', '3'].map(workers =>
       execFileSync(process.execPath, ['dist/cli/main.js', 'check', '-', '--format', 'json', '--workers', workers], {
         input: group('raft'),

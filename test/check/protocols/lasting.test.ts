@@ -8,7 +8,7 @@ import { check, finish } from '../../../src/check/protocols/index.js'
 import { prepare } from '../../../src/check/protocols/prepare.js'
 import { searchNearby } from '../../../src/check/protocols/story/nearby.js'
 import { caseOf, example, group, moduleOf, repairedLock, toy } from '../../support/checking.js'
-import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
+import { everyNth, sized } from '../../support/effort.js'
 import { refactorings, withoutSendingTimes } from '../../support/refactorings.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'nines-test-'))
@@ -33,7 +33,7 @@ describe('a counterexample in a test runner', () => {
       expect(played(changed, text).reproduction).toMatchObject({ foundBy: 'nearby', ordinaryRuns: 0 })
   })
 
-  it.runIf(FULL_SIZE)('passes after the repair, also if the file asks for more drift than the budget has', async () => {
+  it('passes after the repair, also if the file asks for more drift than the budget has', async () => {
     const drifting = scenario.replace('  steps:', '  drift-ppm: { server: 400000 }\n  steps:')
     for (const text of [scenario, drifting]) {
       expect(played(await moduleOf(repairedLock()), text)).toMatchObject({
@@ -44,7 +44,7 @@ describe('a counterexample in a test runner', () => {
   })
 })
 
-describe.runIf(FULL_SIZE)('the ordinary search after a replay', () => {
+describe('the ordinary search after a replay', () => {
   const protocol = toy()
   const running = all => all[0].state !== null
   const awake = all => all.every(({ paused }) => !paused)
@@ -68,7 +68,7 @@ describe.runIf(FULL_SIZE)('the ordinary search after a replay', () => {
   })
 })
 
-describe.runIf(FULL_SIZE)('the nearby search', () => {
+describe('the nearby search', () => {
   it('finds a stale read of Raft after each change', () => {
     const mutant = 'raft-stale-local-read'
     const found = finish(check(caseOf(group('raft'), { mutant }), { file: '' })).counterexample

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import * as lease from '../../../docs/own-protocol/majority-lease.mjs'
 import { CheckFailure, checkProtocol, HandHost, MemoryStorage } from '../../../src/app/api/testing.js'
 import { idle, toy } from '../../support/checking.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 const budget = { runs: 40 }
 
@@ -178,7 +178,7 @@ describe('a protocol that breaks the contract', () => {
     })
   })
 
-  it.runIf(FULL_SIZE)('is ended if it never returns', () => {
+  it('is ended if it never returns', () => {
     expect(() =>
       checkProtocol(
         onMessage(() => {

@@ -4,14 +4,14 @@ import * as caspaxos from '../../../bench/planted/caspaxos.mjs'
 import { checkProtocol } from '../../../src/app/api/testing.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { group, subjectOf } from '../../support/checking.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 describe('the search in a protocol without a leader', () => {
   it('tells states apart, and raises no alarm', () => {
     expect(checkProtocol(abd, { budget: { runs: sized(2, 100) } }).explored.states).toBeGreaterThan(20)
   })
 
-  it.runIf(FULL_SIZE).each([
+  it.each([
     ['old-tag-acked-at-once', abd],
     ['old-promise-counted', caspaxos],
   ])('finds the race %s', (bug, { settings, traits, mutants }) => {
@@ -30,7 +30,7 @@ describe('a promotion that takes more steps than a recovery has', () => {
     })
   }
 
-  it.runIf(FULL_SIZE).each(['1h', '30d'])('is not taken for a lack of progress: %s', promotion => {
+  it.each(['1h', '30d'])('is not taken for a lack of progress: %s', promotion => {
     const runs = runsWith(promotion, 12)
     expect(runs.filter(({ violation }) => violation !== null)).toEqual([])
     expect(Math.max(...runs.map(({ steps }) => steps))).toBeGreaterThanOrEqual(40_000)

@@ -7,7 +7,7 @@ import { recorded, replay } from '../../../src/check/protocols/story/replay.js'
 import { tell } from '../../../src/check/protocols/story/tell.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf, group, subjectOf } from '../../support/checking.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 const text = readFileSync(new URL('../../../scenarios/check/mutants.yaml', import.meta.url), 'utf8')
 const all = caseOf(text)
@@ -122,13 +122,13 @@ describe('a story', () => {
     },
   )
 
-  it.runIf(FULL_SIZE)('has fewer members if they are enough', () => {
+  it('has fewer members if they are enough', () => {
     const { members, counterexample } = checked(caseOf(group('raft', 5), { mutant: 'raft-retry-applied-twice' }))
     expect([members, counterexample.members.length]).toEqual([5, 3])
     expect(counterexample.scenario).toContain('count: 3')
   })
 
-  it.runIf(FULL_SIZE)('keeps the nodes that a preset adds to its members', () => {
+  it('keeps the nodes that a preset adds to its members', () => {
     const { counterexample } = checked(
       caseOf(readFileSync(new URL('../../../scenarios/fencing.yaml', import.meta.url), 'utf8')),
     )

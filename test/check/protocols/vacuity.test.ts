@@ -115,9 +115,7 @@ describe('a property that is selected alone', () => {
     expect(outcome(protocol, { properties: ['durability'] })).toBe('pass')
   })
 
-  it
-    .runIf(FULL_SIZE)
-    .each([[drops, /^durability/], [store({ forgets: true }), /^durability/], ...sized([], [[store(), /^pass$/]])])(
+  it.each([[drops, /^durability/], [store({ forgets: true }), /^durability/], ...sized([], [[store(), /^pass$/]])])(
     'durability is decided by exhaustive search: %#',
     (protocol, expected) => {
       const options = { strategy: 'exhaustive', scope: { crashes: 1 }, properties: ['durability'] }
@@ -155,7 +153,7 @@ describe('a property that was never exercised', async () => {
     expect(properties[4]).toMatchObject({ name: 'durability', outcome: 'skipped', exercised: false })
   })
 
-  it.runIf(FULL_SIZE)('is not ticked by an exhaustive search without reads', () => {
+  it('is not ticked by an exhaustive search without reads', () => {
     const linearizable = options =>
       checkProtocol(store(), { strategy: 'exhaustive', ...options }).properties.find(one => one.name === 'linearizable')
     expect([linearizable({}).outcome, linearizable({ properties: ['linearizable'] }).outcome]).toEqual([

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { raft, traitsFor } from '../../../src/algorithms/protocols/index.js'
 import { checkProtocol } from '../../../src/app/api/testing.js'
 import { toy } from '../../support/checking.js'
-import { everyNth, FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 import { store } from './support/stores.js'
 import { findingIn, resultOf, server, sessions, starter, ticksIn } from './support/workloads.js'
 
@@ -21,7 +21,7 @@ const bugs = [
   ['lock', 'anybody can release', { release: (old = null) => [null, old] }, 4],
 ]
 
-describe.each(everyNth(8, bugs))('the model %s', (model, bug, flaws, writes) => {
+describe.each(bugs)('the model %s', (model, bug, flaws, writes) => {
   const workload = { model, keys: 2 }
   const exhaustive = { strategy: 'exhaustive', scope: { writes } }
 
@@ -36,13 +36,15 @@ describe.each(everyNth(8, bugs))('the model %s', (model, bug, flaws, writes) => 
     expect(findingIn(resultOf(server(workload, flaws), kept))).toBe(findingIn(result))
   })
 
-  it.runIf(FULL_SIZE && writes < 3)('is decided by exhaustive search', () => {
-    const options = { ...exhaustive, properties: ['linearizable'] }
-    expect(ticksIn(resultOf(server(workload), options, 1))).toEqual(['linearizable'])
-    expect(findingIn(resultOf(server(workload, flaws), options, 1))).toMatch(/^linearizable/)
-  })
+  // Three writes have too many states.
+  if (writes < 3)
+    it('is decided by exhaustive search', () => {
+      const options = { ...exhaustive, properties: ['linearizable'] }
+      expect(ticksIn(resultOf(server(workload), options, 1))).toEqual(['linearizable'])
+      expect(findingIn(resultOf(server(workload, flaws), options, 1))).toMatch(/^linearizable/)
+    })
 
-  it.runIf(FULL_SIZE)('passes Raft with the state machine of the host', () => {
+  it('passes Raft with the state machine of the host', () => {
     const settings = {
       heartbeat: { is: 'duration', default: '50ms', about: '' },
       electionTimeout: { is: 'law', default: '150ms..300ms', about: '' },
@@ -56,7 +58,7 @@ describe.each(everyNth(8, bugs))('the model %s', (model, bug, flaws, writes) => 
   })
 })
 
-describe.runIf(FULL_SIZE)('a reply that is not held until the sync', () => {
+describe('a reply that is not held until the sync', () => {
   it('loses a write', () => {
     const hasty = server({ model: 'counter' }, { hold: false })
     expect(findingIn(resultOf(hasty, { ...many, properties: ['durability'] }, 1))).toMatch(
@@ -95,7 +97,7 @@ describe('a stated workload', () => {
     expect(findingIn(resultOf({ protocol: toy(), workload: {} }, few))).toMatch(/^progress: no `read` of x succeeds/)
   })
 
-  it.runIf(FULL_SIZE)('requires every operation on every key to succeed', () => {
+  it('requires every operation on every key to succeed', () => {
     const { protocol, workload } = server({ model: 'queue', keys: 2 })
     const step = (config, state, input, out) => {
       if (input.command?.op !== 'dequeue' || input.command.key !== 'y') protocol.step(config, state, input, out)
@@ -126,7 +128,7 @@ describe('a stated workload', () => {
   })
 })
 
-describe.runIf(FULL_SIZE)('roaming clients', () => {
+describe('roaming clients', () => {
   const forgetting = kind => sessions((all, input) => (input.kind === kind ? undefined : all))
 
   it('have their guarantees if they carry a context', () => {
@@ -147,7 +149,7 @@ describe.runIf(FULL_SIZE)('roaming clients', () => {
   })
 })
 
-describe.runIf(FULL_SIZE)('the modules to start from', () => {
+describe('the modules to start from', () => {
   const [counter, register] = ['gossip-counter', 'leaderless-register']
   const merge = 'Math.max(count, input.message.counts[m])'
 

@@ -3,7 +3,6 @@ import { histogramQuantile } from '../../../src/base/statistics/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { onReply, onSilence } from '../../../src/simulate/cluster/traffic/log-clients.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { tracedWorld } from '../../support/worlds.js'
 
 /** Three members a millisecond apart, whose disks take two to sync; work takes none. */
@@ -83,7 +82,7 @@ describe('requests to a service that keeps a log', () => {
     expect(errors.reduce((sum, { count }) => sum + count, 0)).toBe(failed)
   })
 
-  it.runIf(FULL_SIZE)('are turned away beyond the backlog of the leader, and come again after their pause', () => {
+  it('are turned away beyond the backlog of the leader, and come again after their pause', () => {
     const few = '{ backlog: 1 }'
     const { failed, latency } = users(store('arrivals: { poisson: 100/s }, pause: 10ms, timeout: 2s', '', few))
     expect(failed).toBe(0)
@@ -97,7 +96,7 @@ describe('requests to a service that keeps a log', () => {
     expect(errors.map(({ kind }) => kind)).toContain('busy')
   })
 
-  it.runIf(FULL_SIZE)('are answered the same where quiet time between them is leapt over', () => {
+  it('are answered the same where quiet time between them is leapt over', () => {
     const faults = 'faults: { kill: { every: 97s, for: 20s, crash-leader: store } }'
     const rare = (fidelity: 'leap' | 'full') => ({
       ...store('arrivals: { poisson: 6/m }, reads: 50%, timeout: 1s, retries: 2', faults),

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { erlang, type Law, lognormal } from '../../../src/base/laws/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario, Service } from '../../../src/scenario/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { domain, exponential, mode, node, nodes, scenario, service } from '../../support/scenarios.js'
 import { meanOver, ofService, trialsOf, unavailability } from '../../support/trials.js'
 
@@ -76,7 +75,7 @@ describe('k of n with independent repair', () => {
     expect(lengths.filter(l => l > 1).length / lengths.length).toBeCloseTo(Math.exp(-2), 1)
   })
 
-  it.runIf(FULL_SIZE)('of 1 of 2 new at the start, the first outage comes after (3λ + μ) / 2λ²', () => {
+  it('of 1 of 2 new at the start, the first outage comes after (3λ + μ) / 2λ²', () => {
     const [lambda, mu] = [1 / 10, 1]
     const system = kOfN(1, 2, exponential(10 * HOUR), exponential(HOUR), { start: 'new', horizon: 1000 * HOUR })
     const first = ofService(trialsOf(system, 800)).map(t => t.records[0].start / HOUR)
@@ -90,7 +89,7 @@ describe('parts inside parts', () => {
     unit(up, down, { name: 'power', effect: 'power', aging: 'always' } as const)
   const always = { aging: 'always' } as const
 
-  it.runIf(FULL_SIZE)('two zones of two nodes: conditioned on the zones', () => {
+  it('two zones of two nodes: conditioned on the zones', () => {
     const system = scenario({
       start: 'steady',
       seed: 'zones',

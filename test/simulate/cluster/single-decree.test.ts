@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { traceWindow } from '../../../src/simulate/study/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { trialsOf } from '../../support/trials.js'
 
 const second = 1_000_000
@@ -53,15 +52,12 @@ describe('single-decree Paxos in a scenario', () => {
     expect(['chosen value: "red"', 'chosen value: "blue"']).toContain(chosen[0])
   })
 
-  it.runIf(FULL_SIZE)(
-    'lets proposers that wait alike outbid each other for ever, and random waits end it (section 2.4)',
-    () => {
-      const decisions = (backoff: string) => trialsOf(decision(three, { backoff }))[0].services[0].decisions
-      expect(decisions('3ms')).toEqual([])
-      expect(told(decision(three, { backoff: '3ms' }), 59, 60).ballots.length).toBeGreaterThan(20)
-      expect(decisions('0ms..30ms')).toHaveLength(1)
-    },
-  )
+  it('lets proposers that wait alike outbid each other for ever, and random waits end it (section 2.4)', () => {
+    const decisions = (backoff: string) => trialsOf(decision(three, { backoff }))[0].services[0].decisions
+    expect(decisions('3ms')).toEqual([])
+    expect(told(decision(three, { backoff: '3ms' }), 59, 60).ballots.length).toBeGreaterThan(20)
+    expect(decisions('0ms..30ms')).toHaveLength(1)
+  })
 
   it('is measured from the first proposal to the first who knows', () => {
     const one = 'operations: [{ at: 1s, service: colour, propose: red, by: m-1 }]'

@@ -133,7 +133,7 @@ describe.each(scenarios)('a run of %s', (name, load) => {
     expect(JSON.stringify(summarise(world))).toBe(summary)
   })
 
-  it.runIf(FULL_SIZE || name === 'everything at once')('is not disturbed by what becomes of a copy', () => {
+  it('is not disturbed by what becomes of a copy', () => {
     const undisturbed = startWorld(plan, one.seed, 2)
     undisturbed.run()
     const world = startWorld(plan, one.seed, 2)

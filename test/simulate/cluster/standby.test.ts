@@ -3,7 +3,6 @@ import { uniform } from '../../../src/base/laws/index.js'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { endMeasuring } from '../../../src/simulate/cluster/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, exponential, link, mode, nodes, scenario, service } from '../../support/scenarios.js'
 import { meanOver, ofService, trialsOf } from '../../support/trials.js'
@@ -148,7 +147,7 @@ describe('an active–standby pair', () => {
 })
 
 describe('over months of compressed faults', () => {
-  it.runIf(FULL_SIZE)('is as unavailable as a chain of its states says', () => {
+  it('is as unavailable as a chain of its states says', () => {
     const timing = { heartbeat: SECOND, timeout: 3 * SECOND }
     const [life, repair] = [5 * MINUTE, 20 * SECOND]
     const system = pair(timing, {

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import type { Estimate } from '../../../src/results/index.js'
 import { folder } from '../../support/comparing.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 const DAYS = 365
 const expectNear = (actual: number, wanted: number, scale = wanted) =>
@@ -128,21 +128,18 @@ ${faults}
 )
 
 // Sentinel has no formula for its failovers, and ten times its patience is only 100 s.
-it.runIf(FULL_SIZE)(
-  'an unseen failover is within the interval of a difference if clients need long to learn of it',
-  async () => {
-    const { json } = folder({
-      'a.yaml': `version: 1
+it('an unseen failover is within the interval of a difference if clients need long to learn of it', async () => {
+  const { json } = folder({
+    'a.yaml': `version: 1
 name: Slow clients
 horizon: 1m
 start: steady
 nodes: { db: { count: 3, mtbf: 100y, mttr: { constant: 1h } } }
 services: { s: { on: db, protocol: { redis-sentinel: { down-after: 1s, clients-learn: 5m } } } }
 `,
-    })
-    const { variants } = await json('compare a.yaml --vary db.mtbf=100y,100000y --reference 100000y --trials 2')
-    const { high } = variants.find(({ difference }) => difference !== null).difference.estimate
-    // Clients alone wait five minutes in a hundred years.
-    expect(high).toBeGreaterThan((0.999 * 5) / (100 * DAYS * 1440))
-  },
-)
+  })
+  const { variants } = await json('compare a.yaml --vary db.mtbf=100y,100000y --reference 100000y --trials 2')
+  const { high } = variants.find(({ difference }) => difference !== null).difference.estimate
+  // Clients alone wait five minutes in a hundred years.
+  expect(high).toBeGreaterThan((0.999 * 5) / (100 * DAYS * 1440))
+})

@@ -6,7 +6,7 @@ import { bugCostFacts } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { writeTimes } from '../../../src/simulate/study/bug-cost/write-times.js'
 import { bugCost } from '../../../src/simulate/study/index.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 import { adopt, careful, hasty } from './support/hasty-primary.js'
 
 adopt(hasty)
@@ -50,7 +50,7 @@ describe('closed forms', () => {
     expect(textOf(cost)).toMatch(/without the bug: none seen\n +at 100\/s \(assumed\)/)
   })
 
-  it.runIf(FULL_SIZE)('the disk is as busy at a rate of which few writes are simulated', () => {
+  it('the disk is as busy at a rate of which few writes are simulated', () => {
     const cost = bugCost(scenarioOf(crashing, workload(5000)), 0, { protocol: hasty, effort })
     expectNear(cost.writes.lost.perYear, 365 * 5000 * 0.075)
   })

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
 
 // The built package runs faster than its source under vitest.
-const built = new URL('../../../dist/simulate/study/', import.meta.url)
+const built = new URL('../../../.cache/modules/simulate/study/', import.meta.url)
 const { forecast, runStudy }: typeof import('../../../src/simulate/study/index.js') = await import(`${built}index.js`)
 const { beginStudy }: typeof import('../../../src/simulate/study/run/event-budget.js') = await import(
   `${built}run/event-budget.js`
@@ -63,7 +62,7 @@ faults: { split: { at: 1h, for: 6h, partition: [[db-1], [db-2], [db-3]] } }`)
 describe('a year of elections and heartbeats', () => {
   const scenario = cutAtFirst('1s..2s')
 
-  it.runIf(FULL_SIZE)('is not refused for a busy beginning behind which quiet time is leapt over', () => {
+  it('is not refused for a busy beginning behind which quiet time is leapt over', () => {
     expect(() => beginStudy(compile(scenario), 'x')).not.toThrow()
     expect(() => beginStudy(compile({ ...scenario, fidelity: 'full' }), 'x')).toThrow(/[\d,]+ events/)
   })
@@ -75,7 +74,7 @@ describe('a year of elections and heartbeats', () => {
     )
   })
 
-  it.runIf(FULL_SIZE)('is forecast by a whole trial, and as far more than anyone could wait for in full', () => {
+  it('is forecast by a whole trial, and as far more than anyone could wait for in full', () => {
     const told = forecast(scenario, {})
     expect(told.method).toMatch(/^from a look at 1 of the trials/)
     expect(told.eventsPerTrial).toBeLessThan(3e6)
@@ -87,7 +86,7 @@ describe('a year of elections and heartbeats', () => {
     expect(full.leapt).toBe(0)
   })
 
-  it.runIf(FULL_SIZE)('is refused with the reason when it cannot be leapt over', () => {
+  it('is refused with the reason when it cannot be leapt over', () => {
     const hasty = cutAtFirst('80ms..300ms')
     expect(() => beginStudy(compile(hasty), 'x')).toThrow(
       expect.objectContaining({

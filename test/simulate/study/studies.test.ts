@@ -6,13 +6,13 @@ import { FULL_SIZE } from '../../support/effort.js'
 import { loadShipped } from '../../support/shipped.js'
 
 // Threads run JavaScript files: these studies are those of the built package.
-const built = new URL('../../../dist/', import.meta.url)
+const built = new URL('../../../.cache/modules/', import.meta.url)
 let experiments: typeof import('../../../src/simulate/study/index.js')
 let kernel: typeof import('../../../src/simulate/kernel/index.js')
 
 beforeAll(async () => {
   const index = new URL('simulate/study/index.js', built)
-  expect(existsSync(index), 'the package is not built: npm run build').toBe(true)
+  expect(existsSync(index), 'the modules are not built: npm run pretest').toBe(true)
   experiments = await import(index.href)
   kernel = await import(new URL('simulate/kernel/index.js', built).href)
 }, 60_000)

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../../src/base/diagnostics/index.js'
 import type { RunResult } from '../../../src/results/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { runText as study } from './support/run-text.js'
 
 const said = ({ notes }: RunResult, code: string): string =>
@@ -123,7 +122,7 @@ expect: [${promises}]`
   })
 })
 
-it.runIf(FULL_SIZE)('a crash of the primary while its standby copies is a rare outage', async () => {
+it('a crash of the primary while its standby copies is a rare outage', async () => {
   const text = `horizon: 1y
 start: steady
 nodes: { db: { count: 2, mtbf: 100d, mttr: { constant: 1h } } }

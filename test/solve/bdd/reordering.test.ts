@@ -3,7 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { BddManager, FALSE, minimalSolutions } from '../../../src/solve/bdd/index.js'
 import { LevelSwap } from '../../../src/solve/bdd/level-swap.js'
 import { countSets } from '../../../src/solve/bdd/set-counts.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 import { randomFunction, tableOf } from './random-function.js'
 
 const seeds = new SeedTree('reordering')
@@ -81,7 +81,7 @@ describe('sifting', () => {
     expect(bdd.probability(f, p) / (1 - (1 - 0.0001) ** 12)).toBeCloseTo(1, 12)
   })
 
-  it.runIf(FULL_SIZE)('does not exceed the limit on nodes on its way', () => {
+  it('does not exceed the limit on nodes on its way', () => {
     for (let room = 0; room < 60; room++) {
       const roomy = new BddManager({ variables: 12 })
       const size = roomy.size(pairs(roomy, 6))

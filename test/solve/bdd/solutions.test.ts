@@ -17,7 +17,6 @@ import {
   variableChances,
 } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
-import { FULL_SIZE } from '../../support/effort.js'
 import { minimalMasks, orderOf } from './random-family.js'
 import { randomFunction, type TruthTable } from './random-function.js'
 
@@ -134,7 +133,7 @@ describe('limits and depth', () => {
     expect(() => primeImplicants(bdd, f, { maxNodes: 900 })).toThrow(AnalysisLimitError)
   })
 
-  it.runIf(FULL_SIZE)('are no matter for a hundred thousand variables in series', { timeout: 60_000 }, () => {
+  it('are no matter for a hundred thousand variables in series', { timeout: 60_000 }, () => {
     const variables = 100_000
     const bdd = new BddManager({ variables })
     let f: number = FALSE

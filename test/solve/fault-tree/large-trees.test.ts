@@ -24,7 +24,7 @@ import { structureOf } from '../../../src/solve/fault-tree/structure.js'
 import { truncatedSection } from '../../../src/solve/fault-tree/truncated-section.js'
 import { byAnnealing, byReassignedWeight, largePartsFirst } from '../../../src/solve/fault-tree/variable-order.js'
 import { solveFaultTrees } from '../../../src/solve/result/index.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 import { generatedTree, toOpenPsa } from '../../support/generated-trees.js'
 import { randomTree, truthTable } from './support/random-trees.js'
 
@@ -144,7 +144,7 @@ describe('bounds', () => {
     }
   })
 
-  it.runIf(FULL_SIZE)('contain the probability if modules have only bounds', () => {
+  it('contain the probability if modules have only bounds', () => {
     let apart = 0
     for (let i = 0; i < sized(16, 100); i++) {
       const inner = medium(`bounded ${i}`, (i % 2) * 0.15)

@@ -5,7 +5,7 @@ import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { componentImportances, groupImportances, Model } from '../../../src/solve/model/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
-import { FULL_SIZE, sized } from '../../support/effort.js'
+import { sized } from '../../support/effort.js'
 
 function solved(text: string, searches = false, cutSets = null as { most: number; maxOrder: null } | null) {
   const { scenario, draft } = loadScenario(text, 'system.yaml')
@@ -76,7 +76,7 @@ describe('many services', () => {
     }
   })
 
-  it.runIf(FULL_SIZE)('get advice that reaches a target, with a number of models that does not grow', () => {
+  it('get advice that reaches a target, with a number of models that does not grow', () => {
     const changed = vi.spyOn(Model.prototype, 'changed')
     const [few, many] = [20, 100].map(services => {
       changed.mockClear()
@@ -90,7 +90,7 @@ describe('many services', () => {
     expect(many).toBeLessThanOrEqual(few)
   })
 
-  it.runIf(FULL_SIZE)('all get figures, and say so where their lists are left out', () => {
+  it('all get figures, and say so where their lists are left out', () => {
     const text = layeredSystem({ services: 150, layers: 150, targets: 'none' })
     const result = solved(`${text}expect:\n  - availability(s140) >= 99.9999%\n`)
     const omitted = result.services.filter(({ listsOmitted }) => listsOmitted)

@@ -1,3 +1,4 @@
 /** Reads scenario files. This folder is apart from studies, so that reading a file loads no simulator. */
-export { loadFile, readWhole } from './load-file.js'
+export { loadFile } from './load-file.js'
+export { readWhole } from './read-whole.js'
 export { readBeside, scenarioIn } from './scenario-in.js'

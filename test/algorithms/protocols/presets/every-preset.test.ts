@@ -3,7 +3,7 @@ import { check, finish } from '../../../../src/check/protocols/index.js'
 import { loadScenario, printResolved } from '../../../../src/scenario/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../../src/simulate/cluster/index.js'
 import { caseOf } from '../../../support/checking.js'
-import { FULL_SIZE, sized } from '../../../support/effort.js'
+import { sized } from '../../../support/effort.js'
 import { ksTwoSample } from '../../../support/ks.js'
 import { everyPreset, scenarioOf, textOf, trialsOf } from '../support/presets.js'
 
@@ -33,11 +33,11 @@ describe.each(everyPreset)('%s', (name, protocol) => {
     expect(loadScenario(printed, 'b.yaml').scenario?.services).toEqual(loaded.scenario!.services)
   })
 
-  it.runIf(FULL_SIZE || name === 'etcd-lock')('survives a search', { timeout: LONG }, () => {
+  it('survives a search', { timeout: LONG }, () => {
     expect(checked(protocol, sized(1, 100)).counterexample).toBeNull()
   })
 
-  it.runIf(FULL_SIZE)('fails requests for about as long as it is down', { timeout: LONG }, () => {
+  it('fails requests for about as long as it is down', { timeout: LONG }, () => {
     const rest = 'workload: { users: { to: s, arrivals: { poisson: 20/s }, timeout: 100ms } }'
     const [{ services, workloads }] = trialsOf(
       { protocol, horizon: '1m', faults: ['at: 10s, crash-leader: s, for: 1h'], rest },
@@ -47,7 +47,7 @@ describe.each(everyPreset)('%s', (name, protocol) => {
     expect(Math.abs(workloads[0].failed - expected)).toBeLessThan(4 * Math.sqrt(expected) + 5)
   })
 
-  it.runIf(FULL_SIZE)('has the same failovers with and without the leap', { timeout: LONG }, () => {
+  it('has the same failovers with and without the leap', { timeout: LONG }, () => {
     const faults = ['every: 2m..4m, crash-leader: s, for: 1m']
     const [leapt, full] = ['leap', 'full'].map(fidelity =>
       trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, 10),
@@ -59,6 +59,6 @@ describe.each(everyPreset)('%s', (name, protocol) => {
   })
 })
 
-it.runIf(FULL_SIZE)('the search finds a stale write without fencing', { timeout: LONG }, () => {
+it('the search finds a stale write without fencing', { timeout: LONG }, () => {
   expect(checked('{ etcd-lock: { ttl: 6s, resource: disk } }', 500).counterexample?.property).toBe('no-stale-write')
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../../../src/base/numerics/index.js'
-import { FULL_SIZE, sized } from '../../../support/effort.js'
+import { sized } from '../../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../../support/fidelities.js'
 import { casesOfFaults, casesOfLoss } from '../support/leap-cases.js'
 import { casesOfPauses } from '../support/leap-pauses.js'
@@ -40,7 +40,7 @@ describe('leap and full fidelity agree', () => {
     compared += all.length
   })
 
-  it.runIf(FULL_SIZE)('in no more comparisons than the levels are for', () => {
+  it('in no more comparisons than the levels are for', () => {
     expect(compared).toBeGreaterThan(comparisons / 2)
     expect(compared).toBeLessThanOrEqual(comparisons)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FULL_SIZE, sized } from '../../../support/effort.js'
+import { sized } from '../../../support/effort.js'
 import { casesOfFaults, casesOfLoss, type LeapCase } from '../support/leap-cases.js'
 import {
   certificatesHold,
@@ -29,13 +29,10 @@ describe('in systems put together by chance', () => {
     expect(leapt.filter(share => share > 0.2).length).toBeGreaterThan(leapt.length / 3)
   })
 
-  it.runIf(FULL_SIZE)(
-    'a leapt run goes on to the same bytes from a snapshot taken right before or after a leap, or anywhere',
-    () => {
-      const broken = seeds(8).reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)
-      expect(broken).toBeGreaterThan(15)
-    },
-  )
+  it('a leapt run goes on to the same bytes from a snapshot taken right before or after a leap, or anywhere', () => {
+    const broken = seeds(8).reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)
+    expect(broken).toBeGreaterThan(15)
+  })
 
   it('where nothing can be leapt the two fidelities are one, to the last event', () => {
     const same = seeds(10).filter(simulatedIsFull)

@@ -9,7 +9,7 @@ const some = [...casesOfFaults(), ...casesOfLoss()].filter(({ name }) =>
 
 it.each(some)('a leapt run is the same on one and two threads: $name', async ({ scenario }) => {
   // Threads run JavaScript files: these studies are those of the built package.
-  const index = new URL('../../../../dist/simulate/study/index.js', import.meta.url)
+  const index = new URL('../../../../.cache/modules/simulate/study/index.js', import.meta.url)
   expect(existsSync(index), 'the package is not built: npm run build').toBe(true)
   const { runStudy }: typeof import('../../../../src/simulate/study/index.js') = await import(index.href)
   const leapt = { ...scenario, fidelity: 'leap' } as const

@@ -109,7 +109,7 @@ export function pageOf(sweeps: readonly Sweep[], searches: readonly Search[], sh
   return [
     '# Consensus protocols under one set of properties',
     '',
-    `Made by \`HUNT_SHARE=${share} NINES_FULL_SIZE=1 npm run test:long -- long/consensus-laws\`, which runs that share of all seeds.
+    `Made by \`NINES_FULL_SIZE=1 npm run test:long -- long/consensus-laws\`, which runs ${100 * share}% of all seeds.
 
 Every seed draws three things:
 

@@ -1,11 +1,10 @@
-// Bundles the command line into dist/cli, since hundreds of modules take several times longer to load than a few files do.
-// The other folders of dist are what importers of the package load. They stay as compiled, except for one worker.
-import { writeFileSync } from 'node:fs'
+// Bundles the library, the command and the workers into dist. They share their code, which lies in dist/chunks.
+// Hundreds of modules would take several times longer to load than a few files do.
+import { chmodSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
+import { ENTRIES } from './entries.mjs'
 import { licencesOf } from './licences.mjs'
-
-const FOLDER = 'dist/cli'
 
 /** What packages load and `nines` never uses, with what stands in its place. */
 const INSTEAD = {
@@ -33,11 +32,24 @@ const requiredSaxes = {
       : null,
 }
 
+/**
+ * Each file costs about half a millisecond at the start. So what many commands share lies in a few files, and not in
+ * fifty small ones. A module joins its group if at least `minShareCount` entries and commands use it.
+ */
+const GROUPS = [
+  ['basics', /src.base.(units|diagnostics|numerics).|src.results.version|seedrandom/, 4],
+  ['distributions', /src.base.(laws|options|random)./, 8],
+  ['algorithms', /src.algorithms./, 12],
+  ['scenario-queries', /src.scenario.(services|faults|targets|traffic|monitoring)./, 12],
+].map(([name, test, minShareCount]) => ({ name, test, minShareCount }))
+
 const bundle = await rolldown({
   input: {
-    main: 'src/app/cli/main.ts',
-    worker: 'src/simulate/study/run/worker.ts',
-    'search-worker': 'src/check/protocols/search-worker.ts',
+    ...Object.fromEntries(ENTRIES.map(entry => [entry, `src/${entry}.ts`])),
+    'cli/main': 'src/app/cli/main.ts',
+    // A pool looks for its worker beside its own file.
+    'chunks/worker': 'src/simulate/study/run/worker.ts',
+    'chunks/search-worker': 'src/check/protocols/search-worker.ts',
   },
   platform: 'node',
   // The first starts its threads from a file of its own. The other is loaded for a few scenarios and files only.
@@ -49,20 +61,10 @@ const bundle = await rolldown({
   plugins: [leaner, requiredSaxes],
 })
 const { output } = await bundle.write({
-  dir: FOLDER,
-  cleanDir: true,
-  // What most commands share lies in one file, with the helpers of the bundler, and not in twenty small ones.
-  codeSplitting: {
-    groups: [
-      {
-        name: 'basics',
-        test: /[\\/]src[\\/]base[\\/](units|diagnostics|numerics)[\\/]|seedrandom/,
-        minShareCount: 4,
-      },
-    ],
-  },
+  dir: 'dist',
+  codeSplitting: { groups: GROUPS },
   entryFileNames: '[name].js',
-  chunkFileNames: '[name].js',
+  chunkFileNames: 'chunks/[name].js',
   // Text that is ASCII throughout is read faster. Names stay, for the stacks of errors.
   charset: 'ascii',
   comments: false,
@@ -70,10 +72,9 @@ const { output } = await bundle.write({
 await bundle.close()
 
 writeFileSync(
-  `${FOLDER}/THIRD-PARTY-LICENSES.txt`,
+  `dist/chunks/THIRD-PARTY-LICENSES.txt`,
   licencesOf(output, 'The files beside this one contain parts of these packages.'),
 )
 
-// A study from a program then starts its threads as fast as the command line does.
-const WORKER = "'../../../cli/worker.js'"
-writeFileSync('dist/simulate/study/run/worker.js', `export * from ${WORKER}\nexport { default } from ${WORKER}\n`)
+// npx sets this mode only when it first links the checkout, and a build replaces the file.
+chmodSync('dist/cli/main.js', 0o755)

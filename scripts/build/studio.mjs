@@ -1,5 +1,5 @@
 // Bundles src/app/studio into dist/studio: the scripts and the style sheet that reports and `nines studio` carry inline.
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rolldown } from 'rolldown'
 import { licencesOf } from './licences.mjs'
 
@@ -45,7 +45,6 @@ async function build(name, input) {
   return output
 }
 
-rmSync(FOLDER, { recursive: true, force: true })
 mkdirSync(FOLDER, { recursive: true })
 const light = await build('light', 'src/app/studio/light.ts')
 const main = [
