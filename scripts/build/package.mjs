@@ -37,7 +37,7 @@ const requiredSaxes = {
  * fifty small ones. A module joins its group if at least `minShareCount` entries and commands use it.
  */
 const GROUPS = [
-  ['basics', /src.base.(units|diagnostics|numerics).|src.results.version|seedrandom/, 4],
+  ['basics', /src.base.(units|diagnostics|numerics).|src.results.(version|metrics)|seedrandom/, 4],
   ['distributions', /src.base.(laws|options|random)./, 8],
   ['algorithms', /src.algorithms./, 12],
   ['scenario-queries', /src.scenario.(services|faults|targets|traffic|monitoring)./, 12],

@@ -34,6 +34,31 @@ export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type U
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
 export { type JudgeContext, judge, type Threshold } from './judge.js'
 export { withLaterFields } from './later-fields.js'
+export { unavailabilityAllowedBy } from './metrics/allowed.js'
+export {
+  countsFailed,
+  countsWrites,
+  demandsGood,
+  isAbout,
+  isAboutData,
+  isAboutFirstOutage,
+  isMaximum,
+  isOfWorkload,
+  isShownAsDowntime,
+  limitsDowntime,
+  limitsLosses,
+  needsRequests,
+  promisesAvailability,
+  traitsOf,
+  withMetric,
+} from './metrics/questions.js'
+export {
+  COMPARISON_METRICS,
+  type MetricName,
+  type MetricTraits,
+  type SubjectKind,
+  TARGET_METRICS,
+} from './metrics/table.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
 export type { CausingFault, EqualCauses } from './run/equal-causes.js'
@@ -93,8 +118,6 @@ export {
   LARGE_GAIN,
   type LossAdvice,
   type LossChange,
-  limitsDowntime,
-  limitsLosses,
   type ScenarioEdit,
 } from './solve/advice.js'
 export type {

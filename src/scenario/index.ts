@@ -117,21 +117,17 @@ export {
   type DataSubject,
   dataSubjectOf,
   failoverRulesOf,
-  isAboutData,
   LOG_PROTOCOLS,
   refusesStale,
   whyFailoversKeepWrites,
 } from './targets/data-metrics.js'
-export { firstOutageMeasures, firstOutageText, isAboutFirstOutage } from './targets/first-outage.js'
+export { firstOutageMeasures, firstOutageText, periodAsked } from './targets/first-outage.js'
 export { plannedCauses, unplannedTargets } from './targets/maintenance.js'
 export {
-  isOfWorkload,
   type Metric,
-  type MetricName,
   type MetricUnit,
   metrics,
   periodOf,
-  type SubjectKind,
 } from './targets/metrics.js'
 export { missingPeriod, periodBoundaries } from './targets/periods.js'
 export {

@@ -1,5 +1,6 @@
 /** `nines/scenario`: the scenario language. */
 
+export type { MetricName, SubjectKind } from '../../results/index.js'
 export {
   type Agreement,
   type Arrivals,
@@ -46,7 +47,6 @@ export {
   loadScenario,
   type Measure,
   type Metric,
-  type MetricName,
   type MetricUnit,
   type Monitor,
   machinesOf,
@@ -87,7 +87,6 @@ export {
   type ScheduleStep,
   type Service,
   type StepKind,
-  type SubjectKind,
   type Supervisor,
   sampledTraffic,
   scalesWithLoad,

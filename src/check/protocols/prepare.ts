@@ -8,6 +8,7 @@ import {
 } from '../../algorithms/protocols/index.js'
 import { quantile } from '../../base/laws/index.js'
 import { SECOND } from '../../base/units/index.js'
+import { withMetric } from '../../results/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'
 import { CheckError } from './check-error.js'
 import { forbidsCrashes, requireBudget, requireKnownRoles } from './host/budget.js'
@@ -64,9 +65,7 @@ export function prepare(target: Target): Prepared {
       subject = { ...subject, behaviour }
     }
     const invariants = subject.traits.invariants?.(subject.config) ?? Object.entries(own?.invariants ?? {})
-    const exclusive = target.scenario.expectations.some(
-      ({ metric, subject }) => metric === 'two-at-once' && subject === service.id,
-    )
+    const exclusive = withMetric(target.scenario.expectations, 'two-at-once', service.id).length > 0
     const protocol = target.mutant === undefined ? subject.protocol : mutantNamed(target, target.mutant).protocol
     return {
       ...subject,

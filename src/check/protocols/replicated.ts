@@ -6,6 +6,7 @@ import {
 } from '../../algorithms/protocols/replication/index.js'
 import { quantile } from '../../base/laws/index.js'
 import { DAY, MILLISECOND, SECOND } from '../../base/units/index.js'
+import { countsWrites, isAbout } from '../../results/index.js'
 import { clocksDiffer } from '../../scenario/consistency/index.js'
 import {
   checkedMembers,
@@ -54,11 +55,11 @@ export function demandedOf({ services, workloads, expectations }: Scenario, s: n
   const { id } = services[s]
   return expectations.flatMap(({ metric, subject, op, threshold, quantile }) => {
     if (threshold > 0 || !op.startsWith('<')) return []
-    if (metric === 'stale-reads')
+    if (isAbout(metric, 'stale-reads'))
       return (services[workloads.find(({ id }) => id === subject)?.service ?? -1]?.id ?? subject) === id
         ? ['fresh-reads']
         : []
-    const isOfLoss = metric === 'lost-writes' || metric === 'conflicts' || (metric === 'data-loss' && quantile === 1)
+    const isOfLoss = countsWrites(metric) || (isAbout(metric, 'lost-data') && quantile === 1)
     return isOfLoss && subject === id ? ['durability'] : []
   })
 }

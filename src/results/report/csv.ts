@@ -1,6 +1,7 @@
 import { byText } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { CompareResult, InfluenceResult, TrialRow, Unit } from '../index.js'
+import { isAbout } from '../index.js'
 import { isBounded } from './compare/numbers.js'
 import { forCsv } from './format/escape.js'
 
@@ -49,7 +50,7 @@ const asCell = (value: number, unit: Unit): number =>
 
 /** A row for each point of a curve or grid. */
 export function renderCurveCsv({ axes, by, variants }: CompareResult): string {
-  const isLatency = by.metric === 'latency' || by.metric === 'mean-latency'
+  const isLatency = isAbout(by.metric, 'latency')
   const rows = variants.map(({ name, at, estimate, trials, cost, failed }) => {
     const ends = estimate === null ? [] : [estimate.low, estimate.value, estimate.high].map(x => asCell(x, by.unit))
     const [low, value, high] = by.unit === 'unavailability' ? ends.reverse() : ends

@@ -1,3 +1,4 @@
+import { isAbout } from '../metrics/questions.js'
 import type { Note } from './result.js'
 
 interface WithErrors {
@@ -17,10 +18,10 @@ export function notesOnErrors({ services, expectations }: WithErrors): Note[] {
     for (const inner of around)
       for (const [outer, { of }] of services.entries()) if (of?.includes(inner)) around.add(outer)
     const ids = [...around].map(one => services[one].id)
-    const isJudged = expectations.some(({ metric, subject }) => ids.includes(subject) && OF_TIME.includes(metric))
+    const isJudged = expectations.some(
+      ({ metric, subject }) => ids.includes(subject) && isAbout(metric, 'uptime', 'periods', 'first-outage'),
+    )
     const message = `${id} answers some attempts with an error; that counts in request-availability, not in availability(${id})`
     return [{ code: 'R460', severity: isJudged ? 'warning' : 'note', message, services: ids }]
   })
 }
-
-const OF_TIME = ['availability', 'nines', 'downtime', 'months-broken', 'years-broken', 'first-outage', 'reliability']

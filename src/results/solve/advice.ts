@@ -64,11 +64,3 @@ export interface ScenarioEdit {
 
 /** A change of crews or spares comes early in the advice if it removes this share of the downtime. */
 export const LARGE_GAIN = 0.25
-
-/** Whether less downtime helps to meet a target. */
-export const limitsDowntime = ({ metric, op }: { readonly metric: string; readonly op: string }): boolean =>
-  op.startsWith('<') ? metric === 'downtime' : metric === 'availability' || metric === 'nines'
-
-/** Whether fewer lost writes help to meet a target. */
-export const limitsLosses = ({ metric, op }: { readonly metric: string; readonly op: string }): boolean =>
-  op.startsWith('<') && (metric === 'lost-writes' || metric === 'data-loss')

@@ -1,4 +1,6 @@
 /** How far stale reads and conflicts may be from their rates, where a scenario breaks what those assume. */
+
+import { isAbout } from '../../results/index.js'
 import { messagesHit } from '../faults/fault-kinds.js'
 import type { Scenario, Service } from '../scenario.js'
 import { type DataLoad, hasPrimary } from '../services/replication.js'
@@ -24,7 +26,7 @@ export function withMarginsOfRates(
   [low, high]: readonly [number, number],
   all: number,
 ): { readonly low: number; readonly high: number; readonly because: string } {
-  const margins = marginsOf(scenario, s, metric === 'stale-reads')
+  const margins = marginsOf(scenario, s, isAbout(metric, 'stale-reads'))
   let widened = [low, high]
   for (const { less, more, plus } of margins) widened = [widened[0] * less, widened[1] * more + plus * all]
   const widthOf = ({ less, more, plus }: Margin): number => (more - less) * high + plus * all

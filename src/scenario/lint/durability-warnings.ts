@@ -1,4 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
+import { isAbout } from '../../results/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { mayErase } from '../services/storage.js'
@@ -7,7 +8,7 @@ import type { Warn } from './warn.js'
 /** Warns of a target on durability that cannot fail, because nothing erases a node of its service. */
 export function warnOfDurability(root: Root, scenario: Scenario, warn: Warn): void {
   for (const { metric, subject } of scenario.expectations) {
-    if (metric !== 'durability') continue
+    if (!isAbout(metric, 'durability')) continue
     const s = scenario.services.findIndex(({ id }) => id === subject)
     if (mayErase(scenario, scenario.services[s].storage?.holders ?? [])) continue
     warn('S384', root.services[s].namePlace, say`nothing erases a node of ${subject}, so its durability is 100%`, [

@@ -4,6 +4,7 @@ import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.j
 import { type Law, mean, quantile } from '../../base/laws/index.js'
 import { failuresBy, meanRepair, type RenewalCycle } from '../../base/laws/renewal/index.js'
 import { formatDuration, MINUTE, SECOND, YEAR } from '../../base/units/index.js'
+import { isAbout } from '../../results/index.js'
 import { thinned } from '../faults/common-causes.js'
 import type { Nested } from '../language/domains.js'
 import { meanRepairOf, upTimeOf } from '../language/failures.js'
@@ -224,7 +225,7 @@ function warnOfFewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   const { expectations } = scenario
   if (expectations.length > 0 && expectations.length === requestExpectations(scenario).length) return
   // A loss of data is too rare for any number of trials, and the verdict on it points to formulas.
-  if (expectations.length > 0 && expectations.every(({ metric }) => metric === 'durability')) return
+  if (expectations.length > 0 && expectations.every(({ metric }) => isAbout(metric, 'durability'))) return
   // Scheduled faults happen in every trial, so more trials would add no information.
   if (!failsByChance(scenario)) return
   // With a precision the study adds trials until it has seen enough.

@@ -2,6 +2,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import { type Law, quantile } from '../../base/laws/index.js'
 import { formatDuration } from '../../base/units/index.js'
+import { countsWrites, isAbout } from '../../results/index.js'
 import { writesOverlap } from '../consistency/index.js'
 import { natureOf, nodesStruck } from '../faults/fault-kinds.js'
 import { levelOf } from '../language/cassandra.js'
@@ -76,7 +77,7 @@ function warnOfQuorums(
   // A target on stale reads shows that the author expects some.
   const isExpected = expectations.some(
     ({ metric, subject, threshold }) =>
-      metric === 'stale-reads' && threshold > 0 && load.some(({ workload }) => workload === subject),
+      isAbout(metric, 'stale-reads') && threshold > 0 && load.some(({ workload }) => workload === subject),
   )
   if (isExpected) return
   const message = say`the quorums of ${service.id} do not overlap: a write has ${acks} of ${copies} copies, and a read asks ${readFrom}`
@@ -92,9 +93,7 @@ function warnOfOneKey(root: Root, { expectations }: Scenario, replicated: Replic
   const { service, replication, place } = replicated
   const load = replication.load.find(one => one.keys === undefined && one.rate * (1 - one.reads) > 0)
   if (load === undefined || hasPrimary(service) || writesOverlap(replication)) return
-  const isAsked = expectations.some(
-    ({ metric, subject }) => subject === service.id && (metric === 'lost-writes' || metric === 'conflicts'),
-  )
+  const isAsked = expectations.some(({ metric, subject }) => subject === service.id && countsWrites(metric))
   if (!isAsked) return
   const written = root.workload.find(({ name }) => name === load.workload)?.namePlace
   const message = say`all writes of ${load.workload ?? service.id} have the same key, so those that cross each other conflict`

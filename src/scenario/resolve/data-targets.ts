@@ -1,5 +1,6 @@
 /** What targets on data need of their service. */
 import { say, words } from '../../base/diagnostics/index.js'
+import { isAbout, isAboutData } from '../../results/index.js'
 import { differenceParts, type ExpectationLine, partsOf } from '../language/expectations.js'
 import type { ProtocolBody } from '../language/protocols.js'
 import { replication } from '../language/replication.js'
@@ -7,7 +8,7 @@ import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Expectation, Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
-import { isAboutData, LOG_PROTOCOLS, lackOf } from '../targets/data-metrics.js'
+import { LOG_PROTOCOLS, lackOf } from '../targets/data-metrics.js'
 import { type Place, treeOf } from '../text/tree.js'
 
 const ASYNCHRONOUS: readonly string[] = ['redis-sentinel', 'redis-cluster', 'patroni']
@@ -22,7 +23,9 @@ const wordsOf = (line: ExpectationLine['line']): { readonly [part: string]: stri
 
 /** The subjects of the targets on durability. */
 export const durableIn = ({ expect }: Root): string[] =>
-  expect.map(({ line }) => wordsOf(line)).flatMap(({ metric, subject }) => (metric === 'durability' ? [subject] : []))
+  expect
+    .map(({ line }) => wordsOf(line))
+    .flatMap(({ metric, subject }) => (isAbout(metric, 'durability') ? [subject] : []))
 
 /** The services, with the `replication` of their protocol where a target asks about their data. */
 export function withImpliedReplication(
@@ -33,7 +36,7 @@ export function withImpliedReplication(
   for (const { line } of expect) {
     const { metric = '', subject, argument, length } = wordsOf(line)
     if (!isAboutData({ metric }) && ![argument, length].includes('reads')) continue
-    const load = metric === 'stale-reads' ? workload.find(({ name }) => name === subject) : undefined
+    const load = isAbout(metric, 'stale-reads') ? workload.find(({ name }) => name === subject) : undefined
     asked.set(load?.value.to.value ?? subject, line!.place)
   }
   if (asked.size === 0) return services

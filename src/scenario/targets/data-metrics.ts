@@ -1,14 +1,10 @@
 /** The metrics of what replication loses, and of the reads that it leaves stale. */
 import { type FailoverRules, failoverLossOf, mayBeDown } from '../../algorithms/quorum/index.js'
+import { isAbout, isAboutData } from '../../results/index.js'
 import type { Measure, Scenario, Service } from '../scenario.js'
 import { hasPrimary, writeRateOf } from '../services/replication.js'
 import { firstQuorums } from '../services/service-quorums.js'
 import { standbyOf } from '../services/standby.js'
-
-const DATA_METRICS: readonly string[] = ['lost-writes', 'data-loss', 'conflicts', 'stale-reads']
-
-/** They follow from the rates of `Replication.load`, so they need no requests. */
-export const isAboutData = ({ metric }: { readonly metric: string }): boolean => DATA_METRICS.includes(metric)
 
 /** The service whose data a metric is about, and the indices into its `Replication.load` that count. */
 export interface DataSubject {
@@ -21,7 +17,7 @@ export function dataSubjectOf(
   { services }: Pick<Scenario, 'services'>,
   { metric, subject }: Pick<Measure, 'metric' | 'subject'>,
 ): DataSubject | null {
-  if (metric === 'stale-reads') {
+  if (isAbout(metric, 'stale-reads')) {
     for (const [service, { replication }] of services.entries()) {
       const load = replication?.load.findIndex(({ workload }) => workload === subject) ?? -1
       if (load >= 0) return { service, loads: [load] }
@@ -46,13 +42,13 @@ export function lackOf(
 ): Lack | null {
   const { metric, subject } = measure
   if (!isAboutData(measure)) return null
-  const workload = metric === 'stale-reads' ? parts.workloads.find(({ id }) => id === subject) : undefined
+  const workload = isAbout(metric, 'stale-reads') ? parts.workloads.find(({ id }) => id === subject) : undefined
   const service = workload ? parts.services[workload.service] : parts.services.find(({ id }) => id === subject)
   if (service === undefined) return null
   const { id, replication } = service
   if (replication === undefined) return lackOfReplication(parts, service)
   const loads = replication.load.filter(load => workload === undefined || load.workload === subject)
-  if (metric === 'stale-reads' && loads.every(({ rate, reads }) => rate * reads === 0)) {
+  if (isAbout(metric, 'stale-reads') && loads.every(({ rate, reads }) => rate * reads === 0)) {
     const why = `needs reads, and ${workload ? `\`${subject}\` has none` : `none reach \`${id}\``}`
     return { of: 'requests', why, help: `give ${workload ? 'the' : 'a'} workload its share of reads: \`reads: 80%\`` }
   }

@@ -1,12 +1,11 @@
 /** Faults and operations that are `planned`, and the targets that leave them out. */
+
+import { TARGET_METRICS, traitsOf } from '../../results/index.js'
 import { timetablesOf } from '../faults/operations.js'
 import type { Scenario } from '../scenario.js'
 
 /** The metrics of a service that take the word `unplanned`. */
-export const unplannedMetrics: readonly string[] = [
-  ...['availability', 'nines', 'downtime', 'outages', 'longest-outage', 'mean-outage'],
-  ...['months-broken', 'years-broken'],
-]
+export const unplannedMetrics: readonly string[] = Object.keys(TARGET_METRICS).filter(name => traitsOf(name).unplanned)
 
 /** The ids that results give to the causes which are maintenance. */
 export const plannedCauses = (scenario: Scenario): string[] => [

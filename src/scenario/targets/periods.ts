@@ -7,6 +7,7 @@ import {
   windowBoundaries,
   yearLength,
 } from '../../base/units/index.js'
+import { isAbout, traitsOf } from '../../results/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { type Reading, report } from '../shape/reading.js'
@@ -21,7 +22,7 @@ export function periodBoundaries({ calendar, startDate, horizon }: Scenario, per
 
 /** The period that a metric counts if a trial contains no whole one; otherwise null. */
 export function missingPeriod(scenario: Scenario, metric: string): Period | 'minute' | null {
-  if (metric === 'good-minutes') return scenario.horizon < MINUTE ? 'minute' : null
+  if (isAbout(metric, 'minutes')) return scenario.horizon < MINUTE ? 'minute' : null
   const period = periodOf(metric)
   return period === null || periodBoundaries(scenario, period).length > 1 ? null : period
 }
@@ -35,7 +36,7 @@ export function warnOfShortTrials({ expect }: Root, scenario: Scenario, reading:
     const period = missingPeriod(scenario, metric)
     const line = expect[i].line
     const needed = asked ?? yearLength(scenario.calendar)
-    if (metric === 'reliability' && line !== null && needed > scenario.horizon) {
+    if (traitsOf(metric).overPeriod && line !== null && needed > scenario.horizon) {
       const message = say`a trial of ${formatDuration(scenario.horizon)} cannot show ${formatDuration(needed)} without an outage`
       const help = [say`for ${'nines run'}, write ${`horizon: ${printDuration(needed)}`} or longer`]
       report(reading, 'S360', line.place, message, { help }, 'warning')

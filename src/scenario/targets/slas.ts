@@ -1,5 +1,6 @@
 /** Targets that count months or minutes, as service level agreements do. */
 import { MINUTE, SECOND } from '../../base/units/index.js'
+import { isAbout, withMetric } from '../../results/index.js'
 import type { Expectation, Measure, Scenario, Workload } from '../scenario.js'
 import { periodOf } from './metrics.js'
 
@@ -19,7 +20,7 @@ const isOn = (measure: SlaSubject, { subject, ofWorkload }: SlaSubject): boolean
 
 /** Whether a trial has to count for this metric. The downtime of services is counted by month in any case. */
 export const needsCounting = ({ metric, ofWorkload }: Measure): boolean =>
-  metric === 'good-minutes' || (ofWorkload === true && periodOf(metric) !== null)
+  isAbout(metric, 'minutes') || (ofWorkload === true && periodOf(metric) !== null)
 
 /** The metrics for which trials count months or minutes. */
 const slaMeasures = ({ expectations, differences = [], compared = [] }: Targets): Measure[] =>
@@ -34,11 +35,10 @@ export function errorSharesOf(scenario: Targets, of: SlaSubject): number[] | nul
 /** The strictest target on a subject's availability, or with `errorShare` on its good minutes; null without one. */
 export function allowedShare({ expectations }: Targets, of: SlaSubject, errorShare?: number): number | null {
   const availability = of.ofWorkload ? 'request-availability' : 'availability'
-  const targets = expectations.filter(one =>
+  const targets =
     errorShare === undefined
-      ? one.metric === availability && one.subject === of.subject && !one.unplanned
-      : one.errorShare === errorShare && isOn(one, of),
-  )
+      ? withMetric(expectations, availability, of.subject).filter(one => !one.unplanned)
+      : expectations.filter(one => one.errorShare === errorShare && isOn(one, of))
   const allowed = targets.filter(({ op }) => op.startsWith('>')).map(({ threshold }) => threshold)
   return allowed.length === 0 ? null : Math.min(...allowed)
 }
@@ -56,8 +56,7 @@ export function objectivesOf(scenario: Targets, of: SlaSubject): SlaObjective[] 
 /** Whether months and years of this subject have a target that they can miss. */
 export const hasObjective = (scenario: Targets, of: SlaSubject): boolean =>
   objectivesOf(scenario, of).length > 0 ||
-  (!of.ofWorkload &&
-    scenario.expectations.some(one => one.metric === 'availability' && one.subject === of.subject && !one.unplanned))
+  (!of.ofWorkload && withMetric(scenario.expectations, 'availability', of.subject).some(one => !one.unplanned))
 
 /** Phases that are on average longer than this make minutes differ in their load. */
 const LONGEST_PHASE = 10 * SECOND

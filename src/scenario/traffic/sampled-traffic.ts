@@ -1,5 +1,6 @@
 import { sum } from '../../base/numerics/index.js'
 import { MINUTE } from '../../base/units/index.js'
+import { isAbout, withMetric } from '../../results/index.js'
 import { breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
 import type { SampledTraffic, Scenario, Workload } from '../scenario.js'
@@ -18,8 +19,8 @@ export function sampledTraffic(
   { expectations, workloads = [] }: Pick<Scenario, 'expectations'> & Partial<Pick<Scenario, 'workloads'>>,
   body: Omit<SampledTraffic, 'floor'> & { readonly floor: number | null } = usualSampling,
 ): SampledTraffic {
-  const promised = expectations
-    .filter(({ metric, threshold }) => metric === 'request-availability' && threshold > 0)
+  const promised = withMetric(expectations, 'request-availability')
+    .filter(({ threshold }) => threshold > 0)
     .map(({ threshold }) => threshold)
   const strictest = promised.length === 0 ? usual : Math.min(...promised)
   const ofMinutes = Math.min(...sharesForMinutes(expectations, workloads))
@@ -61,7 +62,7 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
   }
   for (const { of } of breaches(scenario, 'time-only')) refused.push({ of, why: 'its autoscaler needs every request' })
   for (const { text, metric } of expectations)
-    if (metric === 'imbalance') refused.push({ of: text, why: 'a sample has no figures of single members' })
+    if (isAbout(metric, 'balance')) refused.push({ of: text, why: 'a sample has no figures of single members' })
   return [...refused, ...unsampledSlas(scenario)]
 }
 

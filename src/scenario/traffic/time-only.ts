@@ -1,7 +1,7 @@
 import { SECOND } from '../../base/units/index.js'
+import { isOfWorkload, needsRequests } from '../../results/index.js'
 import { breaches } from '../assumptions/index.js'
 import type { Expectation, Scenario } from '../scenario.js'
-import { isOfWorkload } from '../targets/metrics.js'
 
 /** The expectations about requests. They cannot be checked without requests. */
 export function requestExpectations({ expectations }: Scenario): readonly Expectation[] {
@@ -20,7 +20,7 @@ export function hasTooManyRequests(scenario: Scenario): boolean {
   if (traffic !== undefined || services.every(({ replication }) => replication === undefined)) return false
   const inTrial = (workloads.reduce((sum, { rate }) => sum + rate, 0) * horizon) / SECOND
   if (inTrial * trials <= MOST_REQUESTS) return false
-  const isNeeded = expectations.some(target => isOfWorkload(target) || target.metric === 'imbalance')
+  const isNeeded = expectations.some(needsRequests)
   return !isNeeded && breaches(scenario, 'time-only').length === 0
 }
 

@@ -2,7 +2,7 @@
 export { digestsOfReleases } from '../earlier-digests.js'
 export type { Original } from '../load.js'
 export { readAmount, readThreshold } from '../resolve/expectations.js'
-export { isHigherBetter, MEAN_LATENCY, metricNamed } from '../targets/metrics.js'
+export { MEAN_LATENCY, metricNamed } from '../targets/metrics.js'
 export { printTree } from '../text/print-tree.js'
 export { along, quantityOf, shareOf } from '../text/range.js'
 export { type MapEntry, withText } from '../text/tree.js'

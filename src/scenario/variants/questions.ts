@@ -1,4 +1,5 @@
 import { type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
+import { isAbout } from '../../results/index.js'
 import { differenceParts, measureParts } from '../language/expectations.js'
 import { resolveDifference, resolveMeasure, subjectsOf, whyNoMetric } from '../resolve/expectations.js'
 import type { DifferenceExpectation, Measure, Scenario } from '../scenario.js'
@@ -58,7 +59,7 @@ export function whyUnmeasured(scenario: Scenario, measure: Measure): string | nu
   if (period !== null) return `a trial has no whole ${period}`
   const service = scenario.services.find(one => one.id === id)
   if (id !== subject && service?.replication === undefined) return `\`${id}\` has no \`replication\``
-  if (metric === 'imbalance' && service?.balancer === null) return 'the service has no balancer'
+  if (isAbout(metric, 'balance') && service?.balancer === null) return 'the service has no balancer'
   const unfit = lackOf(scenario, measure)?.why ?? whyNoMetric(measure, service, scenario.expectations)
   return unfit === null ? null : `the metric ${unfit}`
 }

@@ -1,5 +1,6 @@
 import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
 import type { Note } from '../../results/index.js'
+import { isAbout } from '../../results/index.js'
 import {
   type Measure,
   needsWindows,
@@ -46,7 +47,7 @@ export function samplingNote(
   if (request.balancers === undefined || isChosen || requests <= MOST_UNSAMPLED) return null
   const many = `a trial has ${grouped(Number(requests.toPrecision(2)))} requests`
   const short = formatDuration(shortHorizon(scenario))
-  const obstacle = asked.some(({ metric }) => metric === 'imbalance')
+  const obstacle = asked.some(({ metric }) => isAbout(metric, 'balance'))
     ? 'a sample has no imbalance'
     : variants.flatMap(one => unsampled(one.scenario))[0]?.why
   // Windows are simulated in each trial, so they save less.

@@ -1,4 +1,4 @@
-import { type Baseline, version } from '../../results/index.js'
+import { type Baseline, countsFailed, version } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
@@ -55,7 +55,7 @@ export function earlierVariants(
     const restored = run.needed.flatMap((measure): [string, Evidence][] => {
       const stored = storedOf(measure)
       if (stored === undefined) return []
-      if (measure.metric === 'latency')
+      if (countsFailed(measure.metric))
         return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
       if (isPageDelay(run.scenario, measure))
         return [

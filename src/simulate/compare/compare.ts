@@ -1,13 +1,13 @@
 import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
 import type { CompareResult, Estimate, TrialRow } from '../../results/index.js'
+import { countsFailed, isAbout, needsRequests } from '../../results/index.js'
 import { type Measure, needsCounting } from '../../scenario/index.js'
-import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { BatchRunner, eventsOfPiece, measured, needsSecondPass, rowsOf } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
-import { failuresOf, latencyOf, needsRequests, textOf } from './measures.js'
+import { failuresOf, latencyOf, textOf } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import type { Execution } from './request.js'
 import { measureImbalance } from './request-figures.js'
@@ -84,8 +84,8 @@ const halfWidthOf = (found: Estimate | null): number =>
   found === null ? 0 : Math.max(found.high - found.value, found.value - found.low)
 
 function samplingError(measure: Measure, seen: (measure: Measure) => Estimate | null): number {
-  if (measure.metric !== MEAN_LATENCY.name)
-    return halfWidthOf(measure.metric === 'latency' ? amongAll(measure, seen) : seen(measure))
+  if (countsFailed(measure.metric)) return halfWidthOf(amongAll(measure, seen))
+  if (!isAbout(measure.metric, 'latency')) return halfWidthOf(seen(measure))
   return sum(QUANTILES.map(quantile => halfWidthOf(seen(latencyOf(measure.subject, quantile))))) / QUANTILES.length
 }
 
@@ -209,7 +209,7 @@ class ComparisonRunner {
   async #addImbalance(v: number): Promise<void> {
     const { runs, requests, input, by, seed } = this.#design
     if (runs[v].simulated.traffic === undefined || !this.tallies.has(v)) return
-    if (requests !== null && input.request.balancers !== undefined && by.metric !== 'imbalance')
+    if (requests !== null && input.request.balancers !== undefined && !isAbout(by.metric, 'balance'))
       await measureImbalance(runs[v], requests.imbalance, seed)
   }
 }

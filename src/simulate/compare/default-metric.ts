@@ -1,6 +1,7 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import type { Note } from '../../results/index.js'
-import { isOfWorkload, type Measure, type Scenario, type Workload, writtenServices } from '../../scenario/index.js'
+import { isAbout, isOfWorkload } from '../../results/index.js'
+import { type Measure, type Scenario, type Workload, writtenServices } from '../../scenario/index.js'
 import { metricNamed, readAmount, readMeasure } from '../../scenario/variants/index.js'
 import { balancedService } from './balancer-axis.js'
 import {
@@ -69,7 +70,7 @@ export function decidingMeasure(
     promised === undefined && services.length > 1
       ? just(usual, `nothing depends on ${services.length} of the services`, '--service')
       : just(usual)
-  if (byRequests === 'never' || request.timeOnly || usual.metric === 'imbalance') return plain
+  if (byRequests === 'never' || request.timeOnly || isAbout(usual.metric, 'balance')) return plain
   const system = (scenario: Scenario): string =>
     JSON.stringify(promised === undefined ? systemOf(scenario, usual.subject) : systemOfAll(scenario, ids))
   const alike = groupsOf(scenarios, system)

@@ -1,15 +1,16 @@
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import { monthLength, type Parsed, parseDuration, yearLength } from '../../base/units/index.js'
 import type { Baseline, ComparedAxis, CompareResult, Note } from '../../results/index.js'
-import { dataSubjectOf, isAboutData, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
-import { isHigherBetter, metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
+import { isAboutData, isOfWorkload, needsRequests, traitsOf } from '../../results/index.js'
+import { dataSubjectOf, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
+import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
 import { type Check, checksOf } from './checks.js'
 import { dataServiceOf, lostWritesOf } from './data-figures.js'
 import { decidingMeasure, topServices } from './default-metric.js'
-import { availabilityOf, failuresBeside, needsRequests, requireMeasure, TOTAL_COST, textOf } from './measures.js'
+import { availabilityOf, failuresBeside, requireMeasure, TOTAL_COST, textOf } from './measures.js'
 import type { Rules } from './ranking.js'
 import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
 import { type RequestMeasures, requestMeasuresOf } from './request-figures.js'
@@ -95,7 +96,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
   const trials = request.trials ?? fixedTrials(question, runs, stored, request)
   const seed = request.seed ?? old?.seed ?? first.seed
   const rules = {
-    sign: isHigherBetter(by.metric) ? -1 : 1,
+    sign: traitsOf(by.metric).higherIsBetter ? -1 : 1,
     matters: request.matters === undefined ? mattersByCost(runs, by) : readMatters(request.matters, by, first),
     sequential: trials === null,
     enough: first.trials,
@@ -139,8 +140,7 @@ function mainService(scenarios: readonly Scenario[], by: Measure): string | unde
   const [{ services, workloads, expectations }] = scenarios
   const holder = isAboutData(by) ? dataSubjectOf(scenarios[0], by) : null
   if (holder !== null) return services[holder.service].id
-  const load =
-    needsRequests(by) && by.metric !== 'imbalance' ? workloads.find(({ id }) => id === by.subject) : undefined
+  const load = isOfWorkload(by) ? workloads.find(({ id }) => id === by.subject) : undefined
   if (load !== undefined) return services[load.service].id
   if (readIdOf(by.subject) !== null) return by.subject
   const named = [by, ...expectations].find(({ subject }) => services.some(({ id }) => id === subject))

@@ -1,5 +1,6 @@
 import { sum } from '../../base/numerics/index.js'
 import { type Linearised, pooledRatio, type TrialObservation } from '../../base/statistics/decisions/index.js'
+import { traitsOf } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { type Plan, questionOf } from '../cluster/index.js'
 import { countsOf, enoughOutages, memoryIn, outagesWith, subjectOf } from '../study/index.js'
@@ -27,7 +28,7 @@ export const firstOutageEstimator =
     )
     const found = pooledRatio(trials)
     if (found === null) return null
-    if (metric === 'reliability') {
+    if (traitsOf(metric).overPeriod) {
       const isRare = Math.min(top, bottom - top) < enoughOutages
       return { ...found, grain: 1 / bottom, resolution: (censored + (isRare ? FEW_SAMPLES : 0)) / bottom }
     }

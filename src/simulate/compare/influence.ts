@@ -1,7 +1,7 @@
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
-import { INFINITE_LATENCY, type InfluenceResult, type Note, version } from '../../results/index.js'
+import { INFINITE_LATENCY, type InfluenceResult, type Note, traitsOf, version } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
 import { formulaFor, Model } from '../../solve/model/index.js'
@@ -223,7 +223,7 @@ async function simulateAll(
     // An infinite latency has no variance.
     const finite = (trials: readonly TrialObservation[]) => {
       const found = estimator(trials)
-      if (!['latency', 'detection'].includes(by.metric) || found?.value !== INFINITE_LATENCY) return found
+      if (!traitsOf(by.metric).infiniteFor || found?.value !== INFINITE_LATENCY) return found
       infinite = true
       return estimator(capped(trials, by.quantile))
     }

@@ -1,13 +1,13 @@
 import { sum } from '../../base/numerics/index.js'
 import type { Linearised, TrialObservation } from '../../base/statistics/decisions/index.js'
-import { INFINITE_LATENCY } from '../../results/index.js'
+import { INFINITE_LATENCY, traitsOf } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 
 /** In a comparison a failed request is slower than any answered one. So a latency may be infinite. */
 
 /** An incident without a page counts like a failed request. */
 export const isPageDelay = ({ pagers = [] }: Scenario, { metric, subject }: Measure): boolean =>
-  metric === 'detection' && pagers.some(({ id }) => id === subject)
+  traitsOf(metric).infiniteFor === 'missed incidents' && pagers.some(({ id }) => id === subject)
 
 /** What a trial says about a latency: the observation of its answers, then the failed requests as one more pair. */
 export const withFailed = (answered: TrialObservation, failed: number): TrialObservation => [

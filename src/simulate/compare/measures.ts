@@ -1,9 +1,8 @@
 import { inPercent, monthLength, yearLength } from '../../base/units/index.js'
 import type { ComparedMetric } from '../../results/index.js'
+import { isAbout, isAboutFirstOutage, needsRequests } from '../../results/index.js'
 import {
   firstOutageText,
-  isAboutFirstOutage,
-  isOfWorkload,
   logsRequests,
   type Measure,
   needsCounting,
@@ -26,14 +25,14 @@ export const failuresOf = (subject: string): Measure => ({ metric: 'request-avai
 export const latencyOf = (subject: string, quantile: number): Measure => ({ metric: 'latency', subject, quantile })
 
 /** A quantile of all requests, or the mean of the answered ones. */
-export const isLatency = ({ metric }: Measure): boolean => metric === 'latency' || metric === MEAN_LATENCY.name
+export const isLatency = ({ metric }: Measure): boolean => isAbout(metric, 'latency')
 
 /** The failed requests that belong to a metric: those in a latency, and those that an idle service turns away. */
 export function failuresBeside(measure: Measure, { services, workloads }: Scenario): Measure[] {
   const { metric, subject } = measure
   if (isLatency(measure)) return [failuresOf(subject)]
   const load = workloads.find(({ service, caller }) => caller === undefined && services[service].id === subject)
-  return metric === 'imbalance' && load !== undefined ? [failuresOf(load.id)] : []
+  return isAbout(metric, 'balance') && load !== undefined ? [failuresOf(load.id)] : []
 }
 
 /** As in an expectation: `latency(users, p99)`. */
@@ -61,8 +60,6 @@ export function requireMeasure(name: string, scenario: Scenario, measure: Measur
   const help = 'all variants need the same metric with the same subject; --by chooses another'
   throw new CannotCompare(`\`${name}\` has no \`${textOf(measure)}\`: ${why}`, help)
 }
-
-export const needsRequests = (measure: Measure): boolean => measure.metric === 'imbalance' || isOfWorkload(measure)
 
 /** The scenario whose trials count the months, minutes and first outages of these measures too. */
 function counting(scenario: Scenario, measures: readonly Measure[]): Scenario {

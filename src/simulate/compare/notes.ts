@@ -1,10 +1,19 @@
-import { INFINITE_LATENCY, type Note, notesOnComparing, version } from '../../results/index.js'
+import {
+  countsFailed,
+  INFINITE_LATENCY,
+  isAbout,
+  isMaximum,
+  type Note,
+  needsRequests,
+  notesOnComparing,
+  version,
+} from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { ComparisonDesign } from './design.js'
 import { largestLacking, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
-import { failuresBeside, failuresOf, needsRequests, textOf } from './measures.js'
+import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
 import type { ComparedSide } from './variant-run.js'
@@ -48,7 +57,7 @@ function* onTrials(
   const more = rules.sequential ? '--max-trials' : '--trials'
   const { open, unjudged } = selection
   const behind = (variants: readonly number[], measure: Measure) =>
-    variants.map(v => runs[v].evidence(measure.metric === 'latency' ? failuresOf(measure.subject) : measure))
+    variants.map(v => runs[v].evidence(countsFailed(measure.metric) ? failuresOf(measure.subject) : measure))
   const unseen =
     selection.unseen ??
     largestLacking([
@@ -85,7 +94,7 @@ function* onTrials(
 function* onMetric(design: ComparisonDesign, { tests }: SelectionState): Generator<Note> {
   const { runs, by, earlier } = design
   const metric = textOf(by)
-  if (by.quantile === 1 || ['longest-outage', 'two-at-once', 'imbalance'].includes(by.metric))
+  if (isMaximum(by) || isAbout(by.metric, 'balance'))
     yield note('R434', `${metric} is taken in each trial, and averaged over trials`)
   const isSame = (v: number): boolean => tests[v]?.difference.equal === true && runs[v].scenario.workloads.length > 0
   const unseen =
@@ -112,7 +121,7 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
       'R438',
       `${textOf(by)} leaves out requests that still waited when the trials ended: ${some(waiting)}; use a longer horizon or a shorter timeout`,
     )
-  const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => metric === 'latency')
+  const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => countsFailed(metric))
   for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
     const sides = [...runs, ...(earlier ?? [])]
     const names = sides.flatMap(({ name, evidence }) =>
@@ -136,7 +145,7 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
 }
 
 /** Metrics that count the time in which a service is down, or the requests that it fails. */
-const COUNTS_DOWNTIME = ['availability', 'nines', 'downtime', 'request-availability', 'latency', 'goodput']
+const countsDowntime = ({ metric }: Measure): boolean => isAbout(metric, 'uptime', 'requests') || countsFailed(metric)
 
 /**
  * Other metrics can improve because a service is down: one long outage is fewer outages than two short ones, and a
@@ -145,13 +154,13 @@ const COUNTS_DOWNTIME = ['availability', 'nines', 'downtime', 'request-availabil
 function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: number | undefined): Generator<Note> {
   const { runs, by, rules, availability, earlier, question } = design
   const [{ scenario }] = runs
-  const isPriced = by.metric === 'cost' && outagePrices(scenario).length > 0
-  if (by.metric === 'cost' && scenario.workloads.length > 0)
+  const isPriced = isAbout(by.metric, 'cost') && outagePrices(scenario).length > 0
+  if (isAbout(by.metric, 'cost') && scenario.workloads.length > 0)
     yield note(
       'R437',
       'cost has no price for requests that fail while a service is up; --by can name a metric of a workload',
     )
-  if (COUNTS_DOWNTIME.includes(by.metric) || isPriced) return
+  if (countsDowntime(by) || isPriced) return
   const wins = (v: number): boolean =>
     question === 'target' ? selection.meets[v] === 'fail' : !selection.tied.includes(v)
   const pairs = runs.flatMap((variant, v): [ComparedSide, ComparedSide][] => {

@@ -7,7 +7,9 @@ import {
 } from '../../base/statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
 import { nines, SECOND, yearLength } from '../../base/units/index.js'
-import { dataSubjectOf, isAboutFirstOutage, type Measure, type MetricName } from '../../scenario/index.js'
+import type { MetricName } from '../../results/index.js'
+import { countsFailed, isAbout, isAboutFirstOutage, traitsOf } from '../../results/index.js'
+import { dataSubjectOf, type Measure } from '../../scenario/index.js'
 import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
@@ -133,7 +135,7 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   if (isPageDelay(plan.scenario, measure))
     return trial =>
       withFailed(reduce(trial), trial.detectors[subject.place].undetected + trial.detectors[subject.place].open)
-  if (measure.metric !== 'latency') return reduce
+  if (!countsFailed(measure.metric)) return reduce
   return trial => withFailed(reduce(trial), trial.workloads[subject.place].failed)
 }
 
@@ -191,14 +193,14 @@ export function estimatorOf({ metric, quantile }: Measure): Estimator {
   const estimator: Estimator = trials => {
     const found = quantile > 0 && quantile < 1 ? pooledQuantile(trials, quantile) : pooledRatio(trials)
     if (found === null) return null
-    if (['latency', MEAN_LATENCY.name, 'detection'].includes(metric))
+    if (isAbout(metric, 'latency') || traitsOf(metric).infiniteFor)
       return { ...found, resolution: found.value * HALF_BUCKET }
     if (metric === 'cost') return { ...found, value: found.value + trials[0][3] }
     return metric === 'nines' ? inNines(found) : found
   }
   if (metric === 'detection')
     return trials => (trials.some(hasFailed) ? countingFailed(estimator, quantile) : estimator)(trials)
-  return metric === 'latency' ? countingFailed(estimator, quantile) : estimator
+  return countsFailed(metric) ? countingFailed(estimator, quantile) : estimator
 }
 
 function inNines({ value, influences, grain }: Linearised): Linearised | null {

@@ -1,7 +1,7 @@
 import { log10, sum } from '../../base/numerics/index.js'
 import type { TrialObservation } from '../../base/statistics/decisions/index.js'
-import { isAboutData, type Measure } from '../../scenario/index.js'
-import { MEAN_LATENCY } from '../../scenario/variants/index.js'
+import { countsFailed, isAbout, isAboutData, traitsOf } from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import {
@@ -38,24 +38,24 @@ export interface ObservedMetric {
 /** The faults that affect a metric. Their effect on a quantile follows from the values seen, and is absent without. */
 export function outageEffects(plan: Plan, measure: Measure, shown?: ObservedMetric): OutageEffect[] {
   const { scenario } = plan
-  if (measure.metric === 'cost') {
+  if (isAbout(measure.metric, 'cost')) {
     return outagePrices(scenario).flatMap(({ s, price }) => {
       const kinds = outageEffects(plan, { ...measure, metric: 'availability', subject: scenario.services[s].id })
       return kinds.map(kind => ({ ...kind, effect: kind.effect * price }))
     })
   }
   // An outage fails requests, which this mean leaves out. Their share stands beside it.
-  if (measure.metric === MEAN_LATENCY.name) return []
+  if (isAbout(measure.metric, 'latency') && !countsFailed(measure.metric)) return []
   const exposure = exposureOf(plan, measure)
   const { form, quantile, missed } = exposure
   if (isAboutData(measure) && shown?.value === 0 && (form.kind === 'sum' || quantile === 1))
     return [...outageEffects(plan, measure), ...unseenLoss(plan, measure, exposure, shown)]
   // A latency counts failed requests, and so follows the faults behind their share.
-  if (measure.metric === 'latency' && quantile < 1) return []
+  if (countsFailed(measure.metric) && quantile < 1) return []
   if (form.kind === 'values' && quantile < 1) return shown === undefined ? [] : onQuantile(exposure, shown)
   const all = { share: sum(missed.map(one => one.share)), rate: sum(missed.map(one => one.rate * one.events)) }
   return missed.flatMap(cause => {
-    const amount = amountOf(exposure, cause, all, measure.metric === 'nines')
+    const amount = amountOf(exposure, cause, all, traitsOf(measure.metric).unit === 'nines')
     const effect = shown === undefined ? amount : Math.sign(amount) * Math.min(Math.abs(amount), limitOf(cause, shown))
     // A mean may move either way, because a fault without a formula may give one long outage or many short ones.
     const isTwoSided =
@@ -66,7 +66,7 @@ export function outageEffects(plan: Plan, measure: Measure, shown?: ObservedMetr
   /** A cause that trials show often enough in part can at most have caused all that they measured. */
   function limitOf(cause: MissedCause, { value, observations }: ObservedMetric): number {
     if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
-    if (measure.metric === 'nines') return log10(1 + cause.growth)
+    if (traitsOf(measure.metric).unit === 'nines') return log10(1 + cause.growth)
     return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
   }
 }

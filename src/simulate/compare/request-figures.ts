@@ -1,9 +1,10 @@
 import type { ComparedRequests, Estimate } from '../../results/index.js'
+import { isAbout, needsRequests } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { BatchRunner } from '../study/index.js'
 import { shortHorizon } from './balancer-traffic.js'
 import { balancerOf, differ, pathOf } from './changes.js'
-import { failuresOf, latencyOf, needsRequests, textOf } from './measures.js'
+import { failuresOf, latencyOf, textOf } from './measures.js'
 import { observerOf } from './observing.js'
 import type { VariantRun } from './variant-run.js'
 
@@ -17,7 +18,7 @@ export function requestMeasuresOf(
   service: string | undefined,
 ): RequestMeasures | null {
   const [first] = scenarios
-  const isOfService = by.metric === 'imbalance'
+  const isOfService = isAbout(by.metric, 'balance')
   const load = first.workloads.find(one =>
     isOfService
       ? one.caller === undefined && pathOf(first, one).some(({ id }) => id === by.subject)

@@ -4,6 +4,7 @@ import {
   type CompareResult,
   type Estimate,
   INFINITE_LATENCY,
+  isAbout,
   type VariantCost,
   type Verdict,
   version,
@@ -15,7 +16,7 @@ import { dataFiguresOf } from './data-figures.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf, failedShareOf } from './failed-requests.js'
-import { described, failuresBeside, isLatency, protocolOptions, TOTAL_COST } from './measures.js'
+import { described, failuresBeside, isLatency, protocolOptions, TOTAL_COST, textOf } from './measures.js'
 import { notesOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { requestFiguresOf } from './request-figures.js'
@@ -43,7 +44,11 @@ export function resultOf(
   const of = (measure: Measure | null): Estimates =>
     measure === null ? [] : estimatesOf(design, measure, selection.leader)
   const [estimates, unavailabilities] = [of(by), of(availability)]
-  const costs = costsOf(design, of(runs[0].cost && TOTAL_COST), by.metric === 'cost' ? unavailabilities : estimates)
+  const costs = costsOf(
+    design,
+    of(runs[0].cost && TOTAL_COST),
+    isAbout(by.metric, 'cost') ? unavailabilities : estimates,
+  )
   const blind = runs.filter((_, v) => estimates[v] === null || (design.earlier !== null && selection.tests[v] === null))
   const [failures = []] = isLatency(by) ? failuresBeside(by, runs[0].scenario).map(of) : []
   // Infinite latencies cannot be told apart.
@@ -77,7 +82,7 @@ export function resultOf(
           runs[v],
           design.lostWrites,
           tally,
-          by.metric === 'lost-writes' && by.subject === design.lostWrites.subject ? estimates[v] : null,
+          textOf(by) === textOf(design.lostWrites) ? estimates[v] : null,
         )),
       cost: costs[v],
       downtimeByMonth: tally?.downtimeByMonth() ?? [],

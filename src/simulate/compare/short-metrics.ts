@@ -1,4 +1,5 @@
-import { isAboutData, metrics, type Scenario, subjectText } from '../../scenario/index.js'
+import { isAboutData } from '../../results/index.js'
+import { metrics, type Scenario, subjectText } from '../../scenario/index.js'
 import { pathOf } from './changes.js'
 import { dataServiceOf } from './data-figures.js'
 import { textOf } from './measures.js'

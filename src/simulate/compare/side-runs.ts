@@ -2,6 +2,7 @@
 import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import type { Note } from '../../results/index.js'
+import { isAbout } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import {
   areApart,
@@ -83,7 +84,7 @@ export class SideRuns {
     const { runs } = this.#design
     const forced = runs.map(({ measures, evidence }) => measures.find(one => evidence(one).forced !== null))
     const names = runs.flatMap(({ name }, v) => (forced[v] === undefined ? [] : [name]))
-    const what = forced.some(one => one?.metric === 'durability') ? 'losses' : 'outages'
+    const what = forced.some(one => isAbout(one?.metric, 'durability')) ? 'losses' : 'outages'
     const whose = names.length === runs.length ? 'the trials' : `the trials of ${some(names)}`
     const used = `${whose} had too few ${what}, so figures come from side runs with forced failures (importance sampling)`
     return [

@@ -1,4 +1,5 @@
 import type { ComparedVariant } from '../../results/index.js'
+import { withMetric } from '../../results/index.js'
 import type { Plan } from '../cluster/index.js'
 import { addWindows, byPeriod, unseenFailures, worstOutageIn } from '../study/index.js'
 import type { SampleSummary, ServiceSummary, TrialSummary } from '../tallies/index.js'
@@ -31,9 +32,10 @@ export class Tally {
     this.#retrying = retrying
     this.#main = plan.scenario.services.findIndex(({ id }) => id === service)
     this.#observers = measures.map(measure => [evidence(measure), observerOf(plan, measure)])
-    this.#failures = measures
-      .filter(({ metric }) => metric === 'request-availability')
-      .map(measure => [plan.scenario.workloads.findIndex(({ id }) => id === measure.subject), evidence(measure)])
+    this.#failures = withMetric(measures, 'request-availability').map(measure => [
+      plan.scenario.workloads.findIndex(({ id }) => id === measure.subject),
+      evidence(measure),
+    ])
     for (const measure of measures) evidence(measure).effects = shown => outageEffects(plan, measure, shown)
   }
 

@@ -1,6 +1,14 @@
 import { mean, quantile } from '../../base/laws/index.js'
 import { SECOND, yearLength } from '../../base/units/index.js'
-import { type Estimate, type ExpectationResult, INFINITE_LATENCY, judge } from '../../results/index.js'
+import {
+  countsWrites,
+  type Estimate,
+  type ExpectationResult,
+  INFINITE_LATENCY,
+  isAbout,
+  isMaximum,
+  judge,
+} from '../../results/index.js'
 import { dataSubjectOf, type Expectation, hasPrimary, writeRateOf } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import { guaranteeOf } from '../../solve/model/index.js'
@@ -37,13 +45,13 @@ export function judgeTarget(run: VariantRun, target: Expectation, rules: Rules):
 
 /** Trials show neither that no write can be lost, nor the lags that they did not draw. */
 function withRulesOfData({ scenario, evidence }: VariantRun, target: Expectation, found: Estimate): Estimate {
-  if (target.metric !== 'lost-writes' && target.metric !== 'data-loss') return found
+  if (!isAbout(target.metric, 'lost-data')) return found
   const s = dataSubjectOf(scenario, target)!.service
   const service = scenario.services[s]
   const replication = service.replication!
   if (!hasPrimary(service)) return found
   if (found.value === 0) return guaranteeOf(scenario, s) === null ? found : { ...found, high: 0 }
-  if (target.metric === 'data-loss') {
+  if (!countsWrites(target.metric)) {
     const longest = isMaximum(target) && replication.acks === 1 ? quantile(replication.lag, 1) : 0
     return { ...found, high: Math.max(found.high, Math.min(longest, scenario.horizon)) }
   }
@@ -52,9 +60,6 @@ function withRulesOfData({ scenario, evidence }: VariantRun, target: Expectation
   const failovers = (found.value * years * SECOND) / ((writeRateOf(replication) || 1) * mean(replication.lag))
   return { ...found, high: found.high / (1 - shareOfRareLags(replication, failovers)) }
 }
-
-const isMaximum = ({ metric, quantile }: Expectation): boolean =>
-  quantile === 1 || metric === 'longest-outage' || metric === 'two-at-once'
 
 /**
  * A comparison averages the maxima of trials, but a target is about the largest of them. That has an upper end only

@@ -1,4 +1,5 @@
 import type { RunningCost } from '../../results/index.js'
+import { countsFailed, needsRequests } from '../../results/index.js'
 import { type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { whyUnmeasured } from '../../scenario/variants/index.js'
 import { formulaFor, Model, runningCost } from '../../solve/model/index.js'
@@ -7,7 +8,7 @@ import type { RetryTally } from '../tallies/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
 import { isPageDelay } from './latencies.js'
-import { failuresOf, isLatency, needsRequests, textOf, toSimulate } from './measures.js'
+import { failuresOf, isLatency, textOf, toSimulate } from './measures.js'
 import { estimatorOf } from './observing.js'
 import type { CompareRequest } from './request.js'
 import type { Variant } from './variants.js'
@@ -58,8 +59,8 @@ export function variantRunOf(
     const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
     evidence.set(
       textOf(measure),
-      measure.metric === 'latency' || isPageDelay(variant.scenario, measure)
-        ? new LatencyEvidence(estimator, digest, measure.quantile, measure.metric === 'latency' ? failed : undefined)
+      countsFailed(measure.metric) || isPageDelay(variant.scenario, measure)
+        ? new LatencyEvidence(estimator, digest, measure.quantile, countsFailed(measure.metric) ? failed : undefined)
         : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
     )
   }

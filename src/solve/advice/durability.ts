@@ -1,7 +1,7 @@
 /** Changes to a scenario file that make a loss of data less likely. */
 import { mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { type AdvisedChange, keeps, type SolvedDurability } from '../../results/index.js'
+import { type AdvisedChange, demandsGood, keeps, type SolvedDurability, withMetric } from '../../results/index.js'
 import { type Draft, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'
 import { lossOf, Model } from '../model/index.js'
 import { addingNodes, halved } from './instructions.js'
@@ -38,9 +38,7 @@ export function withDurabilityAdvice(
   draft: Draft | null,
 ): SolvedDurability {
   const before = solved.loss.value
-  const targets = scenario.expectations.filter(
-    ({ metric, subject, op }) => metric === 'durability' && subject === scenario.services[s].id && op.startsWith('>'),
-  )
+  const targets = withMetric(scenario.expectations, 'durability', scenario.services[s].id).filter(demandsGood)
   const isMet = (loss: number): boolean =>
     targets.every(({ op, threshold }) => keeps('unavailability', op)(loss, threshold))
   if (draft === null || isMet(before)) return solved

@@ -1,6 +1,6 @@
-import { exp, groupBy, log } from '../../base/numerics/index.js'
+import { groupBy } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
-import { keeps, limitsDowntime } from '../../results/index.js'
+import { keeps, unavailabilityAllowedBy } from '../../results/index.js'
 import type { Expectation, Scenario } from '../../scenario/index.js'
 
 /** The targets of a service that limit its downtime. */
@@ -26,13 +26,8 @@ export function downtimeTarget(scenario: Scenario, s: number): DowntimeTarget | 
 }
 
 function limitOf({ metric, op, threshold }: Expectation, { calendar }: Scenario): DowntimeTarget | null {
-  if (!limitsDowntime({ metric, op })) return null
+  const allowed = unavailabilityAllowedBy({ metric, op, threshold }, yearLength(calendar))
+  if (allowed === null) return null
   const holds = keeps('share', op.endsWith('=') ? '<=' : '<')
-  const allowed =
-    metric === 'nines'
-      ? exp(-threshold * log(10))
-      : metric === 'downtime'
-        ? threshold / yearLength(calendar)
-        : threshold
   return { allowed, isMetBy: u => holds(u, allowed) }
 }

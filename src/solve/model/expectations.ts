@@ -1,6 +1,7 @@
 import { nines, yearLength } from '../../base/units/index.js'
 import {
   asWritten,
+  isAboutFirstOutage,
   keeps,
   type SolvedExpectation,
   type SolvedService,
@@ -9,7 +10,7 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { type Expectation, isAboutFirstOutage, metrics } from '../../scenario/index.js'
+import { type Expectation, metrics } from '../../scenario/index.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'

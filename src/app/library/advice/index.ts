@@ -1,5 +1,5 @@
 /** Adds advice to the result of a run. This folder needs no module of Node, so the studio uses it too. */
-import { limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
+import { isAbout, limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
 import type { Draft, Scenario } from '../../../scenario/index.js'
 
 /** The result with advice for the services that miss a target on their downtime, losses or durability. An interrupted run gets none. */
@@ -8,7 +8,7 @@ export async function withAdvice(
   { scenario, draft }: { readonly scenario: Scenario; readonly draft: Draft | null },
 ): Promise<RunResult> {
   const missed = result.trials.incomplete ? [] : result.expectations.filter(({ verdict }) => verdict !== 'pass')
-  const fragile = missed.flatMap(e => (e.metric === 'durability' && e.verdict === 'fail' ? [e.subject] : []))
+  const fragile = missed.flatMap(e => (isAbout(e.metric, 'durability') && e.verdict === 'fail' ? [e.subject] : []))
   const isAdvised = missed.some(target => limitsDowntime(target) || limitsLosses(target))
   if (fragile.length === 0 && !isAdvised) return result
   // A run that passes does not load the search.

@@ -1,6 +1,7 @@
 import { mean } from '../../../base/laws/index.js'
 import { formatRounded, printRatio } from '../../../base/units/index.js'
 import type { SystemLink, SystemService } from '../../../results/index.js'
+import { promisesAvailability } from '../../../results/index.js'
 import { kindText } from '../../../results/report/index.js'
 import {
   alertNamesOf,
@@ -22,9 +23,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
   const service = scenario.services[s]
   const { id, members, pods } = service
   const sets = (pods && scenario.kubernetes!.sets.filter(({ slots }) => slots.some(n => members.includes(n)))) ?? []
-  const targets = scenario.expectations.filter(
-    ({ subject, metric, op }) => subject === id && metric === 'availability' && op.startsWith('>'),
-  )
+  const targets = scenario.expectations.filter(target => target.subject === id && promisesAvailability(target))
   return {
     id,
     rule: kindText(kindOf(service)).replace(/\bnode(?=s?$)/, pods === undefined ? 'node' : 'pod'),

@@ -1,4 +1,5 @@
 import type { ComparedVariant, CompareResult, Estimate, Verdict } from '../../index.js'
+import { isAbout } from '../../index.js'
 import { money } from '../format/money.js'
 import { shareText } from '../format/numbers.js'
 import { dataLossText, losesData } from './data.js'
@@ -67,9 +68,9 @@ function butLoses(result: CompareResult, variant: ComparedVariant, isFurther = f
 const MANY_FAILED = 0.001
 
 function figureOf({ by }: CompareResult, { estimate, failed, requests, cost }: ComparedVariant): Sentence {
-  const currency = by.metric === 'cost' && cost?.currency ? ` ${cost.currency}` : ''
+  const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
   const value = withPeriod(estimateText(estimate, by), estimate === null ? '' : currency + periodOfValue(by))
-  const share = (by.metric === 'imbalance' ? requests?.failed : failed)?.value ?? 0
+  const share = (isAbout(by.metric, 'balance') ? requests?.failed : failed)?.value ?? 0
   const but = share > MANY_FAILED ? `, but ${shareText(share)} of its requests fail` : ''
   return sentence`${nameIn(by.text)} ${value}${but}`
 }

@@ -1,5 +1,6 @@
 import { SECOND } from '../../../base/units/index.js'
 import type { ComparedVariant, CompareResult, Difference } from '../../index.js'
+import { isAbout, traitsOf } from '../../index.js'
 import { duration } from '../format/numbers.js'
 import { isBounded, withDigits } from './numbers.js'
 import { limitOf, standingOf } from './targets.js'
@@ -31,11 +32,12 @@ export function whyNegligible(result: CompareResult, variant: ComparedVariant): 
   if (matters !== null) return most < matters ? 'less than the smallest difference that matters' : null
   const share = (whole: number, name: string): string | null =>
     most <= NEGLIGIBLE * whole ? `${withDigits((100 * Math.abs(value)) / whole, 1)}% of ${name}` : null
-  const budget = by.unit === 'unavailability' || by.metric === 'downtime' ? limitOf(result)?.value : undefined
+  const isBudgeted = by.unit === 'unavailability' || (isAbout(by.metric, 'uptime') && by.unit === 'duration')
+  const budget = isBudgeted ? limitOf(result)?.value : undefined
   // A number of nines is a logarithm, so a share of it says nothing.
-  const whole = by.metric === 'reliability' ? Math.min(estimate.value, 1 - estimate.value) : estimate.value
+  const whole = traitsOf(by.metric).overPeriod ? Math.min(estimate.value, 1 - estimate.value) : estimate.value
   const name = whole === estimate.value ? (WHOLES[by.metric] ?? 'the value') : 'the chance of an outage'
-  const own = by.metric === 'nines' ? null : share(whole, name)
+  const own = by.unit === 'nines' ? null : share(whole, name)
   return own ?? (budget === undefined ? null : share(budget, 'the error budget'))
 }
 
@@ -70,7 +72,7 @@ export function cheapestOf(result: CompareResult): Cheapest | null {
     const variant = variants.find(({ name }) => name === best)
     return variant === undefined ? null : { variant, isSure: open.length === 0 }
   }
-  if (question !== 'ranking' || by.metric === 'cost' || variants.some(({ cost }) => cost === null)) return null
+  if (question !== 'ranking' || isAbout(by.metric, 'cost') || variants.some(({ cost }) => cost === null)) return null
   const sorted = variants.toSorted((a, b) => a.cost!.running - b.cost!.running)
   const variant = sorted.find(one => standingOf(result, one) === 'pass')
   if (variant === undefined || sorted[0].cost!.running === sorted.at(-1)!.cost!.running) return null

@@ -1,4 +1,4 @@
-import { type Estimate, type InfluenceResult, keeps } from '../../index.js'
+import { type Estimate, type InfluenceResult, isShownAsDowntime, keeps } from '../../index.js'
 import type { Fact, Report, ReportFormat, Table } from '../document/blocks.js'
 import type { TextOptions } from '../document/page.js'
 import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
@@ -70,13 +70,13 @@ export function influenceAnswer(result: InfluenceResult): Sentence {
 
 /** A value of the metric in a tornado chart, where an availability is downtime. */
 export const swingValue = (value: number, result: InfluenceResult): string =>
-  result.by.metric === 'availability'
+  isShownAsDowntime(result.by)
     ? downtimeText(value, shownMetric(result), result.trials === 0)
     : valueText(value, result.by)
 
 /** `downtime a month`, or the metric with its period. */
 export const swingTitle = (result: InfluenceResult): string =>
-  (result.by.metric === 'availability' ? 'downtime' : result.by.text) + periodOf(shownMetric(result))
+  (isShownAsDowntime(result.by) ? 'downtime' : result.by.text) + periodOf(shownMetric(result))
 
 /** The metric from the lower end of an input's range to the upper one. */
 export const swingText = ({ ends = [] }: Input, result: InfluenceResult): string =>

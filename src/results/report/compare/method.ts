@@ -1,4 +1,5 @@
 import type { CompareResult } from '../../index.js'
+import { isAbout } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { counted, grouped } from '../format/numbers.js'
 import { amountText, shownMetric } from './numbers.js'
@@ -20,7 +21,7 @@ export function methodFacts(result: CompareResult): Fact[] {
   const factors = question === 'target' ? [] : variants.flatMap(({ difference }) => difference?.pairing ?? [])
   const pairing = span(factors.map(factor => Number(factor.toPrecision(2))))
   const { cost } = variants[0]
-  const unbeaten = `* no other variant is ahead in both running cost and ${by.metric === 'cost' ? 'availability' : by.metric}`
+  const unbeaten = `* no other variant is ahead in both running cost and ${isAbout(by.metric, 'cost') ? 'availability' : by.metric}`
   const facts = {
     costs: cost !== null && `${cost.currency} a month; ${unbeaten}`.trimStart(),
     'by formula': exact > 0 && `${counted(exact, 'variant')}, exact in the long run`,

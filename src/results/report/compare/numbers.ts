@@ -6,6 +6,8 @@ import {
   type ExpectationResult,
   INFINITE_LATENCY,
   type InfluenceResult,
+  isShownAsDowntime,
+  traitsOf,
 } from '../../index.js'
 import { money } from '../format/money.js'
 import {
@@ -110,7 +112,7 @@ const TIMES = [
 
 /** The unit in which differences of this size are printed, as a divisor and a text. */
 function unitFor(size: number, { metric, unit }: Metric, period: number): readonly [number, string] {
-  const scale = metric === 'availability' ? period : unit === 'duration' ? 1 : 0
+  const scale = isShownAsDowntime({ metric }) ? period : unit === 'duration' ? 1 : 0
   if (scale === 0) return unit === 'unavailability' ? [-0.01, '%'] : unit === 'share' ? [0.01, '%'] : [1, '']
   const [length, name] = TIMES.find(([length]) => size * scale >= (length > SECOND ? 2 : 1) * length) ?? [1, 'us']
   return [length / scale, name]
@@ -118,14 +120,12 @@ function unitFor(size: number, { metric, unit }: Metric, period: number): readon
 
 /** What follows a value of the metric. */
 export function periodOfValue({ metric }: Metric): string {
-  if (metric === 'cost') return ' a month'
-  if (metric === 'goodput') return ' a second'
-  return ['downtime', 'outages', 'false-suspicions', 'lost-writes', 'conflicts'].includes(metric) ? ' a year' : ''
+  const { per } = traitsOf(metric)
+  return per === undefined ? '' : ` a ${per}`
 }
 
 /** What follows a difference of the metric. Differences of availability are downtime. */
-export const periodOf = (by: ShownMetric): string =>
-  by.metric === 'availability' ? ` ${by.period}` : periodOfValue(by)
+export const periodOf = (by: ShownMetric): string => (isShownAsDowntime(by) ? ` ${by.period}` : periodOfValue(by))
 
 /** The size of a difference: `24s a month`. */
 export function amountText(size: number, by: ShownMetric): string {

@@ -1,6 +1,6 @@
 import type { ComparedRequests, ComparedVariant, CompareResult } from '../../index.js'
+import { isAbout, isAboutData, isShownAsDowntime } from '../../index.js'
 import type { Table } from '../document/blocks.js'
-import { isOnData } from '../format/data-loss.js'
 import { money } from '../format/money.js'
 import { levelText, percent, shareText } from '../format/numbers.js'
 import { dataColumns } from './data.js'
@@ -55,7 +55,7 @@ function downtimeColumns(result: CompareResult): Column[] {
     const isBound = estimate.value === 0 && estimate.high > 0
     return `${isBound ? '≤ ' : ''}${downtimeText(isBound ? estimate.high : estimate.value, by, exact)}`
   }
-  return by.metric === 'availability' ? [{ title: `down ${by.period}`, cell }] : []
+  return isShownAsDowntime(by) ? [{ title: `down ${by.period}`, cell }] : []
 }
 
 const failedColumn: Column = { title: 'failed', cell: ({ failed }) => (failed ? shareText(failed.value) : '') }
@@ -64,7 +64,7 @@ const available: Column = { title: 'availability', cell: one => pointText(one.un
 
 /** Waiting for replicas buys data with availability, so either stands beside the other. */
 const besideData = (result: CompareResult): Column[] => [
-  ...(isOnData(result.by) && result.variants.some(one => one.unavailability) ? [available] : []),
+  ...(isAboutData(result.by) && result.variants.some(one => one.unavailability) ? [available] : []),
   ...dataColumns(result),
 ]
 
@@ -95,7 +95,7 @@ export function valueTable(result: CompareResult): VariantTable {
   const { by, question, variants } = result
   const cheapest = cheapestOf(result)?.variant
   const part = (i: number) => (variant: ComparedVariant) => splitInterval(estimateText(variant.estimate, by))[i]
-  const isPriced = by.metric !== 'cost' && question !== 'curve'
+  const isPriced = !isAbout(by.metric, 'cost') && question !== 'curve'
   const columns: Column[] = [
     { title: titleOf(result), cell: part(0) },
     { title: intervalTitle(result), cell: part(1) },
@@ -116,7 +116,7 @@ export function differenceTable(result: CompareResult): VariantTable {
   const columns = [
     valueColumn(result),
     ...downtimeColumns(result),
-    ...(by.metric === 'cost' ? [available] : [failedColumn]),
+    ...(isAbout(by.metric, 'cost') ? [available] : [failedColumn]),
     ...besideData(result),
     ...differenceColumns(result),
     findingColumn(result),

@@ -1,5 +1,12 @@
 import { YEAR } from '../../../base/units/index.js'
-import { type ComparedVariant, type CompareResult, type ExpectationResult, type Verdict, worst } from '../../index.js'
+import {
+  type ComparedVariant,
+  type CompareResult,
+  type ExpectationResult,
+  promisesAvailability,
+  type Verdict,
+  worst,
+} from '../../index.js'
 import { counted } from '../format/numbers.js'
 import { periodOfValue } from './numbers.js'
 import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
@@ -75,7 +82,7 @@ export function targetLabel(result: CompareResult): Sentence {
   const target = decisiveTarget(result)?.target
   if (target === undefined)
     return [targetsOf(result).every(({ isChecked }) => isChecked) ? 'every target' : 'every checked target']
-  const isUsual = target.metric === 'availability' && target.op.startsWith('>') && !countsTime(result, target)
+  const isUsual = promisesAvailability(target) && !countsTime(result, target)
   return isUsual ? [thresholdText(target)] : nameIn(targetText(target))
 }
 

@@ -1,11 +1,6 @@
 import { DAY, formatDuration } from '../../../base/units/index.js'
-import type { Estimate, ExpectationResult, QuantileTable } from '../../index.js'
+import type { Estimate, QuantileTable } from '../../index.js'
 import { duration, grouped, numberInterval } from './numbers.js'
-
-const METRICS = ['lost-writes', 'data-loss', 'conflicts', 'stale-reads']
-
-export const isOnData = (target: Pick<ExpectationResult, 'metric'> | undefined): boolean =>
-  METRICS.includes(target?.metric ?? '')
 
 /** Shorter trials usually play faults at given times, so their figures cannot be scaled to a year. */
 export const fitForYears = 30 * DAY

@@ -1,5 +1,13 @@
-import { type Estimate, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../index.js'
-import { A_YEAR, countIn, isOnData } from './data-loss.js'
+import {
+  countsWrites,
+  type Estimate,
+  type ExpectationResult,
+  INFINITE_LATENCY,
+  isAboutData,
+  traitsOf,
+  type Verdict,
+} from '../../index.js'
+import { A_YEAR, countIn } from './data-loss.js'
 import { durabilityInterval } from './durability.js'
 import { firstOutageInterval, reliabilityInterval } from './first-outage.js'
 import {
@@ -27,14 +35,13 @@ function untilNever({ value, low }: Estimate): string {
   return `${value >= INFINITE_LATENCY ? 'never' : duration(value)} (at least ${duration(low)}, and perhaps never)`
 }
 
-const YEARLY = ['downtime', 'outages', 'false-suspicions']
-
 export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'metric' | 'threshold'>): string {
   if (e.metric === 'first-outage') return firstOutageInterval(value)
   if (e.metric === 'reliability') return reliabilityInterval(value)
   if (e.metric === 'durability') return durabilityInterval(value, e.threshold)
-  if (e.metric === 'lost-writes' || e.metric === 'conflicts')
+  if (countsWrites(e.metric))
     return countIn(value, A_YEAR) + (value.method.includes('one write a second') ? ', at one write a second' : '')
+  const period = traitsOf(e.metric).per === 'year' ? 'a year' : ''
   switch (e.unit) {
     case 'unavailability':
       if (value.value === 0)
@@ -42,12 +49,12 @@ export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'met
       return availabilityInterval(value, e.threshold)
     case 'duration':
       if (e.metric === 'detection' && value.high >= INFINITE_LATENCY) return untilNever(value)
-      return durationInterval(value, YEARLY.includes(e.metric) ? 'a year' : '')
+      return durationInterval(value, period)
     case 'share':
       return shareInterval(value)
     case 'nines':
     case 'count':
-      return numberInterval(value, YEARLY.includes(e.metric) ? 'a year' : '')
+      return numberInterval(value, period)
   }
 }
 
@@ -69,7 +76,7 @@ const SPENT: { readonly [metric: string]: string } = {
 function excess(e: ExpectationResult): string {
   if (e.metric === 'two-at-once' && e.op === '<=' && e.threshold === 0) return 'split brain: two members served at once'
   if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY) return 'too many incidents have no page'
-  if (e.threshold === 0 && e.op === '<=' && isOnData(e)) return ''
+  if (e.threshold === 0 && e.op === '<=' && isAboutData(e)) return ''
   if (e.observed === null || e.threshold === 0) return e.why
   const ratio = e.observed.value / e.threshold
   if (e.unit === 'unavailability') return `${factor(ratio)} times the allowed ${SPENT[e.metric] ?? 'downtime'}`

@@ -1,5 +1,5 @@
 import { formatRounded, YEAR } from '../../../base/units/index.js'
-import { type Estimate, type ExpectationResult, NO_UPPER_BOUND } from '../../index.js'
+import { type Estimate, type ExpectationResult, NO_UPPER_BOUND, traitsOf } from '../../index.js'
 import { durationInterval, grouped, levelText, shareInterval } from './numbers.js'
 
 /** A mean time, which may be far longer than anything that is simulated. */
@@ -24,7 +24,7 @@ export function reliabilityInterval(e: Estimate): string {
 
 /** Whether most first outages are failovers, from a figure with and without them. */
 export function dominateFailovers(metric: string, value: number, without: number): boolean {
-  return metric === 'reliability' ? value < without * without || (value === 0 && without > 0) : without > 2 * value
+  return traitsOf(metric).overPeriod ? value < without * without || (value === 0 && without > 0) : without > 2 * value
 }
 
 export const WITHOUT_FAILOVERS = 'not counting failovers'
@@ -37,7 +37,7 @@ export function firstOutageLines({
   yearWithoutOutage,
   withoutFailovers,
 }: ExpectationResult): string[] {
-  const text = metric === 'reliability' ? reliabilityInterval : firstOutageInterval
+  const text = traitsOf(metric).overPeriod ? reliabilityInterval : firstOutageInterval
   const isOpen = withoutFailovers?.high === NO_UPPER_BOUND && observed?.high !== NO_UPPER_BOUND
   const differs =
     observed && withoutFailovers && (isOpen || dominateFailovers(metric, observed.value, withoutFailovers.value))

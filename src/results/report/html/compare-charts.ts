@@ -1,4 +1,5 @@
 import type { ComparedVariant, CompareResult, Estimate } from '../../index.js'
+import { isAbout, isShownAsDowntime } from '../../index.js'
 import { rangeOf } from '../compare/answer.js'
 import { drawnLimit, placesOf } from '../compare/curve-text.js'
 import { cheapestOf } from '../compare/findings.js'
@@ -62,8 +63,7 @@ export function differenceChart(result: CompareResult): Content {
   if (question === 'target' || all.every(({ estimate }) => estimate.method === 'exact')) return null
   if (all.some(({ estimate }) => !isBounded(estimate.low) || !isBounded(estimate.high))) return null
   // As in the table, a difference of availability is downtime, and that of other unavailabilities changes its sign.
-  const factor =
-    by.metric === 'availability' ? by.length : by.unit === 'unavailability' ? -100 : by.unit === 'share' ? 100 : 1
+  const factor = isShownAsDowntime(by) ? by.length : by.unit === 'unavailability' ? -100 : by.unit === 'share' ? 100 : 1
   const rows = all.map(({ name, estimate, finding }) => ({
     ...{ low: factor * estimate.low, value: factor * estimate.value, high: factor * estimate.high, limit: 0 },
     ...{ label: name, text: splitInterval(differenceText(estimate, by, by.length))[0], isBad: finding === 'worse' },
@@ -75,8 +75,8 @@ export function differenceChart(result: CompareResult): Content {
   })
   const found = better && worse ? sentence`${better} and ${worse}` : (better ?? worse)
   const finding = sentence`${found ?? 'no variant is shown to be better or worse'} than ${nameIn(all[0].to)}`
-  const what = by.metric === 'availability' ? 'downtime' : named(by.text)
-  const isTime = by.metric === 'availability' || by.unit === 'duration'
+  const what = isShownAsDowntime(by) ? 'downtime' : named(by.text)
+  const isTime = isShownAsDowntime(by) || by.unit === 'duration'
   return figure(
     {
       finding: sentenceContent(finding),
@@ -95,7 +95,7 @@ export function differenceChart(result: CompareResult): Content {
 export function costChart(result: CompareResult): Content {
   const table = costTable(result)
   if (table === null) return null
-  const isByCost = result.by.metric === 'cost'
+  const isByCost = isAbout(result.by.metric, 'cost')
   const by = isByCost ? ({ metric: 'availability', unit: 'unavailability', text: 'availability' } as const) : result.by
   const limit = isByCost ? availabilityLimit(result) : limitOf(result)
   const cheapest = cheapestOf(result)?.variant

@@ -1,4 +1,5 @@
 import type { ComparedMetric, CompareResult } from '../../index.js'
+import { countsFailed } from '../../index.js'
 import { valueText } from '../compare/numbers.js'
 import type { Sentence } from '../compare/sentence.js'
 import { tableOf, type VariantTable } from '../compare/tables.js'
@@ -30,7 +31,7 @@ export function variantCells(result: CompareResult, table: VariantTable): Table<
 
 export function scaleFor(by: Pick<ComparedMetric, 'metric' | 'unit'>, values: readonly number[]): Scale {
   const isWide = Math.max(...values) > 20 * Math.min(...values)
-  if (by.unit === 'duration') return (isWide && by.metric === 'latency' ? logDurations : durations)(values)
+  if (by.unit === 'duration') return (isWide && countsFailed(by.metric) ? logDurations : durations)(values)
   const isAvailability = by.unit === 'unavailability'
   if (isAvailability && isWide) return ninesScale(values)
   // Ticks are round, so the zeros at their end go.

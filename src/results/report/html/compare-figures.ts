@@ -1,4 +1,5 @@
 import type { ComparedVariant, CompareResult } from '../../index.js'
+import { isAbout, isShownAsDowntime } from '../../index.js'
 import { cheapestOf, crossingOf, featuredVariant, leadOf } from '../compare/findings.js'
 import {
   amountText,
@@ -65,11 +66,11 @@ function winnerFigure(result: CompareResult): KeyFigure | false {
 
 function valueFigure({ by, level }: CompareResult, variant: ComparedVariant): KeyFigure {
   const { name, estimate, exact } = variant
-  const failed = by.metric === 'imbalance' ? variant.requests?.failed : variant.failed
+  const failed = isAbout(by.metric, 'balance') ? variant.requests?.failed : variant.failed
   const [value, ends] = splitInterval(estimateText(estimate, by))
   return {
     label: html`${named(by.text)}${periodOfValue(by)}`,
-    value: by.metric === 'cost' ? `${value} ${variant.cost?.currency ?? ''}`.trimEnd() : value,
+    value: isAbout(by.metric, 'cost') ? `${value} ${variant.cost?.currency ?? ''}`.trimEnd() : value,
     details: [
       html`for ${named(name)}`,
       exact ? 'exact, by formula' : ends !== '' && `${levelText(level)} CI ${ends}`,
@@ -88,7 +89,7 @@ function leadFigure(result: CompareResult): KeyFigure | false {
     label: html`Lead over ${named(lead.next.name)}`,
     value: finding === 'none' ? 'none found' : size,
     details: [
-      finding !== 'none' && (by.metric === 'availability' ? `less downtime ${by.period}` : periodOf(by).trim()),
+      finding !== 'none' && (isShownAsDowntime(by) ? `less downtime ${by.period}` : periodOf(by).trim()),
       lead.negligible !== null && `negligible: ${lead.negligible}`,
     ],
   }

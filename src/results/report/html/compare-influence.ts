@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3-scale'
 import type { InfluenceResult, SystemView } from '../../index.js'
+import { isShownAsDowntime, traitsOf } from '../../index.js'
 import { distinctInputs, swingOf } from '../compare/equal-inputs.js'
 import {
   influenceAnswer,
@@ -55,7 +56,7 @@ function influenceFigures(result: InfluenceResult): Content {
       ],
     },
     centre !== undefined && {
-      label: by.metric === 'availability' ? capitalized(swingTitle(result)) : named(swingTitle(result)),
+      label: isShownAsDowntime(by) ? capitalized(swingTitle(result)) : named(swingTitle(result)),
       value: swingValue(centre, result),
       details: ['in the middle of all ranges'],
     },
@@ -91,7 +92,7 @@ function swingScale(result: InfluenceResult, values: readonly number[]): Scale {
   const by = shownMetric(result)
   const at = scaleLinear([Math.min(...values), Math.max(...values)], [MARGIN, 100 - MARGIN])
   const [from, to] = [Math.max(0, at.invert(0)), at.invert(100)]
-  const unit = by.metric === 'availability' ? by.length : by.unit === 'duration' ? 1 : null
+  const unit = isShownAsDowntime(by) ? by.length : by.unit === 'duration' ? 1 : null
   const ticks =
     unit === null
       ? scaleLinear([from, to], [0, 1])
@@ -103,8 +104,6 @@ function swingScale(result: InfluenceResult, values: readonly number[]): Scale {
 
 /** A bar below this share of the longest could not be seen. */
 const THINNEST = 0.01
-
-const HIGHER_IS_BETTER = ['nines', 'mean-up', 'goodput', 'first-outage', 'reliability']
 
 /** Null where no input moves the metric, and for results without the ends of the ranges. */
 function tornadoChart(result: InfluenceResult): Content {
@@ -118,7 +117,7 @@ function tornadoChart(result: InfluenceResult): Content {
   const each = inputs.some(({ name }) => name.includes('{'))
     ? ' A row of equal parts shows the effect of one of them.'
     : ''
-  const sign = HIGHER_IS_BETTER.includes(by.metric) ? -1 : 1
+  const sign = traitsOf(by.metric).higherIsBetter ? -1 : 1
   const rows = inputs.map(input => ({
     label: input.name,
     text: swingText({ ...input, ends: input.ends!.toSorted((a, b) => a.value - b.value) }, result),
@@ -130,7 +129,7 @@ function tornadoChart(result: InfluenceResult): Content {
   const isNear =
     target !== undefined && Math.max(least - target.threshold, target.threshold - most) <= 2 * (most - least)
   const limit = isNear ? { value: target.threshold, text: `target ${thresholdText({ ...by, ...target })}` } : null
-  const what = by.metric === 'availability' ? `the ${swingTitle(result)}` : named(swingTitle(result))
+  const what = isShownAsDowntime(by) ? `the ${swingTitle(result)}` : named(swingTitle(result))
   return figure(
     {
       finding: html`${named(inputs[0].name)} moves ${what} from ${rows[0].text}`,

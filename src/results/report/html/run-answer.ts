@@ -1,5 +1,6 @@
 import { printAvailability } from '../../../base/units/index.js'
 import type { ServiceResult, WorkloadResult } from '../../index.js'
+import { isAbout } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { observed } from '../format/expectation.js'
@@ -31,7 +32,7 @@ function factOf(subjects: RunSubjects): Content {
   if (
     first !== undefined &&
     !isPlain &&
-    (first.verdict !== 'pass' || services.length === 0 || first.metric === 'durability')
+    (first.verdict !== 'pass' || services.length === 0 || isAbout(first.metric, 'durability'))
   )
     return html`${named(measureOf(first))}${first.observed === null ? ' has no data' : ` is ${observed(first)}`}`
   const isMet = result.verdict === 'pass'

@@ -1,5 +1,6 @@
 import { printAvailability } from '../../../base/units/index.js'
 import type { Estimate, Note, ServiceResult, SystemView } from '../../index.js'
+import { promisesAvailability } from '../../index.js'
 import { aside, figure, grid, named, notes } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { intervals } from '../drawing/row-charts.js'
@@ -60,9 +61,7 @@ const DECIDED = {
 
 function findingOf(service: ServiceResult, subjects: RunSubjects): Content {
   const { result, targets, period } = subjects
-  const target = shownTargets(targets, [service]).find(
-    ({ subject, metric, op }) => subject === service.id && metric === 'availability' && op.startsWith('>'),
-  )
+  const target = shownTargets(targets, [service]).find(one => one.subject === service.id && promisesAvailability(one))
   const basis = service.forcing
     ? sideRunsText(service.forcing.sideRuns)
     : `${counted(service.outages.count, 'outage')} in ${counted(result.trials.done, 'trial')} of ${duration(result.scenario.horizon)}`

@@ -1,5 +1,6 @@
 import { printAvailability } from '../../../base/units/index.js'
-import type { ExpectationResult, ServiceResult, WorkloadResult } from '../../index.js'
+import type { ExpectationResult, MetricName, ServiceResult, WorkloadResult } from '../../index.js'
+import { isAbout, withMetric } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { type KeyFigure, keyFigures, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -43,7 +44,7 @@ export function runFigures(subjects: RunSubjects): Content {
   const [first] = targets
   if (
     first !== undefined &&
-    (first.verdict !== 'pass' || first.metric === 'durability') &&
+    (first.verdict !== 'pass' || isAbout(first.metric, 'durability')) &&
     !all.some(({ target }) => target === first)
   ) {
     all.unshift(targetFigure(first))
@@ -72,12 +73,10 @@ function serviceFigures(service: ServiceResult, subjects: RunSubjects): (Figure 
 const targetOn = (
   { targets, services }: RunSubjects,
   id: string,
-  metric: string,
+  metric: MetricName,
   quantile = '',
 ): ExpectationResult | undefined =>
-  shownTargets(targets, services).find(
-    one => one.subject === id && one.metric === metric && (quantile === '' || quantileOf(one) === quantile),
-  )
+  withMetric(shownTargets(targets, services), metric, id).find(one => quantile === '' || quantileOf(one) === quantile)
 
 const quantileOf = ({ text }: ExpectationResult): string => /,\s*([\w.]+)\s*\)/.exec(text)?.[1] ?? ''
 
@@ -151,7 +150,7 @@ function monthFigure({ id, months }: Pick<ServiceResult, 'id' | 'months'>, subje
   const target = targetOn(subjects, id, 'months-broken')
   if (broken === 0)
     return { label, target, value: 'None seen', details: [`${counted(total, 'month')} stayed within the error budget`] }
-  const isMet = ['availability', 'request-availability'].some(
+  const isMet = (['availability', 'request-availability'] as const).some(
     metric => targetOn(subjects, id, metric)?.verdict === 'pass',
   )
   const details = [`A bad month exceeds the error budget.${isMet ? ' The SLO is for the average.' : ''}`]

@@ -1,4 +1,12 @@
-import type { ExpectationResult, RunResult, ServiceResult, SystemView, WorkloadResult } from '../../index.js'
+import type {
+  ExpectationResult,
+  MetricName,
+  RunResult,
+  ServiceResult,
+  SystemView,
+  WorkloadResult,
+} from '../../index.js'
+import { isAbout, withMetric } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { decisive } from '../format/expectation.js'
@@ -55,7 +63,7 @@ export function subjectsOf(given: RunResult, system: SystemView | undefined): Ru
   const down = services.filter(({ downtime }) => downtime > 0)
   const charted = down.filter((one, i) => i === 0 || targeted.includes(one) || !isNeeded(one))
   const tops = system === undefined ? [] : result.services.filter(one => !isNeeded(one))
-  const isTargetOnImbalance = targets[0]?.metric === 'imbalance'
+  const isTargetOnImbalance = isAbout(targets[0]?.metric, 'balance')
   return {
     result,
     system,
@@ -74,9 +82,9 @@ export function subjectsOf(given: RunResult, system: SystemView | undefined): Ru
 function asJudged<T extends ServiceResult | WorkloadResult>(
   one: T,
   targets: readonly ExpectationResult[],
-  metric: string,
+  metric: MetricName,
 ): T {
-  const judged = targets.find(target => target.subject === one.id && target.metric === metric)?.observed
+  const judged = withMetric(targets, metric, one.id).at(0)?.observed
   return judged ? { ...one, unavailability: judged } : one
 }
 

@@ -1,4 +1,5 @@
-import type { FaultTreeResult, SolvedService, SolveResult, SystemView } from '../../index.js'
+import type { FaultTreeResult, MetricName, SolvedService, SolveResult, SystemView } from '../../index.js'
+import { isAbout, withMetric } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { aside, figure, keyFigures, named, notes, section } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
@@ -8,7 +9,7 @@ import { money } from '../format/money.js'
 import { duration, percent } from '../format/numbers.js'
 import { targetsText } from '../run/brief.js'
 import { causeGroups } from '../run/causes.js'
-import { isOnDurability, solvedDurabilitySections } from '../run/durability-facts.js'
+import { solvedDurabilitySections } from '../run/durability-facts.js'
 import { qualifierOf, shownTargets } from '../run/maintenance.js'
 import { mainCauses } from '../run/ranking.js'
 import { MOST_RISKS, riskTableOf } from '../run/risks.js'
@@ -97,7 +98,7 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
   const { id, total, leftOut } = service
   const [lost] = service.losses?.time.value ? lossFacts(service) : []
   const [target] = targetsOf(result)
-  if (isOnDurability(target) && target.observed !== null)
+  if (isAbout(target.metric, 'durability') && target.observed !== null)
     return html`The durability of ${named(target.subject)} is ${solvedText(target)}`
   if (leftOut.length > 0 && total === 0) return html`Formulas cover no cause of downtime of ${named(id)}`
   return html`The availability of ${named(id)} is ${shortAvailability(service)}${qualifierOf(service)}${lost !== undefined && `; lost writes: ${lost.value}`}`
@@ -106,8 +107,8 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
 function figuresOf(service: SolvedService, result: SolveResult): Content {
   const { id, total, unavailability, leftOut, outages, failover } = service
   const period = periodOf(result)
-  const targetOn = (metric: string) => {
-    const found = shownTargets(targetsOf(result), [service]).find(one => one.subject === id && one.metric === metric)
+  const targetOn = (metric: MetricName) => {
+    const found = withMetric(shownTargets(targetsOf(result), [service]), metric, id).at(0)
     return found?.verdict === 'not-solved' ? undefined : found && { ...found, verdict: found.verdict }
   }
   const exactness =

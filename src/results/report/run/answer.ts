@@ -1,12 +1,12 @@
 import type { ExpectationResult, Note, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
+import { isAbout, isAboutData, promisesAvailability } from '../../index.js'
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
-import { isOnData } from '../format/data-loss.js'
 import { observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
 import { byUrgency, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsText, withFewPasses } from './brief.js'
 import { explainData, holderOf, isReplicated, losesWrites } from './data-facts.js'
-import { explainDurability, isOnDurability, lossRisks } from './durability-facts.js'
+import { explainDurability, lossRisks } from './durability-facts.js'
 import { type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
@@ -36,7 +36,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   // A target on data says nothing of the availability.
   const timed = new Set(
     entries.flatMap(({ subject, target }) =>
-      subject && !isOnData(target) && !isOnDurability(target) ? [subject] : [],
+      subject && !isAboutData(target) && !isAbout(target?.metric, 'durability') ? [subject] : [],
     ),
   )
   const others = format === 'text' && !details ? firstOf(othersOf(result, timed), LIST_COLUMNS) : ''
@@ -58,16 +58,15 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
 /** A service and a workload may have the same name, so the metric decides. */
 export function subjectOf(target: ExpectationResult, result: RunResult): Subject | undefined {
   const { metric, subject } = target
-  if (isOnData(target)) return holderOf(target, result)
-  const isAboutRequests = ['request-availability', 'goodput', 'latency'].includes(metric)
+  if (isAboutData(target)) return holderOf(target, result)
+  const isAboutRequests = isAbout(metric, 'requests', 'latency')
   const [workload, service] = [result.workloads, result.services].map((all: readonly Subject[]) =>
     all.find(({ id }) => id === subject),
   )
   if (isAboutRequests) return workload
-  if (metric === 'good-minutes') return workload ?? service
-  if (metric === 'months-broken' || metric === 'years-broken') return service ?? workload
-  const isAboutDetector = metric === 'detection' || metric === 'false-suspicions'
-  return isAboutDetector ? undefined : service
+  if (isAbout(metric, 'minutes')) return workload ?? service
+  if (isAbout(metric, 'periods')) return service ?? workload
+  return isAbout(metric, 'detector') ? undefined : service
 }
 
 function targetEntries(result: RunResult): Entry[] {
@@ -121,15 +120,15 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
   return entries.map(({ row, subject, target }) => {
     const isWanted = hasMiss ? row.verdict !== 'pass' : done.size + ofData.size + ofDurability.size === 0
     if (subject === undefined || !isWanted) return row
-    if (isOnDurability(target) && !isWorkload(subject)) {
+    if (isAbout(target?.metric, 'durability') && !isWorkload(subject)) {
       if (subject.durability === undefined || ofDurability.has(subject)) return row
       ofDurability.add(subject)
       return { ...row, ...explainDurability(subject.durability, context.format === 'text' && !context.details) }
     }
-    if (isOnData(target) && !isWorkload(subject) && isReplicated(subject)) {
+    if (isAboutData(target) && !isWorkload(subject) && isReplicated(subject)) {
       const explanation = ofData.has(subject) ? null : explainData(subject, context.result, target!)
       if (explanation === null || explanation.lines.length + explanation.blocks.length === 0) return row
-      if (target!.metric !== 'stale-reads') ofData.add(subject)
+      if (!isAbout(target!.metric, 'stale-reads')) ofData.add(subject)
       return { ...row, ...explanation }
     }
     // Its causes are shown once, but each way of counting has its own figures.
@@ -144,7 +143,7 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
     // The line with the error budget has the same ratio, and the line on a split brain the same words.
     const isRepeated =
       row.verdict === 'fail' &&
-      (target?.metric === 'two-at-once' || (target?.metric === 'availability' && target.op.startsWith('>')))
+      (target?.metric === 'two-at-once' || (target !== undefined && promisesAvailability(target)))
     return { ...row, ...explanation, why: isRepeated ? '' : row.why }
   })
 }

@@ -4,11 +4,13 @@ import { type Calendar, yearLength } from '../../../base/units/index.js'
 import type {
   Estimate,
   ExpectationResult,
+  MetricName,
   ReplicationResult,
   RunResult,
   ServiceResult,
   WorstLoss,
 } from '../../index.js'
+import { isAbout, withMetric } from '../../index.js'
 import { type ExpectationRow, type Fact, factsBlock, type HeadlineLine, type Ranking } from '../document/blocks.js'
 import { amountOf, amountText, type CountPeriod, countIn, countPeriodOf, rpoText } from '../format/data-loss.js'
 import { quantileText } from '../format/durations.js'
@@ -26,7 +28,7 @@ export const losesWrites = ({ replication }: ServiceResult): boolean =>
 
 /** The service whose data a target is about. */
 export const holderOf = ({ metric, subject }: ExpectationResult, { services }: RunResult): ServiceResult | undefined =>
-  (metric === 'stale-reads'
+  (isAbout(metric, 'stale-reads')
     ? services.find(({ replication }) => replication?.reads.some(({ workload }) => workload === subject))
     : undefined) ?? services.find(({ id }) => id === subject)
 
@@ -67,8 +69,8 @@ const MOST_LINES = 4
 export function dataLines(result: RunResult): HeadlineLine[] {
   const all = result.services.filter(isReplicated)
   const room = MOST_LINES - all.filter(losesWrites).length
-  const isJudged = (service: ServiceResult, metric: string): boolean =>
-    result.expectations.some(target => target.metric === metric && holderOf(target, result) === service)
+  const isJudged = (service: ServiceResult, metric: MetricName): boolean =>
+    withMetric(result.expectations, metric).some(target => holderOf(target, result) === service)
   const lines = all.flatMap(service => {
     const { conflicts, reads } = service.replication
     const stale = reads.reduce((sum, one) => sum + one.stale, 0) / reads.reduce((sum, one) => sum + one.answered, 0)
@@ -181,7 +183,7 @@ export function explainData(
 ): Required<Pick<ExpectationRow, 'lines' | 'blocks'>> {
   const { replication } = service
   const isMissed = target.verdict === 'fail' && target.op.startsWith('<')
-  if (target.metric === 'stale-reads')
+  if (isAbout(target.metric, 'stale-reads'))
     return { lines: [], blocks: isMissed ? [remedy(remedyForStale(replication))] : [] }
   const fellBack = fallBackFacts(service, result)
   if (!losesWrites(service)) {

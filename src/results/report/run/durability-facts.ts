@@ -8,6 +8,7 @@ import type {
   SolvedDurability,
   SolveResult,
 } from '../../index.js'
+import { isAbout } from '../../index.js'
 import {
   type Block,
   type ExpectationRow,
@@ -25,8 +26,6 @@ import { causeRanking } from './cause-rankings.js'
 type Explanation = Required<Pick<ExpectationRow, 'lines' | 'blocks'>>
 
 const MOST_CAUSES = { brief: 3, whole: 10 }
-
-export const isOnDurability = (target?: { readonly metric: string }): boolean => target?.metric === 'durability'
 
 /** Each loss counts for the erasure that completed it. */
 function causesBlock(causes: readonly ErasureCause[], isBrief: boolean): Block {
@@ -136,7 +135,8 @@ export function solvedDurabilitySections(
 
 /** Losses that no target asks about stand beside the verdict. */
 export function lossRisks({ id, durability }: Holder<DurabilityResult>, { expectations }: RunResult): string[] {
-  if (!durability?.losses || expectations.some(one => isOnDurability(one) && one.subject === id)) return []
+  if (!durability?.losses || expectations.some(one => isAbout(one.metric, 'durability') && one.subject === id))
+    return []
   return [
     `erasures destroyed data ${durability.losses === 1 ? 'once' : `${grouped(durability.losses)} times`}, in all trials`,
   ]
@@ -148,7 +148,7 @@ const MOST_UNTARGETED = 3
 export const untargetedDurability = ({ services, expectations }: SolveResult): Fact[] =>
   services
     .flatMap(({ id, durability }) => (durability?.loss.value ? [{ id, loss: durability.loss }] : []))
-    .filter(({ id }) => !expectations.some(one => isOnDurability(one) && one.subject === id))
+    .filter(({ id }) => !expectations.some(one => isAbout(one.metric, 'durability') && one.subject === id))
     .sort((a, b) => b.loss.value - a.loss.value)
     .slice(0, MOST_UNTARGETED)
     .map(({ id, loss }, i) => ({ label: i === 0 ? 'durability' : '', value: `${id} ${solvedDurabilityText(loss)}` }))

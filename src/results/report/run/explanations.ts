@@ -1,6 +1,7 @@
 import { operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
 import type { Advice, ExpectationResult, PhaseTimes, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
+import { demandsGood, isAbout } from '../../index.js'
 import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
 import { phasesText } from '../format/durations.js'
@@ -130,11 +131,10 @@ const ignoresWaits = (service: ServiceResult, advice: Advice): boolean =>
   isMostlyWaiting(service) && !shortensWaits(adviceRows(advice, MOST_ROWS))
 
 /** Without advice from formulas: the setting that owns a slow failover, or else the remedy for the longest phase. */
-function remedyOf(service: ServiceResult, { metric, op, unit }: ExpectationResult): Block | false {
-  if (metric === 'first-outage' || metric === 'reliability') return false
-  const isHigherBetter = unit === 'unavailability' || unit === 'nines' || metric === 'mean-up'
+function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Block | false {
+  if (isAbout(metric, 'first-outage')) return false
   // A target may also demand that a design is bad, and no remedy helps with that.
-  if (op.startsWith('>') !== isHigherBetter) return false
+  if (!demandsGood({ metric, op })) return false
   // These count outages, so their lengths do not matter.
   if (['outages', 'mean-up', 'degraded', 'imbalance', 'time-to-decide'].includes(metric)) return false
   const phases = CHARGE_PHASES.filter(phase => metric !== 'failover' || (phase !== 'repair' && phase !== 'spare'))

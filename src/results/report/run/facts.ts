@@ -8,6 +8,7 @@ import type {
   ServiceResult,
   WorkloadResult,
 } from '../../index.js'
+import { withMetric } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { fitForYears } from '../format/data-loss.js'
 import { phasesText, quantileText, simulatedTime } from '../format/durations.js'
@@ -46,7 +47,7 @@ export function periodOf({ scenario, services, expectations }: RunResult): Repor
   if (horizon < fitForYears)
     return { text: `in a trial of ${formatDuration(horizon)}`, length: horizon, isTrial: true, year }
   const budget = services.find(service => service.budget !== null)?.budget
-  if (!budget || expectations.some(({ metric }) => metric === 'downtime'))
+  if (!budget || withMetric(expectations, 'downtime').length > 0)
     return { text: 'a year', length: year, isTrial: false, year }
   return { text: `a ${budget.window}`, length: budget.windowLength, isTrial: false, year }
 }

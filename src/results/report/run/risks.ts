@@ -1,7 +1,6 @@
-/** Causes as a table of risks: the bad minutes of each in a year, and its share of the error budget. */
-import { exp } from '../../../base/numerics/index.js'
 import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
 import type { ExpectationResult, ServiceResult } from '../../index.js'
+import { unavailabilityAllowedBy } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 import { grouped, percent } from '../format/numbers.js'
 import { type CauseGroup, causeGroups } from './causes.js'
@@ -44,12 +43,9 @@ export function riskTableOf(
   if (!causes.equalCauses?.some(({ fault }) => fault?.share !== undefined)) return null
   const year = yearLength(result.scenario.calendar as Calendar)
   const minutes = (unavailability * year) / MINUTE
-  const allowed = result.expectations.flatMap(({ metric, subject, op, threshold }) => {
-    if (subject !== id) return []
-    if (metric === 'downtime' && op.startsWith('<')) return [threshold / MINUTE]
-    return (metric === 'availability' || metric === 'nines') && op.startsWith('>')
-      ? [((metric === 'nines' ? exp(-threshold * Math.LN10) : threshold) * year) / MINUTE]
-      : []
+  const allowed = result.expectations.flatMap(target => {
+    const share = target.subject === id ? unavailabilityAllowedBy(target, year) : null
+    return share === null ? [] : [(share * year) / MINUTE]
   })
   const budget = allowed.length > 0 && Math.min(...allowed) > 0 ? Math.min(...allowed) : null
   const all = causeGroups(causes)

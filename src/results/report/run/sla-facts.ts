@@ -1,6 +1,7 @@
 /** Words for the months of requests, and for bad minutes. */
 import { type Calendar, inPercent, MINUTE, monthLength } from '../../../base/units/index.js'
 import type { ExpectationResult, RunResult, ServiceResult, SlaResult, WorkloadResult } from '../../index.js'
+import { isAbout } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { factor, inUnit } from '../format/expectation.js'
 import { grouped, percent, shareText, threeDigits } from '../format/numbers.js'
@@ -21,7 +22,7 @@ export const badWhen = (errorShare: number): string =>
 
 /** What stands under a target on good minutes, or on the months or years that they or requests decide. */
 export function slaLines(subject: Subject, target: ExpectationResult | undefined, result: RunResult): string[] {
-  const isOfPeriods = target?.metric === 'months-broken' || target?.metric === 'years-broken'
+  const isOfPeriods = isAbout(target?.metric, 'periods')
   const slas = isOfPeriods
     ? judgedSlas(subject)
     : (subject.slas ?? []).filter(({ errorShare }) => errorShare !== undefined && errorShare === target?.errorShare)

@@ -1,11 +1,11 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { ExpectationResult, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
+import { isAbout, isAboutData } from '../../index.js'
 import { verdictLine } from '../document/headline.js'
 import type { RefusedFile } from '../document/junit.js'
 import type { TextOptions } from '../document/page.js'
 import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
-import { isOnData } from '../format/data-loss.js'
 import { decisive, observed, verdictOf } from '../format/expectation.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
 import { figureOf, riskLines, risksText, subjectOf } from './answer.js'
@@ -75,11 +75,11 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
 }
 
 function mainCause(subject: ServiceResult | WorkloadResult, target: ExpectationResult): string {
-  if (target.metric === 'stale-reads') return ''
+  if (isAbout(target.metric, 'stale-reads')) return ''
   const [row] = (
     'requests' in subject
       ? requestCauseRanking(subject, Infinity)
-      : isOnData(target) && isReplicated(subject)
+      : isAboutData(target) && isReplicated(subject)
         ? lossRanking(subject, Infinity)
         : causeRanking(subject, Infinity)
   ).rows

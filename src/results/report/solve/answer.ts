@@ -1,10 +1,12 @@
 import { type Calendar, monthLength, yearLength } from '../../../base/units/index.js'
 import {
-  limitsDowntime,
+  isAbout,
   limitsLosses,
+  promisesAvailability,
   type SolvedExpectation,
   type SolvedService,
   type SolveResult,
+  withMetric,
 } from '../../index.js'
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
@@ -21,7 +23,7 @@ import {
   targetsText,
   withFewPasses,
 } from '../run/brief.js'
-import { explainSolvedDurability, isOnDurability, untargetedDurability } from '../run/durability-facts.js'
+import { explainSolvedDurability, untargetedDurability } from '../run/durability-facts.js'
 import { shownTargets } from '../run/maintenance.js'
 import { MOST_RISKS, riskRanking, riskTableOf } from '../run/risks.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
@@ -74,9 +76,7 @@ export function mainServices(result: SolveResult): SolvedService[] {
 /** `5.6 times the error budget of 4m 19s`; empty without a target on the availability. */
 export function budgetText(service: SolvedService, result: SolveResult): string {
   const { id, total } = service
-  const targets = shownTargets(result.expectations, [service]).filter(
-    e => e.subject === id && e.metric === 'availability' && limitsDowntime(e),
-  )
+  const targets = shownTargets(result.expectations, [service]).filter(e => e.subject === id && promisesAvailability(e))
   const allowed = Math.min(...targets.map(({ threshold }) => threshold))
   if (targets.length === 0 || allowed === 0) return ''
   const share = total > allowed ? `${factor(total / allowed)} times` : `${percent(total, allowed)} of`
@@ -102,9 +102,10 @@ export function answerOf(
     ...targets.map(target => ({
       row: targetRow(target),
       isOfLosses: limitsLosses(target),
-      durability: isOnDurability(target) && result.services.find(({ id }) => id === target.subject)?.durability,
+      durability:
+        isAbout(target.metric, 'durability') && result.services.find(({ id }) => id === target.subject)?.durability,
       service:
-        target.verdict === 'not-solved' || isOnDurability(target)
+        target.verdict === 'not-solved' || isAbout(target.metric, 'durability')
           ? undefined
           : main.find(({ id }) => id === target.subject),
     })),
@@ -136,7 +137,8 @@ export function answerOf(
     LIST_COLUMNS,
   )
   const label =
-    targets.length === 0 || others.some(({ id }) => targets.some(e => e.subject === id && !isOnDurability(e)))
+    targets.length === 0 ||
+    others.some(({ id }) => targets.some(e => e.subject === id && !isAbout(e.metric, 'durability')))
       ? 'others'
       : 'no target'
   return {
@@ -184,7 +186,7 @@ function explanationOf(
   const down = `down ${downtimeText(service, periodOf(result))}`
   const most = format === 'text' && !details ? MOST_RISKS.brief : MOST_RISKS.whole
   const risks = riskTableOf(service.id, asCausesOfRun(service), service.total, result, most)
-  const isAsked = result.expectations.some(e => e.metric === 'months-broken' && e.subject === service.id)
+  const isAsked = withMetric(result.expectations, 'months-broken', service.id).length > 0
   const often = [outagesText(service), isAsked ? '' : monthsText(service)].filter(Boolean)
   const joined = often.join('; ')
   const omitted = details ? leftOut.join('; ') : firstOf(leftOut, LIST_COLUMNS)

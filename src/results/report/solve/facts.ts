@@ -1,5 +1,6 @@
 import { formatAvailability, formatNines, nines } from '../../../base/units/index.js'
 import type { Change, GroupImportance, SolvedExpectation, SolvedService } from '../../index.js'
+import { countsWrites, isAbout, isAboutFirstOutage } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'
@@ -188,8 +189,7 @@ function valueText(e: SolvedExpectation): string {
   if (e.metric === 'durability')
     return solvedDurabilityText({ value: e.observed, low: e.low!, high: e.high }, e.verdict === 'unknown')
   if (e.metric === 'first-outage' && e.high === null) return e.low === 0 ? 'unknown' : `at least ${inUnit(e.low!, e)}`
-  if (e.low === 0 && e.high !== null && e.high > 0 && (e.metric === 'first-outage' || e.metric === 'reliability'))
-    return `at most ${inUnit(e.high, e)}`
+  if (e.low === 0 && e.high !== null && e.high > 0 && isAboutFirstOutage(e)) return `at most ${inUnit(e.high, e)}`
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
     if (e.verdict !== 'unknown' || e.low === null || e.high === null)
@@ -210,11 +210,11 @@ function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExp
     case 'duration':
       return metric === 'first-outage' ? longTime(value) : duration(value)
     case 'share':
-      if (metric === 'reliability' || metric.endsWith('-broken'))
+      if (isAbout(metric, 'first-outage', 'periods'))
         return chanceValue(value, full ? 4 : digitsOf({ value, low: low!, high }))
       return shareInterval(exactly(value))
     default:
-      if (metric === 'lost-writes' || metric === 'conflicts') return amountText(value)
+      if (countsWrites(metric)) return amountText(value)
       return numberInterval(exactly(value))
   }
 }

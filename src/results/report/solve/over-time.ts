@@ -1,5 +1,6 @@
 /** The first outage and the months over the budget, by formulas. */
 import type { SolvedExpectation, SolvedFigure, SolvedService } from '../../index.js'
+import { traitsOf } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { dominateFailovers, longTime, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
 
@@ -47,7 +48,7 @@ export function solvedFirstOutageLines({
   withoutFailovers,
 }: SolvedExpectation): string[] {
   const differs = observed !== null && withoutFailovers && dominateFailovers(metric, observed, withoutFailovers.value)
-  const text = metric === 'reliability' ? chanceText : timeText
+  const text = traitsOf(metric).overPeriod ? chanceText : timeText
   return [
     ...(yearWithoutOutage ? [`${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}`] : []),
     ...(differs ? [`${WITHOUT_FAILOVERS}: ${text(withoutFailovers)}`] : []),

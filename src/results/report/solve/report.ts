@@ -1,5 +1,6 @@
 import { type Calendar, describeCalendar } from '../../../base/units/index.js'
 import type { GroupImportance, SolvedService, SolveResult } from '../../index.js'
+import { isAbout } from '../../index.js'
 import { type Block, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
 import { verdictLine } from '../document/headline.js'
 import type { TextOptions } from '../document/page.js'
@@ -13,7 +14,7 @@ import { kindText } from '../format/service-kind.js'
 import { CUT_SHORT, effectText } from '../run/advice.js'
 import { totalLine } from '../run/brief.js'
 import { causeGroups } from '../run/causes.js'
-import { isOnDurability, solvedDurabilitySections } from '../run/durability-facts.js'
+import { solvedDurabilitySections } from '../run/durability-facts.js'
 import { answerOf, figureRow, mainServices, periodOf, targetsOf } from './answer.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { distinctChanges } from './changes.js'
@@ -66,7 +67,8 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   const row = target
     ? { text: target.text.replace(/\).*/s, ')'), value: solvedText(target) }
     : service && figureRow(service)
-  const [cause] = service === undefined || isOnDurability(target) ? [] : causeGroups(asCausesOfRun(service))
+  const [cause] =
+    service === undefined || isAbout(target?.metric, 'durability') ? [] : causeGroups(asCausesOfRun(service))
   const open = result.expectations.filter(({ verdict }) => verdict === 'not-solved').length
   const parts = [
     row && `${row.text} ${row.value}`,

@@ -6,6 +6,7 @@ import {
   hasLeader,
   longestOf,
   type Measure,
+  periodAsked,
   type Scenario,
   servicesNeeded,
   warningsOf,
@@ -36,8 +37,8 @@ export interface FirstOutagePlan {
   readonly questions: readonly FirstOutageQuestion[]
 }
 
-export function questionOf({ calendar }: Scenario, measure: Measure): FirstOutageQuestion {
-  const period = measure.metric === 'reliability' ? (measure.period ?? yearLength(calendar)) : 0
+export function questionOf(scenario: Scenario, measure: Measure): FirstOutageQuestion {
+  const period = periodAsked(measure, scenario) ?? 0
   return { minLength: measure.minLength ?? 0, period, withFailovers: true }
 }
 

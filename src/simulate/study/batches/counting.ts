@@ -1,5 +1,7 @@
 /** Counts in a batch what only a whole trial shows: lengths, months and years, and the worst of each kind. */
 import { failoverSteps } from '../../../algorithms/protocols/index.js'
+import type { MetricName } from '../../../results/index.js'
+import { withMetric } from '../../../results/index.js'
 import { allowedShare, errorSharesOf, objectivesOf, type SlaSubject } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
@@ -131,8 +133,8 @@ function countLengths(counted: CountedInBatch, one: ServiceOrBatch): void {
 }
 
 function nothingCounted({ scenario }: Plan): CountedInBatch {
-  const lengthsFor = (metric: string, edges: readonly number[] = []) => {
-    const thresholds = scenario.expectations.flatMap(target => (target.metric === metric ? [target.threshold] : []))
+  const lengthsFor = (metric: MetricName, edges: readonly number[] = []) => {
+    const thresholds = withMetric(scenario.expectations, metric).map(({ threshold }) => threshold)
     return noLengths([...new Set([...edges, ...thresholds])].sort((a, b) => a - b))
   }
   return {

@@ -1,4 +1,5 @@
 import { mean } from '../../../base/laws/index.js'
+import { promisesAvailability } from '../../../results/index.js'
 import { horizonOf, leadService, type Scenario } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -22,7 +23,7 @@ export function watchedServices(scenario: Scenario): number[] {
 export function objectiveOf(scenario: Scenario, s: number): number | null {
   const { id } = scenario.services[s]
   const promised = scenario.expectations
-    .filter(e => e.metric === 'availability' && e.subject === id && e.op.startsWith('>') && !e.unplanned)
+    .filter(e => promisesAvailability(e) && e.subject === id && !e.unplanned)
     .map(e => e.threshold)
   return promised.length === 0 ? null : Math.min(...promised)
 }

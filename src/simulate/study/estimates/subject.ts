@@ -1,12 +1,6 @@
-import {
-  allDetectors,
-  dataSubjectOf,
-  isAboutData,
-  type Measure,
-  metrics,
-  type Scenario,
-  type SubjectKind,
-} from '../../../scenario/index.js'
+import type { SubjectKind } from '../../../results/index.js'
+import { isAboutData } from '../../../results/index.js'
+import { allDetectors, dataSubjectOf, type Measure, metrics, type Scenario } from '../../../scenario/index.js'
 
 /** The subject of an expectation: its kind, and its index among those of that kind. */
 export interface MetricSubject {

@@ -4,7 +4,8 @@ import { log1p, sum } from '../../../base/numerics/index.js'
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { YEAR, yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { isAboutFirstOutage, type Measure } from '../../../scenario/index.js'
+import { isAbout } from '../../../results/index.js'
+import type { Measure } from '../../../scenario/index.js'
 import {
   compile,
   type ForcingGoal,
@@ -26,8 +27,7 @@ export interface ForcedFirst extends ForcedOutages {
 /** By `firstKeyOf`: the side runs of a metric, or why they have not given it. */
 export type ForcedFirsts = ReadonlyMap<string, ForcedFirst | string>
 
-export const isAboutFirstEvent = (measure: Measure): boolean =>
-  measure.metric === 'durability' || isAboutFirstOutage(measure)
+export const isAboutFirstEvent = (measure: Measure): boolean => isAbout(measure.metric, 'durability', 'first-outage')
 
 export const firstKeyOf = ({ metric, subject, period, minLength }: Measure): string =>
   JSON.stringify([metric, subject, period, minLength])
@@ -50,7 +50,7 @@ const figureOf = ({ of }: ForcingGoal): ForcedFigure => (of === 'losses' ? 'lost
 function goalOf(plan: Plan, measure: Measure): Required<ForcingGoal> | string {
   const { calendar, horizon, spares = [], crews = [] } = plan.scenario
   const service = subjectOf(plan.scenario, measure).place
-  if (measure.metric === 'durability')
+  if (isAbout(measure.metric, 'durability'))
     return { service, of: 'losses', first: { period: yearLength(calendar), hasOvertime: false } }
   const { period, minLength } = questionOf(plan.scenario, measure)
   // The few long ones among frequent short outages, such as slow failovers, would be missed.

@@ -4,6 +4,7 @@ import { equilibriumSurvival, type Law, mean, quantile, survivalQuantile } from 
 import { lowerBound, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
+import { isAbout } from '../../../results/index.js'
 import { withMarginsOfRates } from '../../../scenario/consistency/index.js'
 import {
   type DataSubject,
@@ -90,8 +91,8 @@ function hasRandomTimes(plan: Plan, s: number): boolean {
 
 /** Why a metric of data is zero whatever fails; null if it need not be. */
 export function whyNone(plan: Plan, metric: string, s: number): string | null {
-  if (metric === 'conflicts') return whyNoConflict(plan.scenario.services[s])
-  return (metric === 'stale-reads' ? whyNoStaleRead : whyNoLoss)(plan, s)
+  if (isAbout(metric, 'conflicts')) return whyNoConflict(plan.scenario.services[s])
+  return (isAbout(metric, 'stale-reads') ? whyNoStaleRead : whyNoLoss)(plan, s)
 }
 
 /** Whether further trials may show a metric of data that was zero so far. */
@@ -123,7 +124,7 @@ function totalOf(study: StudyTrials, s: number, counts: Counts, level: number): 
   const tallies = talliesOf(study, s)!
   const { metric } = counts
   // Stale reads may follow from rates although the rest is counted. They are not whole then.
-  const isWhole = metric !== 'stale-reads' || counts.trials.every(Number.isInteger)
+  const isWhole = !isAbout(metric, 'stale-reads') || counts.trials.every(Number.isInteger)
   if ((isWhole && tallies.every(({ counted }) => counted)) || whyNone(study.plan, metric, s) !== null) return found
   const all = counts.among ?? sum(tallies.map(({ acknowledged }) => acknowledged))
   const { low, high, because } = withMarginsOfRates(study.plan.scenario, s, metric, [found.low, found.high], all)

@@ -1,14 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { nines, yearLength } from '../../../base/units/index.js'
-import type { Estimate } from '../../../results/index.js'
-import {
-  dataSubjectOf,
-  type Measure,
-  type MetricName,
-  metrics,
-  objectivesOf,
-  pagerAt,
-} from '../../../scenario/index.js'
+import type { Estimate, MetricName } from '../../../results/index.js'
+import { dataSubjectOf, type Measure, metrics, objectivesOf, pagerAt } from '../../../scenario/index.js'
 import { startsDown, trialCount } from '../estimates/batch.js'
 import { decisionsOf, failoversOf, lossWindowsOf, numberOf } from '../estimates/durations.js'
 import * as estimates from '../estimates/index.js'

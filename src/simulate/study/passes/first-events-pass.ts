@@ -1,5 +1,6 @@
 /** Importance sampling after the trials, for the targets on durability and first outages that they leave open. */
 import type { Estimate } from '../../../results/index.js'
+import { isAbout } from '../../../results/index.js'
 import type { Expectation, Measure } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -68,15 +69,14 @@ export const areApart = (a: Estimate, b: Estimate): boolean => a.low > b.high ||
 export function mayForceFirst(plan: Plan, measure: Measure): boolean {
   const s = subjectOf(plan.scenario, measure).place
   if (plan.scenario.fidelity === 'full') return false
-  return measure.metric === 'durability' ? whyDurable(plan, s) === null : failingOfService(plan, s) === 'random'
+  return isAbout(measure.metric, 'durability') ? whyDurable(plan, s) === null : failingOfService(plan, s) === 'random'
 }
 
 function isLeftOpen(study: StudyTrials, target: Expectation): boolean {
   const s = subjectOf(study.plan.scenario, target).place
-  const seen =
-    target.metric === 'durability'
-      ? total(durabilityTallies(study, s), ({ lost }) => lost)
-      : firstOutagesSeen(study, s, target)
+  const seen = isAbout(target.metric, 'durability')
+    ? total(durabilityTallies(study, s), ({ lost }) => lost)
+    : firstOutagesSeen(study, s, target)
   return (
     seen < enoughOutages && mayForceFirst(study.plan, target) && verdictOn(study, target).result.verdict === 'unknown'
   )

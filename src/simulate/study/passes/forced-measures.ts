@@ -2,6 +2,7 @@
 import { normalQuantile, sum } from '../../../base/numerics/index.js'
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
+import { isAbout } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -58,11 +59,11 @@ export function obstacleToMeasure(plan: Plan, measure: Measure): string | null {
 export function rareShareOf(plan: Plan, measure: Measure, trials: number): number {
   const { horizon, calendar } = plan.scenario
   const s = subjectOf(plan.scenario, measure).place
-  if (measure.metric === 'durability') {
+  if (isAbout(measure.metric, 'durability')) {
     const years = trials * Math.max(1, horizon / yearLength(calendar))
     return Number((durabilityByFormula(plan, s)?.loss.value ?? 0) * years < enoughOutages)
   }
-  const isOnTime = ['availability', 'nines', 'downtime'].includes(measure.metric)
+  const isOnTime = isAbout(measure.metric, 'uptime')
   // What the horizon cuts off stays unknown with side runs too. It does not concern a first outage.
   const all = causes.outages(plan, s).filter(({ cutOff }) => !(cutOff && isAboutFirstEvent(measure)))
   const weightOf = (some: readonly MissedCause[]): number =>

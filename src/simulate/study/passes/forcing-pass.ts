@@ -2,6 +2,7 @@
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { DAY } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
+import { isAbout } from '../../../results/index.js'
 import { leadService } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { manyTrials } from '../estimates/index.js'
@@ -114,7 +115,7 @@ function isEnough(plain: StudyTrials, s: number, found: ForcedOutages, precision
   const study = { ...plain, forced: new Map([[s, found]]) }
   const seen = { ...study, seenOnly: true }
   const targets = targetsToForce(plain.plan, s)
-  const figures = targets.some(({ metric }) => metric === 'outages') ? [forcedShare, forcedRate] : [forcedShare]
+  const figures = targets.some(({ metric }) => isAbout(metric, 'outages')) ? [forcedShare, forcedRate] : [forcedShare]
   if (figures.some(of => relativeHalfWidth(of(seen, found, 0.95)) > precision)) return false
   return targets.every(
     target => verdictOn(seen, { ...target, level: Math.max(STRICT, target.level) }).result.verdict !== 'unknown',

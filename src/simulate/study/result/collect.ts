@@ -2,6 +2,7 @@ import { histogramTable } from '../../../base/statistics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import {
   type ComponentResult,
+  countsFailed,
   type DetectionResult,
   type Estimate,
   type ExpectationResult,
@@ -71,7 +72,7 @@ export function collect(
     : []
   const calls = seen ? ofWorkloads(({ caller }) => caller !== undefined).map(w => callResult(study, w, level)) : []
   const withFailed = (e: ExpectationResult): ExpectationResult => {
-    const load = e.metric === 'latency' ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
+    const load = countsFailed(e.metric) ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
     return load === undefined ? e : { ...e, failedShare: load.unavailability.value }
   }
   const result: RunResult = {

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import type { ErasureCause, ServiceResult } from '../../../results/index.js'
+import { withMetric } from '../../../results/index.js'
 import { storedDataOf } from '../../../scenario/index.js'
 import { namedFault } from '../../../solve/model/outage-kinds/index.js'
 import { chargeOfKey } from '../../tallies/index.js'
@@ -33,7 +34,7 @@ export function durabilityField(study: StudyTrials, s: number, level: number): P
       : namedFault(plan.scenario, plan.nodesOfDomain, sources[0])
     return count === 0 ? [] : [{ fault, share: Math.min(1, count / whole) }]
   })
-  const isAsked = expectations.some(({ metric, subject }) => metric === 'durability' && subject === services[s].id)
+  const isAsked = withMetric(expectations, 'durability', services[s].id).length > 0
   const solved = isAsked ? durabilityByFormula(plan, s) : null
   return {
     durability: {

@@ -10,7 +10,7 @@ import type {
   ServiceResult,
   UnplannedResult,
 } from '../../../results/index.js'
-import { UNPLANNED_FIELDS } from '../../../results/index.js'
+import { UNPLANNED_FIELDS, withMetric } from '../../../results/index.js'
 import { kindOf } from '../../../scenario/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
@@ -96,7 +96,7 @@ function unplannedResult(study: StudyTrials, s: number, level: number): Unplanne
 
 function worstDualOf({ plan: { scenario }, trials }: StudyTrials, s: number): Pick<ServiceResult, 'worstDual'> {
   const { id } = scenario.services[s]
-  if (!scenario.expectations.some(({ metric, subject }) => metric === 'two-at-once' && subject === id)) return {}
+  if (withMetric(scenario.expectations, 'two-at-once', id).length === 0) return {}
   const duals = trials.map(
     ({ trial, services: { [s]: one } }) => one.counted?.worstDual ?? { trial, start: one.firstDual, dual: one.dual },
   )

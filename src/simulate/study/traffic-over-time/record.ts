@@ -1,6 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../../base/units/index.js'
 import type { FaultSpan, TrafficOverTime, TrafficSeries } from '../../../results/index.js'
+import { demandsGood, withMetric } from '../../../results/index.js'
 import { needsWindows, type Scenario, unsampled } from '../../../scenario/index.js'
 import { compile, failuresOverTime, type Plan, showRequests, startWorld } from '../../cluster/index.js'
 import type { Exposure } from '../../tallies/index.js'
@@ -191,8 +192,8 @@ function episodeSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[]
 function seriesOf(subject: TrafficSubject, i: number, counted: Counts, faults: readonly FaultSpan[]): TrafficSeries {
   const { services, workloads, expectations } = subject.scenario
   const { id, service, timeout, deadline = timeout } = workloads[indicesOf(subject)[i]]
-  const targets = expectations
-    .filter(e => e.metric === 'latency' && e.subject === id && e.op.startsWith('<'))
+  const targets = withMetric(expectations, 'latency', id)
+    .filter(demandsGood)
     .map(({ quantile, threshold }) => ({ quantile, limit: threshold }))
   const isOnPods = services[service].pods !== undefined
   const members = counted.members.filter(({ attempts }) => !isOnPods || sum(attempts) > 0)

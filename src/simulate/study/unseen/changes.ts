@@ -1,10 +1,10 @@
 import { mean } from '../../../base/laws/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
+import type { MetricName } from '../../../results/index.js'
 import {
   hasPrimary,
   longestRequest,
   type Measure,
-  type MetricName,
   objectivesOf,
   pagerAt,
   type Scenario,

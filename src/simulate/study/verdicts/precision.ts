@@ -1,7 +1,8 @@
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
-import { type Expectation, isAboutData } from '../../../scenario/index.js'
+import { isAbout, isAboutData } from '../../../results/index.js'
+import type { Expectation } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { watchedServices } from '../estimates/objectives.js'
@@ -42,7 +43,7 @@ function awaitsFault(study: StudyTrials, maxTrials: number, forced: readonly Exp
     if (!missed.some(cause => !cause.cutOff && isRare(cause, trialCount(trials)) && !isRare(cause, maxTrials)))
       return false
     // Sampled requests are known only after the last trial.
-    if (needsSecondPass(plan) && (target.kind === 'workload' || expectation.metric === 'imbalance')) return true
+    if (needsSecondPass(plan) && (target.kind === 'workload' || isAbout(expectation.metric, 'balance'))) return true
     const { result, open } = verdictOn(study, expectation)
     return open?.cutOff === false && trialCount(trials) + (result.moreTrials ?? Infinity) <= maxTrials
   })

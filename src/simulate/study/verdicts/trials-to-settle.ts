@@ -2,6 +2,7 @@ import { exp, log, normalQuantile, pow } from '../../../base/numerics/index.js'
 import { moreTrialsNeeded } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
+import { isAbout } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
@@ -29,7 +30,7 @@ export function trialsToSettle(study: StudyTrials, expectation: Expectation): nu
   if (!Object.hasOwn(asShare, metric)) return undefined
   const { missed, target } = exposureOf(study.plan, expectation)
   const rare = rareAmong(study, missed, target.kind === 'service' && !ofOtherTime.has(metric) ? target.place : -1)
-  const ofTime = metric === 'nines' || metric === 'downtime'
+  const ofTime = isAbout(metric, 'uptime')
   const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
   if (rare.unavailability === 0 || seen === null) return undefined
   const common = commonOf(study, expectation, rare) ?? seen

@@ -1,11 +1,18 @@
 import { inPercent } from '../../../base/units/index.js'
-import { type Estimate, type ExpectationResult, INFINITE_LATENCY, judge } from '../../../results/index.js'
+import {
+  countsFailed,
+  type Estimate,
+  type ExpectationResult,
+  INFINITE_LATENCY,
+  isAbout,
+  isAboutData,
+  isAboutFirstOutage,
+  judge,
+} from '../../../results/index.js'
 import {
   type Expectation,
   hasPrimary,
   hasUncertainFaults,
-  isAboutData,
-  isAboutFirstOutage,
   metrics,
   missingPeriod,
   needsCounting,
@@ -51,7 +58,7 @@ export function verdictOn(study: StudyTrials, expectation: Expectation): JudgedE
     return { ...judged, result: { ...judged.result, why, moreTrials: null } }
   }
   if (isAboutData(expectation)) return onData(study, expectation, judged)
-  if (expectation.metric === 'durability')
+  if (isAbout(expectation.metric, 'durability'))
     return {
       ...judged,
       result: withLossRemedy(study, subjectOf(study.plan.scenario, expectation).place, judged.result),
@@ -78,7 +85,7 @@ export function verdictOn(study: StudyTrials, expectation: Expectation): JudgedE
     trialCount(study.trials),
   )
   // The quantile of a latency stands if the waiting requests fit well above it.
-  const tolerated = expectation.metric === 'latency' ? (1 - expectation.quantile) / 2 : expectation.threshold / 2
+  const tolerated = countsFailed(expectation.metric) ? (1 - expectation.quantile) / 2 : expectation.threshold / 2
   // Requests in a back-off have failed an attempt, so the target must stand if they all fail.
   const decides = share > 0 && scenario.workloads[place].backOff !== undefined && mayMiss(judged.result, share)
   if (share <= tolerated && !decides) return judged
@@ -110,7 +117,7 @@ function onData({ plan }: StudyTrials, expectation: Expectation, judged: JudgedE
   const harmful = exposure.missed.filter(cause => cause.share > 0)
   if (judged.open?.leftOut !== undefined && harmful.every(({ cutOff }) => cutOff)) return judged
   const isOfFailovers =
-    expectation.metric !== 'stale-reads' && hasPrimary(plan.scenario.services[exposure.target.place])
+    !isAbout(expectation.metric, 'stale-reads') && hasPrimary(plan.scenario.services[exposure.target.place])
   const cause =
     harmful.length > 0
       ? `: ${largestOf({ ...exposure, form: { kind: 'sum', adds: one => one.share } }, harmful).label}`

@@ -2,6 +2,7 @@
 import { discreteMean } from '../../../base/laws/discrete/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
+import { countsWrites, isAbout } from '../../../results/index.js'
 import { breaches, touches } from '../../../scenario/assumptions/index.js'
 import {
   clocksDiffer,
@@ -37,14 +38,14 @@ import { type Asked, mostOnItsWay, steadySharesOf } from './steady.js'
 export function consistencyFor(model: Model, measure: Measure): BoundedEstimate | string | null {
   const { scenario } = model
   const { metric } = measure
-  const subject = ['stale-reads', 'conflicts', 'lost-writes'].includes(metric) ? dataSubjectOf(scenario, measure) : null
+  const subject = isAbout(metric, 'stale-reads') || countsWrites(metric) ? dataSubjectOf(scenario, measure) : null
   if (subject === null) return null
   const s = subject.service
   const service = scenario.services[s]
-  const [isLed, ofReads] = [hasPrimary(service), metric === 'stale-reads']
-  if (isLed && !ofReads) return metric === 'conflicts' ? exactly(0) : null
+  const [isLed, ofReads] = [hasPrimary(service), isAbout(metric, 'stale-reads')]
+  if (isLed && !ofReads) return isAbout(metric, 'conflicts') ? exactly(0) : null
   const nodes = nodesByMember(scenario.services, s).flat()
-  const destroying = metric === 'conflicts' ? null : whatDestroysWrites(model, nodes, isLed)
+  const destroying = isAbout(metric, 'conflicts') ? null : whatDestroysWrites(model, nodes, isLed)
   const keepsWrites = destroying === null && (!isLed || guaranteeOf(scenario, s) !== null)
   const overlaps = (ofReads ? quorumsOverlap : writesOverlap)(service.replication!)
   if (keepsWrites && (overlaps || service.members.length === 1)) return exactly(0)

@@ -1,8 +1,8 @@
 /** The metrics that depend on more than shares of time and rates, for targets and for the figures of a service. */
 
 import { yearLength } from '../../../base/units/index.js'
-import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService } from '../../../results/index.js'
-import { allowedShare, type Measure, writtenIndex } from '../../../scenario/index.js'
+import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService, traitsOf } from '../../../results/index.js'
+import { allowedShare, type Measure, periodAsked, writtenIndex } from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounds.js'
 import { overPageDelays } from '../failover/page-delays.js'
 import type { Model } from '../model.js'
@@ -71,9 +71,8 @@ function finite(found: Found): Found {
 /** `first-outage` or `reliability`, or why there is no formula. */
 export function firstOutageFor(model: Model, s: number, measure: Measure, withFailovers = true): Found {
   const first = firstOutage(model, s, measure.minLength ?? 0, withFailovers, EFFORT.asked.mostStates)
-  return measure.metric === 'reliability'
-    ? first.reliability(measure.period ?? yearLength(model.scenario.calendar))
-    : finite(first.mean())
+  const period = periodAsked(measure, model.scenario)
+  return period === null ? finite(first.mean()) : first.reliability(period)
 }
 
 /** `months-broken` of a service, or why there is no formula. */
@@ -95,8 +94,9 @@ export function besideFirstOutage(
   s: number,
   measure: Measure,
 ): Partial<Record<'yearWithoutOutage' | 'withoutFailovers', SolvedFigure>> {
-  const ofYear =
-    measure.metric === 'reliability' ? null : firstOutageFor(model, s, { ...measure, metric: 'reliability' })
+  const ofYear = traitsOf(measure.metric).overPeriod
+    ? null
+    : firstOutageFor(model, s, { ...measure, metric: 'reliability' })
   return {
     ...fieldOf('yearWithoutOutage', ofYear),
     ...fieldOf('withoutFailovers', hasFailovers(model, s) ? firstOutageFor(model, s, measure, false) : null),

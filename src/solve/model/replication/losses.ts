@@ -3,7 +3,7 @@
 import { equilibriumCdf, type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
 import { pow, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
-import { NO_UPPER_BOUND, type SolvedService } from '../../../results/index.js'
+import { countsWrites, isAbout, NO_UPPER_BOUND, type SolvedService } from '../../../results/index.js'
 import {
   hasPrimary,
   keepsLog,
@@ -194,8 +194,8 @@ function lostTimeOf(model: Model, s: number): BoundedEstimate | string {
 /** `lost-writes` or `data-loss`, or why there is no formula; null for another metric, and without a primary. */
 export function lossFor(model: Model, s: number, { metric, quantile: p }: Measure): BoundedEstimate | string | null {
   const service = model.scenario.services[s]
-  if (!['lost-writes', 'data-loss'].includes(metric) || !service?.replication || !hasPrimary(service)) return null
-  if (metric === 'data-loss') return overPageDelays(model, rpoOf(model, s, p), other => rpoOf(other, s, p))
+  if (!isAbout(metric, 'lost-data') || !service?.replication || !hasPrimary(service)) return null
+  if (!countsWrites(metric)) return overPageDelays(model, rpoOf(model, s, p), other => rpoOf(other, s, p))
   const time = lostTimeOf(model, s)
   const rate = writeRateOf(service.replication)
   if (typeof time === 'string' || rate > 0 || time.high === 0)
