@@ -98,7 +98,6 @@ export {
 } from './services/reads.js'
 export {
   type DataLoad,
-  hasPrimary,
   limitsCandidates,
   RETRANSMISSION,
   type Replication,
@@ -107,6 +106,7 @@ export {
 } from './services/replication.js'
 export { kindOf, roundOf } from './services/service-kind.js'
 export { firstQuorums, mayLead } from './services/service-quorums.js'
+export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
 export { canLoseData, mayErase, type StoredData, storedDataOf } from './services/storage.js'

@@ -13,6 +13,7 @@ import {
   checksReplication,
   failoverRulesOf,
   hasPrimary,
+  replicationOf,
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
@@ -28,7 +29,7 @@ export const membersOfCheck = ({ services, nodes }: Scenario, s: number): string
 export function modelOf(scenario: Scenario, s: number): ReplicationModel | null {
   const service = scenario.services[s]
   if (!checksReplication(service)) return null
-  const { copies, acks, fallBack, awaits, readFrom, hints, preset } = service.replication!
+  const { copies, acks, fallBack, awaits, readFrom, hints, preset } = replicationOf(service)
   const names = membersOfCheck(scenario, s).slice(0, hasPrimary(service) ? -1 : undefined)
   // The times of a counterexample then fit those of the file.
   const wait = fallBack === undefined ? 5 * SECOND : Math.round(quantile(fallBack, 0.5) / MILLISECOND) * MILLISECOND

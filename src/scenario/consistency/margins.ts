@@ -3,7 +3,8 @@
 import { isAbout } from '../../results/index.js'
 import { messagesHit } from '../faults/fault-kinds.js'
 import type { Scenario, Service } from '../scenario.js'
-import { type DataLoad, hasPrimary } from '../services/replication.js'
+import type { DataLoad } from '../services/replication.js'
+import { hasPrimary, replicationOf } from '../services/service-shape.js'
 import { hasTooManyChoices } from './coordinator.js'
 
 /** The truth is between `less` times the figure, and `more` times the figure plus a share `plus` of the requests. */
@@ -36,7 +37,7 @@ export function withMarginsOfRates(
 
 function marginsOf(scenario: Scenario, s: number, ofReads: boolean): Margin[] {
   const service = scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const isLed = hasPrimary(service)
   // A primary loses writes in proportion to their number, however they arrive.
   if (isLed && !ofReads) return []
@@ -55,8 +56,9 @@ function marginsOf(scenario: Scenario, s: number, ofReads: boolean): Margin[] {
 /** Random delays, Zipf's law and round robin are computed in steps. Tests find errors below a third of this. */
 const ROUNDING = 0.01
 
-function isRounded({ network, nodes }: Scenario, { members, replication }: Service): boolean {
-  const { lag, load, spread } = replication!
+function isRounded({ network, nodes }: Scenario, service: Service): boolean {
+  const { members } = service
+  const { lag, load, spread } = replicationOf(service)
   const delays = [lag, ...network.classes.map(({ latency }) => latency), ...members.map(n => nodes[n].disk.sync)]
   return (
     spread === 'round-robin' ||

@@ -1,6 +1,7 @@
 /** What happens to the requests for one shard of a service without a primary, while its links stay as they are. */
 import { groupBy, sum } from '../../base/numerics/index.js'
 import type { Service } from '../scenario.js'
+import { replicationOf } from '../services/service-shape.js'
 import { type Coordinator, placesReachedBy, quorumsOverlap, type Reader, readersOf } from './coordinator.js'
 import { writeSharesOf } from './key-classes.js'
 import type { SteadyRates } from './steady-rates.js'
@@ -22,7 +23,7 @@ export interface ShardRates {
 }
 
 export function shardRatesOf(steady: SteadyRates, service: Service, coordinators: readonly Coordinator[]): ShardRates {
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const { acks, readFrom, load } = replication
   // A shard with a higher `needs` is an erasure code, and no request can do with less.
   const least = (service.sharding?.needs ?? 0) > acks ? service.sharding!.needs : 0

@@ -12,7 +12,7 @@ import type { Law } from '../../base/laws/index.js'
 import { byText, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { Scenario } from '../scenario.js'
-import { hasPrimary } from '../services/replication.js'
+import { hasPrimary, replicationOf } from '../services/service-shape.js'
 import { type Coordinator, placesReachedBy, type Reader, type Way, writesOverlap } from './coordinator.js'
 import { type KeyClass, keyClassesOf } from './key-classes.js'
 
@@ -37,9 +37,9 @@ export class SteadyRates {
 
   constructor({ services, nodes, network, faults }: Scenario, s: number) {
     const service = services[s]
-    const { lag, load, spread } = service.replication!
+    const { lag, load, spread } = replicationOf(service)
     this.#isLog = hasPrimary(service)
-    this.#ordersWrites = writesOverlap(service.replication!)
+    this.#ordersWrites = writesOverlap(replicationOf(service))
     this.classes = keyClassesOf(load)
     this.#inTurns = spread === 'round-robin' ? sum(load.map(({ rate }) => rate)) / SECOND : 0
     // Ways are part of snapshots, so their numbers must not depend on which is asked for first.

@@ -4,6 +4,7 @@ import { nodesInside } from '../resolve/domain-nodes.js'
 import type { FaultEffect, Scenario } from '../scenario.js'
 import { dependenciesOf, needsAll } from '../services/nesting.js'
 import { firstQuorums } from '../services/service-quorums.js'
+import { isProtocol } from '../services/service-shape.js'
 import { leaderStruck, natureOf, nodesStruck } from './fault-kinds.js'
 
 export interface FailureAlone {
@@ -36,7 +37,7 @@ export function failuresAlone(
       const down = of
         ? others.filter(({ share }) => share === 1).length
         : nodes.filter(n => members[index].has(n)).length
-      const counts = redundancy.kind === 'k-of-n' && sharding === undefined
+      const counts = !isProtocol(redundancy) && sharding === undefined
       const quorum = down > 0 ? firstQuorums(service)?.commit : undefined
       const hasQuorum = quorum === undefined || isQuorum(quorum, m => !nodes.includes(service.members[m]))
       const isDown = !hasQuorum || size - down < (counts ? redundancy.needs : 1)

@@ -1,6 +1,7 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import type { Law } from '../../base/laws/index.js'
 import type { ClusterNode, FailureWarning, Scenario, Service } from '../scenario.js'
+import { isProtocol } from '../services/service-shape.js'
 
 export const warningsOf = ({ failures }: ClusterNode): FailureWarning[] =>
   failures.flatMap(({ warning }) => warning ?? [])
@@ -8,7 +9,7 @@ export const warningsOf = ({ failures }: ClusterNode): FailureWarning[] =>
 /** What a service does about a warned member; null if it can do nothing. */
 export function reactionOf({ redundancy, members, balancer, sharding, pods }: Service): 'hand-over' | 'drain' | null {
   if (members.length < 2 || pods !== undefined) return null
-  if (redundancy.kind === 'k-of-n')
+  if (!isProtocol(redundancy))
     return balancer !== null && sharding === undefined && redundancy.needs < members.length ? 'drain' : null
   const orders = traitsFor(redundancy)?.orders
   return (orders?.warn ?? orders?.transfer) === undefined ? null : 'hand-over'

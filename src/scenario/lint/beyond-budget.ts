@@ -8,6 +8,7 @@ import { nodesInside, placesOfDomains } from '../resolve/domain-nodes.js'
 import type { FaultEffect, Scenario, Service } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
 import { firstQuorums } from '../services/service-quorums.js'
+import { isProtocol } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import { type Place, spanOf } from '../text/tree.js'
 import { overlaps, type SimultaneousLosses } from './overlapping-faults.js'
@@ -65,7 +66,7 @@ export function warnOfExceededBudget(root: Root, scenario: Scenario, reading: Re
 
 /** The faults that a configured protocol tolerates; null for a protocol without an agreement. */
 function budgetOf({ redundancy }: Service): FaultBudget | null {
-  return redundancy.kind === 'k-of-n' ? null : (protocolFor(redundancy)?.budget?.(redundancy.config) ?? null)
+  return isProtocol(redundancy) ? (protocolFor(redundancy)?.budget?.(redundancy.config) ?? null) : null
 }
 
 /**

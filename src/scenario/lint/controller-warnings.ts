@@ -6,6 +6,7 @@ import { setEntries } from '../resolve/pods.js'
 import type { Scenario } from '../scenario.js'
 import { isAutoscaled } from '../services/controllers.js'
 import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../services/kubernetes.js'
+import { isProtocol } from '../services/service-shape.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 
@@ -123,7 +124,7 @@ function warnOfShortPreStops(root: Root, { services }: Scenario, kubernetes: Kub
   const entries = setEntries(root)
   const [first, ...others] = [...sets.keys()]
     .filter(i => !entries[i].value.meant && sets[i].preStop < slowTime(endpointLag) && endsPods(kubernetes, i))
-    .filter(i => services.some(({ pods, redundancy }) => pods?.set === i && redundancy.kind === 'k-of-n'))
+    .filter(i => services.some(({ pods, redundancy }) => pods?.set === i && !isProtocol(redundancy)))
   if (first === undefined) return
   const alike = others.map(i => sets[i].id)
   warnOfShortPreStop(sets[first].id, entries[first].namePlace, sets[first].preStop, endpointLag, warn, alike)

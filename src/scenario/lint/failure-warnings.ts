@@ -5,6 +5,7 @@ import { handOverOf, preventionOf, reactionOf } from '../faults/warnings.js'
 import type { Root } from '../language/root.js'
 import { writtenWarnings } from '../resolve/warnings.js'
 import type { Scenario, Service } from '../scenario.js'
+import { isProtocol } from '../services/service-shape.js'
 import type { Warn } from './warn.js'
 
 /** Warns of a `warning` or a `hand-over` that has no effect. */
@@ -40,7 +41,7 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
 function whyIdle(service: Service): Phrase {
   const { id, members, redundancy, sharding } = service
   if (members.length < 2) return say`${id} has no other member`
-  if (redundancy.kind !== 'k-of-n') return say`the protocol of ${id} cannot transfer its leadership`
+  if (isProtocol(redundancy)) return say`the protocol of ${id} cannot transfer its leadership`
   if (sharding !== undefined) return say`${id} has shards, which do not move`
   return redundancy.needs < members.length
     ? say`${id} has no primary, and no requests to drain`

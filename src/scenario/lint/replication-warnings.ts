@@ -10,7 +10,8 @@ import type { ReplicationKeys } from '../language/replication.js'
 import type { Root } from '../language/root.js'
 import type { StoreBody } from '../language/store-body.js'
 import type { Scenario, Service } from '../scenario.js'
-import { hasPrimary, type Replication } from '../services/replication.js'
+import type { Replication } from '../services/replication.js'
+import { hasPrimary, replicationOf } from '../services/service-shape.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 
@@ -117,7 +118,8 @@ function warnOfPauses(scenario: Scenario, { service, replication, keys, place, n
 }
 
 /** The recurring times for which a healthy member is silent, with their usual lengths. */
-function pausesOf(scenario: Scenario, { members, replication }: Service): { what: string; length: number }[] {
+function pausesOf(scenario: Scenario, service: Service): { what: string; length: number }[] {
+  const { members } = service
   const usual = (what: string, ...laws: Law[]) => ({
     what,
     length: laws.reduce((sum, law) => sum + quantile(law, 0.5), 0),
@@ -131,5 +133,5 @@ function pausesOf(scenario: Scenario, { members, replication }: Service): { what
     .filter(({ effect }) => ['pause', 'stall'].includes(natureOf(effect.kind)))
     .filter(({ effect }) => nodesStruck(scenario, effect, []).some(n => members.includes(n)))
     .map(({ id, duration }) => usual(id, duration))
-  return [...own, ...written, usual('lag', replication!.lag)]
+  return [...own, ...written, usual('lag', replicationOf(service).lag)]
 }

@@ -10,6 +10,7 @@ import { watchersIn } from '../language/watchers.js'
 import type { Scenario } from '../scenario.js'
 import type { Kubernetes } from '../services/kubernetes.js'
 import { firstQuorums } from '../services/service-quorums.js'
+import { isProtocol } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import type { Place } from '../text/tree.js'
@@ -96,7 +97,7 @@ function checkServices(root: Root, { services, nodes }: Scenario, { sets }: Kube
   for (const [s, { id, pods, members, redundancy }] of services.entries()) {
     const { namePlace, value } = root.services[s]
     const changing = sets.filter(({ slots, replicas }) => slots.length > replicas)
-    if (redundancy.kind !== 'k-of-n' && changing.some(({ slots }) => slots.some(n => members.includes(n))))
+    if (isProtocol(redundancy) && changing.some(({ slots }) => slots.some(n => members.includes(n))))
       refuse(
         namePlace,
         say`the protocol of ${id} needs pods that keep their names`,
@@ -104,7 +105,7 @@ function checkServices(root: Root, { services, nodes }: Scenario, { sets }: Kube
       )
     if (pods === undefined || value.on === null) continue
     const set = sets[pods.set]
-    if (redundancy.kind !== 'k-of-n') {
+    if (isProtocol(redundancy)) {
       // The members of a protocol are not found by endpoints. Its faults are those of the hosts of one set.
       const alike = sets.filter(
         ({ hosts }) => hosts.length === set.hosts.length && hosts.every(n => set.hosts.includes(n)),
@@ -122,14 +123,14 @@ function checkServices(root: Root, { services, nodes }: Scenario, { sets }: Kube
         say`${id} must run on all pods of ${set.id} and on nothing else`,
         'name only the set under `on`',
       )
-    if (redundancy.kind === 'k-of-n' && value.balancer?.['health-check'])
+    if (!isProtocol(redundancy) && value.balancer?.['health-check'])
       refuse(
         namePlace,
         say`the balancer of ${id} follows the endpoints, and has no ${'health-check'}`,
         'give the pods a `readiness-probe`',
       )
     for (const { service, restart } of root.operations.map(operation => operation.value))
-      if (service?.value === id && (restart !== null || redundancy.kind === 'k-of-n'))
+      if (service?.value === id && (restart !== null || !isProtocol(redundancy)))
         refuse(service.place, say`Kubernetes manages the members of ${id}`, 'use `rollout`, `scale` or `drain-nodes`')
     for (const { 'crash-leader': led } of root.faults.map(fault => fault.value))
       if (led?.value === id) refuse(led.place, say`the leader of ${id} is a pod, not a machine`, 'use `kill-leader`')

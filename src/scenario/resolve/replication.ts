@@ -4,7 +4,8 @@ import type { Copies, ReplicationKeys } from '../language/replication.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
-import { type DataLoad, hasPrimary, type Replication } from '../services/replication.js'
+import type { DataLoad, Replication } from '../services/replication.js'
+import { hasPrimary, isProtocol } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 import { asReceived } from './routing.js'
@@ -22,7 +23,7 @@ export function withReplication(service: Service, { value }: ServiceEntry, holde
   const copies = service.sharding?.replicas ?? holders
   const replication = { ...replicationOf(service, block.value, copies, reading), ...value.store?.value.rules }
   const { redundancy, sharding } = service
-  if (hasPrimary(service) || redundancy.kind !== 'k-of-n') return { ...service, replication }
+  if (hasPrimary(service) || isProtocol(redundancy)) return { ...service, replication }
   const more = Math.max(0, replication.acks - (sharding?.needs ?? redundancy.needs))
   return {
     ...service,
@@ -41,14 +42,14 @@ function canReplicate(service: Service, { place }: Located<unknown>, holders: nu
   }
   // The members have their own diagnostic.
   if (holders === 0) return false
-  if (service.pods !== undefined && service.redundancy.kind === 'k-of-n')
+  if (service.pods !== undefined && !isProtocol(service.redundancy))
     return refuse(
       'on pods without a primary',
       'add a `standby` or a protocol, or name the nodes that hold the data with `on`',
     )
   if (service.of !== undefined && service.standby === undefined)
     return refuse('between services without a `standby`', 'add a `standby`, or name the nodes of all with `on`')
-  if (service.redundancy.kind !== 'k-of-n' && !hasLeader(service))
+  if (isProtocol(service.redundancy) && !hasLeader(service))
     return refuse('with a protocol that has no leader', 'remove the protocol; every member then takes writes')
   if (service.sharding === undefined && holders > mostCopies)
     return refuse(`between more than ${mostCopies} members`, 'say how many hold each piece: `shards` and `replicas`')

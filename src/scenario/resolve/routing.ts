@@ -4,7 +4,7 @@ import { mean } from '../../base/laws/index.js'
 import { MILLISECOND, SECOND } from '../../base/units/index.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
-import { hasPrimary } from '../services/replication.js'
+import { hasPrimary } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Clients know the members, as the drivers of databases do. Only a service without a primary may have a balancer. */

@@ -4,6 +4,7 @@ import type { ServiceEntry } from '../language/services.js'
 import type { StoreBody } from '../language/store-body.js'
 import type { Scenario } from '../scenario.js'
 import { writeRateOf } from '../services/replication.js'
+import { replicationOf } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 
@@ -57,11 +58,13 @@ export function checkStores(entries: readonly ServiceEntry[], scenario: Scenario
   for (const [s, { value }] of entries.entries()) {
     if (value.store === null) continue
     checkLocalLevels(value.store.value, scenario, s, reading)
-    const { id, replication } = scenario.services[s]
+    const { id } = scenario.services[s]
     const body = value.protocol?.value
-    if (body?.kind !== 'patroni' || replication!.acks > 1) continue
+    if (body?.kind !== 'patroni') continue
+    const replication = replicationOf(scenario.services[s])
+    if (replication.acks > 1) continue
     const size = body.settings['write-size']
-    if (size !== null && writeRateOf(replication!) === 0) {
+    if (size !== null && writeRateOf(replication) === 0) {
       report(reading, 'S179', size.place, say`the lag of a replica in bytes needs a rate of writes to ${id}`, {
         help: [words('add a workload, or `replication: { writes: 100/s }` beside `protocol`')],
       })

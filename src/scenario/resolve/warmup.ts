@@ -4,6 +4,7 @@ import { traitsFor } from '../../algorithms/protocols/index.js'
 import { type Law, quantile } from '../../base/laws/index.js'
 import type { BalancerUse, DetectorGroup, Monitor, Scenario, Service } from '../scenario.js'
 import { ownersOf } from '../services/failover-owners.js'
+import { isProtocol } from '../services/service-shape.js'
 
 /** Default length of the warm-up, as a multiple of the longest wait. */
 const waits = 10
@@ -48,7 +49,7 @@ function timeToSettle(services: readonly Service[], detectors: readonly Detector
 
 function waitsOf({ redundancy, balancer }: Service): number[] {
   const check = balancer === null ? [] : checksOf(balancer)
-  if (redundancy.kind === 'k-of-n') return check
+  if (!isProtocol(redundancy)) return check
   const waits = traitsFor(redundancy)?.waits(redundancy.config) ?? []
   const monitored = 'monitor' in redundancy ? [horizonOf(redundancy.monitor)] : []
   return [...waits.map(wait => (typeof wait === 'number' ? wait : longestOf(wait))), ...monitored, ...check]

@@ -1,6 +1,6 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import type { Service } from '../scenario.js'
-import { hasPrimary } from './replication.js'
+import { hasPrimary, replicationOf } from './service-shape.js'
 
 /** Whether the members apply a log of commands, as Raft's do. Only such a protocol has a state to take snapshots of. */
 const isConsensus = ({ redundancy }: Service): boolean => traitsFor(redundancy)?.orders.snapshot !== undefined
@@ -22,7 +22,7 @@ export function checkedMembers(services: readonly Service[], s: number, nodeIds:
   const nodes = service.members.map(node => nodeIds[node])
   if (!checksReplication(service)) return nodes
   // All shards follow the same rules, so the first members stand for the replicas of any.
-  const names = (service.of?.map(inner => services[inner].id) ?? nodes).slice(0, service.replication!.copies)
+  const names = (service.of?.map(inner => services[inner].id) ?? nodes).slice(0, replicationOf(service).copies)
   if (!hasPrimary(service)) return names
   let controller = 'controller'
   while (names.includes(controller)) controller = `the-${controller}`

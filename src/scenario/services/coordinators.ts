@@ -1,7 +1,7 @@
 /** Without a primary, any member that clients reach coordinates a request, and must reach enough replicas. */
 import type { Hits } from '../faults/fault-kinds.js'
 import type { Scenario } from '../scenario.js'
-import { hasPrimary } from './replication.js'
+import { hasPrimary, isProtocol } from './service-shape.js'
 
 /** The number of replicas that a coordinator of service `s` must reach; null if it needs no other member. */
 export function replicasNeeded({ services }: Pick<Scenario, 'services'>, s: number): number | null {
@@ -15,7 +15,7 @@ export function replicasNeeded({ services }: Pick<Scenario, 'services'>, s: numb
 
 /** Whether it matters to a service which of its members reach each other. */
 export const needsPeers = (scenario: Pick<Scenario, 'services'>, s: number): boolean =>
-  scenario.services[s].redundancy.kind !== 'k-of-n' || replicasNeeded(scenario, s) !== null
+  isProtocol(scenario.services[s].redundancy) || replicasNeeded(scenario, s) !== null
 
 /**
  * Whether a cut takes away exactly those members that it hides from the clients. It then acts like their crash, and it

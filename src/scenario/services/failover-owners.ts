@@ -16,6 +16,7 @@ import type { KeyFields } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
 import { treeOf } from '../text/tree.js'
 import { kubernetesPreset } from './kubernetes.js'
+import { isProtocol } from './service-shape.js'
 
 function describedOf({ redundancy: { kind } }: Service): AnyBuiltInProtocol | null {
   return kind === 'k-of-n' || kind === 'own' ? null : builtIn[kind]
@@ -58,7 +59,7 @@ export function ownersOf(service: Service): Owners {
       ...byHand,
       promote: { setting: 'promotion', value: mean(standby.promotion) },
     }
-  if (redundancy.kind === 'k-of-n') return ownersOfPods(service)
+  if (!isProtocol(redundancy)) return ownersOfPods(service)
   const owners = describedOf(service)?.owners?.(redundancy.config) ?? {}
   if (!('monitor' in redundancy)) return owners
   const detect = detectorOwner(redundancy.monitor, members.length - 1)

@@ -1,3 +1,4 @@
+import { isProtocol } from './service-shape.js'
 import type { Service } from './services.js'
 
 export const dependenciesOf = ({ dependsOn }: Service, kind: 'hard' | 'soft'): number[] =>
@@ -33,7 +34,7 @@ export function dependenciesFirst(services: readonly Service[]): number[] {
 
 /** Whether a service of several services is down as soon as one of them is. */
 export const needsAll = ({ of, redundancy }: Service): boolean =>
-  redundancy.kind === 'k-of-n' && redundancy.needs === of?.length
+  !isProtocol(redundancy) && redundancy.needs === of?.length
 
 /** The members to which a service of services passes requests. If it needs all, the first one is its entry. */
 export const receiversOf = (service: Service): readonly number[] =>

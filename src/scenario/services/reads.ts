@@ -3,6 +3,7 @@
  * intervals, causes and formulas of any other.
  */
 import type { Scenario, Service } from '../scenario.js'
+import { isProtocol, replicationOf } from './service-shape.js'
 
 type Services = Pick<Scenario, 'services'>
 
@@ -46,7 +47,7 @@ export function withReads<S extends Services>(scenario: S, subjects: readonly st
 
 function readsOf(service: Service, s: number): Service {
   const { id, members, of, dependsOn, sharding, concurrency, queue } = service
-  const { readFrom, copies } = service.replication!
+  const { readFrom, copies } = replicationOf(service)
   const needs = copiesRead(service)
   const holders = sharding !== undefined || readFrom === 'primary' ? members : members.slice(0, copies)
   return {
@@ -59,11 +60,12 @@ function readsOf(service: Service, s: number): Service {
 }
 
 /** The members that must be up for a read. A replica needs a primary beside it, or it takes over. */
-function copiesRead({ replication, redundancy, sharding }: Service): number {
-  const { readFrom, acks, copies } = replication!
+function copiesRead(service: Service): number {
+  const { redundancy, sharding } = service
+  const { readFrom, acks, copies } = replicationOf(service)
   if (typeof readFrom !== 'number') return readFrom === 'primary' ? 1 : Math.min(2, copies)
   // A `needs` above that of writes is there for the load, or for an erasure code.
-  const needs = sharding?.needs ?? (redundancy.kind === 'k-of-n' ? redundancy.needs : 0)
+  const needs = sharding?.needs ?? (isProtocol(redundancy) ? 0 : redundancy.needs)
   return needs > acks ? Math.max(needs, readFrom) : readFrom
 }
 

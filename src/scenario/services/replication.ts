@@ -49,15 +49,6 @@ export interface DataLoad {
   readonly arrivals?: Arrivals
 }
 
-/** Whether one member takes the writes. Otherwise all do, and the last writer wins. */
-export const hasPrimary = ({
-  redundancy,
-  standby,
-}: {
-  readonly redundancy: { readonly kind: string }
-  readonly standby?: object
-}): boolean => standby !== undefined || redundancy.kind !== 'k-of-n'
-
 /**
  * Whether the copies decide who may take over. Without awaited replicas no member knows that it has all writes, and
  * only the rules of a product exclude one.

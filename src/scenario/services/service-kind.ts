@@ -2,39 +2,41 @@ import { builtIn, traitsFor } from '../../algorithms/protocols/index.js'
 import { membersOf } from '../../algorithms/quorum/index.js'
 import type { Service } from '../scenario.js'
 import { firstQuorums } from './service-quorums.js'
+import { shapeOf } from './service-shape.js'
 
 /** Whether a service has neither `on` nor `of`. */
-export const hasNoNodes = ({ redundancy, of }: Pick<Service, 'redundancy' | 'of'>): boolean =>
-  of === undefined && redundancy.kind === 'k-of-n' && redundancy.needs === 0
+export const hasNoNodes = (service: Pick<Service, 'redundancy' | 'of'>): boolean => shapeOf(service).kind === 'no-nodes'
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /** The readable kind of a service: `5 of 6`, `raft of 3`. */
-export function kindOf({
-  redundancy,
-  members,
-  pods,
-  replacement,
-  sharding,
-  of: services,
-  standby,
-  replication,
-  readsFrom,
-}: Pick<
-  Service,
-  'redundancy' | 'members' | 'pods' | 'replacement' | 'sharding' | 'of' | 'standby' | 'replication' | 'readsFrom'
->): string {
+export function kindOf(
+  service: Pick<
+    Service,
+    'redundancy' | 'members' | 'pods' | 'replacement' | 'sharding' | 'of' | 'standby' | 'replication' | 'readsFrom'
+  >,
+): string {
+  const { members, pods, replacement, replication, readsFrom } = service
   if (readsFrom !== undefined) return readsFrom === 'primary' ? 'from the primary' : 'from any replica'
-  if (services !== undefined && redundancy.kind === 'k-of-n') {
-    const needs = standby === undefined ? redundancy.needs : builtIn.standby.title
-    return `${needs} of ${services.length} ${services.length === 1 ? 'service' : 'services'}`
+  const shape = shapeOf(service)
+  switch (shape.kind) {
+    case 'no-nodes':
+      return 'no nodes'
+    case 'pool':
+      return `${shape.needs} of ${pods?.replicas ?? members.length}`
+    case 'shards':
+      return `${shape.sharding.needs} of ${shape.sharding.replicas}, ${counted(shape.sharding.shards, 'shard')}`
+    case 'services':
+      return `${shape.needs} of ${counted(shape.of.length, 'service')}`
+    case 'standby-of-services':
+      return `${builtIn.standby.title} of ${counted(shape.of.length, 'service')}`
+    case 'protocol': {
+      const { protocol } = shape
+      const name = replication?.preset ?? (protocol.kind === 'own' ? protocol.name : builtIn[protocol.kind].title)
+      const voters = replacement && firstQuorums(service)?.commit
+      return `${name} of ${(voters ? membersOf(voters) : members).length}`
+    }
   }
-  if (sharding !== undefined)
-    return `${sharding.needs} of ${sharding.replicas}, ${sharding.shards} ${sharding.shards === 1 ? 'shard' : 'shards'}`
-  const voters = replacement && firstQuorums({ redundancy, members })?.commit
-  const of = `of ${(voters ? membersOf(voters) : members).length}`
-  if (hasNoNodes({ redundancy })) return 'no nodes'
-  if (redundancy.kind === 'k-of-n') return `${redundancy.needs} of ${pods?.replicas ?? members.length}`
-  if (replication?.preset !== undefined) return `${replication.preset} ${of}`
-  return `${redundancy.kind === 'own' ? redundancy.name : builtIn[redundancy.kind].title} ${of}`
 }
 
 /** Term, ballot, epoch or view; empty without a protocol. */

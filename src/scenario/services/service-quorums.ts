@@ -1,6 +1,7 @@
 import { type PhaseQuorums, traitsFor } from '../../algorithms/protocols/index.js'
 import { majority } from '../../algorithms/quorum/index.js'
 import type { Service } from '../scenario.js'
+import { isProtocol } from './service-shape.js'
 
 type Group = Pick<Service, 'members' | 'redundancy'>
 
@@ -10,7 +11,7 @@ type Group = Pick<Service, 'members' | 'redundancy'>
  */
 export function firstQuorums({ members, redundancy }: Group): PhaseQuorums | null {
   const traits = traitsFor(redundancy)
-  if (redundancy.kind === 'k-of-n' || traits === null || traits.servesAlone) return null
+  if (!isProtocol(redundancy) || traits === null || traits.servesAlone) return null
   if (traits.quorums !== undefined) return traits.quorums(redundancy.config)
   const quorum = majority(members.map((_, m) => m))
   return { elect: quorum, commit: quorum }
@@ -18,5 +19,5 @@ export function firstQuorums({ members, redundancy }: Group): PhaseQuorums | nul
 
 /** Whether a member may ever lead: witnesses and members without a vote never do. */
 export function mayLead({ redundancy }: Pick<Service, 'redundancy'>, member: number): boolean {
-  return redundancy.kind === 'k-of-n' || traitsFor(redundancy)?.mayLead(redundancy.config, member) !== false
+  return !isProtocol(redundancy) || traitsFor(redundancy)?.mayLead(redundancy.config, member) !== false
 }

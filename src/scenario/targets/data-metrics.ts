@@ -2,8 +2,9 @@
 import { type FailoverRules, failoverLossOf, mayBeDown } from '../../algorithms/quorum/index.js'
 import { isAbout, isAboutData } from '../../results/index.js'
 import type { Measure, Scenario, Service } from '../scenario.js'
-import { hasPrimary, writeRateOf } from '../services/replication.js'
+import { writeRateOf } from '../services/replication.js'
 import { firstQuorums } from '../services/service-quorums.js'
+import { hasPrimary, replicationOf } from '../services/service-shape.js'
 import { standbyOf } from '../services/standby.js'
 
 /** The service whose data a metric is about, and the indices into its `Replication.load` that count. */
@@ -75,14 +76,14 @@ export const LOG_PROTOCOLS: readonly string[] = ['raft', 'multi-paxos', 'zab', '
 
 /** The rules of a service with a primary, as formulas, simulator and checker all take them. */
 export function failoverRulesOf(service: Service): FailoverRules {
-  const { copies, acks, minAcks, fallBack } = service.replication!
+  const { copies, acks, minAcks, fallBack } = replicationOf(service)
   const standby = standbyOf(service)
   const elect = standby === null ? 'newest' : (standby.elect ?? 'order')
   return { copies, acks, minAcks, fallsBack: fallBack !== undefined, takeOver: takeOverOf(service), elect }
 }
 
 function takeOverOf(service: Service): FailoverRules['takeOver'] {
-  const { copies, acks, minAcks, preset } = service.replication!
+  const { copies, acks, minAcks, preset } = replicationOf(service)
   if (refusesStale(service)) return 'refuse'
   const standby = standbyOf(service)
   // Kafka's unclean election takes the first replica to return, even below `min-acks`. `elect: newest` waits for that
@@ -98,7 +99,7 @@ function takeOverOf(service: Service): FailoverRules['takeOver'] {
 
 /** Why no failover of a service can lose an acknowledged write, whatever fails; null if one can. Erasure is left out. */
 export function whyFailoversKeepWrites(service: Service): string | null {
-  const { copies, minAcks } = service.replication!
+  const { copies, minAcks } = replicationOf(service)
   if (!hasPrimary(service) || failoverLossOf(failoverRulesOf(service)) !== null) return null
   if (copies === 1) return 'no other member can take over'
   if (minAcks === 1) return 'only a member that is in sync takes over'

@@ -1,4 +1,5 @@
 import type { Status } from '../../algorithms/protocols/index.js'
+import { isProtocol } from '../../scenario/index.js'
 import { holdsWrites } from './data/stalls.js'
 import { hasFault } from './faults/state.js'
 import { isPaused } from './fleet/nodes.js'
@@ -99,7 +100,7 @@ export function blamedMembers(world: World, s: ServiceIndex): MemberIndex[] {
     charged.some(cause => cause < sources.length && hasFault(sources[cause]) && sources[cause].victims.includes(n))
   const members = nodesOf(world, s)
   const among = (test: (n: NodeIndex) => boolean): MemberIndex[] => [...members.keys()].filter(m => test(members[m]))
-  if (redundancy.kind !== 'k-of-n') return among(isStruck)
+  if (isProtocol(redundancy)) return among(isStruck)
   if (pods !== undefined) return among(n => podAt(world, n)!.exists && !nodes[n].serving)
   const lost = among(n => !nodes[n].serving && isStruck(n))
   if (sharding !== undefined) return membersOfShardsDown(world, s, lost)

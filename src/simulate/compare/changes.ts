@@ -2,6 +2,7 @@ import { byText, groupBy } from '../../base/numerics/index.js'
 import {
   type BalancerUse,
   type Fault,
+  isProtocol,
   machinesBehind,
   mayWait,
   nodesByMember,
@@ -113,7 +114,7 @@ function ownSystemOf(scenario: Scenario, service: Service): unknown {
   const isOfOther = ({ effect }: Fault): boolean =>
     effect.kind === 'errors' && scenario.services[effect.service] !== service && effect.service !== service.readsOf
   // A service that only counts its members is up however slow they and their links are.
-  const onlyCounts = redundancy.kind === 'k-of-n' && pods === undefined
+  const onlyCounts = !isProtocol(redundancy) && pods === undefined
   return [
     [service.id, redundancy, service.replacement, pods && kubernetes, onlyCounts || network],
     [service.of?.map(s => scenario.services[s].id), service.standby, service.sharding, service.replication],

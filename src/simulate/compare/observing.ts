@@ -9,7 +9,7 @@ import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
 import { nines, SECOND, yearLength } from '../../base/units/index.js'
 import type { MetricName } from '../../results/index.js'
 import { countsFailed, isAbout, isAboutFirstOutage, traitsOf } from '../../results/index.js'
-import { dataSubjectOf, type Measure } from '../../scenario/index.js'
+import { dataSubjectOf, type Measure, replicationOf } from '../../scenario/index.js'
 import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
@@ -73,9 +73,9 @@ const observers: {
   failover: ofService(s => eachOnce(s.failovers)),
   'two-at-once': ofService(s => [s.dual, 1, Math.min(1, s.dual)]),
   'lost-writes': ({ plan, place, years }) => {
-    const { replication } = plan.scenario.services[place]
+    const replication = replicationOf(plan.scenario.services[place])
     return ofData(place, tally => {
-      const lost = lostIn(replication!, tally)
+      const lost = lostIn(replication, tally)
       return [lost, years, tally.losses.filter(({ window }) => window > 0).length || Math.min(1, lost)]
     })
   },

@@ -9,7 +9,7 @@ import {
   isMaximum,
   judge,
 } from '../../results/index.js'
-import { dataSubjectOf, type Expectation, hasPrimary, writeRateOf } from '../../scenario/index.js'
+import { dataSubjectOf, type Expectation, hasPrimary, replicationOf, writeRateOf } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import { guaranteeOf } from '../../solve/model/index.js'
 import { shareOfRareLags } from '../study/index.js'
@@ -48,7 +48,7 @@ function withRulesOfData({ scenario, evidence }: VariantRun, target: Expectation
   if (!isAbout(target.metric, 'lost-data')) return found
   const s = dataSubjectOf(scenario, target)!.service
   const service = scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   if (!hasPrimary(service)) return found
   if (found.value === 0) return guaranteeOf(scenario, s) === null ? found : { ...found, high: 0 }
   if (!countsWrites(target.metric)) {

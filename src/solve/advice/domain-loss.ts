@@ -1,6 +1,6 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
 import { nearly } from '../../base/numerics/index.js'
-import { type Draft, needsQuorum, type Scenario, type Service, writtenIndex } from '../../scenario/index.js'
+import { type Draft, isProtocol, needsQuorum, type Scenario, type Service, writtenIndex } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import { homesOf, overAnotherDomain } from './another-domain.js'
 import { type LazyChanges, type Revision, revised, type SolvedDesign } from './design.js'
@@ -51,7 +51,7 @@ function outermostKind({ domains }: Scenario): string | undefined {
 }
 
 function neededOf(service: Service): number {
-  if (service.redundancy.kind === 'k-of-n') return service.redundancy.needs
+  if (!isProtocol(service.redundancy)) return service.redundancy.needs
   return needsQuorum(service) ? moreThanHalf(service.members.length) : 1
 }
 

@@ -2,7 +2,7 @@
 import { mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { type AdvisedChange, demandsGood, keeps, type SolvedDurability, withMetric } from '../../results/index.js'
-import { type Draft, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'
+import { type Draft, isProtocol, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'
 import { lossOf, Model } from '../model/index.js'
 import { addingNodes, halved } from './instructions.js'
 import { shardChanges } from './shard-changes.js'
@@ -109,7 +109,7 @@ function moreParity({ draft, scenario }: ReadDraft, s: number): Option[] {
   if (needs === 1) return []
   const instruction = `Code ${service.id} as ${needs - 1} of ${replicas} instead of ${needs} of ${replicas}`
   const { sharding, redundancy } = service
-  const isByNeeds = redundancy.kind === 'k-of-n' && (sharding ?? redundancy).needs === needs
+  const isByNeeds = !isProtocol(redundancy) && (sharding ?? redundancy).needs === needs
   const read = (): ReadDraft | null => {
     const byNeeds = isByNeeds ? draft.withNeeds(service.id, needs - 1).reread() : null
     if (byNeeds?.scenario.services[s].storage?.rebuildFrom === needs - 1) return byNeeds

@@ -6,6 +6,7 @@ import {
   type Draft,
   hasPrimary,
   refusesStale,
+  replicationOf,
   type Scenario,
   type Service,
   standbyOf,
@@ -28,7 +29,7 @@ function optionsFor(service: Service, draft: Draft): Option[] {
   const ofProduct = productSettingsOf(service, draft)
   if (ofProduct !== null) return ofProduct.map(setting => ({ draft, ...setting }))
   const { id, of } = service
-  const { copies, acks, minAcks, fallBack } = service.replication!
+  const { copies, acks, minAcks, fallBack } = replicationOf(service)
   const set = (key: string, value: string | null): ScenarioEdit => ({
     path: ['services', id, 'replication', key],
     value,

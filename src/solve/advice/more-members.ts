@@ -1,5 +1,5 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
-import { type Draft, firstQuorums, needsQuorum, type Scenario, type Service } from '../../scenario/index.js'
+import { type Draft, firstQuorums, isProtocol, needsQuorum, type Scenario, type Service } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { Revision } from './design.js'
 import { addingNodes } from './instructions.js'
@@ -28,7 +28,7 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1):
     const instruction = addingNodes(names, more, count, remark || (where && `${n + more} members in all`))
     return [{ kind: 'members', what: `${id}: ${what}${where}`, instruction, names: joined, draft, scenario }]
   }
-  if (redundancy.kind !== 'k-of-n') {
+  if (isProtocol(redundancy)) {
     if (!needsQuorum(services[s])) return grown(1, 'one more backup')
     if (!isPlain(services[s])) return []
     const found = odd ? grown(2, `two more members, ${n + 2} in all`) : grown(1, `one more member, ${n + 1} in all`)

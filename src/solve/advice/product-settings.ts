@@ -1,7 +1,7 @@
 /** The settings of products that lose fewer writes. */
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
-import { type Draft, refusesStale, type Service } from '../../scenario/index.js'
+import { type Draft, refusesStale, replicationOf, type Service } from '../../scenario/index.js'
 
 interface ProductSetting {
   readonly instruction: string
@@ -10,7 +10,7 @@ interface ProductSetting {
 
 /** Null for a service whose block has the keys. */
 export function productSettingsOf(service: Service, draft: Draft): ProductSetting[] | null {
-  const { copies, acks, minAcks, preset = service.redundancy.kind } = service.replication!
+  const { copies, acks, minAcks, preset = service.redundancy.kind } = replicationOf(service)
   const setting = (what: string, keys: { readonly [key: string]: string }): ProductSetting => {
     const entries = Object.entries(keys)
     return {

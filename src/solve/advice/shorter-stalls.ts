@@ -1,6 +1,7 @@
 /** Shorter waits of writes for their replicas. */
 import { mean } from '../../base/laws/index.js'
 import { formatRounded } from '../../base/units/index.js'
+import { replicationOf } from '../../scenario/index.js'
 import { type Model, resyncOf } from '../model/index.js'
 import type { LazyChanges, TunedScenario } from './design.js'
 import { halved } from './instructions.js'
@@ -27,7 +28,7 @@ export function shorterStalls(design: TunedScenario, model: Model, s: number): L
         : {
             ...halving('replication', 'fall-back'),
             what: `${id}: fall-back in half the time`,
-            instruction: `Let ${id} fall back after ${formatRounded(mean(replication!.fallBack!) / 2)} (risks more writes)`,
+            instruction: `Let ${id} fall back after ${formatRounded(mean(replicationOf(service).fallBack!) / 2)} (risks more writes)`,
           }
     return [lazySetting(design, setting, estimate)]
   })

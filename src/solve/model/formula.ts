@@ -3,7 +3,7 @@ import { sum } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import { isAboutFirstOutage, NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
-import { type Expectation, type Measure, pageWaitsOf, type Scenario } from '../../scenario/index.js'
+import { type Expectation, hasPrimary, type Measure, pageWaitsOf, type Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
@@ -122,7 +122,7 @@ function unavailabilityOf(model: Model, s: number): Formula | null {
   const off = sum([...topEvent.margins(model.probabilities), ...marginsOfGroups(model, topEvent)])
   const counted = model.needed(s).every(n => {
     const { redundancy, standby } = model.scenario.services[n]
-    return redundancy.kind === 'k-of-n' && standby === undefined && overcountOf(model, n) === 0
+    return !hasPrimary({ redundancy, standby }) && overcountOf(model, n) === 0
   })
   return { value, exact: counted && bootError(model) + off <= TOLERANCE * value }
 }

@@ -5,6 +5,7 @@ import { counted } from '../../../results/report/index.js'
 import { systemTemplates } from '../../../results/report/system/index.js'
 import { duration, type Markup } from '../../../results/report/timeline/index.js'
 import type { Scenario } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { type PathSetting, readAxis, readVariant, VARY } from '../../../scenario/variants/index.js'
 import {
   outagesOfTrial,
@@ -146,7 +147,7 @@ export function replay(asked: Required<Trial> & Pick<Timeline, 'origin' | 'focus
     return html`${whole}${figure(1, same, length, `${named}: down for ${duration(same.length)} instead of ${duration(old?.length ?? 0)}`)}`
       .text
 
-  const hasRoles = scenarios[0].services.some(({ id, redundancy }) => id === service && redundancy.kind !== 'k-of-n')
+  const hasRoles = scenarios[0].services.some(({ id, redundancy }) => id === service && isProtocol(redundancy))
   const again = (one: Outage): Outage | undefined => during(after, counterpart(one.start, before, after), one.length)
   const shared = hasRoles ? longestFirst(before.records).slice(0, 100).find(again) : undefined
   const none = html`${whole}${figure(1, { start: moved, length }, 0, `${named}: no outage at this time`, shared === undefined)}`

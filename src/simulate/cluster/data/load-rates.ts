@@ -1,6 +1,7 @@
 /** The figures of a service that follow from its load and its links, kept for all trials of a plan. */
 import type { Law } from '../../../base/laws/index.js'
 import { type RoundTrip, readSharesOf, SteadyRates, writeSharesOf } from '../../../scenario/consistency/index.js'
+import { replicationOf } from '../../../scenario/index.js'
 import { delayingFaults, linkFault } from '../network/cuts.js'
 import { classBetween } from '../network/links.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
@@ -26,7 +27,7 @@ export function loadRatesOf({ plan }: World, s: ServiceIndex): LoadRates {
 
 function newRates({ scenario, sources }: Plan, s: ServiceIndex): LoadRates {
   const steady = new SteadyRates(scenario, s)
-  const ofReads = scenario.services[s].replication!.load.map((_, l) => readSharesOf(steady.classes, l))
+  const ofReads = replicationOf(scenario.services[s]).load.map((_, l) => readSharesOf(steady.classes, l))
   const nodes = scenario.services[s].members.map(n => scenario.nodes[n])
   const names = nodes.map(({ domain, disk }) => `${domain} ${steady.wayOf([disk.sync])}`)
   const numbers = new Map([...new Set(names)].map((name, kind) => [name, kind]))

@@ -1,4 +1,6 @@
 /** What other parts ask about a service with `replication` and a primary. The answers hold between two events. */
+
+import { replicationOf } from '../../../scenario/index.js'
 import { bitCount, hasBit } from '../services/views.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -26,7 +28,7 @@ export const refusesWrites = (world: World, s: ServiceIndex): boolean => primary
 
 /** A write is acknowledged when `count` of the replicas in the mask `among` have it. The primary is in neither. */
 export function awaitedOf(world: World, s: ServiceIndex): { readonly among: number; readonly count: number } {
-  const { acks, awaits, preset } = world.plan.scenario.services[s].replication!
+  const { acks, awaits, preset } = replicationOf(world.plan.scenario.services[s])
   const { inSync, primary } = primaryStateOf(world, s)
   let among = inSync & ~(1 << primary)
   // With too few replicas, MySQL waits for none.

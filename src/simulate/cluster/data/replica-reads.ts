@@ -2,7 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { type Coordinator, coordinatorsOf, type KeyClass, readersOf } from '../../../scenario/consistency/index.js'
-import { writeRateOf } from '../../../scenario/index.js'
+import { replicationOf, writeRateOf } from '../../../scenario/index.js'
 import { hasBit } from '../services/views.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -66,7 +66,7 @@ export function endReads(world: World, s: ServiceIndex, until: number): void {
   if (lost.every(one => one < 1e-15)) reads.lost = []
   for (const one of behind) one.exposure += written * length
   if (since < start) return
-  for (const [l, load] of world.plan.scenario.services[s].replication!.load.entries()) {
+  for (const [l, load] of replicationOf(world.plan.scenario.services[s]).load.entries()) {
     const all = share * load.reads * requestsBetween(load, since - start, until - start)
     const stale = (lagging[l] ?? 0) + sum(shares.map((of, k) => of * ofReads[l][k]))
     tally.reads[l].answered += all * answered
@@ -122,7 +122,7 @@ function readingMembers({ state: { primary, mode, holders }, replication, reacha
 }
 
 function exposureOf({ plan }: World, s: ServiceIndex, writes: number): number {
-  return writes > 0 ? (writes * SECOND) / writeRateOf(plan.scenario.services[s].replication!) : 0
+  return writes > 0 ? (writes * SECOND) / writeRateOf(replicationOf(plan.scenario.services[s])) : 0
 }
 
 /** A read misses a lost write until its key is written again. */

@@ -7,6 +7,7 @@ import {
   LOG_PROTOCOLS,
   nodesByMember,
   type Replication,
+  replicationOf,
   type Service,
 } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, conjunction, type ReplicationTally } from '../../tallies/index.js'
@@ -64,7 +65,7 @@ export function replicaSetOf(world: World, s: ServiceIndex): ReplicaSet {
     world,
     s,
     service,
-    replication: service.replication!,
+    replication: replicationOf(service),
     state: state!,
     tally,
     live: view.live & holders,

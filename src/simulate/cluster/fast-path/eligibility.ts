@@ -11,6 +11,7 @@ import type {
   Scenario,
   Service,
 } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import type { Plan } from '../world/plan.js'
 
@@ -74,7 +75,7 @@ function isSimpleService(service: Service): boolean {
   const { redundancy, of, members } = service
   return (
     hasOnly(service, ofService) &&
-    redundancy.kind === 'k-of-n' &&
+    !isProtocol(redundancy) &&
     hasOnly(redundancy, ['kind', 'needs']) &&
     redundancy.needs <= (of ?? members).length
   )

@@ -1,6 +1,7 @@
 /** The plan and the state of the fast path, as objects that refer to each other. One model serves many trials. */
 import type { Law } from '../../../base/laws/index.js'
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import {
   type ChargeSets,
   type ComponentLedger,
@@ -122,7 +123,7 @@ export class FastService {
     const { members, redundancy, of } = service
     this.index = s
     this.definition = service
-    this.tolerated = of === undefined && redundancy.kind === 'k-of-n' ? members.length - redundancy.needs : 0
+    this.tolerated = of === undefined && !isProtocol(redundancy) ? members.length - redundancy.needs : 0
     this.options = ledgerOptionsOf(plan, service)
     this.ledger = openLedger(plan.from, this.options)
   }

@@ -1,3 +1,4 @@
+import { isProtocol } from '../../../scenario/index.js'
 import { closeFirstOutage, type FirstOutageTally, observeFirstOutage, openFirstOutage } from '../../tallies/index.js'
 import { writesAwaitRepair } from '../data/stalls.js'
 import { hasFault } from '../faults/state.js'
@@ -126,7 +127,7 @@ function canServe(world: World, s: ServiceIndex): boolean {
   if (dependsOn.some(({ service: d, kind }) => kind === 'hard' && !canServe(world, d))) return false
   if (writesAwaitRepair(world, s)) return false
   if (state.ownUp) return true
-  if (redundancy.kind !== 'k-of-n') return isElectable(world, s, service)
+  if (isProtocol(redundancy)) return isElectable(world, s, service)
   const mayServe = (m: number): boolean => standby?.stale !== 'refuse' || !state.standby!.stale[m]
   return of !== undefined && of.filter((member, m) => mayServe(m) && canServe(world, member)).length >= redundancy.needs
 }

@@ -1,6 +1,6 @@
 /** The downtime that one fault causes by a failover. The fault tree knows none, and it may outweigh all that it knows. */
 import { mean } from '../../../base/laws/index.js'
-import { dependenciesOf, horizonOf, needsAll, standbyOf } from '../../../scenario/index.js'
+import { dependenciesOf, hasPrimary, horizonOf, isProtocol, needsAll, standbyOf } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
@@ -37,13 +37,13 @@ export function failoversBy(plan: Plan, goal: ForcingGoal, source: Source): Fail
   const isFatal = (s: ServiceIndex): boolean => {
     const { redundancy, members } = services[s]
     const struck = source.nodes.filter(n => members.includes(n)).length
-    return struck > 0 && redundancy.kind === 'k-of-n' && members.length - struck < redundancy.needs
+    return struck > 0 && !isProtocol(redundancy) && members.length - struck < redundancy.needs
   }
   return inSeries(plan, goal.service).flatMap(s => {
     const { standby, of = [], members, redundancy, manual } = services[s]
     const isStruck =
       standby === undefined
-        ? redundancy.kind !== 'k-of-n' && source.services.includes(s)
+        ? isProtocol(redundancy) && source.services.includes(s)
         : of.some(member => inSeries(plan, member).some(isFatal))
     if (!isStruck) return []
     const byHand = manual === undefined ? 0 : manual.fails * mean(manual.time)
@@ -61,9 +61,7 @@ export function failoversBy(plan: Plan, goal: ForcingGoal, source: Source): Fail
 export function hiddenFailoverOf(plan: Plan, { service, of }: ForcingGoal): string | undefined {
   const needed = inSeries(plan, service)
   const others = of === 'losses' ? [] : servicesBehind(plan, service).filter(s => !needed.includes(s))
-  return others
-    .map(s => plan.scenario.services[s])
-    .find(({ standby, redundancy }) => standby !== undefined || redundancy.kind !== 'k-of-n')?.id
+  return others.map(s => plan.scenario.services[s]).find(hasPrimary)?.id
 }
 
 function inSeries({ scenario: { services } }: Plan, s: ServiceIndex): ServiceIndex[] {

@@ -1,6 +1,7 @@
 /** What side runs look for, and the faults that can bring it about. */
 import { mayBeDown } from '../../../algorithms/quorum/index.js'
 import {
+  dependenciesOf,
   fatalLosses,
   firstQuorums,
   natureOf,
@@ -8,6 +9,7 @@ import {
   type Service,
   type Sharding,
   servicesNeeded,
+  shapeOf,
   storedDataOf,
 } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
@@ -49,25 +51,31 @@ export function treeOf(plan: Plan, { service, of }: ForcingGoal): Gate {
   }
   const known = new Map<ServiceIndex, Gate>()
   const gateOf = (s: ServiceIndex): Gate => {
-    const { of: members = [], dependsOn } = services[s]
-    const own = members.length > 0 ? ofGates(fatalOf(services[s]), members.map(once)) : ofMembers(services[s])
-    const needed = dependsOn.flatMap(({ service, kind }) => (kind === 'hard' ? [once(service)] : []))
+    const own = ofMembers(services[s], once)
+    const needed = dependenciesOf(services[s], 'hard').map(once)
     return { ...ofGates(1, [own, ...needed]), errors: plan.errorSources[s] ?? [] }
   }
   const once = (s: ServiceIndex): Gate => known.get(s) ?? known.set(s, gateOf(s)).get(s)!
   return once(service)
 }
 
-const ofMembers = (service: Service): Gate =>
-  service.sharding === undefined
-    ? ofNodes(fatalOf(service), service.members)
-    : ofShards(service.members, service.sharding)
-
-function fatalOf(service: Service): number {
-  const { redundancy, members, of } = service
-  if (redundancy.kind === 'k-of-n') return (of ?? members).length - redundancy.needs + 1
-  const quorums = firstQuorums(service)
-  return quorums === null ? members.length : mayBeDown(quorums.commit) + 1
+function ofMembers(service: Service, gateOf: (s: ServiceIndex) => Gate): Gate {
+  const { members } = service
+  const shape = shapeOf(service)
+  switch (shape.kind) {
+    case 'no-nodes':
+    case 'pool':
+      return ofNodes(members.length - shape.needs + 1, members)
+    case 'shards':
+      return ofShards(members, shape.sharding)
+    case 'services':
+    case 'standby-of-services':
+      return ofGates(shape.of.length - shape.needs + 1, shape.of.map(gateOf))
+    case 'protocol': {
+      const quorums = firstQuorums(service)
+      return ofNodes(quorums === null ? members.length : mayBeDown(quorums.commit) + 1, members)
+    }
+  }
 }
 
 function ofShards(members: readonly NodeIndex[], sharding: Sharding): Gate {

@@ -1,4 +1,6 @@
 /** The Service: which pods the balancers know. */
+
+import { isProtocol } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import { refreshServing } from '../network/serving.js'
 import { markDisturbed, traceNode } from '../supervisors/life.js'
@@ -44,6 +46,6 @@ export function setListed(world: World, { node }: Pod, listed: boolean): void {
   refreshServing(world, node)
   for (const s of servicesOn(world, node)) {
     const { balancer, redundancy } = world.plan.scenario.services[s]
-    if (balancer !== null && redundancy.kind === 'k-of-n') setEligible(world, s, memberOn(world, s, node), listed)
+    if (balancer !== null && !isProtocol(redundancy)) setEligible(world, s, memberOn(world, s, node), listed)
   }
 }

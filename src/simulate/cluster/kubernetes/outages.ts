@@ -2,6 +2,7 @@
 
 import type { FailoverStep } from '../../../algorithms/protocols/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 import { blockersOf, isMachineUp } from '../fleet/nodes.js'
 import { chargeFor, phaseOf } from '../services/charges.js'
@@ -79,7 +80,7 @@ function phaseFor(world: World, pod: Pod, cause: number): ChargePhase {
  */
 export function followFailover(world: World, s: ServiceIndex): void {
   const { pods, redundancy } = world.plan.scenario.services[s]
-  if (pods === undefined || redundancy.kind !== 'k-of-n') return
+  if (pods === undefined || isProtocol(redundancy)) return
   const state = world.state.services[s]
   const step = stepOf(world, slotsOf(world, pods.set), redundancy.needs, state.servingMembers >= redundancy.needs)
   if (step === 'detect' && state.failoverSince < 0) beginFailover(world, state)

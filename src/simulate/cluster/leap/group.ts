@@ -2,6 +2,7 @@ import { mistakeRate, type Quiet } from '../../../algorithms/protocols/index.js'
 import {
   firstQuorums,
   hasLeader,
+  isProtocol,
   type Monitor,
   type Scenario,
   type Service,
@@ -90,7 +91,7 @@ export function groupsOf(plan: Compiled): LeapGroup[] {
   const groups: LeapGroup[] = []
   const known: KnownWays = new Map()
   for (const [s, service] of plan.scenario.services.entries()) {
-    if (service.redundancy.kind !== 'k-of-n') groups.push(ofService(plan, known, s, service))
+    if (isProtocol(service.redundancy)) groups.push(ofService(plan, known, s, service))
   }
   for (const [w, watch] of plan.watches.entries()) groups.push(ofWatch(plan, known, w, watch))
   return groups
@@ -141,7 +142,7 @@ function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watc
  */
 function silenceCheckOf(service: Service): SilenceCheck | null {
   const { redundancy } = service
-  if (redundancy.kind === 'k-of-n') throw new Error('a service without a protocol has no heartbeats')
+  if (!isProtocol(redundancy)) throw new Error('a service without a protocol has no heartbeats')
   if ('monitor' in redundancy) return silenceCheckOfMonitor(redundancy.monitor)
   const listening = listeningOf(service)
   return listening === null ? null : { kind: 'timer', least: listening.least, period: listening.period }

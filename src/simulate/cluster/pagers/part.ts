@@ -1,4 +1,4 @@
-import { servicesNeeded } from '../../../scenario/index.js'
+import { isProtocol, servicesNeeded } from '../../../scenario/index.js'
 import { nextChangeOf } from '../faults/next-change.js'
 import { earliestWaitEnd, waitsOf } from '../faults/waits.js'
 import { assertSame } from '../world/assert-same.js'
@@ -59,8 +59,8 @@ function earliestPage(world: World, p: number): number {
   const isControlled =
     (scenario.kubernetes ?? scenario.restarts ?? scenario.operations ?? service.replacement) !== undefined
   // A protocol may lose its leader by itself while the heartbeats of another group are skipped.
-  const groups = watches.length + scenario.services.filter(({ redundancy }) => redundancy.kind !== 'k-of-n').length
-  const isPassive = service.redundancy.kind === 'k-of-n' || groups === 1
+  const groups = watches.length + scenario.services.filter(({ redundancy }) => isProtocol(redundancy)).length
+  const isPassive = !isProtocol(service.redundancy) || groups === 1
   if (isControlled || !isPassive || servicesNeeded(service).length > 0) return world.now
   let earliest = prometheusOf(world, p).next
   for (const [source, { services, pager }] of sources.entries()) {

@@ -1,3 +1,4 @@
+import { isProtocol } from '../../../scenario/index.js'
 import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import type { MemberIndex, NodeIndex, ProcessIndex, ServiceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
@@ -22,7 +23,7 @@ export interface ProcessPlan {
 export function processesOf({ scenario: { services } }: Plan): Processes {
   const processes: ProcessPlan[] = []
   const firstProcess = services.map(({ redundancy, members }, service) => {
-    if (redundancy.kind === 'k-of-n') return -1
+    if (!isProtocol(redundancy)) return -1
     const first = processes.length
     for (const member of members.keys()) processes.push({ service, member })
     return first

@@ -1,4 +1,5 @@
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { ascending, type Charge, type ChargeSets, kOfN } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -17,7 +18,7 @@ declare module '../world/part.js' {
 /** Returns the condition of a k-of-n service, which is up while at least k members serve. */
 export function componentCondition(world: World, s: ServiceIndex, service: Service): OwnCondition {
   const { redundancy } = service
-  if (redundancy.kind !== 'k-of-n') throw new Error(`service ${service.id} is not a k-of-n service`)
+  if (isProtocol(redundancy)) throw new Error(`service ${service.id} is not a k-of-n service`)
   const missing = redundancy.needs - world.state.services[s].servingMembers
   if (missing <= 0) return { up: true, sets: [] }
   const found: ChargeSets[] = []

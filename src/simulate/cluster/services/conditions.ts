@@ -1,4 +1,5 @@
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { type ChargeSets, conjunction, observe } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -73,9 +74,7 @@ function ownCondition(world: World, s: ServiceIndex, service: Service): OwnCondi
   if (coordinated !== null) return coordinated
   if (service.sharding !== undefined) return shardedCondition(world, s, service, service.sharding)
   if (service.of !== undefined) return nestedCondition(world, s, service)
-  return service.redundancy.kind === 'k-of-n'
-    ? componentCondition(world, s, service)
-    : protocolCondition(world, s, service)
+  return isProtocol(service.redundancy) ? protocolCondition(world, s, service) : componentCondition(world, s, service)
 }
 
 /**

@@ -1,6 +1,6 @@
 /** A service without a primary is up while each shard has a coordinator that reaches the clients and enough replicas. */
 import { groupBy } from '../../../base/numerics/index.js'
-import { onlyIsolates, replicasNeeded, type Service } from '../../../scenario/index.js'
+import { isProtocol, onlyIsolates, replicasNeeded, type Service } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, conjunction } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -30,7 +30,7 @@ export function coordinatedCondition(world: World, s: ServiceIndex, service: Ser
   const sets = withoutCoordinator(world, s, service, needed, cutting)
   const { redundancy, sharding } = service
   // A higher `needs` is there for the load.
-  const needsMore = sharding === undefined && redundancy.kind === 'k-of-n' && redundancy.needs > needed
+  const needsMore = sharding === undefined && !isProtocol(redundancy) && redundancy.needs > needed
   const counted = needsMore ? componentCondition(world, s, service).sets : []
   const all = sets.length === 0 ? counted : counted.length === 0 ? sets : conjunction(sets, counted)
   return { up: all.length === 0, sets: all }

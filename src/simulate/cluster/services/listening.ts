@@ -1,11 +1,12 @@
 import type { Listening } from '../../../algorithms/protocols/index.js'
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { configOf, protocolOf } from './protocols.js'
 
 /**
  * Returns the timers with which a service's protocol detects silence, or null when the protocol does not declare them.
  */
 export function listeningOf(service: Service): Listening | null {
-  if (service.redundancy.kind === 'k-of-n') return null
+  if (!isProtocol(service.redundancy)) return null
   return protocolOf(service).listening?.(configOf(service)) ?? null
 }

@@ -1,4 +1,5 @@
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { type ChargeSets, kOfN } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -14,7 +15,7 @@ export function nestedCondition(world: World, s: ServiceIndex, service: Service)
 
 /** Returns the causes for which too few of the services in `of` are up. */
 export function quorumOfServices(services: Conditions, { id, of = [], redundancy }: Service): ChargeSets {
-  if (redundancy.kind !== 'k-of-n') throw new Error(`service ${id} is not a k-of-n service`)
+  if (isProtocol(redundancy)) throw new Error(`service ${id} is not a k-of-n service`)
   return kOfN(
     redundancy.needs,
     of.map(member => services[member].charges),

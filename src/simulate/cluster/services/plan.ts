@@ -3,6 +3,7 @@ import {
   dependenciesFirst,
   followsPrimary,
   horizonOf,
+  isProtocol,
   periodBoundaries,
   type Service,
   serviceStruck,
@@ -78,7 +79,7 @@ export function servicesOf({ scenario, sources }: Plan): Services {
  */
 function settleTime(service: Service): number {
   const { redundancy } = service
-  if (redundancy.kind === 'k-of-n') return 0
+  if (!isProtocol(redundancy)) return 0
   if ('monitor' in redundancy) return Math.ceil(10 * horizonOf(redundancy.monitor))
   // A process with its own timers is assumed to tolerate up to twice its minimum silence.
   const longest = traitsFor(redundancy)?.patience?.(redundancy.config) ?? 2 * (listeningOf(service)?.least ?? 0)

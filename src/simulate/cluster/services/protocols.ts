@@ -1,5 +1,6 @@
 import { type Plain, type Protocol, protocolFor } from '../../../algorithms/protocols/index.js'
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 
 /** A protocol whose state and messages are opaque data. */
 export type HostedProtocol = Protocol<Plain, Plain, Plain>
@@ -24,5 +25,5 @@ export function protocolOf({ id, redundancy, substitute }: HostedService): Hoste
 /** Returns the configuration of a service's protocol. */
 export function configOf(service: Service): Plain {
   const { redundancy } = service
-  return redundancy.kind === 'k-of-n' ? null : (redundancy.config as unknown as Plain)
+  return isProtocol(redundancy) ? (redundancy.config as unknown as Plain) : null
 }

@@ -1,7 +1,7 @@
 /** Moves the leadership away from warned members. */
 import { type Plain, traitsFor } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
-import { mayLead } from '../../../scenario/index.js'
+import { isProtocol, mayLead } from '../../../scenario/index.js'
 import { isLive } from '../fleet/nodes.js'
 import { memberOn, nodeOf, nodesOf, servicesOn } from '../fleet/placement.js'
 import { leaderOf } from '../processes/leader.js'
@@ -88,7 +88,7 @@ export function countHandOver(world: World, s: ServiceIndex, own: Prevention): v
 export function noteStop(world: World, n: NodeIndex): void {
   for (const s of servicesOn(world, n)) {
     const own = world.state.prevention!.services[s]
-    if (own === undefined || world.plan.scenario.services[s].redundancy.kind === 'k-of-n') continue
+    if (own === undefined || !isProtocol(world.plan.scenario.services[s].redundancy)) continue
     const [m, state] = [memberOn(world, s, n), world.state.services[s]]
     if (own.handled.includes(m)) own.handled.splice(own.handled.indexOf(m), 1)
     const isHandingOver = !state.ownUp && state.initiators.some(cause => isOfWarnings(world.plan, cause))

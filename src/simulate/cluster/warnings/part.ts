@@ -1,3 +1,4 @@
+import { isProtocol } from '../../../scenario/index.js'
 import { wake } from '../world/alarm.js'
 import { assertSame } from '../world/assert-same.js'
 import { ALARM_ENDS, FALSE_ALARM, PREVENT, WARN } from '../world/events.js'
@@ -91,7 +92,7 @@ function onPrevent(world: World): void {
   for (const s of world.plan.preventing) {
     const { redundancy } = world.plan.scenario.services[s]
     if (!isBusy(services[s])) services[s].orders = 0
-    else if (redundancy.kind === 'k-of-n') drainWarned(world, s, services[s], redundancy.needs)
+    else if (!isProtocol(redundancy)) drainWarned(world, s, services[s], redundancy.needs)
     else moveLeadership(world, s, services[s])
   }
 }

@@ -1,4 +1,4 @@
-import { type FailureWarning, preventionOf, warningsOf } from '../../../scenario/index.js'
+import { type FailureWarning, isProtocol, preventionOf, warningsOf } from '../../../scenario/index.js'
 import type { WarningTally } from '../../tallies/index.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { Alarm } from '../world/alarm.js'
@@ -87,7 +87,7 @@ export const causes = [
 
 /** Returns the cause number of what is done about a warned member. */
 export function causeOfWarning(world: World, s: ServiceIndex, m: MemberIndex): number {
-  const isDrained = world.plan.scenario.services[s].redundancy.kind === 'k-of-n'
+  const isDrained = !isProtocol(world.plan.scenario.services[s].redundancy)
   const isTrue = monitorsOn(world, nodesOf(world, s)[m]).some(({ isAnnounced }) => isAnnounced)
   return world.plan.firstCause.warnings + (isDrained ? 2 : 0) + (isTrue ? 0 : 1)
 }

@@ -3,7 +3,14 @@ import { sum } from '../../../base/numerics/index.js'
 import { comparePaired, poissonRateBound, ratioInterval } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { BugCost, Estimate, MeasuredCost, UnknownCost, YearlyCost } from '../../../results/index.js'
-import { controllersOf, hasLeader, keepsLog, repairLoadsOf, type Scenario } from '../../../scenario/index.js'
+import {
+  controllersOf,
+  hasLeader,
+  isProtocol,
+  keepsLog,
+  repairLoadsOf,
+  type Scenario,
+} from '../../../scenario/index.js'
 import { causes, enoughOutages } from '../unseen/index.js'
 import type { CostTrial } from './cost-trials.js'
 import type { ObservedProtocol } from './observed.js'
@@ -33,7 +40,7 @@ const fewestFaults = 10
 export function bugCost(written: Scenario, service: number, options: BugCostOptions): BugCost {
   const { protocol, reference, effort = 1 } = options
   const subject = written.services[service]
-  if (subject === undefined || subject.redundancy.kind === 'k-of-n')
+  if (subject === undefined || !isProtocol(subject.redundancy))
     throw new RangeError(`service ${subject?.id ?? service} runs no protocol`)
   if (!(effort > 0 && Number.isFinite(effort))) throw new RangeError(`effort must be a positive number, not ${effort}`)
   const [controller] = controllersOf(written)

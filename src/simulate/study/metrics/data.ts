@@ -13,6 +13,7 @@ import {
   type Measure,
   type Replication,
   type Restart,
+  replicationOf,
   standbyOf,
   writeRateOf,
 } from '../../../scenario/index.js'
@@ -57,7 +58,7 @@ function mayMeetByChance(plan: Plan, s: number): boolean {
   // A fault whose length has no limit can meet any later one, however rarely.
   if (faults.some(({ repair }) => !repair.every(({ law }) => isBounded(law)))) return true
   const times = faults.flatMap(source => source.times).sort((a, b) => a - b)
-  const { fallBack, cutOff } = services[s].replication!
+  const { fallBack, cutOff } = replicationOf(services[s])
   const resync = standbyOf(services[s])?.resync
   const endsAtAnother = (begins: readonly number[], steps: readonly (Law | undefined)[]): boolean => {
     const [least, most] = [0, 1 - 1e-9].map(p => sum(steps.map(law => (law === undefined ? 0 : quantile(law, p)))))
@@ -84,7 +85,7 @@ function sourcesOf({ scenario, sources }: Plan, s: number): Plan['sources'] {
 
 /** Whether a time that decides the size of a loss is random. A single trial does not show how it varies. */
 function hasRandomTimes(plan: Plan, s: number): boolean {
-  const { lag, fallBack, cutOff } = plan.scenario.services[s].replication!
+  const { lag, fallBack, cutOff } = replicationOf(plan.scenario.services[s])
   const lengths = sourcesOf(plan, s).flatMap(({ repair }) => repair.map(({ law }) => law))
   return [lag, fallBack, cutOff, ...lengths].some(law => law !== undefined && law.kind !== 'constant')
 }
@@ -179,7 +180,7 @@ export function shareOfRareLags({ acks, lag }: Replication, failovers: number): 
 }
 
 function lostToLongerLags({ plan, trials }: StudyTrials, s: number): number {
-  const replication = plan.scenario.services[s].replication!
+  const replication = replicationOf(plan.scenario.services[s])
   const windows = asLengths(pooled(summariesOf(trials, s).map(lossWindowsOf)))
   const count = sum(windows.map(one => (one.length > 0 ? one.count : 0)))
   const share = shareOfRareLags(replication, count)
@@ -191,9 +192,9 @@ export function lostWrites(study: StudyTrials, s: number, level: number): Estima
   const tallies = talliesOf(study, s)
   if (tallies === null) return null
   const service = study.plan.scenario.services[s]
-  const hasRate = writeRateOf(service.replication!) > 0
+  const hasRate = writeRateOf(replicationOf(service)) > 0
   const counts: Counts = {
-    trials: tallies.map(tally => lostIn(service.replication!, tally)),
+    trials: tallies.map(tally => lostIn(replicationOf(service), tally)),
     events: joined(tallies, ({ losses }) => losses.map(({ writes, window }) => (hasRate ? writes : window / SECOND))),
     metric: 'lost-writes',
     byChance: !hasPrimary(service) && tallies[0].counted === true,
@@ -278,7 +279,7 @@ export function dataLoss(study: StudyTrials, s: number, p: number, level: number
 
 /** The shortest loss that was seen, had its lag been at this quantile. Few failovers do not draw such a lag. */
 function withLongerLag({ scenario }: Plan, s: number, windows: readonly number[], p: number): number {
-  const { acks, lag } = scenario.services[s].replication!
+  const { acks, lag } = replicationOf(scenario.services[s])
   const least = windows.reduce((found, one) => (one > 0 ? Math.min(found, one) : found), Infinity)
   if (acks > 1 || least === Infinity) return 0
   const long = quantile(lag, p)

@@ -7,9 +7,12 @@ import {
   dependenciesOf,
   domainStruck,
   followsPrimary,
+  hasPrimary,
+  isProtocol,
   leaderStruck,
   natureOf,
   needsAll,
+  replicationOf,
   type Service,
   scalesWithLoad,
   servicesNeeded,
@@ -105,7 +108,7 @@ const hasUnplannedSource = anyAmongSources((_, cause, { plannedCauses }) => !pla
 /** Whether only maintenance can take a service down. Detectors may err, and an autoscaler follows the requests. */
 function hasOnlyMaintenance(plan: Plan, s: number): boolean {
   const { scenario } = plan
-  const isPassive = ({ redundancy, standby }: Service): boolean => redundancy.kind === 'k-of-n' && standby === undefined
+  const isPassive = (service: Service): boolean => !hasPrimary(service)
   return (
     !hasUnplannedSource(plan, s) &&
     !scalesWithLoad(scenario) &&
@@ -154,7 +157,7 @@ function failingOfReplicas(plan: Plan, s: number): Failing {
   const { services } = plan.scenario
   const written = writtenIndex(plan.scenario, s)
   if (!keepsPrimary(plan, written)) return 'random'
-  const { acks, awaits, fallBack, cutOff } = services[written].replication!
+  const { acks, awaits, fallBack, cutOff } = replicationOf(services[written])
   const [, ...replicas] = failingOfMembers(plan, written)
   const needed = s === written ? acks - 1 : Number(services[s].readsFrom === 'replicas')
   const asked = s === written && awaits === 'first' ? replicas.slice(0, needed) : replicas
@@ -190,7 +193,7 @@ export function failingOfService(plan: Plan, s: number): Failing {
 function failingAlone(plan: Plan, s: number, ofOthers: readonly Failing[]): Failing {
   const { redundancy, of, standby, sharding } = plan.scenario.services[s]
   if (sharding !== undefined) return stallsOf(plan, s).length > 0 ? 'random' : failingOfShards(plan, s)
-  if (redundancy.kind !== 'k-of-n' || followsPrimary(plan.scenario, s)) return failingOfReplicas(plan, s)
+  if (isProtocol(redundancy) || followsPrimary(plan.scenario, s)) return failingOfReplicas(plan, s)
   const ofMembers = of?.map(m => ofOthers[m]) ?? failingOfMembers(plan, s)
   // The detection depends on the time of the last heartbeat.
   if (standby !== undefined) return ofMembers[0] === 'never' && !awaitsReplicas(plan, s) ? 'never' : 'random'

@@ -3,6 +3,7 @@ import { sum } from '../../../base/numerics/index.js'
 import { moments } from '../../../base/statistics/index.js'
 import { awaitsRepair } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
+import { hasPrimary } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
@@ -63,7 +64,7 @@ function heavyRepairs(plan: Plan, s: number, summaries: readonly ServiceOrBatch[
   // A failover is charged to the fault before it, and does not wait for its repair.
   const failsOver = neededBy(plan.scenario, s).some(needed => {
     const { redundancy, pods, standby } = plan.scenario.services[needed]
-    return redundancy.kind !== 'k-of-n' || pods !== undefined || standby !== undefined
+    return hasPrimary({ redundancy, standby }) || pods !== undefined
   })
   const waits = new Map<string, Waits>()
   const ownOf = (charges: OutageRecord['charges']): OutageRecord['charges'] =>

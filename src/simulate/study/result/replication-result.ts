@@ -1,7 +1,7 @@
 import type { Lengths } from '../../../base/statistics/index.js'
 import type { LossBin, LossCause, ServiceResult, StaleReads, WorstLoss } from '../../../results/index.js'
 import { clocksDiffer, quorumsOverlap } from '../../../scenario/consistency/index.js'
-import { hasPrimary, writeRateOf } from '../../../scenario/index.js'
+import { hasPrimary, replicationOf, writeRateOf } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { ReplicationTally } from '../../tallies/index.js'
 import { asLengths, lossWindowsOf, pooled, tableOf } from '../estimates/durations.js'
@@ -17,8 +17,8 @@ export function replicationFields(study: StudyTrials, s: number, level: number):
   const tallies = service.replication === undefined || study.plan.withoutMaintenance ? null : talliesOf(study, s)
   if (tallies === null) return {}
   const estimateOf = (metric: string) => measured(study, { metric, subject: service.id, quantile: 0, level })
-  const { acks, fallBack } = service.replication!
-  const hasRate = writeRateOf(service.replication!) > 0
+  const { acks, fallBack } = replicationOf(service)
+  const hasRate = writeRateOf(replicationOf(service)) > 0
   const windows = pooled(summariesOf(study.trials, s).map(lossWindowsOf))
   const [acknowledged, lost] = [total(tallies, t => t.acknowledged), total(tallies, t => t.lost)]
   const worst = worstOf(study, s)
@@ -37,7 +37,7 @@ export function replicationFields(study: StudyTrials, s: number, level: number):
       ...(hasRate && !hasPrimary(service) && { conflicts: estimateOf('conflicts')! }),
       reads: readsOf(study, s, tallies, level),
       meanWait: acknowledged > 0 ? total(tallies, t => t.waited) / acknowledged : null,
-      ...(quorumsOverlap(service.replication!) && { quorumsOverlap: true }),
+      ...(quorumsOverlap(replicationOf(service)) && { quorumsOverlap: true }),
       ...(!hasPrimary(service) && clocksDiffer(study.plan.scenario, service.members) && { clocksDiffer: true }),
       ...(acks > 1 && fallBack !== undefined && { mayFallBack: true }),
       fallBacks: total(tallies, t => t.fallBacks),
@@ -79,7 +79,7 @@ function worstOf({ trials }: StudyTrials, s: number): WorstLoss | null {
 }
 
 function readsOf(study: StudyTrials, s: number, tallies: readonly ReplicationTally[], level: number): StaleReads[] {
-  return study.plan.scenario.services[s].replication!.load.flatMap(({ workload }, load) => {
+  return replicationOf(study.plan.scenario.services[s]).load.flatMap(({ workload }, load) => {
     const reads = tallies.map(tally => readsIn(tally, [load]))
     const answered = total(reads, one => one.answered)
     if (workload === undefined || answered === 0) return []

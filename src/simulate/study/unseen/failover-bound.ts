@@ -1,6 +1,6 @@
 import { traitsFor } from '../../../algorithms/protocols/index.js'
 import { type Law, mean, quantile } from '../../../base/laws/index.js'
-import { horizonOf, ownersOf } from '../../../scenario/index.js'
+import { horizonOf, isProtocol, ownersOf } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { remembered } from './missed.js'
@@ -30,7 +30,7 @@ function standbyBounds({ scenario }: Plan): number[] {
 function ownBound({ scenario, settle }: Plan, s: number): number {
   const service = scenario.services[s]
   const { redundancy } = service
-  if (redundancy.kind === 'k-of-n') return 0
+  if (!isProtocol(redundancy)) return 0
   const waits = traitsFor(redundancy)?.waits(redundancy.config) ?? []
   // A standby does not list its promotion among its waits.
   const promotion = ('monitor' in redundancy && ownersOf(service).promote?.value) || 0

@@ -1,4 +1,5 @@
 import type { FaultEffect } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import { failoverBound } from './failover-bound.js'
 import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
@@ -41,7 +42,7 @@ const ifWritesToDisk =
   (rule: HarmRule): HarmRule =>
   impact => {
     const { redundancy, replication } = impact.plan.scenario.services[impact.place]
-    return redundancy.kind === 'k-of-n' && replication === undefined ? null : rule(impact)
+    return !isProtocol(redundancy) && replication === undefined ? null : rule(impact)
   }
 
 const awaitsReplicas = ({ plan, place }: FaultImpact): boolean =>

@@ -7,6 +7,7 @@ import {
   nodesByMember,
   RETRANSMISSION,
   type Replication,
+  replicationOf,
   type Scenario,
   writeRateOf,
 } from '../../../scenario/index.js'
@@ -35,7 +36,7 @@ export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, l
   if (limit === Infinity) return { chance: 0, isCertain: false }
   const medianOf = (laws: readonly Law[]): number => laws.reduce((most, law) => Math.max(most, quantile(law, 0.5)), 0)
   const syncs = nodesByMember(scenario.services, s).flatMap(nodes => nodes.map(n => scenario.nodes[n].disk.sync))
-  const afterLag = limit - medianOf([scenario.services[s].replication!.lag])
+  const afterLag = limit - medianOf([replicationOf(scenario.services[s]).lag])
   const afterWays = afterLag - 2 * medianOf(linksOf(scenario).map(({ latency }) => latency))
   if (effect.kind === 'slow')
     return {

@@ -9,6 +9,7 @@ import {
   natureOf,
   nodesByMember,
   rateOf,
+  replicationOf,
   waitLimitsOf,
 } from '../../../scenario/index.js'
 import { absencesOf, machineOf, neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
@@ -95,7 +96,7 @@ function reachOf(
   if (nature === 'pause' || nature === 'stall')
     return { nature: nature === 'pause' ? 'silent' : 'stall', members: struck }
   if (effect.kind === 'slow') {
-    const { fallBack, timeout } = waitLimitsOf(service.replication!, 0)
+    const { fallBack, timeout } = waitLimitsOf(replicationOf(service), 0)
     const isFelt = hasPrimary(service) && latenessOf(scenario, s, effect, Math.min(fallBack, timeout)).chance > 1e-12
     return isFelt ? { nature: 'silent', members: struck } : null
   }

@@ -6,7 +6,14 @@ import { mean, quantile } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { keyClassesOf, keysWrittenByBoth, writesOverlap } from '../../../scenario/consistency/index.js'
-import { hasPrimary, refusesStale, type Service, whyFailoversKeepWrites, writeRateOf } from '../../../scenario/index.js'
+import {
+  hasPrimary,
+  refusesStale,
+  replicationOf,
+  type Service,
+  whyFailoversKeepWrites,
+  writeRateOf,
+} from '../../../scenario/index.js'
 import { atLeast, neededBy, resyncOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { causes, timedOf } from './causes.js'
@@ -37,7 +44,7 @@ export function whyNoLoss(plan: Plan, s: number): string | null {
   const service = plan.scenario.services[s]
   if (mayErase(plan, s)) return null
   if (!hasPrimary(service)) return mayBeSkewed(plan, s) ? null : whyNoConflict(service)
-  const { acks, lag, fallBack } = service.replication!
+  const { acks, lag, fallBack } = replicationOf(service)
   const isPrompt = acks === 1 && quantile(lag, 1) === 0 && fallBack === undefined && service.of === undefined
   const isClean = isPrompt && refusesStale(service) && !mayFallSilent(plan, s) && !maySuspectWrongly(plan, s)
   const ofLag = isClean ? 'each write leaves at once, and no member that has missed one takes over' : null
@@ -46,13 +53,13 @@ export function whyNoLoss(plan: Plan, s: number): string | null {
 
 export function whyNoConflict(service: Service): string | null {
   if (hasPrimary(service)) return 'only the primary takes writes'
-  return writesOverlap(service.replication!) ? 'any two writes meet at a replica, which orders them' : null
+  return writesOverlap(replicationOf(service)) ? 'any two writes meet at a replica, which orders them' : null
 }
 
 /** Why no read of service `s` can be stale; null if one can. */
 export function whyNoStaleRead(plan: Plan, s: number): string | null {
   const service = plan.scenario.services[s]
-  const { copies, minAcks, readFrom } = service.replication!
+  const { copies, minAcks, readFrom } = replicationOf(service)
   if (mayErase(plan, s)) return null
   if (readFrom === 'primary')
     return whyNoLoss(plan, s) !== null && !mayFallSilent(plan, s)
@@ -71,7 +78,7 @@ const mayBeSkewed = ({ scenario, sources }: Plan, s: number): boolean =>
 export const lossesOf = (plan: Plan, s: number): readonly MissedCause[] =>
   lists(plan, `losses ${s}`, () => {
     const service = plan.scenario.services[s]
-    if (whyNoLoss(plan, s) !== null || !(hasPrimary(service) || writeRateOf(service.replication!) > 0)) return []
+    if (whyNoLoss(plan, s) !== null || !(hasPrimary(service) || writeRateOf(replicationOf(service)) > 0)) return []
     return (hasPrimary(service) ? withPrimary : withoutPrimary)(plan, s).sort((a, b) => b.share - a.share)
   })
 
@@ -80,14 +87,14 @@ export const staleReadsOf = (plan: Plan, s: number): readonly MissedCause[] =>
   lists(plan, `stale ${s}`, () => {
     if (whyNoStaleRead(plan, s) !== null) return []
     const service = plan.scenario.services[s]
-    if (service.replication!.readFrom === 'primary') return [...lossesOf(plan, s), ...causes.twoLeaders(plan, s)]
+    if (replicationOf(service).readFrom === 'primary') return [...lossesOf(plan, s), ...causes.twoLeaders(plan, s)]
     const after = hasPrimary(service) ? resyncOf(service) : timeForAllKeys(service)
     return [...memberFaultsOf(plan, s).flatMap(fault => ofEach(plan, fault, Infinity, after)), ...ofClockSteps(plan, s)]
   })
 
 /** The writes in a microsecond that a cause loses. Without a rate of writes, there is taken to be one a second. */
-export function writesAffectedBy({ share }: MissedCause, { replication }: Service): number {
-  return (share * (writeRateOf(replication!) || 1)) / SECOND
+export function writesAffectedBy({ share }: MissedCause, service: Service): number {
+  return (share * (writeRateOf(replicationOf(service)) || 1)) / SECOND
 }
 
 const EQUAL_AT_FIRST =
@@ -138,7 +145,7 @@ function ofEach(plan: Plan, fault: MemberFault, most: number, after = 0): Missed
 
 /** With one copy, a failover loses the lag, and a primary that is cut off loses what it takes until it steps down. */
 function ofSingleFaults(plan: Plan, s: number): MissedCause[] {
-  const { acks, minAcks, lag, preset } = plan.scenario.services[s].replication!
+  const { acks, minAcks, lag, preset } = replicationOf(plan.scenario.services[s])
   const faults = memberFaultsOf(plan, s)
   // MySQL waits for no replica as soon as it has too few.
   const waits = acks === 2 || (acks > 2 && preset !== 'mysql')
@@ -157,15 +164,16 @@ function ofSingleFaults(plan: Plan, s: number): MissedCause[] {
 }
 
 /** The time in which there are as many writes as keys. A missed write is read about so long, until the next replaces it. */
-function timeForAllKeys({ replication }: Service): number {
-  const counts = replication!.load.map(({ keys }) => (keys === undefined ? 1 : 'count' in keys ? keys.count : FOREVER))
-  return Math.min(FOREVER, (sum(counts) * SECOND) / writeRateOf(replication!))
+function timeForAllKeys(service: Service): number {
+  const replication = replicationOf(service)
+  const counts = replication.load.map(({ keys }) => (keys === undefined ? 1 : 'count' in keys ? keys.count : FOREVER))
+  return Math.min(FOREVER, (sum(counts) * SECOND) / writeRateOf(replication))
 }
 
 /** Members that are apart lose a write of each key that both wrote. Those that stop keep their disks. */
 function withoutPrimary(plan: Plan, s: number): MissedCause[] {
-  const { replication } = plan.scenario.services[s]
-  const { acks, copies, lag, load } = replication!
+  const replication = replicationOf(plan.scenario.services[s])
+  const { acks, copies, lag, load } = replication
   const [faults, mayPart] = [memberFaultsOf(plan, s), 2 * acks <= copies]
   const apart = [
     ...faults.flatMap(fault => ofEach(plan, fault, mayPart && fault.nature !== 'stop' ? Infinity : mean(lag))),
@@ -176,7 +184,7 @@ function withoutPrimary(plan: Plan, s: number): MissedCause[] {
     const window = Math.min(FOREVER, cause.share / cause.rate)
     // Each side has at most all writes. Conflicts grow with the square of the length, whose mean is about twice as large.
     const keys = window > 0 ? 2 * keysWrittenByBoth(classes, window, window) : 0
-    return { ...cause, share: Math.min(cause.share, (cause.rate * keys * SECOND) / writeRateOf(replication!)) }
+    return { ...cause, share: Math.min(cause.share, (cause.rate * keys * SECOND) / writeRateOf(replication)) }
   }
   const erasures = faults.filter(({ nature }) => nature === 'erase').flatMap(fault => ofEach(plan, fault, Infinity))
   return [...apart.map(inConflict), ...erasures, ...ofClockSteps(plan, s)]
@@ -201,7 +209,7 @@ const FURTHER = ['', 'another fault', 'two more faults', 'three more faults', 'f
  */
 function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const service = plan.scenario.services[s]
-  const { copies, minAcks, fallBack } = service.replication!
+  const { copies, minAcks, fallBack } = replicationOf(service)
   const faults = memberFaultsOf(plan, s)
   const isGuarded = refusesStale(service) || whyFailoversKeepWrites(service) !== null
   // A member that has stopped passes for in sync until the fall-back.

@@ -2,6 +2,7 @@ import { ADDRESS_OWNER, protocolFor } from '../../../algorithms/protocols/index.
 import { mean, quantile } from '../../../base/laws/index.js'
 import {
   hasLeader,
+  isProtocol,
   leaderStruck,
   messagesHit,
   needsPeers,
@@ -15,7 +16,7 @@ import { type FaultImpact, type Harm, type HarmRule, throughout } from './harm.j
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
 const serviceOf = ({ plan, place }: FaultImpact): Service => plan.scenario.services[place]
-const runsProtocol = (impact: FaultImpact): boolean => serviceOf(impact).redundancy.kind !== 'k-of-n'
+const runsProtocol = (impact: FaultImpact): boolean => isProtocol(serviceOf(impact).redundancy)
 
 /** Whether the fault is on a member of the service, or on a node that may run one of its pods. */
 export const onMembers = ({ source, place }: FaultImpact): boolean => source.services.includes(place)
@@ -160,7 +161,7 @@ export const steppedClock: HarmRule = impact =>
 function mayServeAlone(impact: FaultImpact): boolean {
   const service = serviceOf(impact)
   const { redundancy, members } = service
-  if (redundancy.kind === 'k-of-n' || !hasLeader(service) || members.length < 2) return false
+  if (!isProtocol(redundancy) || !hasLeader(service) || members.length < 2) return false
   if (redundancy.kind === 'own' || !needsQuorum(service)) return true
   if (protocolFor(redundancy)?.aloneUntil === undefined) return true
   const config: { readonly fencing?: unknown; readonly reads?: unknown; readonly ways?: unknown } =

@@ -3,7 +3,14 @@
  * that is always too late. They leave out one that is late by chance.
  */
 import { sum } from '../../../base/numerics/index.js'
-import { hasPrimary, nodesByMember, refusesStale, waitLimitsOf, writtenIndex } from '../../../scenario/index.js'
+import {
+  hasPrimary,
+  nodesByMember,
+  refusesStale,
+  replicationOf,
+  waitLimitsOf,
+  writtenIndex,
+} from '../../../scenario/index.js'
 import { atLeast, neededBy, resyncOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { causes } from './causes.js'
@@ -50,7 +57,7 @@ const groupsOf = (faults: readonly MemberFault[], view: 'trials' | 'longRun') =>
 
 /** The replicas that may be silent while writes go on. */
 function spareOf({ scenario }: Plan, s: number): number {
-  const { copies, acks, awaits } = scenario.services[s].replication!
+  const { copies, acks, awaits } = replicationOf(scenario.services[s])
   return awaits === 'first' ? 0 : copies - acks
 }
 
@@ -75,7 +82,7 @@ function disturbancesOf(plan: Plan, s: number): Disturbing[] {
 /** Whether a fault holds up every write that waits for its replica, in trials too. */
 function isAlwaysLate({ scenario }: Plan, s: number, { disturbance }: MemberFault, forClients = true): boolean {
   if (disturbance === undefined || !hasPrimary(scenario.services[s])) return false
-  const { fallBack, timeout } = waitLimitsOf(scenario.services[s].replication!, 1)
+  const { fallBack, timeout } = waitLimitsOf(replicationOf(scenario.services[s]), 1)
   return latenessOf(scenario, s, disturbance, forClients ? Math.min(fallBack, timeout) : fallBack).isCertain
 }
 
@@ -114,7 +121,7 @@ const lateByChance = (label: string): string => `trials leave out how ${label} h
 /** A late write fails at its time-out, or stalls the writes behind it until the fall-back. */
 function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
-  const replication = scenario.services[s].replication!
+  const replication = replicationOf(scenario.services[s])
   const { fallBack, timeout } = waitLimitsOf(replication, 0)
   return disturbancesOf(plan, s).flatMap(fault => {
     if (isAlwaysLate(plan, s, fault)) return []
@@ -135,7 +142,7 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
 export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
   const service = scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const { fallBack } = waitLimitsOf(replication, 0)
   return disturbancesOf(plan, s).flatMap(fault => {
     const { label, count, longRun, disturbance } = fault
@@ -162,7 +169,7 @@ export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
 function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCause[] {
   const { start, horizon, services } = plan.scenario
   const resync = resyncOf(services[s])
-  const { copies, acks, minAcks } = services[s].replication!
+  const { copies, acks, minAcks } = replicationOf(services[s])
   const isNeeded = awaitsCopies && minAcks > 1
   if (start !== 'steady' || resync === 0 || !(isNeeded || refusesStale(services[s]))) return []
   const faults = memberFaultsOf(plan, s).filter(({ hasTimes }) => !hasTimes)

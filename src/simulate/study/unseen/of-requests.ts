@@ -1,5 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import {
+  isProtocol,
   leaderStruck,
   longestBackOff,
   messagesHit,
@@ -48,7 +49,7 @@ function membersHit(impact: FaultImpact): number {
   const callers = workloads.flatMap(w =>
     reaches(workloads, w, place) && w.caller !== undefined ? services[w.caller].members : [],
   )
-  const peers = [-1, ...callers, ...(redundancy.kind === 'k-of-n' && replication === undefined ? [] : members)]
+  const peers = [-1, ...callers, ...(!isProtocol(redundancy) && replication === undefined ? [] : members)]
   return members.filter(n => peers.some(peer => peer !== n && (hits(peer, n) || hits(n, peer)))).length
 }
 
@@ -68,7 +69,7 @@ export const requestsHit: HarmRule = impact => {
     pods === undefined &&
     service.sharding === undefined &&
     service.replication === undefined &&
-    service.redundancy.kind === 'k-of-n' &&
+    !isProtocol(service.redundancy) &&
     asked.every(w => w.caller === undefined && w.retries === 0)
   const part = isPlain
     ? shareOfMembers(impact, hit / members.length) * (effect.kind === 'loss' ? 2 * effect.loss : 1)
@@ -122,5 +123,5 @@ export function takesDown({ plan, effect, source, place }: FaultImpact): boolean
   if (hits === null && nature !== 'stop' && nature !== 'pause') return false
   const struck = new Set(source.nodes)
   const left = members.filter(n => (hits === null ? !struck.has(n) : !hits(-1, n) && !hits(n, -1)))
-  return left.length < (redundancy.kind === 'k-of-n' ? redundancy.needs : 1)
+  return left.length < (isProtocol(redundancy) ? 1 : redundancy.needs)
 }

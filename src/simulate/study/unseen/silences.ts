@@ -3,6 +3,7 @@ import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { mean, survival } from '../../../base/laws/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import type { Monitor, Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import type { FaultImpact } from './harm.js'
 import { linksOf } from './lateness.js'
 
@@ -20,7 +21,7 @@ export function patienceOf({ heartbeat, detector }: Monitor): SilenceLimit {
 
 /** Null if the protocol does not declare its timers. */
 export function patienceOfMembers({ redundancy }: Service): SilenceLimit | null {
-  if (redundancy.kind === 'k-of-n') return null
+  if (!isProtocol(redundancy)) return null
   if ('monitor' in redundancy) return patienceOf(redundancy.monitor)
   const listening = protocolFor(redundancy)?.listening?.(redundancy.config)
   return listening === undefined || listening.period === 0 ? null : listening

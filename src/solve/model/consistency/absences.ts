@@ -3,7 +3,7 @@ import { certainly, type Discrete, discreteMean, discreteOf, discreteSum } from 
 import { type Law, mean } from '../../../base/laws/index.js'
 import { expm1, groupBy, sum } from '../../../base/numerics/index.js'
 import { keysWrittenByBoth, sidesOf, writesOverlap } from '../../../scenario/consistency/index.js'
-import { onlyIsolates, type Service } from '../../../scenario/index.js'
+import { onlyIsolates, replicationOf, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
 import type { Asked } from './steady.js'
@@ -81,7 +81,7 @@ function sharesOfSides({ members }: Service, { effect }: Component, needed: numb
  * @param down the share of time in which some member is away
  */
 export function staleAfter(service: Service, absences: readonly Absence[], asked: Asked, down: number): Addition {
-  const { acks, copies, hints, readFrom } = service.replication!
+  const { acks, copies, hints, readFrom } = replicationOf(service)
   const { steady, shares } = asked
   const lackingFor = ({ rate, length }: Absence, covered: number): number => {
     const ofClass = steady.classes.map(({ lasting, turnover }, k) => {
@@ -120,9 +120,9 @@ export function staleAfter(service: Service, absences: readonly Absence[], asked
 
 /** Conflicts need two sets of `acks` replicas that are apart: by a cut, or by absences that overlap. */
 export function conflictsAfter(service: Service, absences: readonly Absence[], { steady }: Asked): Addition {
-  const { acks, copies } = service.replication!
+  const { acks, copies } = replicationOf(service)
   const { classes } = steady
-  if (writesOverlap(service.replication!)) return total([])
+  if (writesOverlap(replicationOf(service))) return total([])
   const ofCuts = absences.flatMap(({ members, rate, length, component }): Addition[] => {
     if (members !== null) return []
     const sides = sharesOfSides(service, component, acks).filter(side => side > 0)

@@ -8,7 +8,7 @@ import {
   type SteadyRates,
   shardRatesOf,
 } from '../../../scenario/consistency/index.js'
-import { hasPrimary, nodesByMember, placementUnits, type Service } from '../../../scenario/index.js'
+import { hasPrimary, nodesByMember, placementUnits, replicationOf, type Service } from '../../../scenario/index.js'
 import type { Model } from '../model.js'
 
 /** The requests that a metric is about: by load and class of keys, their share of all of them. */
@@ -24,7 +24,7 @@ export interface Asked {
 export function steadySharesOf(model: Model, s: number, { steady, reads }: Asked): number[] | null {
   const { services, network, nodes } = model.scenario
   const service = services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const nodeOf = nodesByMember(services, s).map(([first]): number | undefined => first)
   const coordinators = (members: readonly number[], replicas: readonly number[]): Coordinator[] =>
     coordinatorsOf(members, replicas, (m, replica) => {
@@ -86,6 +86,6 @@ function copysetsOf({ scenario: { nodes, network } }: Model, service: Service): 
 /** Whichever members are up, at most this share of the requests meets a write that is on its way (Little's law). */
 export function mostOnItsWay({ scenario }: Model, s: number, { steady, shares }: Asked): number {
   const latency = Math.max(...scenario.network.classes.map(link => mean(link.latency)))
-  const delay = mean(scenario.services[s].replication!.lag) + latency
+  const delay = mean(replicationOf(scenario.services[s]).lag) + latency
   return sum(steady.classes.map(({ writes }, k) => (writes === 0 ? 0 : shares[k] * Math.min(1, writes * delay))))
 }

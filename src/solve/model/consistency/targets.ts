@@ -22,6 +22,7 @@ import {
   nodesByMember,
   nodesStruck,
   pageWaitsOf,
+  replicationOf,
   writeRateOf,
 } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
@@ -47,7 +48,7 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
   const nodes = nodesByMember(scenario.services, s).flat()
   const destroying = isAbout(metric, 'conflicts') ? null : whatDestroysWrites(model, nodes, isLed)
   const keepsWrites = destroying === null && (!isLed || guaranteeOf(scenario, s) !== null)
-  const overlaps = (ofReads ? quorumsOverlap : writesOverlap)(service.replication!)
+  const overlaps = (ofReads ? quorumsOverlap : writesOverlap)(replicationOf(service))
   if (keepsWrites && (overlaps || service.members.length === 1)) return exactly(0)
   const asked = askedOf(model, subject, ofReads)
   const steady = steadySharesOf(model, s, asked)
@@ -63,7 +64,7 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
   )
   const down = Math.min(1, early * sum(absences.map(({ share }) => share)))
   const blocked = service.dependsOn.length + scenario.faults.length > 0 ? (serviceBounds(model, s).high ?? 1) : 0
-  const writes = writeRateOf(service.replication!) / SECOND
+  const writes = writeRateOf(replicationOf(service)) / SECOND
   const added =
     left !== null
       ? { estimate: 0, least: 0, most: Infinity }
@@ -94,7 +95,7 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
 function askedOf({ scenario }: Model, { service: s, loads }: DataSubject, ofReads: boolean): Asked {
   const steady = new SteadyRates(scenario, s)
   if (!ofReads) return { steady, reads: null, shares: writeSharesOf(steady.classes) }
-  const rates = scenario.services[s].replication!.load.map(({ rate, reads }, l) =>
+  const rates = replicationOf(scenario.services[s]).load.map(({ rate, reads }, l) =>
     loads.includes(l) ? rate * reads : 0,
   )
   const reads = rates.map((rate, l) => readSharesOf(steady.classes, l).map(share => (share * rate) / sum(rates)))
@@ -130,7 +131,7 @@ function whatIsLeftOut(model: Model, s: number, nodes: readonly number[], absenc
  */
 function behindPrimary(model: Model, s: number, absences: readonly Absence[], { steady, shares }: Asked): Addition {
   const service = model.scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const lost = lossFor(model, s, { metric: 'lost-writes', subject: service.id, quantile: 0 })
   const failover = model.failover(s)
   if (lost === null || typeof lost === 'string' || lost.high === null || failover === null || 'why' in failover)

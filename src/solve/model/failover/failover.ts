@@ -3,6 +3,7 @@ import { type Law, mean, quantile, survival } from '../../../base/laws/index.js'
 import {
   type FaultNature,
   hasLeader,
+  isProtocol,
   logsRequests,
   mayLead,
   natureOf,
@@ -267,7 +268,7 @@ export function leadingNodes(service: Service): readonly number[] {
 function silenceOf(service: Service): Silence {
   const { redundancy, members } = service
   const known = ownersOf(service).detect?.silence?.(1) ?? null
-  if (known !== null || redundancy.kind === 'k-of-n') return known as Silence
+  if (known !== null || !isProtocol(redundancy)) return known as Silence
   const { least, period } = protocolFor(redundancy)!.listening!(redundancy.config)
   return { timeout: { kind: 'constant', value: least }, period, watchers: members.length - 1 }
 }
@@ -293,7 +294,7 @@ export function termsOf(scenario: Scenario, layout: Layout, service: Service): T
   const { members, redundancy } = service
   const { length } = successionOf(service).candidates
   if (members.length < 2) return 'it has a single member'
-  if (redundancy.kind === 'k-of-n') return 'it runs no protocol'
+  if (!isProtocol(redundancy)) return 'it runs no protocol'
   const latency = meanLatency(scenario, layout, members)
   const sync = members.reduce((sum, n) => sum + mean(scenario.nodes[n].disk.sync), 0) / members.length
   return protocolTerms(redundancy, { latency, sync, rivals: Math.max(1, length - 1) })

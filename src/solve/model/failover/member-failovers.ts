@@ -3,7 +3,7 @@
  * unavailability, as that of a dependency is. It is a further basic event in the fault tree.
  */
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { type Scenario, servicesNeeded } from '../../../scenario/index.js'
+import { isProtocol, type Scenario, servicesNeeded } from '../../../scenario/index.js'
 import type { Component, Tuning } from '../components/component.js'
 import { componentsNear } from '../components/components-by-node.js'
 import { Structure } from '../structure/structure.js'
@@ -80,7 +80,7 @@ function sharedOf(model: NestedModel): Extended {
   const { services } = model.scenario
   const mayFailOver = (s: number): boolean => {
     const { redundancy, standby, replication, readsOf } = services[s]
-    return redundancy.kind !== 'k-of-n' || (standby ?? replication ?? readsOf) !== undefined
+    return isProtocol(redundancy) || (standby ?? replication ?? readsOf) !== undefined
   }
   if (!ofLargeSystems.has(model)) ofLargeSystems.set(model, extended(model, [...services.keys()].filter(mayFailOver)))
   return ofLargeSystems.get(model)!

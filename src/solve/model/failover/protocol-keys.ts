@@ -6,7 +6,7 @@
 
 import type { BuiltInConfig, BuiltInKind } from '../../../algorithms/protocols/index.js'
 import { mean } from '../../../base/laws/index.js'
-import { writtenIndex } from '../../../scenario/index.js'
+import { isProtocol, writtenIndex } from '../../../scenario/index.js'
 import type { Model } from '../model.js'
 import { awaitingOf } from '../replication/awaited.js'
 import type { OmittedCause } from './failover.js'
@@ -81,7 +81,7 @@ const rules: { readonly [K in BuiltInKind]: Rules<BuiltInConfig<K>> | null } = {
 /** What the settings of a service's protocol add to its estimated failovers. */
 export function omittedBySettings(model: Model, s: number): OmittedCause[] {
   const { redundancy } = model.scenario.services[s]
-  if (redundancy.kind === 'k-of-n' || redundancy.kind === 'own') return []
+  if (!isProtocol(redundancy) || redundancy.kind === 'own') return []
   const own = rules[redundancy.kind] as Record<string, Rule<unknown> | null> | null
   if (own === null) return [{ reason: 'the effects of its settings are not known', most: Infinity }]
   return Object.values(own).flatMap(rule => rule?.(redundancy.config, model, s) ?? [])

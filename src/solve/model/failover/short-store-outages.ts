@@ -1,4 +1,5 @@
 import type { Service } from '../../../scenario/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
 
@@ -12,7 +13,7 @@ export function outlastingService({ scenario, components }: Model): Service | un
 
 /** Formulas count an outage of a store in full, but the holder of a lock serves on for up to its time to live. */
 function outlastsStore({ redundancy, members }: Service, components: readonly Component[]): boolean {
-  if (redundancy.kind === 'k-of-n' || redundancy.kind === 'own' || !('contenders' in redundancy.config)) return false
+  if (!isProtocol(redundancy) || redundancy.kind === 'own' || !('contenders' in redundancy.config)) return false
   const { store, contenders, ttl, failsafe } = redundancy.config
   if (failsafe) return false
   const nodes = store.filter(m => !contenders.includes(m)).map(m => members[m])

@@ -1,7 +1,7 @@
 import { ADDRESS_OWNER, type BuiltInKind, meanToFailedCheck, resumesLock } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
 import { mean } from '../../../base/laws/index.js'
-import { type BuiltInRedundancy, firstQuorums, mayLead, type Service } from '../../../scenario/index.js'
+import { type BuiltInRedundancy, firstQuorums, isProtocol, mayLead, type Service } from '../../../scenario/index.js'
 
 /** Which member of a service leads, and which follows it. Members are places in the service, times are microseconds. */
 export interface Succession {
@@ -95,7 +95,7 @@ export function successionOf(service: Service): Succession {
   const voters = quorums === null ? members.map((_, m) => m) : membersOf(quorums.elect)
   const candidates = voters.filter(m => mayLead(service, m))
   const own =
-    redundancy.kind === 'own' || redundancy.kind === 'k-of-n'
+    redundancy.kind === 'own' || !isProtocol(redundancy)
       ? unknown()
       : (rules[redundancy.kind] as (redundancy: unknown, candidates: number[]) => Rules)(redundancy, [...candidates])
   const ranks = candidates.map(() => 0)

@@ -1,6 +1,6 @@
 import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { moreThanHalf, type Quorum } from '../../../algorithms/quorum/index.js'
-import { firstQuorums, presetOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { firstQuorums, isProtocol, presetOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Structure } from '../structure/structure.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { leadingNodes } from './failover.js'
@@ -52,7 +52,7 @@ export function unelectableTimeOf(model: Solvable, s: number): UnelectableTime |
 
 /** Whether a leader that hears from no quorum goes on to lead. */
 function staysWithoutQuorum({ redundancy }: Service): boolean {
-  const listening = redundancy.kind === 'k-of-n' ? null : protocolFor(redundancy)?.listening?.(redundancy.config)
+  const listening = isProtocol(redundancy) ? protocolFor(redundancy)?.listening?.(redundancy.config) : null
   return listening?.leaderPatience === 0
 }
 

@@ -3,6 +3,7 @@
  * above them. So the kinds of each service are found once, and added up. The sum over cut sets is an upper bound.
  */
 import type { Service } from '../../../scenario/index.js'
+import { shapeOf } from '../../../scenario/index.js'
 import { errorsOf, isOfShock } from '../components/component.js'
 import { hasSpareServices, inSeries, neededBy } from '../structure/needed.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
@@ -185,8 +186,10 @@ export class Series {
 }
 
 /** The members that a plain service of k of n can lose; null for any other. */
-const spareOf = ({ redundancy, members, sharding }: Service): number | null =>
-  redundancy.kind === 'k-of-n' && sharding === undefined ? members.length - redundancy.needs : null
+function spareOf(service: Service): number | null {
+  const shape = shapeOf(service)
+  return shape.kind === 'pool' || shape.kind === 'no-nodes' ? service.members.length - shape.needs : null
+}
 
 function numberIn(numbers: Map<string, number>, key: string): number {
   if (!numbers.has(key)) numbers.set(key, numbers.size)

@@ -1,5 +1,5 @@
 import { isQuorum, moreThanHalf, type Quorum } from '../../../algorithms/quorum/index.js'
-import { firstQuorums, mayLead, type Service } from '../../../scenario/index.js'
+import { firstQuorums, mayLead, type Service, shapeOf } from '../../../scenario/index.js'
 import { awaitingOf, firstNeeded, keepsWriting } from '../replication/awaited.js'
 import { IndependentMembers } from '../shards/independent-members.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
@@ -14,10 +14,23 @@ export type Tolerance =
 const mostSetBySet = 12
 
 export function toleranceOf(service: Service, measure: ShardMeasure): Tolerance {
-  if (service.sharding !== undefined) return { kind: 'shards', shards: new IndependentMembers(service, measure) }
-  const { members, redundancy } = service
+  const shape = shapeOf(service)
+  switch (shape.kind) {
+    case 'shards':
+      return { kind: 'shards', shards: new IndependentMembers(service, measure) }
+    case 'no-nodes':
+    case 'pool':
+    case 'services':
+    case 'standby-of-services':
+      return { kind: 'any', most: service.members.length - shape.needs }
+    case 'protocol':
+      return withAwaitedReplicas(service)
+  }
+}
+
+function withAwaitedReplicas(service: Service): Tolerance {
+  const { members } = service
   const n = members.length
-  if (redundancy.kind === 'k-of-n') return { kind: 'any', most: n - redundancy.needs }
   const own = ofProtocol(service)
   const awaiting = awaitingOf(service)
   if (awaiting === null) return own

@@ -4,6 +4,7 @@ import {
   type ClusterNode,
   controllersOf,
   type FaultEffect,
+  isProtocol,
   natureOf,
   nodesStruck,
   type Scenario,
@@ -57,7 +58,7 @@ function onFirstNodes(service: Service, nodes: readonly ClusterNode[]): Service 
 /** The number of places that a service needs, if they have so many pods each and the fullest fail first. */
 export function placesNeeded({ redundancy }: Service, counts: readonly number[]): number {
   const ascending = counts.toSorted((a, b) => a - b)
-  let missing = redundancy.kind === 'k-of-n' ? redundancy.needs : Math.floor(sum(counts) / 2) + 1
+  let missing = isProtocol(redundancy) ? Math.floor(sum(counts) / 2) + 1 : redundancy.needs
   let needs = 0
   while (missing > 0 && needs < counts.length) missing -= ascending[needs++]
   return needs

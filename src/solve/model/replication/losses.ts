@@ -9,6 +9,7 @@ import {
   keepsLog,
   type Measure,
   refusesStale,
+  replicationOf,
   type Scenario,
   type Service,
   standbyOf,
@@ -59,16 +60,17 @@ function lossesOf(model: Model, s: number): Losses | string {
 }
 
 const anySilentOf = (model: Model, s: number): CompiledTopEvent =>
-  model.ask(model.structure.fewerCopies(s, model.scenario.services[s].replication!.copies))
+  model.ask(model.structure.fewerCopies(s, replicationOf(model.scenario.services[s]).copies))
 
 function whyNoFormula(model: Model, s: number): string | null {
   const unknown = omissionsOf(model, s).find(({ most }) => most === Infinity)
   if (unknown !== undefined) return `formulas leave out ${unknown.reason}; use \`nines run\``
   const service = model.scenario.services[s]
-  const isPatroni = service.redundancy.kind === 'patroni' && (service.replication!.acks === 1 || refusesStale(service))
+  const isPatroni =
+    service.redundancy.kind === 'patroni' && (replicationOf(service).acks === 1 || refusesStale(service))
   if (standbyOf(service) === null && !keepsLog(service) && !isPatroni)
     return 'its protocol promotes a member whatever it lacks; use `nines run`'
-  if (mean(service.replication!.lag) + resyncOf(service) === Infinity)
+  if (mean(replicationOf(service).lag) + resyncOf(service) === Infinity)
     return 'its `lag` or `resync` has no mean; use `nines run`'
   const own = anySilentOf(model, s).components.map(c => model.components[c])
   const odd = own.find(({ id, meanDown }) => model.periodic.has(id) || meanDown === Infinity)
@@ -78,7 +80,7 @@ function whyNoFormula(model: Model, s: number): string | null {
 function estimated(model: Model, s: number): Losses {
   const { scenario, components, structure } = model
   const service = scenario.services[s]
-  const { acks, copies, lag, maxLag, preset } = service.replication!
+  const { acks, copies, lag, maxLag, preset } = replicationOf(service)
   const { estimate: failover } = model.failover(s) as { readonly estimate: FailoverDowntime }
   const anySilent = anySilentOf(model, s)
   const own = anySilent.components.map(c => components[c])
@@ -135,7 +137,7 @@ function shareInTerm(lag: Law, rate: number): number {
 /** A rule against stale members does not help if the only copy of a write is erased. */
 function ofStaleMembers(model: Model, s: number, failover: FailoverDowntime): StalePromotions {
   const service = model.scenario.services[s]
-  const { acks, fallBack } = service.replication!
+  const { acks, fallBack } = replicationOf(service)
   // Kafka counts a member as in sync for some time after it has stopped.
   const isGuarded = refusesStale(service) ? acks > 1 || fallBack === undefined : keepsLog(service) && acks === 1
   if (isGuarded && !isErasable(model.scenario, s)) return { estimate: 0, least: 0, most: 0, rate: 0 }
@@ -160,7 +162,7 @@ const ofCut = ({ unavailability, rate }: Component, failover: FailoverDowntime, 
 
 /** A standby that loses its primary promotes itself, and the primary steps down when the cut ends. */
 function ofSplitBrains(service: Service, cuts: readonly Component[], failover: FailoverDowntime): number {
-  const { copies, acks, fallBack } = service.replication!
+  const { copies, acks, fallBack } = replicationOf(service)
   if (service.redundancy.kind !== 'standby' || (acks > 1 && (refusesStale(service) || !fallBack))) return 0
   const shares = faultsOnMembers(service, [...service.members.keys()], cuts).map(one => {
     const { kind, members, share, meanDown, within } = one
@@ -172,7 +174,7 @@ function ofSplitBrains(service: Service, cuts: readonly Component[], failover: F
 
 /** An election by votes, and `elect: newest`, find the newest replica. A product may or may not. */
 function choiceOf(service: Service): Losses['choice'] {
-  const [replicas, rules] = [service.replication!.copies - 1, standbyOf(service)]
+  const [replicas, rules] = [replicationOf(service).copies - 1, standbyOf(service)]
   if (rules?.elect === 'newest' || keepsLog(service)) return [replicas, replicas]
   return [1, rules === null ? replicas : 1]
 }
@@ -208,7 +210,7 @@ function rpoOf(model: Model, s: number, p: number): BoundedEstimate | string {
   const losses = lossesOf(model, s)
   if (typeof losses === 'string') return losses
   if (losses.share.high === 0) return exactly(0)
-  const { acks, lag } = model.scenario.services[s].replication!
+  const { acks, lag } = replicationOf(model.scenario.services[s])
   const { harmless, larger, choice } = losses
   const at = (level: number, replicas: number): number => {
     if (acks > 1 || level <= 0) return 0

@@ -3,6 +3,7 @@ import { discreteMean, discreteOf, kthSmallest } from '../../../base/laws/discre
 import { type Law, mean, survival } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario, Service } from '../../../scenario/index.js'
+import { replicationOf } from '../../../scenario/index.js'
 import type { LeaderFault } from '../failover/leader-faults.js'
 import { chanceToOutlast, type FailoverTiming, type LeaderLosses } from '../failover/leadership.js'
 import type { Succession } from '../failover/succession.js'
@@ -63,7 +64,7 @@ export function promotionsOf(
     most: most + sum(leaders) - Math.min(...leaders),
     isPlain:
       service.redundancy.kind === 'standby' &&
-      (service.manual ?? service.dormancy ?? service.replication!.cutOff) === undefined &&
+      (service.manual ?? service.dormancy ?? replicationOf(service).cutOff) === undefined &&
       faults.every(({ kind, warning, component }) => kind === 'stop' && !warning && component !== undefined) &&
       sum(aged) === 0,
   }

@@ -4,7 +4,7 @@
  */
 import { mean } from '../../../base/laws/index.js'
 import { exp, sum } from '../../../base/numerics/index.js'
-import { mayErase, nodesByMember, type Scenario, type Service } from '../../../scenario/index.js'
+import { mayErase, nodesByMember, replicationOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { FailoverDowntime } from '../failover/failover.js'
 import { faultsOnMembers, type LeaderFault } from '../failover/leader-faults.js'
@@ -34,7 +34,7 @@ function ageOf({ meanDown, cycle }: Component, after: number): number {
 export function stalePromotionsOf(model: Model, s: number, failover: FailoverDowntime): StalePromotions {
   const { scenario, components, structure } = model
   const service = scenario.services[s]
-  const { copies, acks, minAcks } = service.replication!
+  const { copies, acks, minAcks } = replicationOf(service)
   // A member with the last writes is preferred, so all of those must be lost beside the one that takes over.
   const faults = acks === 1 ? copies : Math.min(copies, acks + 1)
   const topEvent = model.ask(structure.fewerCopies(s, copies - faults + 1))
@@ -101,7 +101,7 @@ function ofInnerFailovers(model: Model, s: number): number {
 
 /** One member fails, then the other, and the first is back first. Either member is the primary once it is alone. */
 function ofPair({ components }: Model, service: Service, failover: FailoverDowntime): number {
-  const { acks, fallBack } = service.replication!
+  const { acks, fallBack } = replicationOf(service)
   const faults = faultsOnMembers(service, [0, 1], components).filter(one => one.kind === 'stop' && !one.isFatal)
   const on = (m: number): LeaderFault[] => faults.filter(({ members }) => members!.has(m))
   // Half of the first faults strike the member that waits.

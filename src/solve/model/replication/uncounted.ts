@@ -1,7 +1,7 @@
 /** Where the structure function of a replicated service is not exact, whatever its failovers take. */
 
 import { sum } from '../../../base/numerics/index.js'
-import { hasPrimary, nodesByMember, standbyOf, writtenIndex } from '../../../scenario/index.js'
+import { hasPrimary, nodesByMember, replicationOf, standbyOf, writtenIndex } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { type OmittedCause, TRUST } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
@@ -48,12 +48,14 @@ export function omittedStalls({ scenario }: Model, s: number): string[] {
 export function overcountOf(model: Model, s: number): number {
   const { scenario, structure, components, probabilities } = model
   const written = writtenIndex(scenario, s)
-  const { replication, manual } = scenario.services[written]
-  if (written === s || replication!.readFrom !== 'replicas') return 0
+  if (written === s) return 0
+  const { manual } = scenario.services[written]
+  const { readFrom, copies } = replicationOf(scenario.services[written])
+  if (readFrom !== 'replicas') return 0
   const chanceOf = (top: number): number => model.ask(top).probability(probabilities)
   const alone = chanceOf(structure.ownDown(s)) - chanceOf(structure.fewerCopies(written, 1))
   const failover = model.failover(written)
-  const isPair = replication!.copies === 2 && standbyOf(scenario.services[written]) !== null
+  const isPair = copies === 2 && standbyOf(scenario.services[written]) !== null
   if (!isPair || manual !== undefined || failover === null || 'why' in failover) return alone
   const { rate, omissions, stalls = [] } = failover.estimate
   const cuts = components.flatMap(({ effect, unavailability }) => (effect.kind === 'cut' ? [unavailability] : []))

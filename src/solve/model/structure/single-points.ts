@@ -2,9 +2,11 @@ import { isQuorum, membersOf } from '../../../algorithms/quorum/index.js'
 import {
   firstQuorums,
   hasLeader,
+  isProtocol,
   mayLead,
   type Scenario,
   type Service,
+  shapeOf,
   withReadsAsWritten,
 } from '../../../scenario/index.js'
 import { keepsWriting } from '../replication/awaited.js'
@@ -63,7 +65,7 @@ export function singlePointsOfAny(scenario: Scenario, services: readonly number[
 /** The parts whose loss takes down more member services than a service can spare. */
 function sharedByMembers(scenario: Scenario, service: Service): SinglePoints {
   const { of = [], redundancy } = service
-  const spare = redundancy.kind === 'k-of-n' ? of.length - redundancy.needs : 0
+  const spare = isProtocol(redundancy) ? 0 : of.length - redundancy.needs
   const each = of.map(member => singlePointsOfAny(scenario, neededBy(scenario, member)))
   const fatal = (kind: keyof SinglePoints): Set<number> => {
     const lost = new Map<number, number>()
@@ -88,13 +90,24 @@ function ownSinglePoints({ nodes }: Scenario, { domainsOfNode }: Layout, service
 
 /** Returns whether the service stays down without these members, given by their places in it. */
 function outageRule(service: Service, placed: readonly number[]): (lost: ReadonlySet<number>) => boolean {
-  const { redundancy } = service
-  if (service.sharding !== undefined) {
-    // With random placement, a loss counts if it is fatal for most placements.
-    const shards = new IndependentMembers(service, 'any')
-    return lost => shards.without(lost) >= 0.5
+  const shape = shapeOf(service)
+  switch (shape.kind) {
+    case 'shards': {
+      // With random placement, a loss counts if it is fatal for most placements.
+      const shards = new IndependentMembers(service, 'any')
+      return lost => shards.without(lost) >= 0.5
+    }
+    case 'no-nodes':
+    case 'pool':
+    case 'services':
+    case 'standby-of-services':
+      return lost => placed.length - lost.size < shape.needs
+    case 'protocol':
+      return quorumRule(service, placed)
   }
-  if (redundancy.kind === 'k-of-n') return lost => placed.length - lost.size < redundancy.needs
+}
+
+function quorumRule(service: Service, placed: readonly number[]): (lost: ReadonlySet<number>) => boolean {
   const quorums = firstQuorums(service)
   const votes = (m: number): boolean =>
     quorums === null || (membersOf(quorums.elect).includes(m) && membersOf(quorums.commit).includes(m))

@@ -8,6 +8,7 @@ import {
   replicasNeeded,
   type Scenario,
   type Service,
+  shapeOf,
   writtenIndex,
 } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -155,17 +156,23 @@ export class Structure {
   /** Too few members serve, whatever a primary waits for. */
   #withoutMembers(s: number): number {
     const service = this.scenario.services[s]
-    const { members, redundancy, of } = service
-    if (redundancy.kind === 'k-of-n' && of !== undefined)
-      return this.#builder.atLeast(
-        of.length - redundancy.needs + 1,
-        of.map(member => this.totalOutage(member)),
-      )
-    if (service.sharding !== undefined) return this.shardsDown(s, 'any')
-    if (redundancy.kind === 'k-of-n' && this.unevenCuts(s).length > 0)
-      return this.#withoutCoordinator(s, redundancy.needs)
-    if (redundancy.kind === 'k-of-n')
-      return this.#builder.atLeast(members.length - redundancy.needs + 1, this.#unserving(service))
+    const shape = shapeOf(service)
+    switch (shape.kind) {
+      case 'services':
+      case 'standby-of-services':
+        return this.#builder.atLeast(shape.of.length - shape.needs + 1, this.#eachDown(service))
+      case 'shards':
+        return this.shardsDown(s, 'any')
+      case 'no-nodes':
+      case 'pool':
+        if (this.unevenCuts(s).length > 0) return this.#withoutCoordinator(s, shape.needs)
+        return this.#builder.atLeast(service.members.length - shape.needs + 1, this.#unserving(service))
+      case 'protocol':
+        return this.#withoutQuorum(service)
+    }
+  }
+
+  #withoutQuorum(service: Service): number {
     if (!needsQuorum(service)) return this.#builder.and(this.#unserving(service))
     const { elect, commit } = this.#quorumsOf(service)
     // With a live leader only the quorum for commits is needed. Without a leader each decision needs both.

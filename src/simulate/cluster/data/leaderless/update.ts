@@ -1,5 +1,6 @@
 /** One update of a service without a primary, after its members or their links have changed. */
 import { hasTooManyChoices, writesOverlap } from '../../../../scenario/consistency/index.js'
+import { replicationOf } from '../../../../scenario/index.js'
 import { isLive } from '../../fleet/nodes.js'
 import { placementOf } from '../../services/sharded-service.js'
 import { maskOfAll } from '../../services/views.js'
@@ -17,7 +18,7 @@ import type { CopysetState } from './state.js'
 
 function storeOf(world: World, s: ServiceIndex): Store {
   const service = world.plan.scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const { tally, leaderless } = world.state.data![s]!
   const asked = hasTooManyChoices(replication) ? 1 : (replication.readFrom as number)
   const rates = loadRatesOf(world, s)

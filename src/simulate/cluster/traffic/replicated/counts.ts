@@ -1,4 +1,6 @@
 /** Replaces the figures from rates by those that were counted. */
+
+import { replicationOf } from '../../../../scenario/index.js'
 import type { ReplicationTally } from '../../../tallies/index.js'
 import type { Stretch } from '../../data/primary-state.js'
 import { countLost } from '../../data/state.js'
@@ -12,7 +14,7 @@ import type { Counts } from './state.js'
 
 /** The share of the writes between two times that no workload sends. */
 function shareOfFlow({ plan }: World, s: ServiceIndex, from: number, to: number): number {
-  const { load } = plan.scenario.services[s].replication!
+  const { load } = replicationOf(plan.scenario.services[s])
   const flow = load.filter(({ workload }) => workload === undefined)
   if (flow.length === 0 || to <= from) return 0
   const all = writesBetween(load, from - plan.from, to - plan.from)

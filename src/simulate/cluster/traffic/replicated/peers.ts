@@ -1,6 +1,12 @@
 /** The members of a service with `replication` as their requests meet them, whether they are nodes or services. */
 import { type Stream, sample } from '../../../../base/random/index.js'
-import { hasPrimary, RETRANSMISSION, type Replication, type Service } from '../../../../scenario/index.js'
+import {
+  hasPrimary,
+  RETRANSMISSION,
+  type Replication,
+  replicationOf,
+  type Service,
+} from '../../../../scenario/index.js'
 import { slowness } from '../../faults/slowness.js'
 import { blockersOf, isLive } from '../../fleet/nodes.js'
 import { areLinked, cuttingFaults, isCut } from '../../network/cuts.js'
@@ -36,7 +42,7 @@ export const peersOf = (world: World, s: ServiceIndex): Peers => (world.tools.pe
 
 function newPeers(world: World, s: ServiceIndex): Peers {
   const service = world.plan.scenario.services[s]
-  const replication = service.replication!
+  const replication = replicationOf(service)
   const nodes = service.of?.map((_, m) => world.plan.replicaNodes![s][m][0] ?? -1) ?? service.members
   return {
     ...{ world, s, service, replication, hasPrimary: hasPrimary(service), store: world.state.stores![s]!, nodes },

@@ -1,4 +1,4 @@
-import { hasPrimary } from '../../../../scenario/index.js'
+import { hasPrimary, replicationOf } from '../../../../scenario/index.js'
 import type { MemberIndex, ServiceIndex } from '../../world/indices.js'
 import type { Plan } from '../../world/plan.js'
 import type { WorldState } from '../../world/state.js'
@@ -142,7 +142,7 @@ export function firstStores(plan: Plan): Pick<WorldState, 'stores'> {
  */
 function firstCounts({ scenario: { services, traffic }, sources }: Plan, s: ServiceIndex): Counts | null {
   const service = services[s]
-  const { load } = service.replication!
+  const { load } = replicationOf(service)
   const followsKeys = load.every(
     ({ workload, keys }) => workload !== undefined && (keys !== undefined || service.sharding === undefined),
   )

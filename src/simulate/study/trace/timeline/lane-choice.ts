@@ -1,5 +1,12 @@
 import type { TimelineLane } from '../../../../results/index.js'
-import { domainStruck, roundOf, type Service, servicesNeeded, servicesUsed } from '../../../../scenario/index.js'
+import {
+  domainStruck,
+  isProtocol,
+  roundOf,
+  type Service,
+  servicesNeeded,
+  servicesUsed,
+} from '../../../../scenario/index.js'
 import type { Plan } from '../../../cluster/index.js'
 import { involvedIn } from '../trace-outage.js'
 import type { Survey } from './survey.js'
@@ -105,7 +112,7 @@ export function chooseLanes(plan: Plan, main: number, survey: Survey): { chosen:
 function membersWanted(service: Service, isMain: boolean, isDown: boolean, { used, failed }: Survey): number[] {
   const { members, redundancy, pods } = service
   const all = [...members.keys()]
-  if (redundancy.kind !== 'k-of-n' && (isMain || isDown)) return all
+  if (isProtocol(redundancy) && (isMain || isDown)) return all
   return all.filter(m => (isMain ? pods === undefined || used.has(members[m]) : failed.has(members[m])))
 }
 
@@ -119,7 +126,7 @@ const best = (all: readonly number[], rankOf: (one: number) => number, most: num
 function ruleOf({ redundancy, members, pods, of, standby, sharding, readsFrom }: Service): string | undefined {
   if (readsFrom !== undefined) return readsFrom === 'primary' ? 'needs a primary' : 'needs a replica'
   if (sharding !== undefined) return `needs ${sharding.needs} of ${sharding.replicas} replicas of each shard`
-  if (redundancy.kind !== 'k-of-n') return undefined
+  if (isProtocol(redundancy)) return undefined
   const { needs } = redundancy
   if (standby !== undefined) return 'fails over between services'
   if (of !== undefined) return `needs ${needs} of ${of.length} ${of.length === 1 ? 'service' : 'services'}`
