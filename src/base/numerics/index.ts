@@ -7,6 +7,7 @@
  * Microsystems, Inc. All rights reserved. Permission to use, copy, modify, and distribute this software is freely
  * granted, provided that this notice is preserved.
  */
+export { binomial, binomialLaw, binomialTail, choose } from './binomial.js'
 export { erf, erfc } from './error-function.js'
 export { exp, expm1 } from './exp.js'
 export { groupBy } from './group-by.js'
@@ -22,5 +23,5 @@ export { pow } from './pow.js'
 export { sha256 } from './sha-256.js'
 export { stationaryDistribution } from './stationary.js'
 export { studentQuantile } from './student.js'
-export { sum } from './sum.js'
+export { sum, tailsOf } from './sum.js'
 export { sweep } from './sweep.js'

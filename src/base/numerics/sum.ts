@@ -14,3 +14,10 @@ export function sum(values: ArrayLike<number>): number {
   // `lost` is NaN if a value is infinite, and the plain total is then the result.
   return Number.isFinite(lost) ? total + lost : total
 }
+
+/** For each outcome of a distribution, the probability of it or a later one. */
+export function tailsOf(masses: Iterable<number>): number[] {
+  const tails = [...masses]
+  for (let i = tails.length - 2; i >= 0; i--) tails[i] += tails[i + 1]
+  return tails
+}

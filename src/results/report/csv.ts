@@ -1,7 +1,6 @@
 import { byText } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
-import type { CompareResult, InfluenceResult, TrialRow, Unit } from '../index.js'
-import { isAbout } from '../index.js'
+import { type CompareResult, type InfluenceResult, isAbout, type TrialRow, type Unit } from '../index.js'
 import { isBounded } from './compare/numbers.js'
 import { forCsv } from './format/escape.js'
 

@@ -7,8 +7,7 @@ import { hasPrimary } from '../services/service-shape.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
-import type { GroupContext } from './members.js'
-import { placesOf } from './members.js'
+import { type GroupContext, placesOf } from './members.js'
 
 /** HAProxy's `SRV_UWGHT_MAX`. */
 const heaviestOfHaproxy = 256

@@ -9,8 +9,7 @@ import {
   printRatio,
   type Refusal,
 } from '../../base/units/index.js'
-import type { SubjectKind } from '../../results/index.js'
-import { isAboutData, isAboutFirstOutage } from '../../results/index.js'
+import { isAboutData, isAboutFirstOutage, type SubjectKind } from '../../results/index.js'
 import { differenceParts, type ExpectationLine, measureParts, partsOf } from '../language/expectations.js'
 import type { DifferenceExpectation, Expectation, Measure, Scenario, Service } from '../scenario.js'
 import { readIdOf, subjectText } from '../services/reads.js'

@@ -1,6 +1,13 @@
 /** The metrics as the language and its reference show them. `results/metrics/table.ts` defines them. */
-import type { MetricTraits, SubjectKind, Unit } from '../../results/index.js'
-import { COMPARISON_METRICS, demandsGood, TARGET_METRICS, traitsOf } from '../../results/index.js'
+import {
+  COMPARISON_METRICS,
+  demandsGood,
+  type MetricTraits,
+  type SubjectKind,
+  TARGET_METRICS,
+  traitsOf,
+  type Unit,
+} from '../../results/index.js'
 
 /**
  * The unit in which a metric's values are written and compared. Values of `unavailability` are written as

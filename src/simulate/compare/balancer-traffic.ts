@@ -1,6 +1,5 @@
 import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
-import type { Note } from '../../results/index.js'
-import { isAbout } from '../../results/index.js'
+import { isAbout, type Note } from '../../results/index.js'
 import {
   type Measure,
   needsWindows,

@@ -1,7 +1,13 @@
 import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
-import type { CompareResult, Estimate, TrialRow } from '../../results/index.js'
-import { countsFailed, isAbout, needsRequests } from '../../results/index.js'
+import {
+  type CompareResult,
+  countsFailed,
+  type Estimate,
+  isAbout,
+  needsRequests,
+  type TrialRow,
+} from '../../results/index.js'
 import { type Measure, needsCounting } from '../../scenario/index.js'
 import { BatchRunner, eventsOfPiece, measured, needsSecondPass, rowsOf } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'

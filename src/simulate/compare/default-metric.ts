@@ -1,6 +1,5 @@
 import { suggest } from '../../base/diagnostics/index.js'
-import type { Note } from '../../results/index.js'
-import { isAbout, isOfWorkload } from '../../results/index.js'
+import { isAbout, isOfWorkload, type Note } from '../../results/index.js'
 import { type Measure, type Scenario, type Workload, writtenServices } from '../../scenario/index.js'
 import { metricNamed, readAmount, readMeasure } from '../../scenario/variants/index.js'
 import { balancedService } from './balancer-axis.js'

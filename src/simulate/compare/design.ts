@@ -1,7 +1,15 @@
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import { monthLength, type Parsed, parseDuration, yearLength } from '../../base/units/index.js'
-import type { Baseline, ComparedAxis, CompareResult, Note } from '../../results/index.js'
-import { isAboutData, isOfWorkload, needsRequests, traitsOf } from '../../results/index.js'
+import {
+  type Baseline,
+  type ComparedAxis,
+  type CompareResult,
+  isAboutData,
+  isOfWorkload,
+  type Note,
+  needsRequests,
+  traitsOf,
+} from '../../results/index.js'
 import { dataSubjectOf, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
 import { outagePrices } from '../../solve/model/index.js'

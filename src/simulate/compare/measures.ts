@@ -1,6 +1,5 @@
 import { inPercent, monthLength, yearLength } from '../../base/units/index.js'
-import type { ComparedMetric } from '../../results/index.js'
-import { isAbout, isAboutFirstOutage, needsRequests } from '../../results/index.js'
+import { type ComparedMetric, isAbout, isAboutFirstOutage, needsRequests } from '../../results/index.js'
 import {
   firstOutageText,
   logsRequests,

@@ -16,8 +16,7 @@ import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
-import type { ComparedSide } from './variant-run.js'
-import { unfinishedOf } from './variant-run.js'
+import { type ComparedSide, unfinishedOf } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })

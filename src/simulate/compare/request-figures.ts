@@ -1,5 +1,4 @@
-import type { ComparedRequests, Estimate } from '../../results/index.js'
-import { isAbout, needsRequests } from '../../results/index.js'
+import { type ComparedRequests, type Estimate, isAbout, needsRequests } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { BatchRunner } from '../study/index.js'
 import { shortHorizon } from './balancer-traffic.js'

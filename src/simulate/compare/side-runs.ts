@@ -1,8 +1,7 @@
 /** Decides which metrics of which variants need importance sampling, and adds it to their evidence. */
 import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
-import type { Note } from '../../results/index.js'
-import { isAbout } from '../../results/index.js'
+import { isAbout, type Note } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import {
   areApart,

@@ -1,5 +1,4 @@
-import type { ComparedVariant } from '../../results/index.js'
-import { withMetric } from '../../results/index.js'
+import { type ComparedVariant, withMetric } from '../../results/index.js'
 import type { Plan } from '../cluster/index.js'
 import { addWindows, byPeriod, unseenFailures, worstOutageIn } from '../study/index.js'
 import type { SampleSummary, ServiceSummary, TrialSummary } from '../tallies/index.js'

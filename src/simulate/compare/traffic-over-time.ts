@@ -1,6 +1,5 @@
 import { sum } from '../../base/numerics/index.js'
-import type { CompareResult, TrafficOverTime } from '../../results/index.js'
-import { needsRequests } from '../../results/index.js'
+import { type CompareResult, needsRequests, type TrafficOverTime } from '../../results/index.js'
 import { MOST_SERIES, recordTraffic } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'

@@ -1,5 +1,4 @@
-import type { RunningCost } from '../../results/index.js'
-import { countsFailed, needsRequests } from '../../results/index.js'
+import { countsFailed, needsRequests, type RunningCost } from '../../results/index.js'
 import { type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { whyUnmeasured } from '../../scenario/variants/index.js'
 import { formulaFor, Model, runningCost } from '../../solve/model/index.js'

@@ -1,4 +1,4 @@
-import { binomialLaw } from './binomial.js'
+import { binomialLaw } from '../../base/numerics/index.js'
 import type { ArgumentGroup, CountedGate } from './counted-gate.js'
 import { added, type Counts, countsOfEqual, countsOfNone, expected, type Given, givenPart, orAll } from './counts.js'
 

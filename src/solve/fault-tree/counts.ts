@@ -1,5 +1,5 @@
+import { binomialLaw } from '../../base/numerics/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { binomialLaw } from './binomial.js'
 
 /**
  * The distribution of a number. Numbers above the cap count as the cap, and `chances[i]` is the probability of `from +

@@ -1,6 +1,5 @@
 /** Fault trees: their probability, cut sets and importance measures. */
 
-export { binomial, binomialTail } from './binomial.js'
 export { type BoundLimits, type ProbabilityBounds, probabilityBounds } from './bounds.js'
 export { type AnalysisLimits, compileDiagram, type Diagram, type DiagramModule } from './compile.js'
 export { type Conditionals, conditionals } from './conditionals.js'

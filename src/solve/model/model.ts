@@ -1,5 +1,4 @@
-import type { Scenario } from '../../scenario/index.js'
-import { withReads, withReadsAsWritten } from '../../scenario/index.js'
+import { type Scenario, withReads, withReadsAsWritten } from '../../scenario/index.js'
 import type { AnalysisLimits } from '../fault-tree/index.js'
 import { withRenewals } from './calendar/calendar-faults.js'
 import { CalendarTopEvent, calendarCauses } from './calendar/calendar-top-event.js'

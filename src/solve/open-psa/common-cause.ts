@@ -1,4 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
+import { choose } from '../../base/numerics/index.js'
 import { checkAttributes, choice, needed, wholeNumber } from './attributes.js'
 import {
   type Collected,
@@ -238,12 +239,6 @@ export class GroupReader {
     }
     return levels.flatMap(({ size, expression }) => subsets(members, size).map(set => ({ members: set, expression })))
   }
-}
-
-function choose(n: number, k: number): number {
-  let result = 1
-  for (let i = 1; i <= k; i++) result = (result * (n - k + i)) / i
-  return Math.round(result)
 }
 
 /** The subsets of 0 .. n-1 of a size, in lexicographic order. */

@@ -1,7 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import { formatRounded, printRatio } from '../../../base/units/index.js'
-import type { SystemLink, SystemService } from '../../../results/index.js'
-import { promisesAvailability } from '../../../results/index.js'
+import { promisesAvailability, type SystemLink, type SystemService } from '../../../results/index.js'
 import { kindText } from '../../../results/report/index.js'
 import {
   alertNamesOf,

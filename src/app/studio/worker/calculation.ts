@@ -1,10 +1,9 @@
 import { renderText } from '../../../base/diagnostics/index.js'
 import { isAllowance, isNines, type Parsed, parseAllowance, parseNines, parseRatio } from '../../../base/units/index.js'
-import { allowedUnavailability } from '../../../results/index.js'
 import { availabilityText, ninesText, windowText } from '../../../results/report/calc/index.js'
 import { html } from '../../../results/report/html/index.js'
 import { duration } from '../../../results/report/timeline/index.js'
-import { downtimeBudgets } from '../../../solve/calculator/budgets/index.js'
+import { allowedUnavailability, downtimeBudgets } from '../../../solve/calculator/budgets/index.js'
 import { evaluate, parseExpression } from '../../../solve/calculator/expression/index.js'
 import { refusalText } from './refusal.js'
 

@@ -4,8 +4,7 @@ import { type EmbeddedScenario, html, timelineFigure } from '../../../results/re
 import { counted } from '../../../results/report/index.js'
 import { systemTemplates } from '../../../results/report/system/index.js'
 import { duration, type Markup } from '../../../results/report/timeline/index.js'
-import type { Scenario } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Scenario } from '../../../scenario/index.js'
 import { type PathSetting, readAxis, readVariant, VARY } from '../../../scenario/variants/index.js'
 import {
   outagesOfTrial,

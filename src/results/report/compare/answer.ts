@@ -1,5 +1,4 @@
-import type { ComparedVariant, CompareResult, Estimate, Verdict } from '../../index.js'
-import { isAbout } from '../../index.js'
+import { type ComparedVariant, type CompareResult, type Estimate, isAbout, type Verdict } from '../../index.js'
 import { money } from '../format/money.js'
 import { shareText } from '../format/numbers.js'
 import { dataLossText, losesData } from './data.js'

@@ -1,6 +1,5 @@
 import { SECOND } from '../../../base/units/index.js'
-import type { ComparedVariant, CompareResult, Difference } from '../../index.js'
-import { isAbout, traitsOf } from '../../index.js'
+import { type ComparedVariant, type CompareResult, type Difference, isAbout, traitsOf } from '../../index.js'
 import { duration } from '../format/numbers.js'
 import { isBounded, withDigits } from './numbers.js'
 import { limitOf, standingOf } from './targets.js'

@@ -1,5 +1,4 @@
-import type { CompareResult } from '../../index.js'
-import { isAbout } from '../../index.js'
+import { type CompareResult, isAbout } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { counted, grouped } from '../format/numbers.js'
 import { amountText, shownMetric } from './numbers.js'

@@ -1,5 +1,11 @@
-import type { ComparedRequests, ComparedVariant, CompareResult } from '../../index.js'
-import { isAbout, isAboutData, isShownAsDowntime } from '../../index.js'
+import {
+  type ComparedRequests,
+  type ComparedVariant,
+  type CompareResult,
+  isAbout,
+  isAboutData,
+  isShownAsDowntime,
+} from '../../index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
 import { levelText, percent, shareText } from '../format/numbers.js'

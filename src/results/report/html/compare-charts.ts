@@ -1,5 +1,4 @@
-import type { ComparedVariant, CompareResult, Estimate } from '../../index.js'
-import { isAbout, isShownAsDowntime } from '../../index.js'
+import { type ComparedVariant, type CompareResult, type Estimate, isAbout, isShownAsDowntime } from '../../index.js'
 import { rangeOf } from '../compare/answer.js'
 import { drawnLimit, placesOf } from '../compare/curve-text.js'
 import { cheapestOf } from '../compare/findings.js'

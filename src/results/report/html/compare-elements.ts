@@ -1,5 +1,4 @@
-import type { ComparedMetric, CompareResult } from '../../index.js'
-import { countsFailed } from '../../index.js'
+import { type ComparedMetric, type CompareResult, countsFailed } from '../../index.js'
 import { valueText } from '../compare/numbers.js'
 import type { Sentence } from '../compare/sentence.js'
 import { tableOf, type VariantTable } from '../compare/tables.js'

@@ -1,5 +1,4 @@
-import type { ComparedVariant, CompareResult } from '../../index.js'
-import { isAbout, isShownAsDowntime } from '../../index.js'
+import { type ComparedVariant, type CompareResult, isAbout, isShownAsDowntime } from '../../index.js'
 import { cheapestOf, crossingOf, featuredVariant, leadOf } from '../compare/findings.js'
 import {
   amountText,

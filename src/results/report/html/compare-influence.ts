@@ -1,6 +1,5 @@
 import { scaleLinear } from 'd3-scale'
-import type { InfluenceResult, SystemView } from '../../index.js'
-import { isShownAsDowntime, traitsOf } from '../../index.js'
+import { type InfluenceResult, isShownAsDowntime, type SystemView, traitsOf } from '../../index.js'
 import { distinctInputs, swingOf } from '../compare/equal-inputs.js'
 import {
   influenceAnswer,

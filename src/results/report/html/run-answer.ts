@@ -1,6 +1,5 @@
 import { printAvailability } from '../../../base/units/index.js'
-import type { ServiceResult, WorkloadResult } from '../../index.js'
-import { isAbout } from '../../index.js'
+import { isAbout, type ServiceResult, type WorkloadResult } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { observed } from '../format/expectation.js'

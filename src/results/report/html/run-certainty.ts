@@ -1,6 +1,5 @@
 import { printAvailability } from '../../../base/units/index.js'
-import type { Estimate, Note, ServiceResult, SystemView } from '../../index.js'
-import { promisesAvailability } from '../../index.js'
+import { type Estimate, type Note, promisesAvailability, type ServiceResult, type SystemView } from '../../index.js'
 import { aside, figure, grid, named, notes } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { intervals } from '../drawing/row-charts.js'

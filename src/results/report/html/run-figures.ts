@@ -1,6 +1,12 @@
 import { printAvailability } from '../../../base/units/index.js'
-import type { ExpectationResult, MetricName, ServiceResult, WorkloadResult } from '../../index.js'
-import { isAbout, withMetric } from '../../index.js'
+import {
+  type ExpectationResult,
+  isAbout,
+  type MetricName,
+  type ServiceResult,
+  type WorkloadResult,
+  withMetric,
+} from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { type KeyFigure, keyFigures, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'

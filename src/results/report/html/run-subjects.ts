@@ -1,12 +1,13 @@
-import type {
-  ExpectationResult,
-  MetricName,
-  RunResult,
-  ServiceResult,
-  SystemView,
-  WorkloadResult,
+import {
+  type ExpectationResult,
+  isAbout,
+  type MetricName,
+  type RunResult,
+  type ServiceResult,
+  type SystemView,
+  type WorkloadResult,
+  withMetric,
 } from '../../index.js'
-import { isAbout, withMetric } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { decisive } from '../format/expectation.js'

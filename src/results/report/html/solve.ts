@@ -1,5 +1,12 @@
-import type { FaultTreeResult, MetricName, SolvedService, SolveResult, SystemView } from '../../index.js'
-import { isAbout, withMetric } from '../../index.js'
+import {
+  type FaultTreeResult,
+  isAbout,
+  type MetricName,
+  type SolvedService,
+  type SolveResult,
+  type SystemView,
+  withMetric,
+} from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { aside, figure, keyFigures, named, notes, section } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'

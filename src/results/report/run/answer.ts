@@ -1,5 +1,13 @@
-import type { ExpectationResult, Note, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
-import { isAbout, isAboutData, promisesAvailability } from '../../index.js'
+import {
+  type ExpectationResult,
+  isAbout,
+  isAboutData,
+  type Note,
+  promisesAvailability,
+  type RunResult,
+  type ServiceResult,
+  type WorkloadResult,
+} from '../../index.js'
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'

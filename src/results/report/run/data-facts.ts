@@ -1,16 +1,17 @@
 /** What a run says about the data of a service with `replication`. */
 
 import { type Calendar, yearLength } from '../../../base/units/index.js'
-import type {
-  Estimate,
-  ExpectationResult,
-  MetricName,
-  ReplicationResult,
-  RunResult,
-  ServiceResult,
-  WorstLoss,
+import {
+  type Estimate,
+  type ExpectationResult,
+  isAbout,
+  type MetricName,
+  type ReplicationResult,
+  type RunResult,
+  type ServiceResult,
+  type WorstLoss,
+  withMetric,
 } from '../../index.js'
-import { isAbout, withMetric } from '../../index.js'
 import { type ExpectationRow, type Fact, factsBlock, type HeadlineLine, type Ranking } from '../document/blocks.js'
 import { amountOf, amountText, type CountPeriod, countIn, countPeriodOf, rpoText } from '../format/data-loss.js'
 import { quantileText } from '../format/durations.js'

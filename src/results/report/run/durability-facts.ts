@@ -1,14 +1,14 @@
 /** The durability of a service, for the reports of `run` and `solve`. */
-import type {
-  Advice,
-  DurabilityResult,
-  ErasureCause,
-  Estimate,
-  RunResult,
-  SolvedDurability,
-  SolveResult,
+import {
+  type Advice,
+  type DurabilityResult,
+  type ErasureCause,
+  type Estimate,
+  isAbout,
+  type RunResult,
+  type SolvedDurability,
+  type SolveResult,
 } from '../../index.js'
-import { isAbout } from '../../index.js'
 import {
   type Block,
   type ExpectationRow,

@@ -1,7 +1,15 @@
 import { operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
-import type { Advice, ExpectationResult, PhaseTimes, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
-import { demandsGood, isAbout } from '../../index.js'
+import {
+  type Advice,
+  demandsGood,
+  type ExpectationResult,
+  isAbout,
+  type PhaseTimes,
+  type RunResult,
+  type ServiceResult,
+  type WorkloadResult,
+} from '../../index.js'
 import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
 import { phasesText } from '../format/durations.js'

@@ -1,14 +1,14 @@
 import { type Calendar, formatDuration, formatNines, printAvailability, yearLength } from '../../../base/units/index.js'
-import type {
-  DetectionResult,
-  Estimate,
-  PeriodsBroken,
-  RunResult,
-  ScenarioSummary,
-  ServiceResult,
-  WorkloadResult,
+import {
+  type DetectionResult,
+  type Estimate,
+  type PeriodsBroken,
+  type RunResult,
+  type ScenarioSummary,
+  type ServiceResult,
+  type WorkloadResult,
+  withMetric,
 } from '../../index.js'
-import { withMetric } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { fitForYears } from '../format/data-loss.js'
 import { phasesText, quantileText, simulatedTime } from '../format/durations.js'

@@ -1,6 +1,5 @@
 import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
-import type { ExpectationResult, ServiceResult } from '../../index.js'
-import { unavailabilityAllowedBy } from '../../index.js'
+import { type ExpectationResult, type ServiceResult, unavailabilityAllowedBy } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 import { grouped, percent } from '../format/numbers.js'
 import { type CauseGroup, causeGroups } from './causes.js'

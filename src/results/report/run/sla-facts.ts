@@ -1,7 +1,13 @@
 /** Words for the months of requests, and for bad minutes. */
 import { type Calendar, inPercent, MINUTE, monthLength } from '../../../base/units/index.js'
-import type { ExpectationResult, RunResult, ServiceResult, SlaResult, WorkloadResult } from '../../index.js'
-import { isAbout } from '../../index.js'
+import {
+  type ExpectationResult,
+  isAbout,
+  type RunResult,
+  type ServiceResult,
+  type SlaResult,
+  type WorkloadResult,
+} from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { factor, inUnit } from '../format/expectation.js'
 import { grouped, percent, shareText, threeDigits } from '../format/numbers.js'

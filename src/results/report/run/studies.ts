@@ -1,6 +1,12 @@
 import { formatDuration } from '../../../base/units/index.js'
-import type { ExpectationResult, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
-import { isAbout, isAboutData } from '../../index.js'
+import {
+  type ExpectationResult,
+  isAbout,
+  isAboutData,
+  type RunResult,
+  type ServiceResult,
+  type WorkloadResult,
+} from '../../index.js'
 import { verdictLine } from '../document/headline.js'
 import type { RefusedFile } from '../document/junit.js'
 import type { TextOptions } from '../document/page.js'

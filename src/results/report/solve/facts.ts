@@ -1,6 +1,13 @@
 import { formatAvailability, formatNines, nines } from '../../../base/units/index.js'
-import type { Change, GroupImportance, SolvedExpectation, SolvedService } from '../../index.js'
-import { countsWrites, isAbout, isAboutFirstOutage } from '../../index.js'
+import {
+  type Change,
+  countsWrites,
+  type GroupImportance,
+  isAbout,
+  isAboutFirstOutage,
+  type SolvedExpectation,
+  type SolvedService,
+} from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'

@@ -1,6 +1,5 @@
 /** The first outage and the months over the budget, by formulas. */
-import type { SolvedExpectation, SolvedFigure, SolvedService } from '../../index.js'
-import { traitsOf } from '../../index.js'
+import { type SolvedExpectation, type SolvedFigure, type SolvedService, traitsOf } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { dominateFailovers, longTime, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
 

@@ -1,6 +1,5 @@
 import { type Calendar, describeCalendar } from '../../../base/units/index.js'
-import type { GroupImportance, SolvedService, SolveResult } from '../../index.js'
-import { isAbout } from '../../index.js'
+import { type GroupImportance, isAbout, type SolvedService, type SolveResult } from '../../index.js'
 import { type Block, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
 import { verdictLine } from '../document/headline.js'
 import type { TextOptions } from '../document/page.js'

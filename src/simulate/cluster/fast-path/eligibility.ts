@@ -2,16 +2,16 @@
  * Decides which plans the fast path may run. Each list has the keys that it simulates, or that have no effect on such a
  * plan. Any other key must be absent or empty. So a new key leads to the general world until it is listed here.
  */
-import type {
-  ClusterNode,
-  Domain,
-  FailureMode,
-  Fault,
-  FaultEffect,
-  Scenario,
-  Service,
+import {
+  type ClusterNode,
+  type Domain,
+  type FailureMode,
+  type Fault,
+  type FaultEffect,
+  isProtocol,
+  type Scenario,
+  type Service,
 } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import type { Plan } from '../world/plan.js'
 

@@ -1,7 +1,6 @@
 /** The plan and the state of the fast path, as objects that refer to each other. One model serves many trials. */
 import type { Law } from '../../../base/laws/index.js'
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 import {
   type ChargeSets,
   type ComponentLedger,

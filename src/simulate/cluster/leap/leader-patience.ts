@@ -1,7 +1,7 @@
 import type { Listening } from '../../../algorithms/protocols/index.js'
 import { mayBeDown, type Quorum } from '../../../algorithms/quorum/index.js'
 import { quantile, survival } from '../../../base/laws/index.js'
-import { pow } from '../../../base/numerics/index.js'
+import { choose, pow } from '../../../base/numerics/index.js'
 import type { LinkClass } from '../../../scenario/index.js'
 
 /**
@@ -22,7 +22,7 @@ export function expectedStepDowns(
   const silent = Math.min(members - 1, mayBeDown(quorum) + 1)
   const patience = (leaderPatience * (1 - drift)) / (1 + drift)
   const worst = classes.reduce((most, linkClass) => Math.max(most, missesAll(linkClass, period, patience)), 0)
-  return rounds * Math.min(1, binomial(members - 1, silent) * pow(worst, silent))
+  return rounds * Math.min(1, choose(members - 1, silent) * pow(worst, silent))
 }
 
 /** A message counts as late after one of these shares of the patience. The share with the lowest bound is used. */
@@ -48,10 +48,4 @@ function missesAll(linkClass: LinkClass, period: number, patience: number): numb
     const heldUp = overtaking ? 0 : 2 * (inRow + 1) * (1 - loss) * survival(latency, late + period)
     return Math.min(least, pow(missed, inRow) + heldUp)
   }, 1)
-}
-
-function binomial(n: number, k: number): number {
-  let ways = 1
-  for (let i = 1; i <= k; i++) ways = (ways * (n - k + i)) / i
-  return ways
 }

@@ -1,5 +1,4 @@
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 import { ascending, type Charge, type ChargeSets, kOfN } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'

@@ -1,6 +1,5 @@
 import type { Listening } from '../../../algorithms/protocols/index.js'
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 import { configOf, protocolOf } from './protocols.js'
 
 /**

@@ -1,5 +1,4 @@
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 import { type ChargeSets, kOfN } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'

@@ -1,6 +1,5 @@
 import { type Plain, type Protocol, protocolFor } from '../../../algorithms/protocols/index.js'
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 
 /** A protocol whose state and messages are opaque data. */
 export type HostedProtocol = Protocol<Plain, Plain, Plain>

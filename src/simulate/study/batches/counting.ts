@@ -1,7 +1,6 @@
 /** Counts in a batch what only a whole trial shows: lengths, months and years, and the worst of each kind. */
 import { failoverSteps } from '../../../algorithms/protocols/index.js'
-import type { MetricName } from '../../../results/index.js'
-import { withMetric } from '../../../results/index.js'
+import { type MetricName, withMetric } from '../../../results/index.js'
 import { allowedShare, errorSharesOf, objectivesOf, type SlaSubject } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'

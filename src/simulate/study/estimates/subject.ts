@@ -1,5 +1,4 @@
-import type { SubjectKind } from '../../../results/index.js'
-import { isAboutData } from '../../../results/index.js'
+import { isAboutData, type SubjectKind } from '../../../results/index.js'
 import { allDetectors, dataSubjectOf, type Measure, metrics, type Scenario } from '../../../scenario/index.js'
 
 /** The subject of an expectation: its kind, and its index among those of that kind. */

@@ -3,8 +3,7 @@ import { mean } from '../../../base/laws/index.js'
 import { log1p, sum } from '../../../base/numerics/index.js'
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { YEAR, yearLength } from '../../../base/units/index.js'
-import type { Estimate } from '../../../results/index.js'
-import { isAbout } from '../../../results/index.js'
+import { type Estimate, isAbout } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import {
   compile,

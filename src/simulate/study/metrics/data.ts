@@ -3,8 +3,7 @@
 import { equilibriumSurvival, type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
 import { lowerBound, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
-import type { Estimate } from '../../../results/index.js'
-import { isAbout } from '../../../results/index.js'
+import { type Estimate, isAbout } from '../../../results/index.js'
 import { withMarginsOfRates } from '../../../scenario/consistency/index.js'
 import {
   type DataSubject,

@@ -1,6 +1,5 @@
 /** Importance sampling after the trials, for the targets on durability and first outages that they leave open. */
-import type { Estimate } from '../../../results/index.js'
-import { isAbout } from '../../../results/index.js'
+import { type Estimate, isAbout } from '../../../results/index.js'
 import type { Expectation, Measure } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { subjectOf } from '../estimates/subject.js'

@@ -1,8 +1,7 @@
 /** Importance sampling after the trials, for the services that need it. */
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { DAY } from '../../../base/units/index.js'
-import type { Estimate } from '../../../results/index.js'
-import { isAbout } from '../../../results/index.js'
+import { type Estimate, isAbout } from '../../../results/index.js'
 import { leadService } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { manyTrials } from '../estimates/index.js'

@@ -1,6 +1,5 @@
 import { groupBy } from '../../../base/numerics/index.js'
-import type { ErasureCause, ServiceResult } from '../../../results/index.js'
-import { withMetric } from '../../../results/index.js'
+import { type ErasureCause, type ServiceResult, withMetric } from '../../../results/index.js'
 import { storedDataOf } from '../../../scenario/index.js'
 import { namedFault } from '../../../solve/model/outage-kinds/index.js'
 import { chargeOfKey } from '../../tallies/index.js'

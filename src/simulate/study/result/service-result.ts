@@ -1,16 +1,17 @@
 import { monthLength } from '../../../base/units/index.js'
-import type {
-  BudgetUse,
-  CauseShare,
-  Estimate,
-  OutageDetail,
-  OutageRef,
-  OutageSummary,
-  PeriodsBroken,
-  ServiceResult,
-  UnplannedResult,
+import {
+  type BudgetUse,
+  type CauseShare,
+  type Estimate,
+  type OutageDetail,
+  type OutageRef,
+  type OutageSummary,
+  type PeriodsBroken,
+  type ServiceResult,
+  UNPLANNED_FIELDS,
+  type UnplannedResult,
+  withMetric,
 } from '../../../results/index.js'
-import { UNPLANNED_FIELDS, withMetric } from '../../../results/index.js'
 import { kindOf } from '../../../scenario/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'

@@ -1,7 +1,12 @@
 import { sum } from '../../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../../base/units/index.js'
-import type { FaultSpan, TrafficOverTime, TrafficSeries } from '../../../results/index.js'
-import { demandsGood, withMetric } from '../../../results/index.js'
+import {
+  demandsGood,
+  type FaultSpan,
+  type TrafficOverTime,
+  type TrafficSeries,
+  withMetric,
+} from '../../../results/index.js'
 import { needsWindows, type Scenario, unsampled } from '../../../scenario/index.js'
 import { compile, failuresOverTime, type Plan, showRequests, startWorld } from '../../cluster/index.js'
 import type { Exposure } from '../../tallies/index.js'

@@ -1,8 +1,9 @@
 /** The rates of faults with `probability` or `hits`, for the harm that formulas do not know. */
 import { exponential } from '../../../base/laws/index.js'
 import { meanRepair } from '../../../base/laws/renewal/index.js'
+import { tailsOf } from '../../../base/numerics/index.js'
 import { isUncertain, thinned } from '../../../scenario/index.js'
-import { type ShareAndRate, tailsOf, victimsLeft } from '../../../solve/model/outage-kinds/index.js'
+import { type ShareAndRate, victimsLeft } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { Timed } from './timed.js'
 

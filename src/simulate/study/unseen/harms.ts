@@ -1,5 +1,4 @@
-import type { FaultEffect } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { type FaultEffect, isProtocol } from '../../../scenario/index.js'
 import { failoverBound } from './failover-bound.js'
 import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'

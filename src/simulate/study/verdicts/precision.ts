@@ -1,7 +1,6 @@
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { inPercent } from '../../../base/units/index.js'
-import type { Note } from '../../../results/index.js'
-import { isAbout, isAboutData } from '../../../results/index.js'
+import { isAbout, isAboutData, type Note } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'

@@ -1,4 +1,4 @@
-import { binomial, binomialTail } from '../../fault-tree/index.js'
+import { binomial, binomialTail } from '../../../base/numerics/index.js'
 
 /** A repairable unit: the share of time it is down, and its failures per microsecond; null if their rate is unknown. */
 export interface Reliability {

@@ -1,4 +1,4 @@
-import { binomialTail } from '../../fault-tree/index.js'
+import { binomialTail } from '../../../base/numerics/index.js'
 
 /** The availability of k of n replicas with a common cause. */
 export interface Replicas {

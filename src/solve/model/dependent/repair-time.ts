@@ -1,60 +1,35 @@
 /** Upper bounds on the time from a failure to the end of its repair, with all waits, for any distributions. */
-import { constant, equilibriumSurvival, type Law, mean, survival } from '../../../base/laws/index.js'
-import { gammaP, lowerBound, pow, sum } from '../../../base/numerics/index.js'
+import {
+  constant,
+  equilibriumSurvival,
+  type Law,
+  type Masses,
+  mean,
+  survival,
+  TimeGrid,
+} from '../../../base/laws/index.js'
+import { gammaP, lowerBound, sum, tailsOf } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, WEEK } from '../../../base/units/index.js'
 import type { Group, Kind } from './group-data.js'
 import { isExponential, keepOrder } from './insensitivity.js'
 import { meanOf, type Time, workOf } from './steps.js'
 
 /** Times in multiples of a unit: 0, and then four points for each doubling. */
-export const GRID: readonly number[] = [0, ...Array.from({ length: 170 }, (_, i) => pow(2, i / 4 - 14))]
-
-/** A distribution on the grid. A value between two points is divided among them so that the mean stays. */
-type Masses = readonly number[]
-
-const NOW: Masses = GRID.map((_, i) => Number(i === 0))
+const grid = new TimeGrid(1 / 2 ** 14, 171)
+export const GRID: readonly number[] = grid.times
 
 /** A crew that is busier has no bound here. */
 const MOST_LOAD = 0.98
 
-/** For each point, the chance of at least that time. */
-function tailsOf(masses: Masses): number[] {
-  const tails = [...masses]
-  for (let i = tails.length - 2; i >= 0; i--) tails[i] += tails[i + 1]
-  return tails
-}
-
-function fromTails(tailAt: (from: number, to: number) => number): Masses {
-  const tails = GRID.map((to, i) => (i === 0 ? 1 : Math.min(1, tailAt(GRID[i - 1], to))))
-  return tails.map((tail, i) => Math.max(0, tail - (tails[i + 1] ?? 0)))
-}
-
-/** @param excess the mean time beyond t */
+/**
+ * A value between two points is divided among them so that the mean stays.
+ *
+ * @param excess the mean time beyond t
+ */
 const fromExcess = (excess: (t: number) => number): Masses =>
-  fromTails((from, to) => (excess(from) - excess(to)) / (to - from))
+  grid.of((from, to) => (excess(from) - excess(to)) / (to - from))
 
 const excessOf = (law: Law, t: number): number => mean(law) && mean(law) * equilibriumSurvival(law, t)
-
-function plus(a: Masses, b: Masses): Masses {
-  if (a === NOW || b === NOW) return a === NOW ? b : a
-  const found = GRID.map(() => 0)
-  for (const [i, x] of a.entries()) {
-    for (let j = 0; j < b.length && x > 0; j++) {
-      if (b[j] === 0) continue
-      const time = Math.min(GRID[i] + GRID[j], GRID[GRID.length - 1])
-      const above = Math.max(1, lowerBound(GRID, time))
-      const part = (time - GRID[above - 1]) / (GRID[above] - GRID[above - 1])
-      found[above] += x * b[j] * part
-      found[above - 1] += x * b[j] * (1 - part)
-    }
-  }
-  return found
-}
-
-function mixed(parts: readonly (readonly [weight: number, masses: Masses])[]): Masses {
-  const whole = sum(parts.map(([weight]) => weight))
-  return GRID.map((_, i) => sum(parts.map(([weight, masses]) => weight * masses[i])) / whole)
-}
 
 export interface RepairTimeOptions {
   /** The microseconds of 1 on the grid. */
@@ -76,11 +51,11 @@ export function repairTails(group: Group, { unit, rates, isAnyTime }: RepairTime
       (all, [law, scale]) =>
         mean(law) === 0
           ? all
-          : plus(
+          : grid.plus(
               all,
               fromExcess(t => (excessOf(law, (t * unit) / scale) * scale) / unit),
             ),
-      NOW,
+      grid.zero,
     )
   const rateOf = (kind: Kind): number => rates[kinds.indexOf(kind)] * sizes[kind.of]
 
@@ -88,7 +63,7 @@ export function repairTails(group: Group, { unit, rates, isAnyTime }: RepairTime
     const own = kinds.filter(({ stock }) => stock === i)
     const spare = own.every(({ life }) => isExponential(life)) ? Math.max(0, count - Number(!keepOrder(own))) : 0
     // A job waits while its own order and the earlier ones that are still open outnumber the stock.
-    return fromTails(from => {
+    return grid.of(from => {
       const [open, earlier] = [survival(restock, from * unit), sum(own.map(rateOf)) * excessOf(restock, from * unit)]
       return open * (spare === 0 ? 1 : gammaP(spare, earlier)) + (1 - open) * gammaP(spare + 1, earlier)
     })
@@ -102,25 +77,28 @@ export function repairTails(group: Group, { unit, rates, isAnyTime }: RepairTime
     const load = sum(own.map(kind => rateOf(kind) * meanOf([...workOf(kind), closed])))
     if (!(load < MOST_LOAD)) return null
     const jobs = own.map(kind => [rateOf(kind), timeOf([...workOf(kind), closed])] as const)
-    const ahead = load === 0 ? NOW : plus(waitWhileBusy(mixed(jobs), load), timeOf([closed]))
-    const wait = mixed([
+    const ahead = load === 0 ? grid.zero : grid.plus(waitWhileBusy(grid.oneOf(jobs), load), timeOf([closed]))
+    const wait = grid.oneOf([
       [1 - load, opening],
       [load, ahead],
     ])
     if (keepOrder(own) && own.every(({ stock }) => stock === null)) return wait
     // A later failure may be ready first, and keep the crew for one job.
     const longest = jobs.map(([, job]) => tailsOf(job))
-    return plus(
+    return grid.plus(
       wait,
-      fromTails((_, to) => Math.max(...longest.map(tails => tails[lowerBound(GRID, to)]))),
+      grid.of((_, to) => Math.max(...longest.map(tails => tails[lowerBound(GRID, to)]))),
     )
   })
 
   if (forCrews.includes(null)) return null
   return kinds.map(kind => {
     const own = timeOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
-    const waits = [kind.stock === null ? NOW : forSpares[kind.stock], kind.crew === null ? NOW : forCrews[kind.crew]!]
-    return tailsOf(waits.reduce(plus, own))
+    const waits = [
+      kind.stock === null ? grid.zero : forSpares[kind.stock],
+      kind.crew === null ? grid.zero : forCrews[kind.crew]!,
+    ]
+    return tailsOf(waits.reduce((all, wait) => grid.plus(all, wait), own))
   })
 }
 
@@ -135,15 +113,15 @@ function waitWhileBusy(job: Masses, load: number): Masses {
   const tails = tailsOf(job)
   const areas = GRID.map((to, i) => (i === 0 ? 0 : tails[i] * (to - GRID[i - 1])))
   const whole = sum(areas)
-  let residuals: Masses = areas.map((area, i) => (area + (areas[i + 1] ?? 0)) / (2 * whole))
+  let residuals: Masses = Float64Array.from(areas, (area, i) => (area + (areas[i + 1] ?? 0)) / (2 * whole))
   let wait = residuals
   for (let chance = load; chance > 1e-40; chance *= chance) {
-    const further = mixed([
-      [1, NOW],
+    const further = grid.oneOf([
+      [1, grid.zero],
       [chance, residuals],
     ])
-    wait = plus(wait, further)
-    residuals = plus(residuals, residuals)
+    wait = grid.plus(wait, further)
+    residuals = grid.plus(residuals, residuals)
   }
   return wait
 }

@@ -4,7 +4,7 @@
  */
 import { equilibriumCdf, type Law, mean, survival } from '../../../base/laws/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
-import { addTo, amongRest, binomial, type Counts, NEGLIGIBLE, trimmed, victimsLeft } from '../shocks/counts.js'
+import { addTo, amongRest, binomialCounts, type Counts, NEGLIGIBLE, trimmed, victimsLeft } from '../shocks/counts.js'
 import { unionOf } from '../shocks/victims-down.js'
 import type { Erasure } from './erasures.js'
 import { lengthsOf, longestOf, pointsUntil, renewalsOf, totalOfSteps, valuesOf } from './times.js'
@@ -86,7 +86,7 @@ export function layerOf(erasure: Erasure, units: number, year: number, spend: Sp
     time => {
       spend(100 * lengths.length)
       // An up time that is not exponential gives no Poisson process, whose points may coincide.
-      return binomial(units, life.kind === 'exponential' ? -expm1(-openAt(time)) : Math.min(1, openAt(time)))
+      return binomialCounts(units, life.kind === 'exponential' ? -expm1(-openAt(time)) : Math.min(1, openAt(time)))
     },
   )
 }

@@ -1,5 +1,5 @@
 /** The chance that a shard is lost if some given holders are erased, and so many random ones beside them. */
-import { byText, expm1, groupBy, log1p, pow, sum } from '../../../base/numerics/index.js'
+import { byText, choose, expm1, groupBy, log1p, pow, sum } from '../../../base/numerics/index.js'
 import { fatalLosses, placementUnits, type Sharding } from '../../../scenario/index.js'
 import type { DataStore } from './erasures.js'
 import type { Spend } from './layers.js'
@@ -176,8 +176,6 @@ function spreadOver(task: Task, rest: number): Omit<LossTable, 'worst'> {
   for (let k = 1; k <= most; k++) found.low[k] = Math.max(found.low[k], found.low[k - 1])
   return found
 }
-
-const choose = (n: number, k: number): number => (k === 0 ? 1 : (n / k) * choose(n - 1, k - 1))
 
 /** Counts the sets of r holders in different domains of which j are erased, at r × (fatal + 1) + min(j, fatal). */
 class Ways {

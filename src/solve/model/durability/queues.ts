@@ -1,8 +1,8 @@
 /** Equal nodes whose rebuilds wait for a crew, and the Markov chain of their number. */
 import { type Law, mean } from '../../../base/laws/index.js'
-import { expm1, pow, sum } from '../../../base/numerics/index.js'
+import { expm1, pow, sum, tailsOf } from '../../../base/numerics/index.js'
 import type { Move } from '../../markov/index.js'
-import { addTo, amongRest, binomial, type Counts, NEGLIGIBLE, poisson, tailsOf, trimmed } from '../shocks/counts.js'
+import { addTo, amongRest, binomialCounts, type Counts, NEGLIGIBLE, poisson, trimmed } from '../shocks/counts.js'
 import type { Layer, Spend, Trigger } from './layers.js'
 import { longestOf, valuesOf } from './times.js'
 
@@ -95,7 +95,7 @@ function oneAtATime(steps: readonly Law[], rate: number, units: number, spend: S
     const after: number[] = []
     for (const [k, chance] of before.entries())
       for (const { at, weight } of chance > NEGLIGIBLE ? values : []) {
-        addTo(after, binomial(units - k, -expm1(-rate * at)), chance * weight, k)
+        addTo(after, binomialCounts(units - k, -expm1(-rate * at)), chance * weight, k)
         spend(10 * after.length)
       }
     return after

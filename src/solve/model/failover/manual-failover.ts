@@ -13,8 +13,7 @@ import {
   type Scenario,
   writtenServices,
 } from '../../../scenario/index.js'
-import type { Component, Tuning } from '../components/component.js'
-import { failoverFactor } from '../components/component.js'
+import { type Component, failoverFactor, type Tuning } from '../components/component.js'
 import { neededBy } from '../structure/needed.js'
 import type { Delay, DelaysOf } from './delays.js'
 import { type FailoverDowntime, type FailoverEstimate, TRUST } from './failover.js'

@@ -1,5 +1,4 @@
-import type { Service } from '../../../scenario/index.js'
-import { isProtocol } from '../../../scenario/index.js'
+import { isProtocol, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
 

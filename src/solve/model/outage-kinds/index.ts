@@ -3,7 +3,7 @@
 export { namedFault, ofDomains, ofNodes } from '../causing-fault.js'
 export { resyncOf } from '../replication/awaited.js'
 export { IndependentMembers } from '../shards/independent-members.js'
-export { poisson, tailsOf, victimsLeft } from '../shocks/counts.js'
+export { poisson, victimsLeft } from '../shocks/counts.js'
 export { askedBy, inSeries, neededBy } from '../structure/needed.js'
 export { type SinglePoints, singlePointsOfAny } from '../structure/single-points.js'
 export { absencesOf, machineOf } from './absences.js'

@@ -2,8 +2,7 @@
  * Outages of many services that must all be up. Counting them together takes as long as they are many, for each service
  * above them. So the kinds of each service are found once, and added up. The sum over cut sets is an upper bound.
  */
-import type { Service } from '../../../scenario/index.js'
-import { shapeOf } from '../../../scenario/index.js'
+import { type Service, shapeOf } from '../../../scenario/index.js'
 import { errorsOf, isOfShock } from '../components/component.js'
 import { hasSpareServices, inSeries, neededBy } from '../structure/needed.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'

@@ -1,5 +1,5 @@
 /** Distributions of a number of nodes, where all sets of one size are equally likely. The index is the number. */
-import { exp, log, logGamma } from '../../../base/numerics/index.js'
+import { binomialLaw, exp, log, logGamma } from '../../../base/numerics/index.js'
 import type { Victims } from '../../../scenario/index.js'
 
 export type Counts = readonly number[]
@@ -7,15 +7,9 @@ export type Counts = readonly number[]
 /** Smaller probabilities are ignored. */
 export const NEGLIGIBLE = 1e-40
 
-/** It is computed outwards from the most probable number, where nothing underflows. */
-export function binomial(n: number, p: number): Counts {
-  const mode = Math.min(n, Math.floor((n + 1) * p))
-  const found = new Array<number>(mode + 1).fill(0)
-  found[mode] = 1
-  const odds = p / (1 - p)
-  for (let k = mode; k > 0 && found[k] > NEGLIGIBLE; k--) found[k - 1] = (found[k] * k) / (n - k + 1) / odds
-  for (let k = mode; k < n && found[k] > NEGLIGIBLE; k++) found.push((found[k] * odds * (n - k)) / (k + 1))
-  return scaled(found, 1 / totalOf(found))
+export function binomialCounts(n: number, p: number): Counts {
+  const law = binomialLaw(n, p)
+  return [...law.subarray(0, law.findLastIndex(chance => chance > NEGLIGIBLE) + 1)]
 }
 
 export function poisson(mean: number): Counts {
@@ -27,7 +21,7 @@ export function poisson(mean: number): Counts {
 
 /** The victims of one shock that are down, if each still is with probability `left`. */
 export const victimsLeft = (hits: Victims, nodes: number, left = 1): Counts =>
-  hits.kind === 'each' ? binomial(nodes, hits.probability * left) : binomial(hits.count, left)
+  hits.kind === 'each' ? binomialCounts(nodes, hits.probability * left) : binomialCounts(hits.count, left)
 
 /** The number among `nodes` − 1 nodes, from that among `nodes`. */
 const withoutOne = (counts: Counts, nodes: number): Counts =>
@@ -51,13 +45,6 @@ export function addTo(sum: number[], counts: Counts, factor: number, offset = 0)
 
 export const scaled = (counts: Counts, factor: number): number[] => counts.map(p => p * factor)
 export const totalOf = (counts: Counts): number => counts.reduce((sum, p) => sum + p, 0)
-
-/** For each number, the probability of at least that. */
-export function tailsOf(counts: Counts): number[] {
-  const tails = [...counts]
-  for (let k = tails.length - 2; k >= 0; k--) tails[k] += tails[k + 1]
-  return tails
-}
 
 export const trimmed = (counts: Counts): number[] =>
   counts.slice(0, Math.max(1, counts.findLastIndex(p => p > NEGLIGIBLE) + 1))

@@ -1,7 +1,7 @@
 /** What a shock contributes to a question: weights on its levels. At level 0 no victim is down. */
 import { mean } from '../../../base/laws/index.js'
 import { expm1, log1p } from '../../../base/numerics/index.js'
-import { addTo, binomial, type Counts, poisson, scaled, totalOf } from './counts.js'
+import { addTo, binomialCounts, type Counts, poisson, scaled, totalOf } from './counts.js'
 import type { Shock } from './shock.js'
 import { type VictimsDown, victimsDown } from './victims-down.js'
 
@@ -20,7 +20,7 @@ export function countedLevels({ process, spared }: Shock, down: VictimsDown): Le
   const bounds = () => {
     if (spared === 0) return { least: down.least, most: down.shares, unknown: down.unknown }
     const { shares, unknown } = victimsDown(process) ?? { shares: [1], unknown: Infinity }
-    const least = down.least.reduce<number[]>((sum, share, k) => addTo(sum, binomial(k, 1 - spared), share), [])
+    const least = down.least.reduce<number[]>((sum, share, k) => addTo(sum, binomialCounts(k, 1 - spared), share), [])
     return { least, most: shares, unknown }
   }
   return { shares: down.shares, changes: changesOf(down.rates.slice(0, down.shares.length)), bounds }

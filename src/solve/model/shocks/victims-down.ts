@@ -1,17 +1,16 @@
 /** How many victims of a source of shocks are down at once, in the long run. */
 import { equilibriumSurvival, type Law, mean, survival, survivalQuantile } from '../../../base/laws/index.js'
-import { exp } from '../../../base/numerics/index.js'
+import { exp, tailsOf } from '../../../base/numerics/index.js'
 import type { Victims } from '../../../scenario/index.js'
 import {
   addTo,
   amongRest,
-  binomial,
+  binomialCounts,
   type Counts,
   completed,
   NEGLIGIBLE,
   poisson,
   scaled,
-  tailsOf,
   totalOf,
   trimmed,
   victimsLeft,
@@ -59,7 +58,9 @@ export function victimsDown(process: ShockProcess): VictimsDown | null {
   if (gap === null && hits.kind === 'count' && hits.count === 1) {
     // Each node has a Poisson process of its own, and is down while its last hit lasts.
     const own = rate / nodes
-    return exactly(binomial(nodes, totalOf(ages.map(({ age, length, left }) => own * length * exp(-own * age) * left))))
+    return exactly(
+      binomialCounts(nodes, totalOf(ages.map(({ age, length, left }) => own * length * exp(-own * age) * left))),
+    )
   }
   const over = (weightOf: (age: number) => number): number[] =>
     ages.reduce<number[]>(

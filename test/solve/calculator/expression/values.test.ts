@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { binomialTail } from '../../../../src/base/numerics/index.js'
 import { Stream } from '../../../../src/base/random/index.js'
 import { DAY, formatAvailability, HOUR, MINUTE, SECOND } from '../../../../src/base/units/index.js'
 import { evaluate, parseExpression, type Reliability } from '../../../../src/solve/calculator/expression/index.js'
-import { binomialTail } from '../../../../src/solve/fault-tree/binomial.js'
 import { type RandomExpression, randomExpression } from './random-expression.js'
 
 function calculated(text: string): Reliability {

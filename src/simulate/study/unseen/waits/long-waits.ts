@@ -2,16 +2,15 @@
  * What trials may lack of the downtime that queues, closed hours and empty stocks add. Given the hold-up, repairs count
  * as independent. So the kinds of outages are computed for a series of fixed waits, and weighted by their probabilities.
  */
-import { constant, exponential } from '../../../../base/laws/index.js'
-import { sum } from '../../../../base/numerics/index.js'
+import { constant, exponential, PER_OCTAVE } from '../../../../base/laws/index.js'
+import { sum, tailsOf } from '../../../../base/numerics/index.js'
 import { type RepairLoad, repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
 import { isLostForGood, type OutageKind, OutageKinds } from '../../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../../cluster/index.js'
 import { FOREVER, longRunKindsOf, type MissedCause, outageKindsOf, remembered } from '../missed.js'
 import { largestFirst, type Occurrences } from './largest-first.js'
-import { PER_OCTAVE, TIMES, tailOf } from './masses.js'
 import { withHoldUp, withLeastWaits } from './stand-in.js'
-import { type HoldUp, holdUpsOf } from './wait-times.js'
+import { type HoldUp, holdUpsOf, WAITS } from './wait-times.js'
 
 /** Less probable hold-ups are left out. */
 const NEGLIGIBLE = 1e-14
@@ -61,7 +60,8 @@ const levelsOf = (plan: Plan): Levels =>
   knownLevels(plan, '', () => {
     const { scenario } = plan
     const holdUps = holdUpsOf(scenario, [...repairLoadsOf(scenario), ...failoverLoadsOf(plan)])
-    const tails = holdUps.map(({ masses }) => tailOf(masses))
+    // For each point, the probability of a longer wait.
+    const tails = holdUps.map(({ masses }) => [...tailsOf(masses).slice(1), 0])
     const held = tails.filter(tail => tail[0] > NEGLIGIBLE)
     const low = Math.min(...held.map(tail => tail.findIndex(chance => chance < 0.7 * tail[0])))
     const high = Math.max(...held.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
@@ -70,7 +70,7 @@ const levelsOf = (plan: Plan): Levels =>
     for (let at = high; at >= 1 && (at >= low || points.length === 0); at -= step) points.unshift(at)
     const loads = holdUps.map((one, i) => ({ ...one, beyond: [0, ...points].map(at => tails[i][at]) }))
     const ofCause = new Map(loads.flatMap(one => one.load.ids.map(id => [id, one] as const)))
-    return { waits: points.map(at => TIMES[at]), loads, ofCause }
+    return { waits: points.map(at => WAITS.times[at]), loads, ofCause }
   })
 
 /** The formulas with one fixed wait, and the loads behind each kind of part. */

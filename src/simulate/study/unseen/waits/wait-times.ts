@@ -5,13 +5,28 @@
  * distributional form of Little's law; Haji and Newell 1971). So the hold-up is what a job waits, and then the time for
  * which it blocks the jobs behind it.
  */
-import { cdf, equilibriumSurvival, type Law, mean, survival } from '../../../../base/laws/index.js'
+
+import {
+  cdf,
+  equilibriumSurvival,
+  type Law,
+  type Masses,
+  mean,
+  PER_OCTAVE,
+  survival,
+  TimeGrid,
+} from '../../../../base/laws/index.js'
 import { failuresBy } from '../../../../base/laws/renewal/index.js'
-import { gammaP, sum } from '../../../../base/numerics/index.js'
+import { gammaP, sum, tailsOf } from '../../../../base/numerics/index.js'
 import { type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../../base/units/index.js'
 import { type Crew, meanWorkOf, type RepairLoad, type Scenario, type SpareStock } from '../../../../scenario/index.js'
-import { chanceOf, poisson, tailsOf, victimsLeft } from '../../../../solve/model/outage-kinds/index.js'
-import { exactly, type Masses, massesOf, NO_TIME, oneOf, plus } from './masses.js'
+import { chanceOf, poisson, victimsLeft } from '../../../../solve/model/outage-kinds/index.js'
+
+/** From a microsecond to thousands of years. */
+export const WAITS = new TimeGrid(1, 58 * PER_OCTAVE)
+
+const exactly = (time: number): Masses => WAITS.of(at => (at < time ? 1 : 0))
+const plus = (a: Masses, b: Masses): Masses => WAITS.plus(a, b)
 
 /** The hold-up of the repairs of one load. */
 export interface HoldUp {
@@ -59,8 +74,8 @@ export function holdUpsOf(scenario: Scenario, loads: readonly RepairLoad[]): Hol
  */
 function lateResponseOf({ work: [response], life }: RepairLoad): Masses {
   const usual = mean(response)
-  if (usual === 0 || usual === Infinity) return NO_TIME
-  return massesOf(time => {
+  if (usual === 0 || usual === Infinity) return WAITS.zero
+  return WAITS.of(time => {
     const late = survival(response, usual + time)
     return late && late + (late * time + usual * equilibriumSurvival(response, usual + time)) / mean(life)
   })
@@ -83,11 +98,11 @@ export const leastWaitOf = ({ crews = [] }: Scenario, load: RepairLoad): number 
 }
 
 function waitForOpening(hours: Hours | undefined, load: RepairLoad): Masses {
-  if (hours === undefined) return NO_TIME
+  if (hours === undefined) return WAITS.zero
   if (!ignoresCalendar(load)) return exactly(longestClosed(hours))
   const { windows } = hours
   const closed = windows.map(([, to], i) => (windows[i + 1]?.[0] ?? WEEK + windows[0][0]) - to)
-  return massesOf(time => sum(closed.map(length => Math.max(0, length - time))) / WEEK)
+  return WAITS.of(time => sum(closed.map(length => Math.max(0, length - time))) / WEEK)
 }
 
 /** The factor from the work of a job to the time by which it delays the queue: closed hours, and the other people. */
@@ -95,7 +110,7 @@ function paceOf({ hours, count }: Crew, load: RepairLoad): number {
   return (hours === undefined ? 1 : Math.min(1 / openShare(hours), 1 + longestClosed(hours) / meanWorkOf(load))) / count
 }
 
-const scaled = (law: Law, factor: number): Masses => massesOf(time => survival(law, time / factor))
+const scaled = (law: Law, factor: number): Masses => WAITS.of(time => survival(law, time / factor))
 
 /** Few shocks have more victims than this. */
 function manyVictimsOf({ fault, mostJobs }: RepairLoad): number {
@@ -123,7 +138,7 @@ function residualOf(crew: Crew, load: RepairLoad): Masses {
   const pace = paceOf(crew, load)
   const steps = load.work.filter(law => mean(law) > 0)
   const rests = steps.map((law, i) => {
-    const rest = mean(law) < Infinity ? massesOf(time => equilibriumSurvival(law, time / pace)) : exactly(Infinity)
+    const rest = mean(law) < Infinity ? WAITS.of(time => equilibriumSurvival(law, time / pace)) : exactly(Infinity)
     return [
       Math.min(Number.MAX_SAFE_INTEGER, mean(law)),
       steps
@@ -134,8 +149,8 @@ function residualOf(crew: Crew, load: RepairLoad): Masses {
   })
   const batch = batchOf(crew, load)
   return plus(
-    oneOf(rests),
-    massesOf(time => (time < batch ? 1 - time / batch : 0)),
+    WAITS.oneOf(rests),
+    WAITS.of(time => (time < batch ? 1 - time / batch : 0)),
   )
 }
 
@@ -156,23 +171,23 @@ function queueOf(
     return Math.min(load.ids.length * load.mostJobs, rateOf(load) * load.jobs * work)
   })
   const load = sum(shares)
-  if (load === 0) return { wait: NO_TIME, persistence: 1 }
+  if (load === 0) return { wait: WAITS.zero, persistence: 1 }
   const residuals = loads.map(one => residualOf(crew, one))
   // Single failures seldom occupy all of several people, as Erlang's C says. A shock does so at once.
   const allBusy = load < 1 ? Math.min(1, gammaP(crew.count, load * crew.count) / (1 - load)) : 1
   const blocking = shares.map((share, i) => (loads[i].mostJobs > 1 ? share : (share * allBusy) / load))
-  const first = oneOf([
-    [Math.max(0, 1 - sum(blocking)), NO_TIME],
+  const first = WAITS.oneOf([
+    [Math.max(0, 1 - sum(blocking)), WAITS.zero],
     ...blocking.map((share, i) => [share, residuals[i]] as const),
   ])
-  let further = NO_TIME
+  let further = WAITS.zero
   // The binary digits of a geometric number are independent. A residual is at least half a job on average.
-  let [jobs, odds] = [oneOf(shares.map((share, i) => [share, residuals[i]])), load]
+  let [jobs, odds] = [WAITS.oneOf(shares.map((share, i) => [share, residuals[i]])), load]
   for (let count = 1; count < 2 * (most - 1) && odds > 1e-20; count *= 2) {
     further = plus(
       further,
-      oneOf([
-        [1, NO_TIME],
+      WAITS.oneOf([
+        [1, WAITS.zero],
         [odds, jobs],
       ]),
     )
@@ -197,7 +212,7 @@ function waitForSpare(
 ): Masses {
   const delivery = mean(restock)
   if (delivery === Infinity) return exactly(Infinity)
-  if (delivery === 0) return NO_TIME
+  if (delivery === 0) return WAITS.zero
   const usual = sum(loads.map(rateOf))
   const parts = Math.max(...loads.map(({ ids }) => ids.length))
   // A part with early failures may use up the stock by itself.
@@ -205,7 +220,7 @@ function waitForSpare(
     ({ life }) => Math.max(cdf(life, delivery), failuresBy({ life, repair: [] }, delivery)) / delivery - 1 / mean(life),
   )
   const rate = usual + count * Math.max(0, ...early)
-  return massesOf(time => {
+  return WAITS.of(time => {
     const late = delivery * equilibriumSurvival(restock, time)
     const own = survival(restock, time)
     if (own === 0 && late === 0) return 0

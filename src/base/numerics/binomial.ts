@@ -1,4 +1,12 @@
-import { pow } from '../../base/numerics/index.js'
+import { pow } from './pow.js'
+
+/** The number of ways to choose k of n. Each partial product is such a number, so it is exact while it is small. */
+export function choose(n: number, k: number): number {
+  if (k > n) return 0
+  let ways = 1
+  for (let i = 1; i <= k; i++) ways = (ways * (n - k + i)) / i
+  return ways
+}
 
 /** P(X ≥ m) for a binomial X, as a sum of positive terms from the largest down. */
 export function binomialTail(n: number, m: number, p: number): number {
