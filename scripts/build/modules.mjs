@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url'
 import { transformSync } from 'rolldown/utils'
 import { MODULES } from '../run-node.mjs'
 
-/** As in tsconfig.json. */
 const OPTIONS = {
+  // As in tsconfig.json, which would be looked up again for each file.
   tsconfig: false,
   target: 'es2022',
   assumptions: { setPublicClassFields: true },
@@ -16,7 +16,9 @@ const OPTIONS = {
 
 for (const name of readdirSync('src', { recursive: true }).filter(name => name.endsWith('.ts'))) {
   const source = join('src', name)
-  const { code, errors } = transformSync(source, readFileSync(source, 'utf8'), OPTIONS)
+  // For a tagged template with `</script`, the transform would import a helper that is not installed.
+  const text = readFileSync(source, 'utf8').replaceAll('</script', '<\\/script')
+  const { code, errors } = transformSync(source, text, OPTIONS)
   if (errors.length > 0) throw errors[0]
   const file = join(MODULES, name.replace(/\.ts$/, '.js'))
   mkdirSync(dirname(file), { recursive: true })
