@@ -4,8 +4,11 @@ import { shippedNames } from '../support/shipped.js'
 import { itHolds } from './support/known-miss.js'
 import { isAffordable } from './support/sizes.js'
 
-const knownMisses: { readonly [name: string]: string | undefined } = {
-  'two-zones-or-three': 'a few trials have no quorum for long, and their elections make most events of the study',
+const knownMisses = {
+  'two-zones-or-three': {
+    reason: 'a few trials have no quorum for long, and their elections make most events of the study',
+    floor: () => holdAgainstReport('two-zones-or-three', { width: false, factor: 1.85 }),
+  },
 }
 
 describe('a forecast tells the events of a study', () => {

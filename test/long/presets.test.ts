@@ -8,15 +8,13 @@ const TRIALS = 400
 /** Of the median. */
 const TOLERANCE = 0.05
 
-const BUSY_MACHINE = 'the servers waited for a processor; the same recording with real-time priority passes'
-const SLOW_PROMOTION = '`promotion` is processor time, and its default comes from a recording at twice the load'
-
-const knownMisses: { readonly [name: string]: { readonly median?: string; readonly distance?: string } | undefined } = {
-  'etcd.default.stop': { median: BUSY_MACHINE, distance: BUSY_MACHINE },
-  'keepalived.default.stop': { distance: BUSY_MACHINE },
-  'redis-sentinel.fast.kill': { distance: BUSY_MACHINE },
-  'redis-sentinel.other.kill': { distance: BUSY_MACHINE },
-  'zookeeper.other-2.kill': { median: SLOW_PROMOTION, distance: SLOW_PROMOTION },
+/** The difference of the median, and the Kolmogorov–Smirnov distance. */
+const knownMisses = {
+  'zookeeper.other-2.kill': {
+    reason: '`promotion` is processor time, which a preset has as one default for all machines',
+    median: 0.095,
+    distance: 0.58,
+  },
 }
 
 /** Whether the recording was known when its preset was written. */
@@ -51,13 +49,18 @@ describe.each(all)('a preset against the recording $name', recording => {
     ])
   })
 
-  itHolds('has its median', knownMisses[name]?.median, () => {
-    expect(Math.abs(found.simulated / found.real - 1)).toBeLessThanOrEqual(TOLERANCE)
+  const miss = knownMisses[name]
+  const error = () => Math.abs(found.simulated / found.real - 1)
+
+  itHolds('has its median', miss && { ...miss, floor: () => expect(error()).toBeLessThanOrEqual(miss.median) }, () => {
+    expect(error()).toBeLessThanOrEqual(TOLERANCE)
   })
 
-  itHolds('has its distribution', knownMisses[name]?.distance, () => {
-    expect(found.distance).toBeLessThan(found.critical)
-  })
+  itHolds(
+    'has its distribution',
+    miss && { ...miss, floor: () => expect(found.distance).toBeLessThanOrEqual(miss.distance) },
+    () => expect(found.distance).toBeLessThan(found.critical),
+  )
 })
 
 afterAll(() => {
@@ -82,9 +85,8 @@ The names \`other\` and \`other-2\` stand for settings other than the defaults. 
     `Medians are in milliseconds, and should differ by at most 5%. The Kolmogorov–Smirnov distance should be below its limit for a level of 0.1%.
 The last column names the criteria that fail. Both criteria use the times with the [client](#the-recording-client).
 
-- Four recordings fail because their servers waited for a processor, which takes no time in a preset: \`etcd.default.stop\`,
-  \`keepalived.default.stop\`, and Sentinel's \`fast.kill\` and \`other.kill\`. Each was repeated with real-time priority (\`-rt\`). Its median then
-  fell by 1 to 28 ms, and it passes with the same preset.
+- The recordings named \`-rt\` had real-time priority. Without it their servers waited 1 to 28 ms for a processor, which takes no time in a
+  preset, and their distributions differed.
 - \`zookeeper.other-2.kill\` is faster than the preset. ZooKeeper's timers explain 300 ms of a kill. The rest is processor time, which is the
   input \`promotion\`. Its default comes from \`default.kill\`, at twice the load. In that recording the median is 430 ms for the third of the rows
   with the most punctual timers, and 493 ms for the least punctual third.`,

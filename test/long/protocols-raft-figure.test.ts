@@ -25,7 +25,10 @@ describe('the model at the latency of the paper', () => {
   const critical = normalQuantile(1 - alpha / 2)
   /** The standard error of a difference between paper and model, in standard deviations of one trial. */
   const error = Math.sqrt(1 / trials + 1 / (blocks * trials))
-  const knownMiss = 'the model is slower than the paper at this latency, for an unknown reason'
+  const slower = (time: number, most: number) => ({
+    reason: 'the model is slower than the paper at this latency, for an unknown reason',
+    floor: () => expect(time).toBeLessThanOrEqual(most),
+  })
 
   const [fixed, narrow, wide, short] = [
     [150, 150],
@@ -44,16 +47,16 @@ describe('the model at the latency of the paper', () => {
     expect(wide.worst).toBeLessThan(narrow.worst)
   })
 
-  itHolds('has a median of 287 ms for 150–155 ms', knownMiss, () => {
+  itHolds('has a median of 287 ms for 150–155 ms', slower(narrow.median, 1382), () => {
     expect(Math.abs(shareWithin(narrow, 287) - 0.5) / (0.5 * error)).toBeLessThan(critical)
   })
 
-  itHolds('has a worst case of 513 ms for 150–200 ms', knownMiss, () => {
+  itHolds('has a worst case of 513 ms for 150–200 ms', slower(wide.worst, 840), () => {
     const allWithin = shareWithin(wide, 513) ** trials
     expect(Math.min(allWithin, 1 - allWithin)).toBeGreaterThan(alpha / 2)
   })
 
-  itHolds('has a mean of 35 ms for 12–24 ms', knownMiss, () => {
+  itHolds('has a mean of 35 ms for 12–24 ms', slower(short.mean, 85), () => {
     const deviation = meanOver(short.times).error * Math.sqrt(short.times.length)
     expect(Math.abs(short.mean - 35) / (deviation * error)).toBeLessThan(critical)
   })

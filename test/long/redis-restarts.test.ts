@@ -1,4 +1,4 @@
-import { describe, expect } from 'vitest'
+import { beforeAll, describe, expect } from 'vitest'
 import { columnOf, type Recording, recordings } from '../algorithms/protocols/support/preset-recordings.js'
 import { downtimes, median, type Setup } from '../algorithms/protocols/support/presets.js'
 import { itHolds } from './support/known-miss.js'
@@ -6,9 +6,11 @@ import { itHolds } from './support/known-miss.js'
 /** Of the median. */
 const TOLERANCE = 0.05
 
-const knownMisses: { readonly [name: string]: string | undefined } = {
-  'redis-sentinel-restarts.reboot.primary':
-    'the preset is 6% slower, about the uncertainty of the recorded median; no cause is known',
+const knownMisses = {
+  'redis-sentinel-restarts.reboot.primary': {
+    reason: 'the preset is 6% slower, about the uncertainty of the recorded median; no cause is known',
+    error: 0.064,
+  },
 }
 
 const restart = (nodes: string, time = 100) => `at: 1s, kill-process: [${nodes}], for: ${time}ms`
@@ -30,14 +32,18 @@ function setupOf({ product, fault, settings: s }: Recording): Setup {
 }
 
 describe.each(recordings(new URL('../real/recordings/redis-restarts/', import.meta.url)))('$name', recording => {
+  let error: number
+
+  beforeAll(() => {
+    const refused = columnOf(recording, 'refused')
+    const real = median(columnOf(recording, 'write').map((write, i) => write - refused[i]))
+    error = Math.abs(median(downtimes(setupOf(recording), Math.min(150, 2 * refused.length))) / real - 1)
+  })
+
+  const miss = knownMisses[recording.name]
   itHolds(
     'has the median time from the first refused write to the next accepted one',
-    knownMisses[recording.name],
-    () => {
-      const refused = columnOf(recording, 'refused')
-      const real = median(columnOf(recording, 'write').map((write, i) => write - refused[i]))
-      const simulated = median(downtimes(setupOf(recording), Math.min(150, 2 * refused.length)))
-      expect(Math.abs(simulated / real - 1), `${simulated} ms, recorded ${real} ms`).toBeLessThanOrEqual(TOLERANCE)
-    },
+    miss && { ...miss, floor: () => expect(error).toBeLessThanOrEqual(miss.error) },
+    () => expect(error).toBeLessThanOrEqual(TOLERANCE),
   )
 })

@@ -13,7 +13,7 @@ import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/stati
 import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
 import { FULL_SIZE } from '../support/effort.js'
 import { percent } from '../support/measured-page.js'
-import { expectCoverage, expectExactCoverage } from './support/coverage.js'
+import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
 import { itHolds } from './support/known-miss.js'
 
 const REPETITIONS = 1000
@@ -95,8 +95,12 @@ describe('few outages', () => {
       rows.push([name, `${outages}`, `${trials}`, `${found.seen}`, ...coverageCells(found)])
     })
 
-    const misses = name === 'Weibull 0.7' && trials === 1 && outages <= 20
-    itHolds('covers 95 %', misses ? CLUSTERED : undefined, () => expectCoverage(found))
+    const floors = name === 'Weibull 0.7' && trials === 1 ? { 1: 0.88, 2: 0.9, 5: 0.89, 10: 0.91, 20: 0.92 } : {}
+    itHolds(
+      'covers 95 %',
+      lowCoverage(CLUSTERED, floors[outages], () => found),
+      () => expectCoverage(found),
+    )
   })
 
   afterAll(() =>
@@ -124,11 +128,11 @@ describe('heavy tails', () => {
       sizes.slice(1, 3).map(([trials, outages]) => ({ name, trials, outages })),
     ),
   ].filter(({ outages }) => FULL_SIZE || outages < 10_000)
-  /** The intervals keep their level from this many outages on. */
-  const enough = {
-    'lognormal repair, sigma 1.4': 1000,
-    'lognormal repair, sigma 2': 10_000,
-    'Pareto repair, shape 1.5': Infinity,
+  /** The coverage of the known misses, by trials and outages. */
+  const floors = {
+    'lognormal repair, sigma 1.4': { '1 x 100': 0.92, '100 x 100': 0.91 },
+    'lognormal repair, sigma 2': { '1 x 100': 0.85, '100 x 100': 0.87, '100 x 1000': 0.89 },
+    'Pareto repair, shape 1.5': { '1 x 100': 0.83, '100 x 100': 0.87, '100 x 1000': 0.85, '100 x 10000': 0.84 },
   }
 
   describe.each(cases)('$name, $outages outages in $trials trials', ({ name, trials, outages }) => {
@@ -152,7 +156,8 @@ describe('heavy tails', () => {
       rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found), percent(warned / REPETITIONS), rest])
     })
 
-    itHolds('covers 95 %', heavy && outages < enough[name] ? HEAVY_TAIL : undefined, () => expectCoverage(found))
+    const miss = lowCoverage(HEAVY_TAIL, floors[name]?.[`${trials} x ${outages}`], () => found)
+    itHolds('covers 95 %', miss, () => expectCoverage(found))
     if (heavy) it('mostly warns', () => expect(warned / REPETITIONS).toBeGreaterThan(0.7))
     else if (outages >= 1000) it('seldom warns', () => expect(warned / REPETITIONS).toBeLessThan(0.02))
   })
@@ -213,7 +218,11 @@ describe('systems that are no renewal processes', () => {
     })
 
     const misses = name === 'bad months and good ones' && trials === 1 && outages === 100
-    itHolds('covers 95 %', misses ? CLUSTERED : undefined, () => expectCoverage(found))
+    itHolds(
+      'covers 95 %',
+      lowCoverage(CLUSTERED, misses ? 0.85 : undefined, () => found),
+      () => expectCoverage(found),
+    )
   })
 
   afterAll(() =>

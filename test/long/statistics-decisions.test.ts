@@ -27,7 +27,7 @@ import {
 import { plainUnits } from '../base/statistics/units.js'
 import { sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
-import { expectCoverage, expectExactCoverage } from './support/coverage.js'
+import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
 import { itHolds } from './support/known-miss.js'
 import { chosen } from './support/sizes.js'
 
@@ -110,7 +110,13 @@ describe('trials still needed', () => {
 
     it('are enough for 80 % of the studies', () => expectCoverage({ covered: decided, seen: asked }, 0.8))
 
-    const knownMiss = factor === 1.3 ? 'the advice is cautious here, and decides more than 80 %' : undefined
+    const knownMiss =
+      factor === 1.3
+        ? {
+            reason: 'the advice is cautious here, and decides more than 80 %',
+            floor: () => expect(decided / asked).toBeLessThanOrEqual(0.86),
+          }
+        : undefined
     itHolds('are no more than that takes', knownMiss, () => expectExactCoverage({ covered: decided, seen: asked }, 0.8))
   })
 
@@ -195,7 +201,11 @@ describe('no outage seen', () => {
       const measured = mean(up) / noOutageBound({ trials, measured: 1 }).meanUp
       const wrong = pow(equilibriumSurvival(up, measured / trials), trials)
       rows.push([name, `${trials}`, percent(1 - wrong, 2)])
-      const knownMiss = name === 'Weibull 0.7' ? 'the bound assumes that failures do not cluster' : undefined
+      const least = name === 'Weibull 0.7' ? { 1: 0.848, 10: 0.921, 100: 0.942 }[trials] : undefined
+      const knownMiss = lowCoverage('the bound assumes that failures do not cluster', least, () => ({
+        covered: 1 - wrong,
+        seen: 1,
+      }))
       itHolds(`${name}, ${trials} trials`, knownMiss, () => expect(wrong).toBeLessThanOrEqual(0.05 + 1e-9))
     }
   }
@@ -231,7 +241,8 @@ describe('means and quantiles', () => {
       rows.push([name, `${count}`, ...shares])
     })
 
-    const knownMiss = name === 'Weibull 0.7' && count === 10 ? 'ten values are too few for so skewed a law' : undefined
+    const least = name === 'Weibull 0.7' && count === 10 ? 0.91 : undefined
+    const knownMiss = lowCoverage('ten values are too few for so skewed a law', least, () => positive)
     itHolds('the interval of the mean covers 95 %', knownMiss, () => expectCoverage(positive))
     it('the interval of the median covers 95 %', () => expectCoverage(median))
   })

@@ -61,11 +61,12 @@ describe('YAML meant to break its reader', () => {
     expect(codesOf(text)).toEqual(['S111'])
   })
 
+  // The limit is on the number of tokens, so these have one size.
   it.each([
-    ['commas', `[${','.repeat(5 * size)}]`],
-    ['items', '- a\n'.repeat(2 * size)],
-    ['closing braces', '}'.repeat(5 * size)],
-    ['comments and directives', '%\n'.repeat(3 * size)],
+    ['commas', `[${','.repeat(600_000)}]`],
+    ['items', '- a\n'.repeat(240_000)],
+    ['closing braces', '}'.repeat(600_000)],
+    ['comments and directives', '%\n'.repeat(360_000)],
   ])('has %s without end', (_, text) => {
     expect(codesOf(text)).toEqual(['S112'])
   })

@@ -69,6 +69,6 @@ describe('structure functions against every state of every part', () => {
         }
       }
     }
-    expect(compared).toBeGreaterThan(200)
+    expect(compared).toBeGreaterThan(2 * Math.min(DESIGNS, 100))
   }, 60_000)
 })

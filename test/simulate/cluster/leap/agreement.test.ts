@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../../../src/base/numerics/index.js'
-import { sized } from '../../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../../support/fidelities.js'
 import { casesOfFaults, casesOfLoss } from '../support/leap-cases.js'
 import { casesOfPauses } from '../support/leap-pauses.js'
@@ -27,7 +26,7 @@ const cases = [...casesOfFaults(), ...casesOfLoss(), ...casesOfPauses()]
 describe('leap and full fidelity agree', () => {
   let compared = 0
 
-  it.each(sized(few.slice(1, 2), few))('%s', (name, trials) => {
+  it.each(few)('%s', (name, trials) => {
     const { scenario, leapt } = cases.find(c => c.name === name)!
     const full = observeTrials(scenario, 'full', trials)
     const leap = observeTrials(scenario, 'leap', trials)

@@ -2,8 +2,8 @@ import { expect } from 'vitest'
 import { forecast } from '../../../../src/simulate/study/index.js'
 import { loadShipped, reportOf } from '../../../support/shipped.js'
 
-/** Expects the forecast of a shipped scenario to be within a factor of 1.5 of its committed report. */
-export function holdAgainstReport(name: string, { width = true } = {}): void {
+/** Expects the forecast of a shipped scenario to be within a factor of its committed report. */
+export function holdAgainstReport(name: string, { width = true, factor = 1.5 } = {}): void {
   const { scenario } = loadShipped(name)
   if (scenario === null) throw new Error(`scenario ${name} does not load`)
   const { trials, events, services } = reportOf(name)
@@ -16,7 +16,7 @@ export function holdAgainstReport(name: string, { width = true } = {}): void {
     ratios.push(told.relativeHalfWidth! / ((high - low) / 2 / value))
   }
   for (const ratio of ratios) {
-    expect(ratio).toBeGreaterThan(1 / 1.5)
-    expect(ratio).toBeLessThan(1.5)
+    expect(ratio).toBeGreaterThan(1 / factor)
+    expect(ratio).toBeLessThan(factor)
   }
 }
