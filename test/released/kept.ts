@@ -10,13 +10,22 @@ import { fieldsMissing } from './support/fields.js'
 /**
  * The promise to users: what worked with version 0.1.0 (commit 65ce72d) works with this one. The files beside this one
  * are of that commit: its exports, flags and scenario keys, scenarios that use them, and what its commands wrote. They never
- * change. A result that was wrong may. The folder `0.7.0` has the same of commit 95c08436, and the files that it stored.
- * Its `calls.txt` has the commands that wrote them. A line of its `digests.txt` has a scenario, its digest, and the
- * number and a hash of its causes.
+ * change. A result that was wrong may. The folders `0.7.0` and `0.14.0` have the same of commits 95c08436 and 37a5f6f5,
+ * and the files that these stored. Their `calls.txt` has the commands that wrote them. A line of their `digests.txt` has a
+ * scenario, its digest, and the number and a hash of its causes.
  */
 const folder = fileURLToPath(new URL('.', import.meta.url))
 export const kept = (path: string): string => readFileSync(join(folder, path), 'utf8')
 export const linesOf = (path: string): string[] => kept(path).trimEnd().split('\n')
+
+/** The files of a release, as the commands in its `calls.txt` name them. */
+export function filesOf(release: string): Record<string, string> {
+  const all: Record<string, string> = { 'tree.xml': kept('tree.xml') }
+  for (const part of ['scenarios', 'results', 'stored'])
+    for (const file of readdirSync(join(folder, release, part)))
+      all[part === 'scenarios' ? file : `${part}/${file}`] = kept(`${release}/${part}/${file}`)
+  return all
+}
 
 /** Runs a command line in the folder of the files that were kept. */
 export async function nines(args: readonly string[]): Promise<{ code: number; out: string; err: string }> {

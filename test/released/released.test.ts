@@ -9,6 +9,7 @@ import { keysMissing } from './support/scenario-keys.js'
 describe.each([
   ['0.1.0', ''],
   ['0.7.0', '0.7.0/'],
+  ['0.14.0', '0.14.0/'],
 ])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../house/public-exports.txt', import.meta.url), 'utf8')))

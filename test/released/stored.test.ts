@@ -1,22 +1,11 @@
-import { createHash } from 'node:crypto'
-import { readdirSync } from 'node:fs'
-import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withChecksum } from '../../src/app/cli/stored-file.js'
 import { parseResult, runResultSchema, version, writeResult } from '../../src/results/index.js'
-import { loadScenario } from '../../src/scenario/index.js'
-import { digestsOfReleases } from '../../src/scenario/variants/index.js'
-import { compile } from '../../src/simulate/cluster/index.js'
 import { folder } from '../support/comparing.js'
-import { kept, linesOf } from './kept.js'
-import { fieldsMissing } from './support/fields.js'
+import { filesOf } from './kept.js'
+import { later } from './support/fields.js'
 
-/** The files of `0.7.0`, as the commands in its `calls.txt` name them. */
-const all: Record<string, string> = { 'tree.xml': kept('tree.xml') }
-for (const part of ['scenarios', 'results', 'stored'])
-  for (const file of readdirSync(new URL(`./0.7.0/${part}`, import.meta.url)))
-    all[part === 'scenarios' ? file : `${part}/${file}`] = kept(`0.7.0/${part}/${file}`)
-
+const all = filesOf('0.7.0')
 const stored = (file: string) => JSON.parse(all[file])
 const old = (trials: number) => ({ version: '0.7.0', trials })
 const SHOP = 'stored/shop-2.json stored/shop-1.json'
@@ -26,30 +15,6 @@ function rewritten(file: string, change: (document: ReturnType<typeof stored>) =
   const { checksum: _, ...document } = stored(file)
   return withChecksum(change(document) as never)
 }
-
-/** Counts by name. A report lists a name that it does not know with the others. */
-const COUNTS = ['faults', 'operations', 'keys']
-
-/** With one more field in every object. */
-const later = <T>(value: T): T =>
-  JSON.parse(JSON.stringify(value), (key, part) =>
-    part?.constructor === Object && !COUNTS.includes(key) ? { ...part, addedLater: [1] } : part,
-  )
-
-describe('stored trials of version 0.7.0', () => {
-  // Trials name their scenario by its digest, and the causes of their downtime by their numbers.
-  it.each(linesOf('0.7.0/digests.txt').map(line => line.split(' ')))(
-    'would be found for %s',
-    (file, digest, count, ids) => {
-      const readFile = (path: string) => ({ file: path, text: kept(`${dirname(file)}/${path}`) })
-      const scenario = loadScenario(kept(file), file, { readFile }).scenario!
-      expect(digestsOfReleases(scenario), 'see src/scenario/earlier-digests.ts').toContain(digest)
-      const causes = compile(scenario).causes.slice(0, Number(count))
-      const hash = createHash('sha256').update(causes.map(({ id }) => id).join('\n'))
-      expect(hash.digest('hex').slice(0, 16), 'new causes must come last').toBe(ids)
-    },
-  )
-})
 
 describe('parts of version 0.7.0', () => {
   it('merge to the figures of its own run, and the result names that version', async () => {
@@ -159,28 +124,35 @@ describe('a file of --resume of version 0.7.0', () => {
   })
 })
 
-describe('results of version 0.7.0', () => {
-  const calls = linesOf('0.7.0/calls.txt').flatMap(line => (line.includes('> results/') ? [line.split(' > ')] : []))
+describe('files of version 0.14.0', () => {
+  const files = filesOf('0.14.0')
+  const simulatedBy = (trials: number) => [{ version: '0.14.0', trials }]
 
-  it.each(calls)('have only fields that `%s` still writes', async (call, file) => {
-    const made = JSON.parse((await folder(all).nines(call)).out)
-    expect(fieldsMissing(stored(file), made)).toEqual([])
+  it.each([
+    ['repairs', 'run'],
+    ['copies', 'run-copies'],
+    ['regions', 'run-regions'],
+  ])('the part of %s merges to the figures of its own run', async (name, result) => {
+    const [merged, run] = [
+      await folder(files).json(`merge stored/${name}.json`),
+      JSON.parse(files[`results/${result}.json`]),
+    ]
+    expect(merged).toMatchObject({ simulatedBy: simulatedBy(run.trials.done), fingerprint: run.fingerprint })
+    expect(merged.services).toMatchObject(run.services.map(({ downtime, causes }) => ({ downtime, causes })))
   })
 
-  it.each(['run', 'solve', 'fault-tree', 'compare', 'influence', 'check', 'mutants', 'history'])(
-    'of the kind %s are drawn whole, also with fields of a later version',
-    async kind => {
-      const result = stored(`results/${kind}.json`)
-      const data = /(?<=data-name="result">)[^<]*/
-      const pictures: string[] = []
-      for (const document of [result, later(result)]) {
-        const { out, err } = await folder({ 'r.json': JSON.stringify(document) }).nines('report r.json --light')
-        expect(JSON.parse(data.exec(out)?.[0] ?? 'null'), err).toEqual(document)
-        pictures.push(out.replace(data, ''))
-      }
-      expect(pictures[1]).toBe(pictures[0])
-    },
-  )
+  it('a file of --resume keeps its trials, with the writes that they lost', async () => {
+    const resumed = await folder(files).json('run copies.yaml --resume stored/copies.resume')
+    const run = JSON.parse(files['results/run-copies.json'])
+    expect(resumed.simulatedBy).toEqual(simulatedBy(2))
+    expect(resumed.expectations[0].observed.value).toBe(run.expectations[0].observed.value)
+    expect(run.expectations[0].observed.value).toBeGreaterThan(0)
+  })
+
+  it('a baseline is compared with', async () => {
+    const { variants } = await folder(files).json('compare repairs.yaml --baseline stored/baseline.json')
+    expect(variants).toMatchObject([{ trials: 4, difference: { to: 'baseline' } }])
+  })
 })
 
 describe('fields of a later version', () => {

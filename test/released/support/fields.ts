@@ -28,3 +28,12 @@ function together(all: readonly unknown[]): unknown {
     )
   return Object.fromEntries([...keys].map(key => [key, together(held(key))]))
 }
+
+/** Counts by name. A report lists a name that it does not know with the others. */
+const COUNTS = ['faults', 'operations', 'keys']
+
+/** With one more field in every object. */
+export const later = <T>(value: T): T =>
+  JSON.parse(JSON.stringify(value), (key, part) =>
+    part?.constructor === Object && !COUNTS.includes(key) ? { ...part, addedLater: [1] } : part,
+  )

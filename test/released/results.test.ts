@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto'
+import { dirname } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { loadScenario } from '../../src/scenario/index.js'
+import { digestsOfReleases } from '../../src/scenario/variants/index.js'
+import { compile } from '../../src/simulate/cluster/index.js'
+import { folder } from '../support/comparing.js'
+import { filesOf, kept, linesOf } from './kept.js'
+import { fieldsMissing, later } from './support/fields.js'
+
+describe.each(['0.7.0', '0.14.0'])('version %s', release => {
+  const all = filesOf(release)
+
+  // Trials name their scenario by its digest, and the causes of their downtime by their numbers.
+  it.each(linesOf(`${release}/digests.txt`).map(line => line.split(' ')))(
+    'stored trials that would be found for %s',
+    (file, digest, count, ids) => {
+      const readFile = (path: string) => ({ file: path, text: kept(`${dirname(file)}/${path}`) })
+      const scenario = loadScenario(kept(file), file, { readFile }).scenario!
+      expect(digestsOfReleases(scenario), 'see src/scenario/earlier-digests.ts').toContain(digest)
+      const causes = compile(scenario).causes.slice(0, Number(count))
+      const hash = createHash('sha256').update(causes.map(({ id }) => id).join('\n'))
+      expect(hash.digest('hex').slice(0, 16), 'new causes must come last').toBe(ids)
+    },
+  )
+
+  const calls = linesOf(`${release}/calls.txt`).flatMap(line =>
+    line.includes('> results/') ? [line.split(' > ')] : [],
+  )
+
+  it.each(calls)('wrote only fields that `%s` still writes', async (call, file) => {
+    const made = JSON.parse((await folder(all).nines(call)).out)
+    expect(fieldsMissing(JSON.parse(all[file]), made)).toEqual([])
+  })
+
+  const drawn = calls.filter(([call]) => !/^(calc|trace) |--dry-run/.test(call)).map(([, file]) => file)
+
+  it.each(drawn)('wrote %s, which is drawn whole, also with fields of a later version', async file => {
+    const result = JSON.parse(all[file])
+    const data = /(?<=data-name="result">)[^<]*/
+    const pictures: string[] = []
+    for (const document of [result, later(result)]) {
+      const { out, err } = await folder({ 'r.json': JSON.stringify(document) }).nines('report r.json --light')
+      expect(JSON.parse(data.exec(out)?.[0] ?? 'null'), err).toEqual(document)
+      pictures.push(out.replace(data, ''))
+    }
+    expect(pictures[1]).toBe(pictures[0])
+  })
+})
