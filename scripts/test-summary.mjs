@@ -1,4 +1,5 @@
 // Prints `N passed, N failed` from what vitest's JSON reporter wrote, for whoever reads the end of a log.
+// It fails if a test was skipped: CI has all that the tests need.
 //
 //   node scripts/test-summary.mjs FILE...
 
@@ -13,4 +14,9 @@ for (const { status, assertionResults } of testResults) {
   // A file that could not be loaded failed without a test of its own to say so.
   failed += status === 'failed' ? Math.max(1, inFile) : inFile
 }
-console.log(`${passed} passed, ${failed} failed`)
+const skipped = testResults
+  .flatMap(({ assertionResults }) => assertionResults)
+  .filter(({ status }) => status !== 'passed' && status !== 'failed')
+for (const { fullName } of skipped.slice(0, 20)) console.log(`skipped: ${fullName}`)
+console.log(`${passed} passed, ${failed} failed, ${skipped.length} skipped`)
+if (skipped.length > 0) process.exitCode = 1

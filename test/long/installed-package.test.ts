@@ -1,15 +1,17 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { packageExports } from '../house/package-exports.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'nines-installed-'))
+const elsewhere = mkdtempSync(join(tmpdir(), 'nines-from-git-'))
 const npm = (args: string[], cwd: string) => execFileSync('npm', [...args, '--ignore-scripts'], { cwd, stdio: 'pipe' })
 
-/** A protocol that uses the package it runs under: the program then holds those modules twice. */
+/** A protocol that uses the package it runs under. */
 const MODULE = `import { version } from 'nines'
 import { raft } from 'nines/protocols'
 
@@ -46,7 +48,9 @@ beforeAll(() => {
   )
 }, 600_000)
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+afterAll(() => {
+  for (const path of [folder, elsewhere]) rmSync(path, { recursive: true, force: true })
+})
 
 function nines(...args: string[]) {
   const run = spawnSync(join(folder, 'node_modules/.bin/nines'), args, { cwd: folder, encoding: 'utf8' })
@@ -54,7 +58,54 @@ function nines(...args: string[]) {
   return run
 }
 
+/** The errors of a program that imports every entry. It has the compiler's defaults, and not even the types of Node. */
+function typeErrorsIn(cwd: string): string {
+  const program = [
+    ...packageExports().map(({ name }, i) => `export * as entry${i} from '${name}'`),
+    "import { runFile } from 'nines'",
+    "const { result } = await runFile('shop.yaml', { trials: 5 })",
+    'export const verdict: string | undefined = result?.verdict',
+    '// @ts-expect-error: the types are not `any`',
+    'export const events: string | undefined = result?.events',
+  ]
+  writeFileSync(join(cwd, 'consumer.mts'), program.join('\n'))
+  const args = [join(root, 'node_modules/typescript/bin/tsc'), '--noEmit', 'consumer.mts']
+  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
+  return stdout + stderr
+}
+
+it('is built when it is installed from a git URL', () => {
+  const [repository, user] = ['repository', 'user'].map(name => join(elsewhere, name))
+  for (const path of ['src', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', '.gitignore', '.npmrc'])
+    cpSync(join(root, path), join(repository, path), { recursive: true })
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com']
+  for (const args of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-qm', 'All']])
+    execFileSync('git', args, { cwd: repository, stdio: 'pipe' })
+  mkdirSync(user)
+  writeFileSync(join(user, 'package.json'), '{ "private": true }\n')
+  execFileSync('npm', ['install', `git+file://${repository}`, '--prefer-offline', '--no-audit'], {
+    cwd: user,
+    stdio: 'pipe',
+  })
+  expect(typeErrorsIn(user)).toBe('')
+  expect(execFileSync(join(user, 'node_modules/.bin/nines'), ['calc', '99.99%'], { encoding: 'utf8' })).toContain(
+    '52m 34s',
+  )
+})
+
 describe('the package, installed from its archive', () => {
+  it('has types that compile, without those of the simulated world', () => {
+    expect(typeErrorsIn(folder)).toBe('')
+    const has = (path: string) => existsSync(join(folder, 'node_modules/nines/dist', path))
+    expect([has('simulate/study'), has('simulate/cluster')]).toEqual([true, false])
+  })
+
+  it('has its code once: the library and the command share their chunks', () => {
+    const files = readdirSync(join(folder, 'node_modules/nines/dist'), { recursive: true, encoding: 'utf8' })
+    const entries = files.filter(file => file.endsWith('.js') && !/^(chunks|studio)\b/.test(file))
+    expect(entries).toHaveLength(packageExports().length + 1)
+  })
+
   it('runs a protocol that imports the package, on one thread and on two', () => {
     const runs = ['1', '2'].map(workers =>
       nines('run', 'own.yaml', '--protocol', 'my-raft.mjs', '--workers', workers, '--format', 'json'),
