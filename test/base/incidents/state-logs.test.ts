@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest'
+import { read } from './support.js'
+
+it.each([
+  ['time,state / 30,up / 10,down / 20,up / 40,down / 45,up', '10+10 40+5'],
+  // Of two rows with one time the lower is the later, unless the newest row is on top.
+  ['time,state / 10,down / 10,up / 20,up', '10+0'],
+  ['time,state / 20,up / 10,down / 10,up', '10+10'],
+  ['time,state / 10,down / 10,up', '10+0'],
+  ['time,state / 10,down / 15,unknown / 20,down / 30,up', '10+5… 20+10'],
+  ['time,state / 10,down / 15,unknown / 15,down / 30,up', '10+20'],
+  ['time,state / 10,down / ,up / 30,up', 'S138'],
+  ['time,state / 10,down / soon,up / 30,up', 'S138'],
+  ['time,status / 10,0 / 15,2 / 20,0 / 25,3 / 30,1', '10+5 20+5…'],
+  ['time,up / 10,0 / 15,2 / 30,1', 'S138'],
+  ['time,state / 10,firing / 15,resolved', '10+5'],
+  // An end leaves a gap before the next row. A duration is rounded, so it counts only in the last row.
+  ['start,end,state / 10,15,down / 20,30,up', '10+5'],
+  ['start,end,state / 10,15,down / 2,10,up', '10+5…'],
+  ['start,end,state / 10,25,down / 20,30,up', '10+10'],
+  ['time,state,seconds / 10,down,9 / 20,up,10 / 30,down,4', '10+10 30+4…'],
+  ['time,state,duration / 20,up,10s / 30,down,4s', '30+4…'],
+  ['time,state,duration / 20,up,10 / 30,down,4', '30+0…'],
+  ['time,host,service,state / 10,a,x,down / 15,a,y,up / 17,b,x,up / 20,a,x,up', '10+10'],
+  ['time,host,state / 10,a,down / 15,b,up / 20,a,up', '10+10'],
+])('reads the log %j as %j', (text, expected) => {
+  expect(read(text)).toBe(expected)
+})
+
+it('ends an outage of Nagios with a soft recovery, but begins none with a soft failure', () => {
+  const alerts = ['DOWN;SOFT', 'DOWN;HARD', 'UP;SOFT', 'UP;HARD']
+  expect(read(alerts.map((one, i) => `[17000000${i}0] HOST ALERT: a;${one};1;x`).join('\n'))).toBe('1700000010+10')
+})
+
+/** A range query with series such as `0=1 10=0`, which are times and values. */
+function range(...series) {
+  const values = text => text.split(' ').map(one => [Number(one.split('=')[0]), one.split('=')[1]])
+  const result = series.map((text, i) => ({ metric: { instance: `${i}` }, values: values(text) }))
+  return JSON.stringify({ data: { resultType: 'matrix', result } })
+}
+
+it.each([
+  // A sample that is more than one and a half steps late follows a gap.
+  [['0=1 10=1 20=0 35=1 45=1'], '20+15'],
+  [['0=1 10=1 20=0 36=1 46=1'], '20+10…'],
+  [['20=1 0=1 10=0 10=0 10=0'], '10+10'],
+  // Series on one grid share its step. Others have their own, if they have two samples.
+  [['3=1 13=1', '3=0 23=1'], '3+10…'],
+  [['3=1 13=1', '4=0 24=1'], '4+20'],
+  [['3=1 13=1', '4=0'], '4+10…'],
+  [['-1=0 9=1'], 'S142'],
+  [['8999999998=0 8999999999=1'], '8999999998+1'],
+  [['8999999999=0 9000000000=1'], 'S142'],
+])('reads the samples %j as %j', (series, expected) => {
+  expect(read(range(...series))).toBe(expected)
+})
