@@ -81,5 +81,5 @@ it('follows at most 6 different marks of censoring', () => {
 })
 
 it('refuses more than 5 million times, ended and censored together', () => {
-  expect(samples('hours,count / 10,2 / 20+,3 / 30,4999996')).toBe('S146')
+  expect(readFailureRecords('hours,count\n10,2\n20+,3\n30,4999996', 'a', {}).code).toBe('S146')
 })

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
-import { cut, outcomeOf, replicated } from '../../support/replicated.js'
+import { writesAwaitRepair } from '../../../src/simulate/cluster/data/stalls.js'
+import { compile, startWorld } from '../../../src/simulate/cluster/index.js'
+import { scenarioOf } from '../../support/nested.js'
+import { crash, cut, outcomeOf, replicated } from '../../support/replicated.js'
 
 const top = `warmup: 77s
 network: { default: { latency: 0s } }
@@ -30,4 +33,23 @@ it.each([
 it('counts a second fall-back once the replica has been in sync again', () => {
   const found = run('fall-back: 2s', [cut(60, 10, 'db-1', 'db-2'), cut(100, 20, 'db-1', 'db-2')])
   expect(found).toMatchObject({ fallBacks: 2, downtime: 4, asynchronous: 8 + 18 })
+})
+
+// Only a random fault that is active at a steady start has begun long ago.
+it.each(['at: 0s', 'every: 2m'])('stalls until the fall-back after a steady start, with a crash %s', when => {
+  const settings = { host, top: 'start: steady', horizon: '10m' }
+  const found = outcomeOf(replicated('acks: 2, fall-back: 2s', [`${when}, for: 3s, crash: db-2`], settings))
+  expect([found.fallBacks > 0, found.downtime]).toEqual([true, 2 * found.fallBacks])
+})
+
+it.each([
+  [3, '', 'db-1', false],
+  [2, '', 'db-2', true],
+  [2, 'fall-back: 1m', 'db-2', false],
+  [3, 'awaits: first', 'db-2', true],
+])('needs a repair only if no failover or fall-back ends the stall: %i members, %j, %s', (count, keys, down, needs) => {
+  const plan = compile(scenarioOf(replicated(`acks: 2, ${keys}`, [crash(1, 60, down)], { count, host })))
+  const world = startWorld(plan, 'stalls', 1)
+  world.run(plan.from + 2 * SECOND)
+  expect(writesAwaitRepair(world, 0)).toBe(needs)
 })
