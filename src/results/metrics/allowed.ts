@@ -1,7 +1,7 @@
 import { exp } from '../../base/numerics/index.js'
 import { limitsDowntime, traitsOf } from './questions.js'
 
-/** The unavailability that a target allows; null if it is no limit on downtime. */
+/** The unavailability that a target allows; null if it does not limit downtime. */
 export function unavailabilityAllowedBy(
   target: { readonly metric: string; readonly op: string; readonly threshold: number },
   year: number,

@@ -111,6 +111,12 @@ services: { s: { on: n0, protocol: { raft: {} }, depends-on: t }, t: { on: n1, p
   expectEnds(bareTargetOf(text, 'first-outage(s) >= 1h'), [5e5 * HOUR, 5e5 * HOUR], 4)
 })
 
+// Each of ten nodes is down for one minute in 21. These lengths need chains of 4, 5 and 17 outages.
+it.each(['210s', '270s', '961s'])('an outage of %s may come from a chain of short ones', length => {
+  const text = 'nodes: { n: { count: 10, mtbf: 20m, mttr: { constant: 1m } } }\nservices: { s: { on: n, needs: all } }'
+  expect(bareTargetOf(text, `first-outage(s, ${length}) >= 1000000y`).verdict).toBe('unknown')
+})
+
 it.each([
   [9, undefined],
   [11, 'shop'],

@@ -222,8 +222,8 @@ function withoutDependence(model: Model): Parts {
   return { scenario, layout, tuning, components: own }
 }
 
-/** More outages than this are not taken to overlap. */
-const MOST_JOINED = 4
+/** Longer chains of outages that overlap are bounded together. */
+const MOST_JOINED = 16
 
 /** At most the rate of outages that are long enough only with others that they overlap, or with an election at their end. */
 function rateOfJoined(model: Model, s: number, lengths: OutageLengths, minLength: number): number {
@@ -231,9 +231,13 @@ function rateOfJoined(model: Model, s: number, lengths: OutageLengths, minLength
   const beyond = (length: number): number => Math.max(0, lengths.rateOf(Math.max(0, length)) - long)
   const election = Math.max(0, ...failoverStreams(model, model.needed(s), false).map(({ most }) => most.length.mean))
   let rate = election === 0 ? 0 : beyond(minLength - election)
-  for (let count = 2, meets = 1; count <= MOST_JOINED; count++) {
-    meets *= Math.min(1, 2 * lengths.share)
+  // Among so many that reach the length together, one has its share of it. Each further one must meet another.
+  const next = Math.min(1, 2 * lengths.share)
+  let meets = 1
+  for (let count = 2; count <= MOST_JOINED; count++) {
+    meets *= next
     rate += meets * beyond(minLength / count)
   }
-  return rate
+  // Any outage may begin a longer chain.
+  return rate + meets * next * beyond(0)
 }
