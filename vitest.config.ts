@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { sized } from './test/support/effort.js'
 
 /** `npm run test:long` runs these files, and `npm test` all others. */
@@ -42,6 +43,16 @@ const builtModules: Plugin = {
   },
 }
 
+/** By its size this file would come last, and the other cores would wait minutes for its one test. */
+const LONGEST = 'generated-pages.test.ts'
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => Number(!moduleId.endsWith(LONGEST))
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
+  }
+}
+
 // The npm scripts run the build, and choose the mode `quick` or `long`.
 // `npx vitest run FILE` runs any file against the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
@@ -56,6 +67,7 @@ export default defineConfig(({ mode }) => {
       testTimeout: timeout,
       hookTimeout: timeout,
       setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
+      sequence: { sequencer: LongestFirst },
       // By default, vitest leaves one of two cores idle.
       maxWorkers: Math.max(2, availableParallelism() - 1),
       // All cores run tests, so the background threads of V8 cost time too: compile less, and collect less often.

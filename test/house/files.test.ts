@@ -10,7 +10,7 @@ const everything = [...sources, ...['test', 'bench', 'scripts'].flatMap(sourcesU
 describe('files', () => {
   it('are kebab-case, named for the one concept they hold', () => {
     const odd = everything.filter(
-      ({ path }) => !/^([a-z0-9]+(-[a-z0-9]+)*\/)*[a-z0-9]+(-[a-z0-9]+)*(\.test)?\.ts$/.test(path),
+      ({ path }) => !/^([a-z0-9]+(-[a-z0-9]+)*\/)*[a-z0-9]+(-[a-z0-9]+)*((\.long)?\.test)?\.ts$/.test(path),
     )
     expect(odd.map(file => file.path)).toEqual([])
     const vague = sources.filter(({ path }) => /(^|\/)(utils?|helpers?|misc|common|shared|lib)(\.ts|\/)/.test(path))

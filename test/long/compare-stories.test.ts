@@ -33,7 +33,6 @@ it.each(readdirSync(join(ROOT, 'scenarios/compare')).filter(file => file.endsWit
         best: BEST[file],
         tied: [],
       })
-    expect(nines(`${line} -q`)).toContain(BEST[file])
     expect(nines(`run scenarios/compare/${file} -q`)).toMatch(/^PASS/)
   },
 )

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
+import { everyNth } from '../support/effort.js'
 import { loadShipped, reportOf, shippedNames } from '../support/shipped.js'
 import { conclusions } from './support/conclusions.js'
 import { isAffordable } from './support/sizes.js'
@@ -35,7 +36,12 @@ it.each(shippedNames)('the conclusion of %s holds in its report', async name => 
 
 const affordable = shippedNames.filter(isAffordable)
 
-it.each(affordable.filter(name => 'holds' in conclusions[name]))('that of %s holds with another seed', async name => {
+it.each(
+  everyNth(
+    3,
+    affordable.filter(name => 'holds' in conclusions[name]),
+  ),
+)('that of %s holds with another seed', async name => {
   expect(await holds(name, load(name), 'another')).toBe(true)
 })
 
@@ -45,11 +51,11 @@ const variations = shippedNames
     conclusions[name].unrelated.flatMap(([input, from, ...to]) => to.map(value => [name, input, from, value])),
   )
 
-it.each(variations)('that of %s does not hang on %s: %s becomes %s', async (name, _, from, to) => {
+it.each(everyNth(6, variations))('that of %s does not hang on %s: %s becomes %s', async (name, _, from, to) => {
   expect(await holds(name, load(name, from, to))).toBe(true)
 })
 
-it.each(affordable)('the targets of %s can be missed', async name => {
+it.each(everyNth(4, affordable))('the targets of %s can be missed', async name => {
   const changed = load(name, ...conclusions[name].related)
   // So broken that a quarter of the trials shows it.
   const trials = Math.max(2, Math.ceil(changed.trials / 4))

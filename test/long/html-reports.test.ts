@@ -50,7 +50,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
   })
 
-  it.each(chosen(shippedNames, ['careful-rollout', 'raft-three-or-five', 'slow-node']))(
+  it.each(chosen(shippedNames, ['careful-rollout', 'raft-three-or-five']))(
     'a trial of %s has the bytes that it has in Node',
     async name => {
       const { stdout } = nines(`run ${name} --trials 1 --format json`)

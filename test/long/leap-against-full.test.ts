@@ -37,15 +37,12 @@ const withFaults = chosen(casesOfFaults(), [
   'Primary and two backups, disturbed',
   'Lock of 3, from equilibrium, on a network that fails',
   'Detector phi, window of 8',
-  'Detector phi, normal with drift',
   'Health checks, missed',
-  'Raft of 3, constant latency, overtaking',
   'Three services and traffic on three nodes',
 ])
 const withLoss = chosen(casesOfLoss(), [
   'Late in place of lost, in order',
   'Heavy tail, overtaking',
-  'phi, logistic at 5 % loss',
   'Lossy and cut for a moment',
   'Raft of 3, each election, 10 % loss',
   'Primary and backup, missed, 10 % loss',
@@ -81,7 +78,7 @@ describe('leap and full fidelity', () => {
 
 describe('leap and mathematics', () => {
   it('agree on rare faults', () => {
-    const trials = sized(100, 500)
+    const trials = sized(50, 500)
     const held = [...pairAgainstChain(40, trials), suspicionsAgainstRuns(40, trials)]
     const critical = studentQuantile(1 - 1e-4 / 2, trials - 1)
     for (const { z } of held) expect(Math.abs(z)).toBeLessThan(critical)

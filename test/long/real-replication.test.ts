@@ -48,12 +48,9 @@ faults: { ${[...faults, `end: { at: ${crash}s, for: 1h, crash: r0 }`].join(', ')
 /** The model is worse than the product here. A killed process closes its connection, and a stopped one receives bytes. */
 const PESSIMISTIC = { 'FIRST 1, the first killed': 'stall', 'replica stopped': 'lost' }
 
-/** The standby must connect again, which took up to 0.36 s on a busy machine. In the model that takes no time. */
-const isMiss = ({ file }, { name }) => file === 'postgresql.second.json' && name === 'ANY 1, one returns'
-
 describe.each(recordings)('the simulator against $file', recording => {
   for (const script of recording.scripts)
-    (isMiss(recording, script) ? it.fails : it)(script.name, () => {
+    it(script.name, () => {
       const { rate } = recording
       const before = outcomeOf(scenarioOf(recording, script, script.crash))
       const { lost } = outcomeOf(scenarioOf(recording, script, script.crash + 40))

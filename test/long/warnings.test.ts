@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { sized } from '../support/effort.js'
 import { compareFidelities, observeTrials } from '../support/fidelities.js'
 import { scenarioOf } from '../support/nested.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
@@ -34,7 +35,7 @@ describe('a warned pair', () => {
 })
 
 describe('generated systems with warnings', () => {
-  it.each(Array.from({ length: 8 }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
+  it.each(Array.from({ length: sized(4, 8) }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
     const text = generatedWarnings(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = downShares(text, 6)

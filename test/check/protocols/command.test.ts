@@ -200,10 +200,14 @@ describe('nines check', () => {
 
   it('gives the same bytes on one thread and on three', () => {
     const [one, three] = ['1', '3'].map(workers =>
-      execFileSync(process.execPath, ['dist/cli/main.js', 'check', '-', '--format', 'json', '--workers', workers], {
-        input: group('raft'),
-        encoding: 'utf8',
-      }),
+      execFileSync(
+        process.execPath,
+        ['dist/cli/main.js', 'check', '-', '--runs', sized('400', '2000'), '--format', 'json', '--workers', workers],
+        {
+          input: group('raft'),
+          encoding: 'utf8',
+        },
+      ),
     )
     expect(three).toBe(one)
   })

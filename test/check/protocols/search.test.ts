@@ -128,10 +128,11 @@ describe('a story', () => {
     expect(counterexample.scenario).toContain('count: 3')
   })
 
-  it('keeps the nodes that a preset adds to its members', () => {
+  it('keeps the nodes that a preset adds to its members, for a stale write without fencing', () => {
     const { counterexample } = checked(
       caseOf(readFileSync(new URL('../../../scenarios/fencing.yaml', import.meta.url), 'utf8')),
     )
+    expect(counterexample.property).toBe('no-stale-write')
     expect(checked(caseOf(counterexample.scenario)).counterexample.message).toBe(counterexample.message)
   })
 
