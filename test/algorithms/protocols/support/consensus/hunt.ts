@@ -119,7 +119,7 @@ Every seed draws three things:
 - clients with sessions, reads and an operator.
 
 The properties are checked from outside, by the contract alone. \`test/algorithms/protocols/support/consensus/breach.ts\` lists them with their sources. This command prints one
-seed in detail: \`SUBJECT='Raft' SEED='hunt/17' npx vitest run test/algorithms/protocols/consensus-laws.test.ts\`. Seeds with all kinds of faults are \`hunt/0\`,
+seed in detail: \`SUBJECT='Raft' SEED='hunt/17' npx vitest run test/algorithms/protocols/consensus-laws.long.test.ts\`. Seeds with all kinds of faults are \`hunt/0\`,
 \`hunt/1\` and so on; the others begin with the name of their kind.`,
     '',
     row('protocol', 'seeds', ...counted, 'slowest to heal'),

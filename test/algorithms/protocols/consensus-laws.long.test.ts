@@ -9,7 +9,7 @@ import { reproduction, seedOf } from './support/consensus/suite.js'
 
 /**
  * Every consensus protocol under the same laws (`test/algorithms/protocols/support/consensus/breach.ts` names and cites them). To read the whole
- * story of one seed: SUBJECT='Raft' SEED='seed/17' npx vitest run test/algorithms/protocols/consensus-laws.test.ts; with MUTANT='…' that
+ * story of one seed: SUBJECT='Raft' SEED='seed/17' npx vitest run test/algorithms/protocols/consensus-laws.long.test.ts; with MUTANT='…' that
  * of a broken one. Thousands of seeds, and the mutants that take more than a few of them: `test/long/consensus-laws.test.ts`.
  */
 const seeds = [
