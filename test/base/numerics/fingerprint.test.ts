@@ -59,6 +59,11 @@ const {
   stationaryDistribution,
   studentQuantile,
   sum,
+  tailsOf,
+  choose,
+  binomial,
+  binomialLaw,
+  binomialTail,
 } = numerics
 
 // Made once on x64 with Node 20. Any machine, any version of Node, must give the same; a change of an algorithm that
@@ -94,6 +99,11 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
   ],
   ['studentQuantile', 2_000, (u, v) => [studentQuantile(u, v * 100)], 'f1acd68f'],
   ['sum', 2_000, (u, v) => [sum([u, v * 1e16, u * 1e-16, -v * 1e16, anySize(u, v)])], '23844cbc'],
+  ['tailsOf', 500, (u, v) => tailsOf([u, v, u * 1e-16]), 'dd9dee1f'],
+  ['choose', 500, (u, v) => [choose(Math.floor(u * 200), Math.floor(v * 100))], 'a082faf5'],
+  ['binomial', 500, (u, v) => [binomial(Math.floor(u * 2000), Math.floor(v * 50), v)], 'bae7338a'],
+  ['binomialLaw', 500, (u, v) => [...binomialLaw(Math.floor(u * 50), v)], '89e04711'],
+  ['binomialTail', 500, (u, v) => [binomialTail(Math.floor(u * 200), Math.floor(v * 100), u * v)], '84375a7d'],
 ]
 
 describe('every function gives the bits it always gave', () => {

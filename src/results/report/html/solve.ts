@@ -105,7 +105,7 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
   const { id, total, leftOut } = service
   const [lost] = service.losses?.time.value ? lossFacts(service) : []
   const [target] = targetsOf(result)
-  if (isAbout(target.metric, 'durability') && target.observed !== null)
+  if (isAbout(target?.metric, 'durability') && target.observed !== null)
     return html`The durability of ${named(target.subject)} is ${solvedText(target)}`
   if (leftOut.length > 0 && total === 0) return html`Formulas cover no cause of downtime of ${named(id)}`
   return html`The availability of ${named(id)} is ${shortAvailability(service)}${qualifierOf(service)}${lost !== undefined && `; lost writes: ${lost.value}`}`
