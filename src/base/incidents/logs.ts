@@ -46,9 +46,6 @@ export function nagiosSource(text: string, file: string): Source | null {
   }
 }
 
-/** A date, a time of day and a zone take at most this many words. */
-const MOST_WORDS = 7
-
 const STATE_WORD =
   /^(?:up|down|online|offline|ok|critical|reachable|unreachable|connected|disconnected|failed|fail|recovered|restored)$/i
 const FILLER =
@@ -61,7 +58,7 @@ function entryOf(line: string, down: readonly string[]): string[] | null {
     .split(/ +/, 40)
     .map(part => part.replace(/^[[(]+|[\]):,.!]{1,3}$/g, ''))
   const at = parts.findIndex((part, i) => i > 0 && (STATE_WORD.test(part) || down.includes(part)))
-  for (let count = Math.min(at, MOST_WORDS); count > 0; count--) {
+  for (let count = at; count > 0; count--) {
     const time = parts.slice(0, count).join(' ')
     if (readMoment(time, local => local).length === 0) continue
     const before = parts.slice(count, at)

@@ -3,10 +3,10 @@ import { listOf, read } from './support.js'
 
 const many = (count, one) => Array.from({ length: count }, (_, i) => one(i))
 
-it('reads a time of at most 7 words in a plain log', () => {
+it('keeps the zone of a time of many words in a plain log', () => {
   const timeIn = time => listOf(`${time} down / ${time} up`).table.rows[0][0]
   expect(timeIn('Mon 13 Jan 2025 10:00 AM +0100')).toBe('Mon 13 Jan 2025 10:00 AM +0100')
-  expect(timeIn('Mon 13 Jan 2025 10:00 AM +0100 CET')).toBe('Mon 13 Jan 2025 10:00 AM +0100')
+  expect(timeIn('Mon 13 Jan 2025 at 10:00 AM +0100')).toBe('Mon 13 Jan 2025 at 10:00 AM +0100')
 })
 
 it('takes a column with at most 50 different values as states', () => {
