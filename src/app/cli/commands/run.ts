@@ -14,9 +14,10 @@ import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
 import { type LoadedFiles, loadAll, type RunnableFile, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
-import { checkOutput, emit, lookFor, renderResults } from '../output.js'
+import { checkOutput, emit, lookFor } from '../output.js'
 import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
+import { renderResults } from '../run-output.js'
 import type { ShardOfStudy } from '../shard.js'
 
 export interface RunOptions {

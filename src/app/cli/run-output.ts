@@ -1,0 +1,40 @@
+import type { RunResult, TrialRow } from '../../results/index.js'
+import { renderStudies, renderTrialsCsv } from '../../results/report/index.js'
+import type { Environment } from './environment.js'
+import type { RunnableFile, UnusableFile } from './load.js'
+import { lookFor, type OutputOptions, renderPage } from './output.js'
+
+export interface RunOutput {
+  readonly results: readonly RunResult[]
+  /** The scenario of each result. */
+  readonly files: readonly RunnableFile[]
+  readonly rows: readonly TrialRow[]
+  /** Files that could not run; JUnit output has an error for each. */
+  readonly refused: readonly UnusableFile[]
+}
+
+/** All results as one document in the format asked for. */
+export async function renderResults(
+  environment: Environment,
+  { results, files, rows, refused }: RunOutput,
+  options: OutputOptions,
+): Promise<string> {
+  switch (options.format) {
+    case 'json': {
+      // Loaded here because the schemas of results take long to load and text does not need them.
+      const { writeResult } = await import('../../results/index.js')
+      return writeResult(results.length + refused.length === 1 ? results[0] : results)
+    }
+    case 'html':
+      return renderPage(environment, results, { files, light: options.light, refused })
+    case 'csv':
+      return renderTrialsCsv(rows)
+    default:
+      return renderStudies(results, options.format, {
+        ...lookFor(environment, options.color, options.output),
+        details: options.details,
+        quiet: options.quiet,
+        refused,
+      })
+  }
+}
