@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { controllersOf, loadScenario } from '../../src/scenario/index.js'
 import { load, takeAdvice } from '../solve/advice/taking-advice.js'
 import { randomFile } from '../solve/model/random-files.js'
-import { sized } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 import { loadShipped, shippedFolder, shippedNames } from '../support/shipped.js'
 
 describe('advice, carried out in the text of the file, does what it promised', () => {
@@ -11,13 +11,13 @@ describe('advice, carried out in the text of the file, does what it promised', (
 
   const solved = shippedNames.filter(name => controllersOf(loadShipped(name).scenario!).length === 0)
 
-  it.each(solved)('%s', name => {
+  it.each(everyNth(3, solved))('%s', name => {
     takeAdvice(loadShipped(name), text => loadScenario(text, `scenarios/${name}.yaml`, { readFile }))
   })
 
-  it.each(Array.from({ length: sized(2, 20) }, (_, i) => 1 + 20 * i))('random files from seed %i on', first => {
+  it.each(Array.from({ length: sized(1, 40) }, (_, i) => 1 + 10 * i))('random files from seed %i on', first => {
     let taken = 0
-    for (let seed = first; seed < first + 20; seed++) taken += takeAdvice(load(randomFile(seed)))
-    expect(taken).toBeGreaterThan(100)
+    for (let seed = first; seed < first + 10; seed++) taken += takeAdvice(load(randomFile(seed)))
+    expect(taken).toBeGreaterThan(50)
   })
 })

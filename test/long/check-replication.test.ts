@@ -31,7 +31,7 @@ describe('the guarantees of replication', () => {
   })
 
   it.each(
-    everyNth(2, [
+    everyNth(3, [
       ['linearizable', 3, 'replication: { acks: 2, read-from: 2 }', ''],
       ['fresh-reads', 3, 'replication: { acks: 2, read-from: 1 }', ''],
       ['durability', 3, 'replication: { acks: 2, read-from: 2 }', ', clock: { drift: 50ppm }'],

@@ -12,7 +12,7 @@ import {
 import { normalQuantile } from '../../src/base/numerics/index.js'
 import { clopperPearson } from '../../src/base/statistics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
-import { FULL_SIZE } from '../support/effort.js'
+import { everyNth, FULL_SIZE } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { mode, nodes, scenario, service } from '../support/scenarios.js'
 import { ofService, trialsOf, unavailability } from '../support/trials.js'
@@ -59,7 +59,7 @@ function binomialTail(k: number, n: number, u: number): number {
 it('one repairable unit and k of n, whatever the laws', () => {
   const scores: number[] = []
   const rows: string[][] = []
-  for (const [i, [life, up]] of lives.entries()) {
+  for (const [i, [life, up]] of everyNth(2, [...lives.entries()])) {
     // Below full size, each law of lives meets one law of repairs.
     for (const [repair, down] of FULL_SIZE ? repairs : [repairs[i % repairs.length]]) {
       const unit = (n: number, perTrial: number, seed: string) =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { BETA, betaPair, written } from '../support/common-causes.js'
+import { sized } from '../support/effort.js'
 import { observeTrials } from '../support/fidelities.js'
 import { meanOver, ofService, trialsOf, unavailability } from '../support/trials.js'
 
@@ -33,7 +34,7 @@ services: { s: { on: n, needs: 1 } }\nfaults: { ${faults} }`
 faults:
   a: { mtbf: 3m, for: 5s..40s, crash: n, hits: 50% }
   b: { every: 100s, for: 1s..20s, pause: n, hits: 1, probability: 40% }`)
-      const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, 30))
+      const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(12, 30)))
       expect(leap.leapt[0]).toBeGreaterThan(0.3)
       for (const measure of ['s: downtime', 's: outages']) {
         const [a, b] = [leap, full].map(({ counted }) => meanOver(counted[measure]))

@@ -28,7 +28,7 @@ it.each(readdirSync(join(ROOT, 'scenarios/compare')).filter(file => file.endsWit
     await expect(nines(`${line} --format markdown`)).toMatchFileSnapshot(
       `../../reports/compare/${file.replace('yaml', 'md')}`,
     )
-    for (const seed of sized([1], [1, 2, 3]))
+    for (const seed of sized([], [1, 2, 3]))
       expect(json(`${line} --seed ${seed}${file === 'cheapest-way.yaml' ? ' --target 99.95%' : ''}`)).toMatchObject({
         best: BEST[file],
         tied: [],

@@ -6,7 +6,7 @@ import { ishigami, selectAmong, server, trap } from '../support/comparing.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
-const REPETITIONS = 1000
+const REPETITIONS = sized(250, 1000)
 /** Three standard errors below 95 %. */
 const atLeast = (repetitions: number): number => 0.95 - 3 * Math.sqrt((0.95 * 0.05) / repetitions)
 const AT_LEAST = atLeast(REPETITIONS)

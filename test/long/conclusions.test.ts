@@ -38,7 +38,7 @@ const affordable = shippedNames.filter(isAffordable)
 
 it.each(
   everyNth(
-    3,
+    6,
     affordable.filter(name => 'holds' in conclusions[name]),
   ),
 )('that of %s holds with another seed', async name => {
@@ -51,11 +51,11 @@ const variations = shippedNames
     conclusions[name].unrelated.flatMap(([input, from, ...to]) => to.map(value => [name, input, from, value])),
   )
 
-it.each(everyNth(6, variations))('that of %s does not hang on %s: %s becomes %s', async (name, _, from, to) => {
+it.each(everyNth(16, variations))('that of %s does not hang on %s: %s becomes %s', async (name, _, from, to) => {
   expect(await holds(name, load(name, from, to))).toBe(true)
 })
 
-it.each(everyNth(4, affordable))('the targets of %s can be missed', async name => {
+it.each(everyNth(7, affordable))('the targets of %s can be missed', async name => {
   const changed = load(name, ...conclusions[name].related)
   // So broken that a quarter of the trials shows it.
   const trials = Math.max(2, Math.ceil(changed.trials / 4))

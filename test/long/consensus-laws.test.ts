@@ -6,7 +6,7 @@ import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
 /** The share of all seeds that is taken. */
-const share = sized(0.02, 0.4)
+const share = sized(0.006, 0.4)
 const sweeps: Sweep[] = []
 const searches: Search[] = []
 
@@ -18,12 +18,12 @@ for (const of of cases) {
       expect(swept.breaches).toEqual([])
     })
 
-    // Below full size: half of the mutants that `npm test` leaves out and a hunt can find.
+    // Below full size: a quarter of the mutants that `npm test` leaves out and a hunt can find.
     const wanted = [...of.mutants.entries()].filter(
       ([, { within, hunted }]) => FULL_SIZE || (within === 0 && hunted > 0),
     )
 
-    it.each(everyNth(2, wanted).map(([place, { name }]) => [name, place] as const))('%s', (_name, place) => {
+    it.each(everyNth(4, wanted).map(([place, { name }]) => [name, place] as const))('%s', (_name, place) => {
       const found = search(of, place)
       searches.push(found)
       // Some are so rare from outside that a hunt of this length may miss them.

@@ -6,6 +6,7 @@ import { nextBoundary } from '../../src/simulate/cluster/leap/boundary.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { randomSystem } from '../simulate/cluster/support/random-systems.js'
 import { choose, written } from '../support/common-causes.js'
+import { sized } from '../support/effort.js'
 import { compareFidelities, observeTrials } from '../support/fidelities.js'
 import { constant, exponential, mode, node } from '../support/scenarios.js'
 import { SeedTree } from '../support/seed-tree.js'
@@ -223,7 +224,7 @@ describe('rare outages', () => {
   }
 
   it.each(traps)('%s gives no wrong pass', async (_, text, least) => {
-    const verdicts = await verdictsOf(text, least / 1.1, 20, 2)
+    const verdicts = await verdictsOf(text, least / 1.1, 20, sized(1, 2))
     expect(verdicts).not.toContain('pass')
     // It is a trap only if the trials alone cannot decide it.
     expect(verdicts.filter(verdict => verdict !== 'fail')).not.toEqual([])

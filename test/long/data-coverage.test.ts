@@ -3,6 +3,7 @@ import { SeedTree } from '../../src/base/random/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { sumOfAmounts } from '../../src/simulate/study/estimates/amounts.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { sized } from '../support/effort.js'
 
 const exponential = stream => stream.exponential()
 
@@ -39,7 +40,7 @@ describe('the interval of a sum of losses', () => {
  * alone. So a write of that time is lost with p = q(1 + p) / 2, which is q / (2 − q).
  */
 describe('lost writes of a pair that fell back', () => {
-  const RUNS = 30
+  const RUNS = sized(10, 30)
   const q = 1 / 6
   const truth = (100 * 365 * 86_400 * 2 * q * (1 - q) * q) / (2 - q)
   const scenario = loadScenario(

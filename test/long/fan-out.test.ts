@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
 import { calling } from '../simulate/cluster/support/calls.js'
+import { sized } from '../support/effort.js'
 import { constant } from '../support/scenarios.js'
 import { trialsOf } from '../support/trials.js'
 
@@ -10,7 +11,7 @@ const Z = 3.891
 describe('2,000 leaves, each of which takes over a second one time in ten thousand', () => {
   // Dean and Barroso, The tail at scale, CACM 56(2), 2013: almost one in five. 1 - 0.9999^2000 = 18.1 %.
   it('are slow together for one request in five', () => {
-    const count = 400
+    const count = sized(150, 400)
     const times = Array.from({ length: count }, (_, i) => i * 5 * MS)
     const mostly = {
       kind: 'mixture',

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { firstOutageLines } from '../../src/results/report/format/first-outage.js'
+import { sized } from '../support/effort.js'
 import { distributedDatabase, HOUR, pair, simulated, solved, standbyPair } from '../support/first-outage.js'
 import { generatedSystem } from '../support/generated-systems.js'
 
@@ -73,19 +74,22 @@ it('the formula for nine groups with crews is that of their joint chain', () => 
   expect(low).toBe(high)
 })
 
-it.each([0, 4, 7, 10, 21, 33])('the bounds of solve meet the intervals of run in system %i', async seed => {
-  const text = `${generatedSystem(seed, { ages: seed >= 30 })}horizon: ${seed >= 30 ? '2y' : '10y'}\ntrials: ${seed >= 30 ? 40 : 10}\n`
-  const { total } = solved(text).services[0]
-  const targets = [
-    `availability(shop) >= ${(100 - 130 * total).toFixed(4)}%`,
-    'months-broken(shop) <= 9%',
-    ...['first-outage(shop) >= 1d', 'first-outage(shop, 20m) >= 1d'],
-    ...['reliability(shop, 10d) >= 9%', 'reliability(shop, 5w, 2h) >= 9%'],
-  ].map(target => `${target} at 99.9%`)
-  const [formulas, { expectations }] = [solved(text, ...targets).expectations, await simulated(text, ...targets)]
-  for (const [i, { low, high, text: target }] of formulas.entries()) {
-    if (seed < 30) expect(high, target).not.toBeNull()
-    expect(low ?? 0, target).toBeLessThanOrEqual(expectations[i].observed!.high)
-    expect(high ?? Infinity, target).toBeGreaterThanOrEqual(expectations[i].observed!.low)
-  }
-})
+it.each(sized([0, 7, 33], [0, 4, 7, 10, 21, 33]))(
+  'the bounds of solve meet the intervals of run in system %i',
+  async seed => {
+    const text = `${generatedSystem(seed, { ages: seed >= 30 })}horizon: ${seed >= 30 ? '2y' : '10y'}\ntrials: ${seed >= 30 ? 40 : 10}\n`
+    const { total } = solved(text).services[0]
+    const targets = [
+      `availability(shop) >= ${(100 - 130 * total).toFixed(4)}%`,
+      'months-broken(shop) <= 9%',
+      ...['first-outage(shop) >= 1d', 'first-outage(shop, 20m) >= 1d'],
+      ...['reliability(shop, 10d) >= 9%', 'reliability(shop, 5w, 2h) >= 9%'],
+    ].map(target => `${target} at 99.9%`)
+    const [formulas, { expectations }] = [solved(text, ...targets).expectations, await simulated(text, ...targets)]
+    for (const [i, { low, high, text: target }] of formulas.entries()) {
+      if (seed < 30) expect(high, target).not.toBeNull()
+      expect(low ?? 0, target).toBeLessThanOrEqual(expectations[i].observed!.high)
+      expect(high ?? Infinity, target).toBeGreaterThanOrEqual(expectations[i].observed!.low)
+    }
+  },
+)

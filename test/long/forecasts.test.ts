@@ -1,5 +1,6 @@
 import { describe } from 'vitest'
 import { holdAgainstReport } from '../simulate/study/support/forecasts.js'
+import { everyNth } from '../support/effort.js'
 import { shippedNames } from '../support/shipped.js'
 import { itHolds } from './support/known-miss.js'
 import { isAffordable } from './support/sizes.js'
@@ -12,6 +13,7 @@ const knownMisses = {
 }
 
 describe('a forecast tells the events of a study', () => {
-  for (const name of shippedNames.filter(isAffordable))
+  const others = shippedNames.filter(name => isAffordable(name) && !(name in knownMisses))
+  for (const name of [...Object.keys(knownMisses), ...everyNth(3, others)])
     itHolds(name, knownMisses[name], () => holdAgainstReport(name, { width: false }))
 })

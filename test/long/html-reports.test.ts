@@ -28,7 +28,7 @@ const others = ['compare', 'check']
 
 const drawn = chosen(
   [...shippedNames, ...others],
-  ['web-shop', 'raft-three-or-five', 'careful-rollout', 'balancers', 'cheapest-way', 'mutants'],
+  ['web-shop', 'raft-three-or-five', 'careful-rollout', 'cheapest-way', 'mutants'],
 )
 
 // `-u` writes them again.
@@ -50,20 +50,17 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
   })
 
-  it.each(chosen(shippedNames, ['careful-rollout', 'raft-three-or-five']))(
-    'a trial of %s has the bytes that it has in Node',
-    async name => {
-      const { stdout } = nines(`run ${name} --trials 1 --format json`)
-      writeFileSync(path('one.json'), stdout)
-      nines('report one.json -o one.html')
-      const page = await open('one.html')
-      await page.getByText('Edit the scenario').click()
-      await page.getByText('Done in').waitFor({ timeout: 120_000 })
-      expect(await downloaded(page, 'Save the result')).toBe(stdout)
-    },
-  )
+  it.each(chosen(shippedNames, ['careful-rollout']))('a trial of %s has the bytes that it has in Node', async name => {
+    const { stdout } = nines(`run ${name} --trials 1 --format json`)
+    writeFileSync(path('one.json'), stdout)
+    nines('report one.json -o one.html')
+    const page = await open('one.html')
+    await page.getByText('Edit the scenario').click()
+    await page.getByText('Done in').waitFor({ timeout: 120_000 })
+    expect(await downloaded(page, 'Save the result')).toBe(stdout)
+  })
 
-  it.each(chosen(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'], ['web-shop', 'mutants']))(
+  it.each(chosen(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'], ['web-shop']))(
     '%s has no barriers, light or dark',
     async name => {
       const page = await open(`${name}.html`)

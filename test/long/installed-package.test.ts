@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { packageExports } from '../house/package-exports.js'
+import { sized } from '../support/effort.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'nines-installed-'))
@@ -24,7 +25,7 @@ export const settings = {
 const serviceWith = (protocol: string) => `version: 1
 name: own
 horizon: 1y
-trials: 200
+trials: ${sized(40, 200)}
 nodes: { box: { count: 3, mtbf: 10d, mttr: 10m } }
 services: { store: { on: box, protocol: ${protocol} } }
 `
@@ -114,8 +115,8 @@ describe('the package, installed from its archive', () => {
     expect(runs[1].stdout).toBe(runs[0].stdout)
     const { events, services } = JSON.parse(runs[0].stdout)
     // Enough for the second thread to be started.
-    expect(events).toBeGreaterThan(1_000_000)
-    expect(services[0].outages.count).toBeGreaterThan(1000)
+    expect(events).toBeGreaterThan(sized(200_000, 1_000_000))
+    expect(services[0].outages.count).toBeGreaterThan(sized(200, 1000))
   })
 
   it('passes the tests of docs/protocols/own.md', () => {

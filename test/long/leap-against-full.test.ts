@@ -14,7 +14,7 @@ import { chosen } from './support/sizes.js'
  */
 const comparisons = sized(250, 1000)
 const alpha = 0.001 / comparisons
-const trials = 200
+const trials = sized(60, 200)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 const factor = kolmogorovCritical(alpha)
 
@@ -78,7 +78,7 @@ describe('leap and full fidelity', () => {
 
 describe('leap and mathematics', () => {
   it('agree on rare faults', () => {
-    const trials = sized(50, 500)
+    const trials = sized(20, 500)
     const held = [...pairAgainstChain(40, trials), suspicionsAgainstRuns(40, trials)]
     const critical = studentQuantile(1 - 1e-4 / 2, trials - 1)
     for (const { z } of held) expect(Math.abs(z)).toBeLessThan(critical)

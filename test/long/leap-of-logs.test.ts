@@ -10,7 +10,7 @@ import { chosen } from './support/sizes.js'
 /** As `leap-against-full.test.ts`, for the protocols that keep logs: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
 const alpha = 0.001 / comparisons
-const trials = sized(25, 100)
+const trials = sized(15, 100)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfPauses } from '../simulate/cluster/support/leap-pauses.js'
+import { sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { agreement, agreementHead } from './support/leap-agreement.js'
@@ -9,7 +10,7 @@ import { chosen } from './support/sizes.js'
 /** As `leap-against-full.test.ts`, for nodes that pause: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
 const alpha = 0.001 / comparisons
-const trials = 100
+const trials = sized(40, 100)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 
 const page = measuredPage(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { written } from '../support/common-causes.js'
 import { bothAnswers, dependentScenario } from '../support/dependent-scenarios.js'
+import { sized } from '../support/effort.js'
 
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, i) => `markov ${i}`)
 
@@ -13,7 +14,7 @@ function expectWithinBounds({ solved, unavailability }: ReturnType<typeof bothAn
 }
 
 describe('crews, spares and dormancy by formula and by simulation', () => {
-  it.each(seeds(8))('agree for exponential times: %s', seed => {
+  it.each(seeds(sized(2, 8)))('agree for exponential times: %s', seed => {
     const both = bothAnswers(written(dependentScenario(seed, true)), 12)
     const { solved, rate, waiting } = both
     expectWithinBounds(both)
@@ -22,7 +23,7 @@ describe('crews, spares and dormancy by formula and by simulation', () => {
     expect(Math.abs(waiting.mean - (solved.waiting ?? 0) * solved.observed)).toBeLessThanOrEqual(FAR * waiting.error)
   })
 
-  it.each(seeds(8))('keep the bounds for any distributions and hours: %s', seed => {
+  it.each(seeds(sized(2, 8)))('keep the bounds for any distributions and hours: %s', seed => {
     expectWithinBounds(bothAnswers(written(dependentScenario(seed, false)), 12))
   })
 

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest'
 import { componentImportances, leftOutOf, Model, serviceBounds } from '../../src/solve/model/index.js'
 import { written } from '../support/common-causes.js'
+import { sized } from '../support/effort.js'
 import { mixedScenario } from '../support/mixed-scenarios.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
 
-const SCENARIOS = 20
+const SCENARIOS = sized(10, 20)
 /** With fewer outages, the mean of the trials is far from normal. */
 const ENOUGH = 60
 /** Formulas count as exact within this share. */

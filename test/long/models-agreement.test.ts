@@ -3,7 +3,7 @@ import { YEAR } from '../../src/base/units/index.js'
 import { randomCluster } from '../solve/advice/random-designs.js'
 import { agreements, type Case } from '../solve/model/agreement.js'
 import { combinations, compared } from '../solve/model/random-agreement.js'
-import { everyNth } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
 const DAY = 86_400e6
@@ -42,7 +42,7 @@ describe('agrees with simulation in shipped scenarios', () => {
   const failovers: string[][] = []
   const labelOf = ({ name, hotter }: Case): string => (hotter === undefined ? name : `${name}, lives ÷ ${hotter}`)
 
-  it.each(everyNth(2, cases).map(one => [labelOf(one), one] as const))('%s', async (label, one) => {
+  it.each(everyNth(4, cases).map(one => [labelOf(one), one] as const))('%s', async (label, one) => {
     const before = shares.length + failovers.length
     for (const a of await agreements(one)) {
       if (a.expectedOutages >= FEWEST) {
@@ -85,7 +85,7 @@ simulation includes that.`,
   })
 })
 
-const DESIGNS = 200
+const DESIGNS = sized(80, 200)
 const TRIALS = 40
 const HORIZON = 1e12
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stationaryDistribution } from '../../src/base/numerics/index.js'
 import { SeedTree } from '../../src/base/random/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { sized } from '../support/effort.js'
 import { scenarioOf, twoStacks } from '../support/nested.js'
 import { trialsOf } from '../support/trials.js'
 
@@ -67,7 +68,7 @@ ${stacks.join('\n')}
 }
 
 describe('solve agrees with run on generated services of services', () => {
-  const seeds = Array.from({ length: 20 }, (_, seed) => seed)
+  const seeds = Array.from({ length: sized(6, 20) }, (_, seed) => seed)
 
   /** Few outages say little about their variance. Their mean length is at most 8 hours, which bounds it. */
   const marginAt = (share: number, trials: number) => 4 * Math.sqrt((2 * 8 * share) / (trials * 4 * 8760))

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { sized } from '../support/effort.js'
 import { alert, burning, paged, ratio } from '../support/pagers.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
 
@@ -26,14 +27,17 @@ faults: [{ mtbf: 5d, errors: { service: shop, share: ${oneOf('10%', '100%')} }, 
 }
 
 describe('repairs that wait for a page', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('have a downtime within the bounds of the formulas: scenario %i', seed => {
-    const scenario = generated(seed)
-    const { observed, low, high } = serviceBounds(new Model(scenario), 0)
-    const { mean, error } = downShare(scenario, 20)
-    expect(mean + 3.5 * error).toBeGreaterThan(low)
-    expect(mean - 3.5 * error).toBeLessThan(high)
-    expect(Math.abs(mean - observed)).toBeLessThan(3.5 * error + 0.1 * observed)
-  })
+  it.each(Array.from({ length: sized(3, 8) }, (_, i) => i + 1))(
+    'have a downtime within the bounds of the formulas: scenario %i',
+    seed => {
+      const scenario = generated(seed)
+      const { observed, low, high } = serviceBounds(new Model(scenario), 0)
+      const { mean, error } = downShare(scenario, 20)
+      expect(mean + 3.5 * error).toBeGreaterThan(low)
+      expect(mean - 3.5 * error).toBeLessThan(high)
+      expect(Math.abs(mean - observed)).toBeLessThan(3.5 * error + 0.1 * observed)
+    },
+  )
 
   // A crash waits half a scrape, half an evaluation, `for` and `group_wait`: 6.5 minutes. Repairs take 30 minutes.
   it.each(['', ', crew: ops'])('are in equilibrium from the start%s', crew => {

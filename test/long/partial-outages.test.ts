@@ -3,6 +3,7 @@ import { SeedTree } from '../../src/base/random/index.js'
 import { YEAR } from '../../src/base/units/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../src/simulate/cluster/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { sized } from '../support/effort.js'
 import { loaded, risk, solved } from '../support/partial-outages.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
 
@@ -28,7 +29,7 @@ function generated(seed: number): string {
   return `horizon: 60d\nstart: steady\nnodes: { n: { count: 3, mtbf: 40h, mttr: 4h } }\nservices:${services.join('')}\nfaults:${faults.join('')}`
 }
 
-it.each([1, 2, 3, 4, 5])('formulas agree with trials of generated scenario %i', seed => {
+it.each(sized([1, 2], [1, 2, 3, 4, 5]))('formulas agree with trials of generated scenario %i', seed => {
   const text = generated(seed)
   const { scenario } = loaded(text)
   const trials = trialsOf(scenario, 40)

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { clients, columnOf, compared, recordings } from '../algorithms/protocols/support/preset-recordings.js'
 import { median } from '../algorithms/protocols/support/presets.js'
+import { sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { itHolds } from './support/known-miss.js'
 
-const TRIALS = 400
+const TRIALS = sized(120, 400)
 /** Of the median. */
 const TOLERANCE = 0.05
 

@@ -2,9 +2,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
-const STUDIES = 100
+const STUDIES = sized(30, 100)
 
 const page = measuredPage(
   'Coverage of confidence intervals when outages are rare',

@@ -15,7 +15,7 @@ import {
   readLatencies,
 } from '../real/latency-recording.js'
 import { policyConfigOf, strategyOf, wayOf, worldOf } from '../real/latency-simulated.js'
-import { sized } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
 // What test/real/latency-record.mjs recorded, through the simulator.
@@ -123,7 +123,7 @@ whole milliseconds. The utilisation is that of the recorded work.`,
 
 describe('request by request', () => {
   // Of each recording. Where requests wait in the proxy, many more orders are open at a time.
-  const askedOf = (name: string) => (name.includes('maxconn') ? sized(60, 300) : sized(300, 2000))
+  const askedOf = (name: string) => (name.includes('maxconn') ? sized(40, 300) : sized(300, 2000))
   const all = cases.flatMap(({ recordings }) => recordings)
   const names = [
     'HAProxy roundrobin',
@@ -188,7 +188,7 @@ describe('by luck', () => {
   const lucks = [1, 2, 3, 4, 5, 6, 7, 8]
 
   it('the products that draw are as fast as ours, to within what their draws make of it', () => {
-    const rows = cases.flatMap(({ utilisation, recordings, compared }) =>
+    const rows = everyNth(2, cases).flatMap(({ utilisation, recordings, compared }) =>
       [...compared.keys()]
         .filter(k => compared[k].strategy.includes('random'))
         .map(k => {
@@ -226,9 +226,9 @@ describe('HAProxy and nginx at 0.92', () => {
   })
   const real = (name: string) => compared.filter(({ strategy }) => strategy === name)[0].real
 
-  /** Over the five runs, four times each. */
+  /** Over the five runs, four times each at full size. */
   const meanOfAll = (policy: PolicyUse) =>
-    meanOf(recordings.flatMap(one => [1, 2, 3, 4].map(luck => meanWith(one, one.runs[1], policy, luck))))
+    meanOf(recordings.flatMap(one => sized([1, 2], [1, 2, 3, 4]).map(luck => meanWith(one, one.runs[1], policy, luck))))
 
   it('differ in how they draw two', () => {
     const uneven = meanOfAll({ name: 'haproxy', config: random(1) })

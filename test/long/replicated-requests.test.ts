@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { histogramQuantile } from '../../src/base/statistics/index.js'
 import { timeOnly } from '../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../src/simulate/cluster/index.js'
+import { sized } from '../support/effort.js'
 import {
   agreementOf,
   fromRates,
@@ -60,7 +61,7 @@ describe.each(kinds)('requests %s', (_, service) => {
   })
 
   it('agree with the figures from rates in generated scenarios', () => {
-    for (let i = 0; i < 6; i++) {
+    for (let i = 0; i < sized(2, 6); i++) {
       const text = generatedStore(`s${i}`, service !== undefined)
       for (const { figure, counted, expected, error } of agreementOf(scenarioFrom(text), 4))
         expect(Math.abs(counted - expected), `${figure} of\n${text}`).toBeLessThan(4 * error)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../src/simulate/cluster/index.js'
 import { judged, Model, serviceBounds } from '../../src/solve/model/index.js'
+import { sized } from '../support/effort.js'
 import { scenarioOf } from '../support/nested.js'
 
 const YEAR = 365 * 86_400e6
@@ -69,7 +70,7 @@ describe('formulas', () => {
       ...settings,
       top: "horizon: 1y\nexpect: ['stale-reads(users) <= 1%', 'conflicts(db) <= 1']",
     })
-    const trials = trialsOf({ ...scenario, workloads: [] }, 12)
+    const trials = trialsOf({ ...scenario, workloads: [] }, sized(6, 12))
     const model = new Model(scenario)
     const [stale, conflicts] = judged(model, [])
     const each = [

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { sized } from '../support/effort.js'
 
 const textOf = (service: string, users: string, more: string) => `
 version: 1
 name: sampled retries
 horizon: 30m
-trials: 6
+trials: ${sized(3, 6)}
 nodes: { web: { count: 3, mtbf: 5m, mttr: 10s } }
 services: { shop: { on: web, concurrency: 10, queue: 20, ${service} }, ${more} }
 workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 200ms, ${users} } }`

@@ -5,7 +5,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { compile, runTrial, startWorld } from '../../src/simulate/cluster/index.js'
 import { forecast, runStudy } from '../../src/simulate/study/index.js'
 import { snapshotsHold } from '../simulate/cluster/support/leap-promises.js'
-import { FULL_SIZE } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { chosen } from './support/sizes.js'
 
@@ -115,7 +115,7 @@ describe('windows and every request', () => {
   const trials = FULL_SIZE ? 30 : 8
   const rows: string[][] = []
 
-  it.each(chosen(kinds, ['calls', 'rollouts', 'etcd', 'partial outages by chance, with a back-off']))(
+  it.each(chosen(kinds, ['calls', 'rollouts', 'partial outages by chance, with a back-off']))(
     'fail equally many: paired t over trials, at 0.1 %: $name',
     ({ name, text }) => {
       // The sample is small on purpose, so that few changes of each kind are simulated.
@@ -171,7 +171,7 @@ traffic: { sampled: { requests: 10000 } }`)
 })
 
 describe('the confidence interval of a year', () => {
-  const seeds = FULL_SIZE ? 200 : 16
+  const seeds = sized(8, 200)
   const rows: string[][] = []
   const years = [
     {

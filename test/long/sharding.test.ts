@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Model, serviceBounds, shardsDownBounds } from '../../src/solve/model/index.js'
+import { sized } from '../support/effort.js'
 import { byEveryState, failing, generated, written } from '../support/sharding.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
 
@@ -13,12 +14,15 @@ function deviations(text: string, trials: number): number[] {
 }
 
 describe('shards', () => {
-  it.each(Array.from({ length: 20 }, (_, seed) => 100 + seed))('agree in all three ways for cluster %d', seed => {
-    const scenario = written(generated(seed))
-    const [{ low, high }, { any }] = [serviceBounds(new Model(scenario), 0), byEveryState(scenario)]
-    expect([low <= any * (1 + 1e-5), high! >= any * (1 - 1e-5), high! < 1.05 * low]).toEqual([true, true, true])
-    expect(Math.max(...deviations(generated(seed), 40))).toBeLessThan(4)
-  })
+  it.each(Array.from({ length: sized(6, 20) }, (_, seed) => 100 + seed))(
+    'agree in all three ways for cluster %d',
+    seed => {
+      const scenario = written(generated(seed))
+      const [{ low, high }, { any }] = [serviceBounds(new Model(scenario), 0), byEveryState(scenario)]
+      expect([low <= any * (1 + 1e-5), high! >= any * (1 - 1e-5), high! < 1.05 * low]).toEqual([true, true, true])
+      expect(Math.max(...deviations(generated(seed), 40))).toBeLessThan(4)
+    },
+  )
 
   it.each([
     'shards: 200, replicas: 3, needs: 2, spread: racks',

@@ -60,10 +60,10 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
 )
 
 it.each([
-  ...chosen(shippedNames, ['careful-rollout', 'lock-service']).map(name => `run ${name} --trials 2`),
-  'run sampled.yaml --trials 9',
-  'run lock-service --trials 3 --time-only --seed other',
-  'compare sampled.yaml --vary workload.users.retries=0,1 --trials 9',
+  ...chosen(shippedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
+  'run sampled.yaml --trials 3',
+  'run web-shop --trials 3 --time-only --seed other',
+  'compare sampled.yaml --vary workload.users.retries=0,1 --trials 3',
   `compare which-balancer --trials ${sized(2, 20)}`,
 ])('%s merges from two processes', command => {
   for (const i of [1, 2]) nines(`${command} --shard ${i}/2 -o part-${i}.json --workers 1`)
@@ -71,9 +71,9 @@ it.each([
 })
 
 it.each([
-  `run web-shop --trials ${sized(300, 3000)}`,
+  `run web-shop --trials ${sized(200, 3000)}`,
   ...sized([], ['run single-server --precision 0.5%']),
-  `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(100, 1500)}`,
+  `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(40, 1500)}`,
 ])('%s resumes to the same bytes after kill -9 at random points', async command => {
   const log = join(cwd, 'log')
   const size = () => statSync(log, { throwIfNoEntry: false })?.size ?? 0

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Estimate } from '../../src/results/index.js'
 import { runText } from '../simulate/study/support/run-text.js'
+import { sized } from '../support/effort.js'
 
 const expecting = (targets: string[]) => `expect:\n${targets.map(target => `  - ${target} at 99.9%\n`).join('')}`
 const minutes = (subject: string, shares: string[]) => shares.map(share => `good-minutes(${subject}, ${share}) >= 99%`)
@@ -98,7 +99,7 @@ traffic: { sampled: { requests: 100000 } }
 nodes: { web: { count: 3, mtbf: 2h, mttr: 10m } }
 services: { shop: { on: web, balancer: { policy: haproxy, health-check: haproxy } } }
 ${users('2/s')}${expecting(minutes('users', ['2%', '3%']))}`
-    const [full, sampled] = [await observed(text, 20, 'full'), await observed(text, 20, 'sampled')]
+    const [full, sampled] = [await observed(text, sized(10, 20), 'full'), await observed(text, 20, 'sampled')]
     for (const [i, estimate] of sampled.entries()) expectToHold(estimate, full[i].value, 0.7)
   })
 })

@@ -82,7 +82,7 @@ services: { ${services} }`
 }
 
 describe('solve bounds what run finds on generated standbys', () => {
-  it.each(Array.from({ length: sized(8, 150) }, (_, seed) => seed))('seed %i', seed => {
+  it.each(Array.from({ length: sized(4, 150) }, (_, seed) => seed))('seed %i', seed => {
     const text = generated(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)

@@ -73,7 +73,7 @@ describe('intervals of studies of M/M/3/7', () => {
 })
 
 describe('the supermarket model at 90 %', () => {
-  const timeOf = (choices: number, servers: number, seconds: number) => {
+  const timeOf = (choices: number, servers: number, seconds: number, trials = 10) => {
     const what = {
       rate: 90 * servers,
       serviceTime: tenMs,
@@ -82,14 +82,14 @@ describe('the supermarket model at 90 %', () => {
       warmup: 5,
       balancer: bestOf(choices, servers),
     }
-    const times = trialsOf(station(what, `supermarket/${choices}/${servers}`), 10)
+    const times = trialsOf(station(what, `supermarket/${choices}/${servers}`), trials)
     return meanOver(times.map(t => histogramMean(t.workloads[0].latency) / (10 * MS)))
   }
 
   it('comes to its limit as servers become many, from above', () => {
     for (const choices of sized([2], [2, 3, 5])) {
       const limit = supermarket(0.9, choices)
-      const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4)]
+      const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4, sized(4, 10))]
       expect(few.mean).toBeGreaterThan(many.mean)
       expect(many.mean / limit - 1).toBeLessThan(0.03)
       expect(many.mean / limit - 1).toBeGreaterThan(-0.01)

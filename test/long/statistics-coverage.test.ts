@@ -11,7 +11,7 @@ import { coveragePage } from '../base/statistics/coverage-page.js'
 import { type Coverage, coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
 import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/statistics/systems.js'
 import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
-import { FULL_SIZE } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { percent } from '../support/measured-page.js'
 import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
 import { itHolds } from './support/known-miss.js'
@@ -37,11 +37,16 @@ describe('a repairable unit with 100 outages and more', () => {
     [20, 5],
     [50, 2],
     [100, 1],
-    [1000, 0.1],
-    [1, 500],
-    [10, 50],
-    [100, 5],
-  ] as const
+    ...sized(
+      [[1, 500]],
+      [
+        [1000, 0.1],
+        [1, 500],
+        [10, 50],
+        [100, 5],
+      ],
+    ),
+  ]
   const cases = Object.keys(plainUnits).flatMap(name => splits.map(([trials, each]) => ({ name, trials, each })))
 
   it.each(cases)('$name, $trials trials with $each each', ({ name, trials, each }) => {

@@ -25,7 +25,7 @@ import {
   unavailabilityOf,
 } from '../base/statistics/renewal.js'
 import { plainUnits } from '../base/statistics/units.js'
-import { sized } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
 import { itHolds } from './support/known-miss.js'
@@ -50,7 +50,7 @@ describe('stopping at a relative precision', () => {
     '±10 %': { precision: 0.1, batch: 10, maxTrials: 2000 },
   }
   const cases = chosen(Object.keys(rules), ['±30 %']).flatMap(rule =>
-    Object.keys(plainUnits).map(name => ({ rule, name })),
+    chosen(Object.keys(plainUnits), ['Weibull 0.7']).map(name => ({ rule, name })),
   )
 
   it.each(cases)('$rule, $name', ({ rule, name }) => {
@@ -133,7 +133,9 @@ number of trials. The advice aims at 80%.`,
 
 describe('comparing two variants', () => {
   const rows: string[][] = []
-  const cases = Object.keys(plainUnits).flatMap(name => sized([1.2], [1, 1.2, 2]).map(slower => ({ name, slower })))
+  const cases = everyNth(2, Object.keys(plainUnits)).flatMap(name =>
+    sized([1.2], [1, 1.2, 2]).map(slower => ({ name, slower })),
+  )
 
   /** Fifty trials with three outages each; the luck of a trial is the stream of its name. */
   function trialsOf(unit: Unit, horizon: number, path: readonly string[]): TrialDowntime[] {

@@ -8,7 +8,7 @@ import { type Coverage, coverageCells } from '../base/statistics/renewal.js'
 import { sized } from '../support/effort.js'
 import { expectCoverage } from './support/coverage.js'
 
-const STUDIES = sized(100, 200)
+const STUDIES = sized(30, 200)
 const page = coveragePage()
 const rows: string[][] = []
 

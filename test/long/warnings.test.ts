@@ -35,7 +35,7 @@ describe('a warned pair', () => {
 })
 
 describe('generated systems with warnings', () => {
-  it.each(Array.from({ length: sized(4, 8) }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
+  it.each(Array.from({ length: sized(2, 8) }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
     const text = generatedWarnings(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = downShares(text, 6)
@@ -57,7 +57,9 @@ describe('the leap', () => {
     const scenario = scenarioOf(
       `horizon: 3h\nnodes: { db: { ${count}, ${node} } }\nservices: { db: { on: db, ${keys} } }`,
     )
-    const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, trials))
+    const [leap, full] = (['leap', 'full'] as const).map(fidelity =>
+      observeTrials(scenario, fidelity, sized(trials / 2, trials)),
+    )
     expect(leap.leapt[0]).toBeGreaterThan(0.5)
     const compared = compareFidelities(leap, full, 1e-4, 4.5)
     expect(compared.map(({ measure }) => measure)).toContain('db: outages')

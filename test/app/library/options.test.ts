@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { loadScenario, renderResults, runFile, solve } from '../../../src/index.js'
+import { renderResults } from '../../../src/app/cli/run-output.js'
+import { loadScenario, runFile, solve } from '../../../src/index.js'
 
 const file = 'scenarios/single-server.yaml'
 

@@ -130,7 +130,11 @@ describe('a story', () => {
 
   it('keeps the nodes that a preset adds to its members, for a stale write without fencing', () => {
     const { counterexample } = checked(
-      caseOf(readFileSync(new URL('../../../scenarios/fencing.yaml', import.meta.url), 'utf8')),
+      caseOf(`version: 1
+name: A lock without fencing
+horizon: 1d
+nodes: { worker: { count: 2 }, store: {}, storage: {} }
+services: { jobs: { on: worker, protocol: { etcd-lock: { store: store, ttl: 2s, resource: storage } } } }`),
     )
     expect(counterexample.property).toBe('no-stale-write')
     expect(checked(caseOf(counterexample.scenario)).counterexample.message).toBe(counterexample.message)

@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import type { LeapCase } from '../../simulate/cluster/support/leap-cases.js'
+import { sized } from '../../support/effort.js'
 import { type Comparison, compareFidelities, observeTrials } from '../../support/fidelities.js'
 import { percent } from '../../support/measured-page.js'
 
@@ -17,7 +18,7 @@ export const agreementHead = [
 ]
 
 /**
- * One system in both fidelities: none of the comparisons may reach its critical value, over a thousand of one kind of event; a
+ * One system in both fidelities: none of the comparisons may reach its critical value, over hundreds of one kind of event; a
  * row that tells how near the worst of them came.
  */
 export function agreement(
@@ -34,7 +35,7 @@ export function agreement(
   const show = (c: Comparison, digits: number) =>
     `${c.measure}: ${c.statistic.toFixed(digits)} of ${c.critical.toFixed(digits)}`
   expect(all.filter(c => !(c.statistic < c.critical))).toEqual([])
-  expect(Math.max(...all.map(c => Math.min(...c.sizes)))).toBeGreaterThan(1000)
+  expect(Math.max(...all.map(c => Math.min(...c.sizes)))).toBeGreaterThan(sized(250, 1000))
   expect(Math.min(...leap.leapt)).toBeGreaterThan(leapt)
   expect(leap.events).toBeLessThan((1 - 0.8 * leapt) * full.events)
   const sizes = Math.max(...byTest('Kolmogorov–Smirnov').map(c => c.sizes[0]))

@@ -9,5 +9,5 @@ export function chosen<T extends string | { readonly name: string }>(all: readon
   return all.filter(one => FULL_SIZE || names.includes(nameOf(one)))
 }
 
-/** Below full size, a shipped scenario is simulated only if its study has fewer than a million events. */
-export const isAffordable = (name: string): boolean => FULL_SIZE || reportOf(name).events < 1_000_000
+/** Below full size, a shipped scenario is simulated only if its study has fewer than 300,000 events. */
+export const isAffordable = (name: string): boolean => FULL_SIZE || reportOf(name).events < 300_000

@@ -82,7 +82,7 @@ describe.each(Object.entries(worlds))('a world of %s under overlapping faults', 
   })
 
   it('has the same outages with the leap as in full', () => {
-    const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(40, 100)))
+    const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(20, 100)))
     expect(leap.leapt[0]).toBeGreaterThan(0.2)
     expect(compareFidelities(leap, full, 0.0001, 4).filter(({ statistic, critical }) => statistic > critical)).toEqual(
       [],

@@ -50,7 +50,7 @@ describe.each(everyPreset)('%s', (name, protocol) => {
   it('has the same failovers with and without the leap', { timeout: LONG }, () => {
     const faults = ['every: 2m..4m, crash-leader: s, for: 1m']
     const [leapt, full] = ['leap', 'full'].map(fidelity =>
-      trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, sized(4, 10)),
+      trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, sized(2, 10)),
     )
     expect(leapt[0].groups[0].leaps).toBeGreaterThan(10)
     const [a, b] = [leapt, full].map(trials => trials.flatMap(({ services }) => services[0].failovers))
