@@ -4,7 +4,7 @@
 //   npm run golden                     compare, exit 1 on any difference
 //   npm run golden -- --update         write what is computed now
 //   --workers N                        only N threads, instead of one and then two
-//   --sample                           only every tenth scenario, comparison and search, which take nearly all the time
+//   --part I/N                         only every Nth scenario, comparison and search, which take nearly all the time
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -20,11 +20,12 @@ const { values: options } = parseArgs({
   options: {
     update: { type: 'boolean' },
     workers: { type: 'string' },
-    sample: { type: 'boolean' },
+    part: { type: 'string' },
   },
 })
-if (options.update && (options.sample || options.workers)) throw new Error('--update needs all cases on both threads')
+if (options.update && (options.part || options.workers)) throw new Error('--update needs all cases on both threads')
 const WORKERS = options.workers === undefined ? [1, 2] : [Number(options.workers)]
+const [PART, PARTS] = (options.part ?? '1/1').split('/').map(Number)
 
 const load = folder => import(pathToFileURL(join(MODULES, folder, 'index.js')).href)
 
@@ -208,7 +209,7 @@ async function compute() {
   for (const [name, values] of statisticsCases()) digests[`statistics ${name}`] = ofNumbers(values)
   digests['kernel queue'] = ofText(kernelCase())
   for (const cases of slowCases()) {
-    for (const [name, digest] of cases.filter((_, i) => !options.sample || i % 10 === 0)) digests[name] = await digest()
+    for (const [name, digest] of cases.filter((_, i) => i % PARTS === PART - 1)) digests[name] = await digest()
   }
   return digests
 }
@@ -218,7 +219,7 @@ if (options.update) {
   writeFileSync(FILE, `${JSON.stringify(digests, null, 2)}\n`)
 }
 const golden = JSON.parse(readFileSync(FILE, 'utf8'))
-const names = Object.keys(options.sample ? digests : { ...golden, ...digests })
+const names = Object.keys(options.part ? digests : { ...golden, ...digests })
 const different = names.filter(name => golden[name] !== digests[name])
 for (const name of different) console.error(`${name}: ${digests[name]}, golden is ${golden[name]}`)
 const where = `Node ${process.version} on ${process.arch} (workers: ${WORKERS.join(' and ')})`

@@ -7,6 +7,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { sized } from '../support/effort.js'
 import { ROOT } from '../support/sources.js'
+import { chosen } from './support/sizes.js'
 
 const nines = (line: string) =>
   execFileSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], { cwd: ROOT, encoding: 'utf8' })
@@ -20,15 +21,17 @@ const BEST = {
   'which-balancer.yaml': 'least-connections',
 }
 
-// `-u` writes the reports again.
-it.each(readdirSync(join(ROOT, 'scenarios/compare')).filter(file => file.endsWith('.yaml')))(
+const files = readdirSync(join(ROOT, 'scenarios/compare')).filter(file => file.endsWith('.yaml'))
+
+// At full size, `-u` writes the reports again.
+it.each(chosen(files, ['detect-or-repair.yaml', 'third-zone-cost.yaml']))(
   '%s has its report, and its answer holds with other seeds',
   async file => {
     const [, line] = /^# {3}nines (.*)$/m.exec(readFileSync(join(ROOT, 'scenarios/compare', file), 'utf8'))!
     await expect(nines(`${line} --format markdown`)).toMatchFileSnapshot(
       `../../reports/compare/${file.replace('yaml', 'md')}`,
     )
-    for (const seed of sized([], [1, 2, 3]))
+    for (const seed of sized([1], [1, 2, 3]))
       expect(json(`${line} --seed ${seed}${file === 'cheapest-way.yaml' ? ' --target 99.95%' : ''}`)).toMatchObject({
         best: BEST[file],
         tied: [],

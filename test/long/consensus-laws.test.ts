@@ -23,13 +23,16 @@ for (const of of cases) {
       ([, { within, hunted }]) => FULL_SIZE || (within === 0 && hunted > 0),
     )
 
-    it.each(everyNth(4, wanted).map(([place, { name }]) => [name, place] as const))('%s', (_name, place) => {
-      const found = search(of, place)
-      searches.push(found)
-      // Some are so rare from outside that a hunt of this length may miss them.
-      if (of.mutants[place].hunted > 0) expect(found.law).not.toBeNull()
-      expect(found.faithful).toBeNull()
-    })
+    it.each(everyNth(4, wanted.toReversed()).map(([place, { name }]) => [name, place] as const))(
+      '%s',
+      (_name, place) => {
+        const found = search(of, place)
+        searches.push(found)
+        // Some are so rare from outside that a hunt of this length may miss them.
+        if (of.mutants[place].hunted > 0) expect(found.law).not.toBeNull()
+        expect(found.faithful).toBeNull()
+      },
+    )
   })
 }
 

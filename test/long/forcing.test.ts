@@ -4,6 +4,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { compile, Forcing, runTrial } from '../../src/simulate/cluster/index.js'
 import { shareFrom } from '../simulate/study/support/birth-death.js'
 import { runText } from '../simulate/study/support/run-text.js'
+import { sized } from '../support/effort.js'
 
 const YEAR = 8760
 const STEADY = 'horizon: 1y\nstart: steady\n'
@@ -94,8 +95,8 @@ services:
     'test.yaml',
   )
   const [plan, forcing] = [compile(scenario!), new Forcing(scenario!, { service: 0, of: 'outages' })]
-  const plain = Array.from({ length: 15_000 }, (_, t) => runTrial(plan, 'plain', t + 1).services[0])
-  const forced = Array.from({ length: 400 }, (_, t) => forcing.run('forced', t + 1).tallies)
+  const plain = Array.from({ length: sized(4000, 15_000) }, (_, t) => runTrial(plan, 'plain', t + 1).services[0])
+  const forced = Array.from({ length: sized(110, 400) }, (_, t) => forcing.run('forced', t + 1).tallies)
   const meanOf = (values: number[]) => {
     const mean = values.reduce((a, b) => a + b) / values.length
     return { mean, error: Math.sqrt(values.reduce((all, x) => all + (x - mean) ** 2, 0)) / values.length }
@@ -103,7 +104,7 @@ services:
   for (const figure of ['downtime', 'outages'] as const) {
     const a = meanOf(plain.map(trial => trial[figure]))
     const b = meanOf(forced.map(tallies => tallies.reduce((all, tally) => all + tally[figure], 0)))
-    expect(Math.hypot(a.error, b.error)).toBeLessThan(0.1 * a.mean)
+    expect(Math.hypot(a.error, b.error)).toBeLessThan(sized(0.2, 0.1) * a.mean)
     expect(Math.abs(a.mean - b.mean)).toBeLessThan(4 * Math.hypot(a.error, b.error))
   }
 })

@@ -26,10 +26,7 @@ const others = ['compare', 'check']
   .flatMap(folder => readdirSync(join(ROOT, 'scenarios', folder)))
   .map(file => file.replace('.yaml', ''))
 
-const drawn = chosen(
-  [...shippedNames, ...others],
-  ['web-shop', 'raft-three-or-five', 'careful-rollout', 'cheapest-way', 'mutants'],
-)
+const drawn = chosen([...shippedNames, ...others], ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
 
 // `-u` writes them again.
 it.each(['web-shop', 'raft-three-or-five'])('the committed page of %s is current', async name => {

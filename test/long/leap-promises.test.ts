@@ -8,7 +8,7 @@ import {
 import { sized } from '../support/effort.js'
 
 // What test/simulate/cluster/leap holds for a few systems put together by chance, for many.
-const seeds = Array.from({ length: sized(14, 200) }, (_, i) => `long ${i}`)
+const seeds = Array.from({ length: sized(10, 200) }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {
   it('what is certified as steady does not change before the boundary, in full simulation', () => {

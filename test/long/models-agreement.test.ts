@@ -3,7 +3,7 @@ import { YEAR } from '../../src/base/units/index.js'
 import { randomCluster } from '../solve/advice/random-designs.js'
 import { agreements, type Case } from '../solve/model/agreement.js'
 import { combinations, compared } from '../solve/model/random-agreement.js'
-import { everyNth, sized } from '../support/effort.js'
+import { everyNth } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
 const DAY = 86_400e6
@@ -85,7 +85,7 @@ simulation includes that.`,
   })
 })
 
-const DESIGNS = sized(80, 200)
+const DESIGNS = 200
 const TRIALS = 40
 const HORIZON = 1e12
 

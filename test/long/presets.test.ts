@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { clients, columnOf, compared, recordings } from '../algorithms/protocols/support/preset-recordings.js'
 import { median } from '../algorithms/protocols/support/presets.js'
-import { sized } from '../support/effort.js'
+import { everyNth } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { itHolds } from './support/known-miss.js'
 
-const TRIALS = sized(120, 400)
+const TRIALS = 400
 /** Of the median. */
 const TOLERANCE = 0.05
 
@@ -27,7 +27,10 @@ const trialsFor = (product: string): number => (product === 'consul-lock' ? TRIA
 const all = recordings()
 const rows: string[][] = []
 
-describe.each(all)('a preset against the recording $name', recording => {
+/** Below full size: every fifth recording, and the known misses. */
+const taken = all.filter(one => one.name in knownMisses || everyNth(5, all).includes(one))
+
+describe.each(taken)('a preset against the recording $name', recording => {
   const { name } = recording
   let found: ReturnType<typeof compared>
 

@@ -21,8 +21,8 @@ const critical = normalQuantile(1 - alpha / 2)
 
 /** The rarest split needs the most trials. */
 const trialsOf = (l: number) =>
-  l < 0.05 ? { protocol: 1_000_000, world: 100_000 } : { protocol: sized(10_000, 100_000), world: sized(5000, 20_000) }
-const wanTrials = { model: sized(100_000, 1_000_000), protocol: sized(10_000, 100_000), world: sized(5000, 20_000) }
+  l < 0.05 ? { protocol: 1_000_000, world: 100_000 } : { protocol: sized(5000, 100_000), world: sized(2000, 20_000) }
+const wanTrials = { model: sized(100_000, 1_000_000), protocol: sized(5000, 100_000), world: sized(2000, 20_000) }
 /** Below full size: groups of five, without the rate that is too small for so few trials. */
 const cells = splitVoteCells.filter(({ members, l }) => FULL_SIZE || (members === 5 && l >= 0.05))
 

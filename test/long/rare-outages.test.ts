@@ -5,8 +5,6 @@ import { runStudy } from '../../src/simulate/study/index.js'
 import { sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
-const STUDIES = sized(30, 100)
-
 const page = measuredPage(
   'Coverage of confidence intervals when outages are rare',
   `Made by ${commandOf('rare-outages')}: intervals at 95% over 100 runs each. The unavailability of each system is known, and its largest outages
@@ -101,8 +99,10 @@ describe('rare outages', () => {
 
   it.each(cases)('$name', async ({ name, text, truth, trials, precision = 0, pick }) => {
     const { scenario } = loadScenario(`version: 1\nname: rare\n${text}`, 'rare.yaml')
+    // Stopping at a precision has the lowest coverage, so it keeps all its runs.
+    const studies = precision > 0 ? 100 : sized(30, 100)
     let [covered, low, wrong] = [0, 0, 0]
-    for (let i = 0; i < STUDIES; i++) {
+    for (let i = 0; i < studies; i++) {
       const found = pick(
         await runStudy(scenario!, { workers: 1, file: '', seed: `rare ${i}`, trials, precision, fidelity: 'full' }),
       )
@@ -110,8 +110,9 @@ describe('rare outages', () => {
       if (found.high < truth * (1 - 1e-9)) low++
       if (found.high < truth / 1.1) wrong++
     }
-    rows.push([name, `${STUDIES}`, percent(covered / STUDIES), percent(low / STUDIES), percent(wrong / STUDIES)])
-    expect(covered / STUDIES).toBeGreaterThanOrEqual(0.9)
+    rows.push([name, `${studies}`, percent(covered / studies), percent(low / studies), percent(wrong / studies)])
+    // 2.3 standard errors below 95 %, which is 90 % at full size.
+    expect(covered / studies).toBeGreaterThanOrEqual(0.95 - 2.29 * Math.sqrt((0.95 * 0.05) / studies))
   })
 
   afterAll(() =>

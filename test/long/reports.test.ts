@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
 import { renderMarkdown } from '../../src/results/report/index.js'
+import { everyNth } from '../support/effort.js'
 import { reportOf, shippedNames } from '../support/shipped.js'
 import { isAffordable } from './support/sizes.js'
 
@@ -20,10 +21,12 @@ function run(name: string): Promise<RunResult> {
   })
 }
 
+const repeated = everyNth(3, shippedNames.filter(isAffordable))
+
 // `NINES_FULL_SIZE=1 npm run test:long -- long/reports -u` writes the reports again.
-// Below full size, large studies are read and not repeated. The golden fingerprints cover their first trials.
+// Below full size, most studies are read and not repeated. The golden fingerprints cover their first trials.
 it.each(shippedNames)('the scenario %s gives the committed reports', async name => {
-  const result = isAffordable(name) ? await run(name) : reportOf(name)
+  const result = repeated.includes(name) ? await run(name) : reportOf(name)
   await expect(renderMarkdown(result)).toMatchFileSnapshot(`../../reports/${name}.md`)
   await expect(writeResult(result)).toMatchFileSnapshot(`../../reports/${name}.json`)
 })

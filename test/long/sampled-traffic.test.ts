@@ -99,20 +99,21 @@ traffic: { sampled: { precision: 5%, floor: 0.1% } }`,
 describe('sampled traffic and every request', () => {
   const rows: string[][] = []
 
-  it.each(
-    chosen(compressed, ['crashes that HAProxy’s own checks find', 'a slow node that passes its checks, in turn']),
-  )('agree: two-sample z on the logarithm of the failed share, at 0.1 %: $name', async ({ name, text }) => {
-    const scenario = scenarioOf(text)
-    const [sampled, every] = [await study(scenario), await study(full(scenario))]
-    const [a, b] = [sampled.workloads[0].unavailability, every.workloads[0].unavailability]
-    const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
-    const { simulated, represented } = sampled.sampled!
-    rows.push([name, share(a), share(b), z.toFixed(2), count(simulated), count(represented)])
-    expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
-    // Both sides have the same faults, so `z` is lenient. The scenarios ask for 5 % at 95 %, which is 8.4 % at this level.
-    expect(Math.abs(a.value / b.value - 1)).toBeLessThan((0.05 * normalQuantile(0.9995)) / normalQuantile(0.975))
-    expect(sampled.services[0].unavailability).toEqual(every.services[0].unavailability)
-  })
+  it.each(chosen(compressed, ['a slow node that passes its checks, in turn']))(
+    'agree: two-sample z on the logarithm of the failed share, at 0.1 %: $name',
+    async ({ name, text }) => {
+      const scenario = scenarioOf(text)
+      const [sampled, every] = [await study(scenario), await study(full(scenario))]
+      const [a, b] = [sampled.workloads[0].unavailability, every.workloads[0].unavailability]
+      const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
+      const { simulated, represented } = sampled.sampled!
+      rows.push([name, share(a), share(b), z.toFixed(2), count(simulated), count(represented)])
+      expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
+      // Both sides have the same faults, so `z` is lenient. The scenarios ask for 5 % at 95 %, which is 8.4 % at this level.
+      expect(Math.abs(a.value / b.value - 1)).toBeLessThan((0.05 * normalQuantile(0.9995)) / normalQuantile(0.975))
+      expect(sampled.services[0].unavailability).toEqual(every.services[0].unavailability)
+    },
+  )
 
   afterAll(() => {
     page.table(

@@ -62,9 +62,9 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
 it.each([
   ...chosen(shippedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
   'run sampled.yaml --trials 3',
-  'run web-shop --trials 3 --time-only --seed other',
+  `run ${sized('single-server', 'lock-service')} --trials 3 --time-only --seed other`,
   'compare sampled.yaml --vary workload.users.retries=0,1 --trials 3',
-  `compare which-balancer --trials ${sized(2, 20)}`,
+  ...sized([], ['compare which-balancer --trials 20']),
 ])('%s merges from two processes', command => {
   for (const i of [1, 2]) nines(`${command} --shard ${i}/2 -o part-${i}.json --workers 1`)
   expect(nines('merge part-2.json part-1.json --format json')).toEqual(nines(`${command} --format json --workers 2`))

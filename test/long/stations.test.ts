@@ -38,7 +38,7 @@ describe('queues, to within 1 %', () => {
     },
   ]
 
-  it.each(chosen(queues, ['M/M/5 at 80 %', 'M/G/1 at 50 %']))('$name', ({ name, what, truth }) => {
+  it.each(chosen(queues, ['M/G/1 at 50 %']))('$name', ({ name, what, truth }) => {
     const mean = meanOver(trialsOf(station(what, name), trials).map(t => histogramMean(t.workloads[0].latency) / MS))
     expect(Math.abs(mean.mean / truth - 1)).toBeLessThan(0.01)
     expect(Math.abs(mean.z(truth))).toBeLessThan(T39)
@@ -89,7 +89,7 @@ describe('the supermarket model at 90 %', () => {
   it('comes to its limit as servers become many, from above', () => {
     for (const choices of sized([2], [2, 3, 5])) {
       const limit = supermarket(0.9, choices)
-      const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4, sized(4, 10))]
+      const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4, sized(2, 10))]
       expect(few.mean).toBeGreaterThan(many.mean)
       expect(many.mean / limit - 1).toBeLessThan(0.03)
       expect(many.mean / limit - 1).toBeGreaterThan(-0.01)

@@ -11,7 +11,7 @@ import { coveragePage } from '../base/statistics/coverage-page.js'
 import { type Coverage, coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
 import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/statistics/systems.js'
 import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
-import { FULL_SIZE, sized } from '../support/effort.js'
+import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { percent } from '../support/measured-page.js'
 import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
 import { itHolds } from './support/known-miss.js'
@@ -47,7 +47,9 @@ describe('a repairable unit with 100 outages and more', () => {
       ],
     ),
   ]
-  const cases = Object.keys(plainUnits).flatMap(name => splits.map(([trials, each]) => ({ name, trials, each })))
+  const cases = everyNth(2, Object.keys(plainUnits)).flatMap(name =>
+    splits.map(([trials, each]) => ({ name, trials, each })),
+  )
 
   it.each(cases)('$name, $trials trials with $each each', ({ name, trials, each }) => {
     const unit = plainUnits[name]

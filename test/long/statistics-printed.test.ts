@@ -5,23 +5,27 @@ import { runStudy } from '../../src/simulate/study/index.js'
 import { coveragePage } from '../base/statistics/coverage-page.js'
 import { knownSystems } from '../base/statistics/printed-intervals.js'
 import { type Coverage, coverageCells } from '../base/statistics/renewal.js'
-import { sized } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { expectCoverage } from './support/coverage.js'
 
 const STUDIES = sized(30, 200)
 const page = coveragePage()
 const rows: string[][] = []
 
-it.each(knownSystems)('$name', async ({ name, scenario: text, printed }) => {
-  const { scenario } = loadScenario(`version: 1\nname: ${name}\n${text}`, 'known.yaml')
-  const found = printed.map(() => ({ repetitions: STUDIES, covered: 0, tooHigh: 0, tooLow: 0, seen: 0 }))
-  for (let study = 0; study < STUDIES; study++) {
-    const result = await runStudy(scenario!, { workers: 1, file: 'known.yaml', seed: `coverage ${study}` })
-    for (const [i, { truth, of }] of printed.entries()) count(found[i], truth, of(result))
-  }
-  for (const [i, { what }] of printed.entries()) rows.push([name, what, `${found[i].seen}`, ...coverageCells(found[i])])
-  for (const one of found) expectCoverage(one)
-})
+it.each(knownSystems.filter(({ name }) => FULL_SIZE || name !== 'the same, 5 trials'))(
+  '$name',
+  async ({ name, scenario: text, printed }) => {
+    const { scenario } = loadScenario(`version: 1\nname: ${name}\n${text}`, 'known.yaml')
+    const found = printed.map(() => ({ repetitions: STUDIES, covered: 0, tooHigh: 0, tooLow: 0, seen: 0 }))
+    for (let study = 0; study < STUDIES; study++) {
+      const result = await runStudy(scenario!, { workers: 1, file: 'known.yaml', seed: `coverage ${study}` })
+      for (const [i, { truth, of }] of printed.entries()) count(found[i], truth, of(result))
+    }
+    for (const [i, { what }] of printed.entries())
+      rows.push([name, what, `${found[i].seen}`, ...coverageCells(found[i])])
+    for (const one of found) expectCoverage(one)
+  },
+)
 
 afterAll(() => {
   page.table(
