@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { renderResults } from '../../../src/app/cli/run-output.js'
-import { loadScenario, runFile, solve } from '../../../src/index.js'
+import { loadScenario, renderResults, runFile, solve } from '../../../src/index.js'
 
 const file = 'scenarios/single-server.yaml'
 
