@@ -38,6 +38,8 @@ export interface Files {
   rewrite(path: string, text: string): Promise<void>
   /** Adds to the end of a file, which may have been read, or creates it. Throws the error of the operating system. */
   append(path: string, text: string): void
+  /** Keeps a text out of memory, and returns the function that reads it again. */
+  setAside(text: string): () => string
   /** Throws what `write` would throw, as far as this can be known. Creates nothing. */
   check(path: string): Promise<void>
   exists(path: string): Promise<boolean>

@@ -4,6 +4,7 @@ import { dirname } from 'node:path'
 import { readWhole } from '../library/files/index.js'
 import type { Files, Writer } from './environment.js'
 import { openReplacement } from './replace-file.js'
+import { temporaryTexts } from './set-aside.js'
 
 const CHUNK = 64 * 1024
 
@@ -44,6 +45,7 @@ export function realFiles(): Files {
       finish(openReplacement(path, await target(path)), text)
     },
     rewrite: async (path, text) => finish(openReplacement(path, await stat(path)), text),
+    setAside: temporaryTexts(),
     append: (path, text) => appendFileSync(path, text),
     async check(path) {
       const found = await target(path)

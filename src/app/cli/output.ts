@@ -1,6 +1,6 @@
 import type { TextOptions } from '../../results/report/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
-import type { Environment } from './environment.js'
+import type { Environment, Writer } from './environment.js'
 import { fileError } from './failure.js'
 import type { OutputFormat } from './formats.js'
 
@@ -13,6 +13,9 @@ export interface OutputOptions {
   /** Null or `-` for standard output. */
   readonly output: string | null
 }
+
+/** A text that may be too long for the memory comes in pieces. */
+export type OutputText = string | Generator<string>
 
 /** Loads the charts only when a page is written. */
 export const renderPage: typeof import('./pages.js').renderPage = async (...args) =>
@@ -36,16 +39,27 @@ export async function checkOutput(environment: Environment, output: string | nul
 }
 
 /** Writes to the file named, or to standard output. */
-export async function emit(environment: Environment, text: string, output: string | null): Promise<void> {
+export async function emit(environment: Environment, text: OutputText, output: string | null): Promise<void> {
   if (!toFile(output)) {
-    environment.stdout.write(text)
+    for (const piece of typeof text === 'string' ? [text] : text) environment.stdout.write(piece)
     return
   }
   try {
-    await environment.files.write(output, text)
+    if (typeof text === 'string') await environment.files.write(output, text)
+    else writeAll(await environment.files.open(output), text)
   } catch (error) {
     throw fileError(environment, 'write', output, error)
   }
+}
+
+function writeAll(writer: Writer, pieces: Iterable<string>): void {
+  try {
+    for (const piece of pieces) writer.write(piece)
+  } catch (error) {
+    writer.abandon()
+    throw error
+  }
+  writer.close()
 }
 
 export function toFile(output: string | null): output is string {

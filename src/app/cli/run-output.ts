@@ -1,14 +1,15 @@
-import type { RunResult, TrialRow } from '../../results/index.js'
-import { renderStudies, renderTrialsCsv } from '../../results/report/index.js'
+import type { RunResult } from '../../results/index.js'
+import { renderStudies } from '../../results/report/index.js'
 import type { Environment } from './environment.js'
 import type { RunnableFile, UnusableFile } from './load.js'
-import { lookFor, type OutputOptions, renderPage } from './output.js'
+import { lookFor, type OutputOptions, type OutputText, renderPage } from './output.js'
+import type { TrialTable } from './trial-table.js'
 
 export interface RunOutput {
   readonly results: readonly RunResult[]
   /** The scenario of each result. */
   readonly files: readonly RunnableFile[]
-  readonly rows: readonly TrialRow[]
+  readonly rows: TrialTable
   /** Files that could not run; JUnit output has an error for each. */
   readonly refused: readonly UnusableFile[]
 }
@@ -18,7 +19,7 @@ export async function renderResults(
   environment: Environment,
   { results, files, rows, refused }: RunOutput,
   options: OutputOptions,
-): Promise<string> {
+): Promise<OutputText> {
   switch (options.format) {
     case 'json': {
       // Loaded here because the schemas of results take long to load and text does not need them.
@@ -28,7 +29,7 @@ export async function renderResults(
     case 'html':
       return renderPage(environment, results, { files, light: options.light, refused })
     case 'csv':
-      return renderTrialsCsv(rows)
+      return rows.pieces()
     default:
       return renderStudies(results, options.format, {
         ...lookFor(environment, options.color, options.output),

@@ -8,7 +8,7 @@ import { callback, checkOptions, flag, type OptionRule, oneOf, text, wholeFrom }
 import { loadFile } from './files/index.js'
 
 export interface RunFileOptions
-  extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'store' | 'text'> {
+  extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'onTrialRows' | 'store' | 'text'> {
   /** Number of threads; by default one for each processor. The result does not depend on it. */
   readonly workers?: number
   /** Ends the study after the running trials. The promise is then rejected with the signal's reason. */

@@ -6,10 +6,10 @@ import { forCsv } from './format/escape.js'
 
 type Cell = string | number | null | undefined
 
-function csv(header: readonly string[], rows: readonly (readonly Cell[])[]): string {
-  const cell = (value: Cell): string => (typeof value === 'string' ? forCsv(value) : String(value ?? ''))
-  return [header, ...rows].map(row => `${row.map(cell).join(',')}\n`).join('')
-}
+const cellOf = (value: Cell): string => (typeof value === 'string' ? forCsv(value) : String(value ?? ''))
+const line = (cells: readonly Cell[]): string => `${cells.map(cellOf).join(',')}\n`
+const csv = (header: readonly string[], rows: readonly (readonly Cell[])[]): string =>
+  [header, ...rows].map(line).join('')
 
 const seconds = (us: number | null): Cell => (us === null ? null : us / SECOND)
 
@@ -28,18 +28,28 @@ const COLUMNS: { readonly [title: string]: (row: TrialRow) => Cell } = {
   latency_p99_s: row => seconds(row.p99),
 }
 
-export function renderTrialsCsv(rows: readonly TrialRow[]): string {
-  const cells = Object.values(COLUMNS)
-  const slas = [...new Set(rows.flatMap(row => Object.keys(row.slas ?? {})))].sort(byText)
-  const data = Object.keys(rows.find(row => row.data)?.data ?? {}) as (keyof NonNullable<TrialRow['data']>)[]
-  return csv(
-    [...Object.keys(COLUMNS), ...slas, ...data],
-    rows.map(row => [
-      ...cells.map(cell => cell(row)),
-      ...slas.map(metric => row.slas?.[metric]),
-      ...data.map(title => row.data?.[title]),
-    ]),
-  )
+/** The CSV of trials, with the columns that any of their rows needs. */
+export class TrialColumns {
+  readonly #slas = new Set<string>()
+  #data: (keyof NonNullable<TrialRow['data']>)[] = []
+
+  add({ slas = {}, data }: TrialRow): void {
+    for (const metric in slas) this.#slas.add(metric)
+    if (data !== undefined && this.#data.length === 0) this.#data = Object.keys(data) as (keyof typeof data)[]
+  }
+
+  header(): string {
+    return line([...Object.keys(COLUMNS), ...[...this.#slas].sort(byText), ...this.#data])
+  }
+
+  lines(rows: readonly TrialRow[]): string {
+    const cells = [
+      ...Object.values(COLUMNS),
+      ...[...this.#slas].sort(byText).map(metric => (row: TrialRow) => row.slas?.[metric]),
+      ...this.#data.map(title => (row: TrialRow) => row.data?.[title]),
+    ]
+    return rows.map(row => line(cells.map(cell => cell(row)))).join('')
+  }
 }
 
 const SUFFIXES: { readonly [unit: string]: string } = { s: '_s', '/s': '_per_s', '%': '_percent', ppm: '_ppm', '': '' }

@@ -26,15 +26,15 @@ import { judgeTarget } from './targets.js'
 export interface CompareExecution extends Execution {
   /** Whether the time is over. With this function there is no other default limit. */
   readonly isLate?: () => boolean
-  /** Called with the rows of each trial, in any order. */
-  readonly onRows?: (rows: readonly TrialRow[]) => void
+  /** Called for each trial of a variant in turn. */
+  readonly onRows?: (variant: number, rows: readonly TrialRow[]) => void
   /** Whether the result stores the events of each variant's worst outage. */
   readonly timelines?: boolean
 }
 
 /** By default the trials of a variant end after this much work, which takes some seconds. */
 const EVENTS_OF_VARIANT = 25_000_000
-/** The observations of all trials are kept in memory. */
+/** Quantiles, requests and baselines keep the observations of all trials in memory. */
 const MOST_TRIALS = 1_000_000
 
 /** The default maximum of trials for a variant. It rests on events, so that it is the same on every machine. */
@@ -187,13 +187,13 @@ class ComparisonRunner {
   }
 
   #count(v: number, trials: readonly TrialSummary[]): void {
-    const { runs, availability } = this.#design
-    const tally = this.tallies.get(v) ?? new Tally(runs[v], this.batches.plans.of(v).plan, availability?.subject)
+    const { runs, availability, stored } = this.#design
+    const { plan } = this.batches.plans.of(v)
+    // A baseline has single trials.
+    const adds = stored.save === undefined && stored.against === undefined
+    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, availability?.subject, adds)
     this.tallies.set(v, tally)
-    for (const trial of trials) {
-      tally.add(trial)
-      this.#execution.onRows?.(rowsOf(runs[v].name, this.batches.plans.of(v).plan, trial))
-    }
+    for (const trial of trials) tally.add(trial, next => this.#execution.onRows?.(v, rowsOf(runs[v].name, plan, next)))
   }
 
   /** The samples of two variants are not paired. So the whole interval of each counts as an error of the difference. */

@@ -1,5 +1,11 @@
 import { normalQuantile, sum } from '../../base/numerics/index.js'
-import { FIRST_LOOK, halfWidth, type Linearised, type TrialObservation } from '../../base/statistics/decisions/index.js'
+import {
+  FIRST_LOOK,
+  halfWidth,
+  type Linearised,
+  nextLook,
+  type TrialObservation,
+} from '../../base/statistics/decisions/index.js'
 import { type Spread, spreadOf } from '../../base/statistics/index.js'
 import type { Estimate } from '../../results/index.js'
 import { areApart, enoughOutages, type ForcedValue } from '../study/index.js'
@@ -11,13 +17,26 @@ export interface ForcedEvidence extends Omit<ForcedValue, 'unreached'> {
   readonly kinds: readonly OutageEffect[]
 }
 
+const SINGLE_TRIALS = 4096
+
+/**
+ * Whether a batch ends with this trial. Their size doubles with the trials, and every look ends one. So all variants
+ * have the same batches, which pair like trials.
+ */
+function endsBatch(trial: number): boolean {
+  let [size, look] = [1, 0]
+  while (size * SINGLE_TRIALS < trial) size *= 2
+  while (look < trial) look = nextLook(look)
+  return trial % size === 0 || trial === look
+}
+
 /** What is known about one metric of one variant. */
 export class Evidence {
   /** The value by formula, or null. */
   readonly exact: number | null
   /** Equal for variants that describe the same system. */
   readonly digest: string
-  /** In order of trials. */
+  /** In order of trials. The later ones of a long comparison may be sums of several. */
   observations: TrialObservation[] = []
   /** Finds the faults behind the metric, whose effects may depend on what was seen. */
   effects: (shown?: ObservedMetric) => readonly OutageEffect[] = () => []
@@ -25,6 +44,8 @@ export class Evidence {
   error = 0
   /** Null unless the trials have too few events. */
   forced: ForcedEvidence | null = null
+  /** For each observation from number `SINGLE_TRIALS` on, its last trial. Empty unless they are added up. */
+  readonly #ends: number[] = []
   readonly #estimator: Estimator
   readonly #known = new Map<number, Linearised | null>()
   #kinds: { readonly trials: number; readonly found: readonly OutageEffect[] } | null = null
@@ -36,7 +57,17 @@ export class Evidence {
   }
 
   get trials(): number {
-    return this.observations.length
+    return this.#ends.at(-1) ?? this.observations.length
+  }
+
+  /** Adds the next trial. With `adds` it may join the latest observation, so that memory hardly grows. */
+  add(observation: TrialObservation, adds: boolean): void {
+    const { observations, trials } = this
+    if (adds && !endsBatch(trials)) {
+      observations.push(observations.pop()!.map((total, i) => total + observation[i]))
+      this.#ends.pop()
+    } else observations.push(observation)
+    if (adds && trials >= SINGLE_TRIALS) this.#ends.push(trials + 1)
   }
 
   /** Whether the metric has no other source than the trials. */
@@ -48,7 +79,7 @@ export class Evidence {
     const { trials, observations } = this
     if (this.#kinds?.trials !== trials) {
       const value = this.after(trials)?.value
-      this.#kinds = { trials, found: this.effects(value === undefined ? undefined : { value, observations }) }
+      this.#kinds = { trials, found: this.effects(value === undefined ? undefined : { value, trials, observations }) }
     }
     return this.#kinds.found
   }
@@ -61,7 +92,11 @@ export class Evidence {
   /** The estimate from the first trials; null if they show too little. */
   after(trials: number): Linearised | null {
     if (trials < 2) return null
-    if (!this.#known.has(trials)) this.#known.set(trials, this.#estimator(this.observations.slice(0, trials)))
+    if (!this.#known.has(trials)) {
+      const count = this.#ends.length === 0 ? trials : Math.min(trials, SINGLE_TRIALS)
+      const batches = this.#ends.findLastIndex(end => end <= trials) + 1
+      this.#known.set(trials, this.#estimator(this.observations.slice(0, count + batches)))
+    }
     return this.#known.get(trials) ?? null
   }
 }
@@ -123,7 +158,8 @@ export function differenceAfter(a: Evidence, b: Evidence, trials: number, paired
     return found === null ? null : { ...found, resolution: found.resolution + side.error, kinds: side.kinds }
   })
   if (x === null || y === null) return null
-  const influences = Array.from({ length: trials }, (_, i) => (x.influences[i] ?? 0) - (y.influences[i] ?? 0))
+  const length = Math.max(x.influences.length, y.influences.length) || Math.min(trials, SINGLE_TRIALS)
+  const influences = Array.from({ length }, (_, i) => (x.influences[i] ?? 0) - (y.influences[i] ?? 0))
   const { variance, dof } = spreadOf(influences)
   const apart = paired ? spreadOf(x.influences).variance + spreadOf(y.influences).variance : 0
   // Variants may differ only in trials that have not occurred yet. So the variance allows for one more event.

@@ -7,7 +7,15 @@ import {
 } from '../../base/statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
 import { nines, SECOND, yearLength } from '../../base/units/index.js'
-import { countsFailed, isAbout, isAboutFirstOutage, type MetricName, traitsOf } from '../../results/index.js'
+import {
+  countsFailed,
+  isAbout,
+  isAboutFirstOutage,
+  isMaximum,
+  type MetricName,
+  needsRequests,
+  traitsOf,
+} from '../../results/index.js'
 import { dataSubjectOf, type Measure, replicationOf } from '../../scenario/index.js'
 import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
@@ -185,6 +193,14 @@ function totalCost({ scenario }: Plan): Observer {
     return [lost, measured, sum(prices.map(({ s }) => services[s].outages)), running]
   }
 }
+
+/** Whether the sum of the observations of some trials can stand for them. */
+export const isRatioOfSums = (measure: Measure): boolean =>
+  measure.quantile === 0 &&
+  !isMaximum(measure) &&
+  measure.metric !== 'durability' &&
+  !isAboutFirstOutage(measure) &&
+  !needsRequests(measure)
 
 export function estimatorOf({ metric, quantile }: Measure): Estimator {
   if (isAboutFirstOutage({ metric })) return firstOutageEstimator(metric)

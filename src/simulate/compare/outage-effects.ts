@@ -32,6 +32,7 @@ export interface OutageEffect {
 /** The trials of a variant so far, and the metric by them. */
 export interface ObservedMetric {
   readonly value: number
+  readonly trials: number
   readonly observations: readonly TrialObservation[]
 }
 
@@ -64,8 +65,8 @@ export function outageEffects(plan: Plan, measure: Measure, shown?: ObservedMetr
   })
 
   /** A cause that trials show often enough in part can at most have caused all that they measured. */
-  function limitOf(cause: MissedCause, { value, observations }: ObservedMetric): number {
-    if (!cause.cutOff || isRare(cause, observations.length)) return Infinity
+  function limitOf(cause: MissedCause, { value, trials }: ObservedMetric): number {
+    if (!cause.cutOff || isRare(cause, trials)) return Infinity
     if (traitsOf(measure.metric).unit === 'nines') return log10(1 + cause.growth)
     return cause.growth * Math.abs(value - (form.kind === 'sum' ? (form.ideal?.(exposure.target) ?? 0) : 0))
   }
@@ -76,11 +77,11 @@ function unseenLoss(
   plan: Plan,
   measure: Measure,
   exposure: MetricExposure,
-  { observations }: ObservedMetric,
+  { trials, observations }: ObservedMetric,
 ): OutageEffect[] {
   if (!mayShowLater(plan, measure)) return []
   const { form, target, missed } = exposure
-  const [trials, { horizon }] = [observations.length, plan.scenario]
+  const { horizon } = plan.scenario
   const common = missed.filter(cause => !cause.cutOff && !isRare(cause, trials))
   const ofThree = (cause: MissedCause): number =>
     form.kind === 'sum'
@@ -131,8 +132,7 @@ function amountOf(
 }
 
 /** The faults that trials lack move a quantile together. Each gets its share of that. */
-function onQuantile(exposure: MetricExposure, { value, observations }: ObservedMetric): OutageEffect[] {
-  const trials = observations.length
+function onQuantile(exposure: MetricExposure, { value, trials, observations }: ObservedMetric): OutageEffect[] {
   const lacking = exposure.missed.filter(cause => cause.cutOff || isRare(cause, trials))
   if (lacking.length === 0) return []
   const sorted = observations

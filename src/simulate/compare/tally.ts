@@ -3,7 +3,7 @@ import type { Plan } from '../cluster/index.js'
 import { addWindows, byPeriod, unseenFailures, worstOutageIn } from '../study/index.js'
 import type { SampleSummary, ServiceSummary, TrialSummary } from '../tallies/index.js'
 import type { Evidence } from './evidence.js'
-import { type Observer, observerOf } from './observing.js'
+import { isRatioOfSums, type Observer, observerOf } from './observing.js'
 import { outageEffects } from './outage-effects.js'
 import type { VariantRun } from './variant-run.js'
 
@@ -12,7 +12,7 @@ export class Tally {
   events = 0
   trials = 0
   readonly #plan: Plan
-  readonly #observers: readonly (readonly [Evidence, Observer])[]
+  readonly #observers: readonly (readonly [evidence: Evidence, observe: Observer, adds: boolean])[]
   /** Index of the main service, or -1. */
   readonly #main: number
   readonly #retrying: VariantRun['retrying']
@@ -26,11 +26,16 @@ export class Tally {
   readonly #early = new Map<number, TrialSummary>()
   #worst = { trial: 0, start: 0, length: 0 }
 
-  constructor({ measures, evidence, retrying }: VariantRun, plan: Plan, service: string | undefined) {
+  /** @param adds whether observations are added up to batches where the metric allows it */
+  constructor({ measures, evidence, retrying }: VariantRun, plan: Plan, service: string | undefined, adds: boolean) {
     this.#plan = plan
     this.#retrying = retrying
     this.#main = plan.scenario.services.findIndex(({ id }) => id === service)
-    this.#observers = measures.map(measure => [evidence(measure), observerOf(plan, measure)])
+    this.#observers = measures.map(measure => [
+      evidence(measure),
+      observerOf(plan, measure),
+      adds && isRatioOfSums(measure),
+    ])
     this.#failures = withMetric(measures, 'request-availability').map(measure => [
       plan.scenario.workloads.findIndex(({ id }) => id === measure.subject),
       evidence(measure),
@@ -39,12 +44,13 @@ export class Tally {
   }
 
   /** Trials may arrive in any order. They are counted by number, so that no sum depends on the threads. */
-  add(trial: TrialSummary): void {
+  add(trial: TrialSummary, onCounted: (trial: TrialSummary) => void): void {
     this.#early.set(trial.trial, trial)
     for (let next = this.#early.get(this.trials + 1); next !== undefined; next = this.#early.get(this.trials + 1)) {
       this.#early.delete(++this.trials)
       this.events += next.events
-      for (const [evidence, observe] of this.#observers) evidence.observations.push(observe(next))
+      onCounted(next)
+      for (const [evidence, observe, adds] of this.#observers) evidence.add(observe(next), adds)
       if (this.#plan.sampling !== null) this.#addSamples(next)
       if (this.#retrying.size > 0) this.#addRetrying(next)
       this.#addLosses(next)

@@ -41,6 +41,8 @@ export interface StudyOptions extends Variation {
   readonly store?: TrialStore
   /** Called once with the figures of every service in every trial. */
   readonly onRows?: (rows: readonly TrialRow[]) => void
+  /** Called with those of each trial in turn, so that they need not stay in memory. */
+  readonly onTrialRows?: (rows: readonly TrialRow[]) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
@@ -93,14 +95,20 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const pool = new WorkerPool(here, [scenario], options.workers, options.store)
   const aim = scenario.services.length > 0 ? precision : 0
   const rows: TrialRow[] = []
+  const wantsRows = (options.onRows ?? options.onTrialRows) !== undefined
+  const report = (trial: TrialSummary): void => {
+    const own = rowsOf(options.file, plan, trial)
+    options.onTrialRows?.(own)
+    if (options.onRows !== undefined) rows.push(...own)
+  }
   const versions = new VersionCount()
   const onTrial = (trial: TrialSummary): void => {
     versions.add([trial])
-    if (options.onRows !== undefined && !needsSecondPass(plan)) rows.push(...rowsOf(options.file, plan, trial))
+    if (wantsRows && !needsSecondPass(plan)) report(trial)
   }
   const run = new TrialSequence(pool, {
     ...{ plan, seed, stop, eventsPerTrial: begun.events, withDowntimes: options.onDowntimes !== undefined },
-    ...((options.store ?? options.onRows) !== undefined && { onTrial }),
+    ...((wantsRows || options.store !== undefined) && { onTrial }),
     onRange: done => options.onProgress?.(progressOf(plan, run.trials, { done, asked, precision: aim })),
   })
   try {
@@ -114,7 +122,8 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     const context: StudyContext = { seed, asked, ...ending, file: options.file, precision, ...variation }
     const sampled = needsSecondPass(plan) && trials.length > 0
     const weighed = sampled ? await secondPass(pass, trials) : null
-    options.onRows?.(sampled ? (weighed?.trials ?? trials).flatMap(trial => rowsOf(options.file, plan, trial)) : rows)
+    if (wantsRows && sampled) for (const trial of weighed?.trials ?? trials) report(trial)
+    options.onRows?.(rows)
     const result = versions.stated(
       weighed === null
         ? collect(plan, trials, sampled ? { ...context, stopped: 'interrupted' } : context)

@@ -104,6 +104,7 @@ export function fake(options: FakeOptions = {}): Fake {
         files.set(path, text)
       },
       rewrite: async (path, text) => void files.set(path, text),
+      setAside: text => () => text,
       append: (path, text) => void files.set(path, (files.get(path) ?? '') + text),
       check: async path => refuse(path),
       exists: async path => files.has(path),

@@ -27,7 +27,7 @@ const EXAMPLES = `Examples:
   $ nines compare shop.yaml --what-matters
 `
 
-/** The observations of all trials are kept in memory. */
+/** Quantiles, requests and baselines keep the observations of all trials in memory. */
 const trials = twoUpTo(1_000_000)
 
 export function addCompare(program: Command, environment: Environment, report: Report): void {

@@ -1,5 +1,5 @@
 import { escapeControls } from '../../../base/diagnostics/index.js'
-import { type CompareResult, exitCode, type SystemView, type TrialRow } from '../../../results/index.js'
+import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
   featuredVariant,
@@ -9,7 +9,6 @@ import {
   renderInfluenceCsv,
   renderInfluenceMarkdown,
   renderInfluenceText,
-  renderTrialsCsv,
 } from '../../../results/report/index.js'
 import {
   baselineOf,
@@ -31,6 +30,7 @@ import { openJournal } from '../journal.js'
 import { loadAll, type RunnableFile } from '../load.js'
 import { checkOutput, emit, lookFor, renderPage, toFile } from '../output.js'
 import { readStored, withChecksum } from '../stored-file.js'
+import { TrialTable } from '../trial-table.js'
 import { forecastOf, paceOf } from './compare-forecast.js'
 import { type CompareOptions, checkOptions } from './compare-options.js'
 
@@ -125,10 +125,7 @@ async function runComparison(
     )
   }
   const isCurve = design.question === 'curve'
-  const rows = new Map(runs.map(({ name }): [string, TrialRow[]] => [name, []]))
-  const keep = (found: readonly TrialRow[]): void => {
-    for (const row of found) if (row.service === (options.service ?? row.service)) rows.get(row.variant)!.push(row)
-  }
+  const rows = new TrialTable(environment.files, options.service)
   const versions = new VersionCount()
   const compared = await execute(environment, options, execution =>
     compare(design, {
@@ -137,7 +134,7 @@ async function runComparison(
       versions,
       timelines: format === 'json' || format === 'html',
       ...(time !== undefined && { isLate: () => 1000 * environment.now() >= time }),
-      ...(format === 'csv' && !isCurve && { onRows: keep }),
+      ...(format === 'csv' && !isCurve && { onRows: (v, found) => rows.add(v, found) }),
     }),
   )
   const result = versions.stated(compared)
@@ -154,10 +151,7 @@ async function runComparison(
         light: options.light,
       }),
     markdown: () => renderCompareMarkdown(result, quiet),
-    csv: () =>
-      isCurve
-        ? renderCurveCsv(result)
-        : renderTrialsCsv([...rows.values()].flatMap(own => own.sort((a, b) => a.trial - b.trial))),
+    csv: () => (isCurve ? renderCurveCsv(result) : rows.pieces()),
   }
   const isWhole = result.stopped !== 'interrupted'
   try {

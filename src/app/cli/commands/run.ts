@@ -19,6 +19,7 @@ import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
 import { renderResults } from '../run-output.js'
 import type { ShardOfStudy } from '../shard.js'
+import { TrialTable } from '../trial-table.js'
 
 export interface RunOptions {
   readonly color: ColorChoice
@@ -165,7 +166,7 @@ async function studies(
 ) {
   const { runStudy } = await environment.experiments()
   const results: RunResult[] = []
-  const rows: TrialRow[] = []
+  const rows = new TrialTable(environment.files, options.service)
   let line: ProgressLine | null = null
   let full = false
   const interruption = listenForInterrupt(environment, () => line?.clear())
@@ -182,12 +183,10 @@ async function studies(
         full = true
         interruption.stop.requested = true
       }
-      const onRows = (all: readonly TrialRow[]): void => {
-        for (const row of all) if (row.service === (options.service ?? row.service)) rows.push(row)
-      }
+      const onTrialRows = (some: readonly TrialRow[]): void => rows.add(results.length, some)
       const wanted = {
         ...((options.format === 'json' || options.format === 'html') && { text: original.text }),
-        ...(options.format === 'csv' && { onRows }),
+        ...(options.format === 'csv' && { onTrialRows }),
       }
       try {
         const result = await runStudy(scenario, {
