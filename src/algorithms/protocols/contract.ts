@@ -216,7 +216,10 @@ export interface Listening {
 export interface Quiet {
   /** A leap lasts a multiple of this time. `advance` receives its length on the member's clock, in these periods. */
   readonly period: number
-  /** The group only repeats itself once a member has served and none has had `pending` work for so long. */
+  /**
+   * The group only repeats itself once a member has served and none has had `pending` work for so long. In any other
+   * state it does so after twice this time without a note or a new status, until a timer or one of its `deadlines`.
+   */
   readonly settles: number
   /** The ways in which lost or late messages alone could change its state. */
   readonly silences: readonly Silence[]
@@ -249,6 +252,20 @@ export interface Protocol<C, S, M> {
   listening?(config: C): Listening
   /** Replaces `listening` in a preset whose members poll with several periods. */
   quiet?(config: C): Quiet
+  /**
+   * With `quiet`: the times until the member acts by its clock and not by a timer, negative once they have passed.
+   * `advance` brings them nearer.
+   */
+  deadlines?(config: C, state: S, hasQuorum: boolean): number[]
+  /**
+   * What a simulation may skip besides the heartbeats of a settled leader.
+   *
+   * - `waits`: any time until the next timer or suspicion. Heartbeats set no timer, and one that repeats the last
+   *   changes nothing. It needs the host's failure detector.
+   * - `elections`: those of members without a quorum. They only try again, and keep no reading of the clock.
+   * - `timers`: the time until a timer that no heartbeat has set again for four rounds.
+   */
+  readonly skips?: 'waits' | 'elections' | 'timers'
   /**
    * How many members are meant to serve at once: one unless given. With one leader, the time in which two members serve
    * is measured and reported (R404).

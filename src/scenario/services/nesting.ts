@@ -2,7 +2,7 @@ import { isProtocol } from './service-shape.js'
 import type { Service } from './services.js'
 
 export const dependenciesOf = ({ dependsOn }: Service, kind: 'hard' | 'soft'): number[] =>
-  dependsOn.flatMap(dependency => (dependency.kind === kind ? [dependency.service] : []))
+  dependsOn.filter(dependency => dependency.kind === kind).map(({ service }) => service)
 
 /** The members of a service of services, and then its hard dependencies. */
 export const servicesNeeded = (service: Service): number[] => [

@@ -127,18 +127,11 @@ export class EventCalendar extends EventSlots {
     this.filled--
   }
 
-  /** Gives all pending events, which `sorted` returned, new times. */
-  retime(slots: readonly number[], times: readonly number[]): void {
-    let earliest = NEVER
-    for (let i = 0; i < slots.length; i++) {
-      this.doubles[slots[i] * DOUBLES + TIME] = times[i]
-      if (times[i] < earliest) earliest = times[i]
-    }
-    if (this.mask >= 0) {
-      this.table.fill(0, 0, this.firsts)
-      this.turnTo(earliest)
-    }
-    this.enterAgain(slots)
+  /** Gives a pending event a new time. */
+  retime(slot: number, time: number): void {
+    this.delete(slot)
+    this.doubles[slot * DOUBLES + TIME] = time
+    this.enter(slot, time)
   }
 
   /** The slots of all pending events, in the order in which they will run. */

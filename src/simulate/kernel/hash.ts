@@ -15,12 +15,10 @@ const doubleWords = new Int32Array(double.buffer)
  */
 export class Hash64 {
   /** The two lanes, which are the whole state of the hash. */
-  readonly lanes: Int32Array
+  readonly lanes: [number, number]
 
   constructor(lane1: number = SEED_1, lane2: number = SEED_2) {
-    this.lanes = new Int32Array(2)
-    this.lanes[0] = lane1
-    this.lanes[1] = lane2
+    this.lanes = [lane1 | 0, lane2 | 0]
   }
 
   /** Adds two 32-bit integers. */

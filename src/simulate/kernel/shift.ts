@@ -5,10 +5,11 @@ import { EventView } from './event-view.js'
 /** Returns by how many µs a pending event is delayed; 0 leaves it in place. */
 export type ShiftBy = (kind: number, target: number, a: number, b: number, payload: unknown, time: number) => number
 
+const view = new EventView()
+
 /** Delays pending events of a queue, and adds their new times to its fingerprint. Returns the number that moved. */
 export function shift(queue: EventQueue, by: ShiftBy): number {
   const { pending, sequence } = queue
-  const view = new EventView()
   const slots = queue.sorted()
   const times: number[] = []
   const moved: number[] = []
@@ -17,17 +18,19 @@ export function shift(queue: EventQueue, by: ShiftBy): number {
     const { time } = view
     const delay = by(view.kind, view.target, view.a, view.b, view.payload, time)
     if (!(Number.isInteger(delay) && delay >= 0 && delay <= MAX_TIME - time)) refuseShift(time, delay)
+    if (delay === 0) continue
+    moved.push(slots[i])
     times.push(time + delay)
-    if (delay > 0) moved.push(i)
   }
+  view.payload = null
   const isSame = queue.pending === pending && queue.sequence === sequence
   assert(isSame, 'a shift that neither schedules nor cancels')
-  if (moved.length > 0) queue.retime(slots, times)
   const history = queue.history()
   history.number(queue.now)
   history.pair(moved.length, 0)
-  for (const i of moved) {
-    history.number(queue.order(slots[i]))
+  for (let i = 0; i < moved.length; i++) {
+    queue.retime(moved[i], times[i])
+    history.number(queue.order(moved[i]))
     history.number(times[i])
   }
   queue.setHistory(history)

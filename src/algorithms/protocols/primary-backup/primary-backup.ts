@@ -30,6 +30,7 @@ export const primaryBackup: Protocol<PrimaryBackupConfig, PrimaryBackupState, Pr
   status,
   // Heartbeats in quiet time repeat what all members know and change nothing.
   advance() {},
+  skips: 'waits',
   describe,
 }
 

@@ -17,7 +17,7 @@ export function sendHeartbeat(state: PrimaryBackupState, out: Out, to: number): 
 
 function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
   const part = state.announced === 1 ? state.part : 'backup'
-  const message: PrimaryBackupMessage = {
+  const message: { -readonly [K in keyof PrimaryBackupMessage]: PrimaryBackupMessage[K] } = {
     type: 'heartbeat',
     epoch: state.syncedEpoch,
     base: state.base,
@@ -25,12 +25,9 @@ function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
     copy: state.copy,
     ready: part === 'backup' && state.ready === 1,
   }
-  const { election, warned, handOver } = state
-  if (election === undefined && warned === undefined && handOver === undefined) return message
-  return {
-    ...message,
-    ...(election !== undefined && { rank: rankToSend(election) }),
-    ...(isWarned(state, state.self) && { warned: true }),
-    ...(handOver?.isDone && { heir: handOver.heir }),
-  }
+  // After a leading spread, V8 would give each message a hidden class of its own.
+  if (state.election !== undefined) message.rank = rankToSend(state.election)
+  if (isWarned(state, state.self)) message.warned = true
+  if (state.handOver?.isDone) message.heir = state.handOver.heir
+  return message
 }

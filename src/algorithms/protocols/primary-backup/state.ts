@@ -75,7 +75,12 @@ function firstElection({ members, elect: rule }: PrimaryBackupConfig, { values }
 
 export function init(config: PrimaryBackupConfig, self: number, stored: Stored): PrimaryBackupState {
   const { epoch = 0, copy = 1 } = stored.values as { epoch?: number; copy?: Copy }
-  const all = (value: number) => Array.from({ length: config.members }, () => value)
+  const all = (value: number): number[] => {
+    // `Array.from` and `fill` would take longer than the rest of a restart.
+    const list: number[] = []
+    while (list.length < config.members) list.push(value)
+    return list
+  }
   const election = firstElection(config, stored)
   return {
     self,

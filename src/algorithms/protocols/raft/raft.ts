@@ -41,6 +41,7 @@ export const raft: Protocol<RaftConfig, RaftState, RaftMessage> = {
   describe,
   budget,
   listening,
+  skips: 'elections',
   aloneUntil: leasedUntil,
 }
 

@@ -57,6 +57,7 @@ export const vsr: Protocol<VsrConfig, VsrState, VsrMessage> = {
   describe,
   budget,
   listening,
+  skips: 'elections',
   aloneUntil: leasedUntil,
 }
 

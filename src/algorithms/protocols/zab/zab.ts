@@ -44,6 +44,7 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage> = {
     const patience = config.syncLimit * config.tickTime
     return { least: patience, period: pingPeriod(config), leaderPatience: patience }
   },
+  skips: 'elections',
   // Local reads are answered by every member that follows a leader, and are not a sign of a second one.
   aloneUntil: () => 0,
 }

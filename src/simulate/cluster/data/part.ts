@@ -23,8 +23,11 @@ const hasData = ({ scenario }: Plan): boolean => scenario.services.some(({ repli
 
 const hasOnePrimary = (world: World, s: ServiceIndex): boolean => hasPrimary(world.plan.scenario.services[s])
 
-const servicesWithPrimary = ({ state }: World): ServiceIndex[] =>
-  (state.data ?? []).flatMap((one, s) => (one?.withPrimary === undefined ? [] : [s]))
+function servicesWithPrimary({ state: { data = [] } }: World): ServiceIndex[] {
+  const found: ServiceIndex[] = []
+  for (let s = 0; s < data.length; s++) if (data[s]?.withPrimary !== undefined) found.push(s)
+  return found
+}
 
 /** The copies of services with `replication`: who is in sync, when writes stall, and which are lost. */
 export const data: Part = {

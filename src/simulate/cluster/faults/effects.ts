@@ -74,7 +74,10 @@ const rules: { readonly [K in Kind]: Rule<Of<K>> } = {
   // Kubernetes carries it out.
   'bad-release': {},
   // Services read the state of these sources.
-  errors: {},
+  errors: {
+    begin: world => void world.state.errorFaults++,
+    end: world => void world.state.errorFaults--,
+  },
   power: {
     begin(world, s, nodes, { domain }) {
       world.state.domainFaults[domain].push(s)

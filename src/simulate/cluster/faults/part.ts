@@ -11,7 +11,7 @@ import { faultsOf } from './plan.js'
 import { onStep, onStrike } from './repair.js'
 import { startSources } from './start.js'
 import { firstSource, hasFault } from './state.js'
-import { earliestWaitEnd, waitsOf } from './waits.js'
+import { earliestWaitEnd, UNKNOWN_END, waitsOf } from './waits.js'
 
 /** Fault sources: when faults begin and end, and what they do to nodes, domains and links. */
 export const faults: Part = {
@@ -20,11 +20,12 @@ export const faults: Part = {
   causes: ({ sources }) => sources.map(({ id, label }) => ({ id, label })),
   state: ({ sources, scenario: { domains, nodes, services }, from }) => ({
     sources: sources.map(firstSource),
+    errorFaults: 0,
     domainFaults: domains.map(() => []),
     domainLedgers: domains.map(() => openComponent(from, true)),
     ...(services.some(({ dormancy }) => dormancy !== undefined) && { ageingSpeeds: nodes.map(() => 1) }),
   }),
-  tools: ({ plan }) => ({ faultStreams: new Array(2 * plan.sources.length).fill(null) }),
+  tools: ({ plan }) => ({ faultStreams: new Array(3 * plan.sources.length).fill(null) }),
   events: {
     [STRIKE]: (world, event) => onStrike(world, event.target),
     [STEP]: (world, event) => onStep(world, event.target),
@@ -48,11 +49,15 @@ export const faults: Part = {
         at.push(nextOwnChangeOf(world, s))
         const { shock } = world.state.sources[s]
         if (shock !== undefined && shock.handle >= 0) at.push(Math.max(world.now, Math.round(shock.due)))
+        if (shock === undefined && world.state.sources[s].due !== UNKNOWN_END) continue
         for (const what of waitsOf(world, s)) at.push(earliestWaitEnd(world, s, what))
       }
     },
   },
   check(world) {
+    const { sources, errorFaults } = world.state
+    const failing = world.plan.sources.filter(({ effect }, s) => effect.kind === 'errors' && hasFault(sources[s]))
+    assertSame('the number of faults that fail requests', errorFaults, failing.length)
     for (const s of world.state.sources.keys()) {
       checkStage(world, s)
       checkEffect(world, s)

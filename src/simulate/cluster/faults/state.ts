@@ -5,6 +5,8 @@ import type { Source } from './source.js'
 declare module '../world/state.js' {
   interface WorldState {
     readonly sources: SourceState[]
+    /** The number of active faults that fail requests. */
+    errorFaults: number
     /** For each domain, its active faults (power or network), in the order in which they began. */
     readonly domainFaults: SourceIndex[][]
     readonly domainLedgers: ComponentLedger[]

@@ -1,5 +1,4 @@
 import { detectorFor } from '../../../algorithms/detectors/index.js'
-import type { Status } from '../../../algorithms/protocols/index.js'
 import { keepsLog, type Monitor, needsQuorum, type Service } from '../../../scenario/index.js'
 import { isLive, isPaused } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
@@ -9,15 +8,15 @@ import { monitorOf } from '../processes/peers.js'
 import { hasRefusals } from '../processes/refusals.js'
 import type { PeerState } from '../processes/state.js'
 import { listeningOf } from '../services/listening.js'
-import { hasJob } from '../services/manual-failover.js'
 import { statusesOf } from '../services/protocol-service.js'
-import { inQuorum } from '../services/service-quorum.js'
+import { inQuorum, type Statuses } from '../services/service-quorum.js'
 import { hasBit, type View, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
 import type { PairState } from '../watches/state.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import type { LeapGroup } from './group.js'
+import { isIsolated } from './sides.js'
 
 /**
  * Returns the members of a group whose state will not change until the next fault, as a bit mask (all bits for a
@@ -54,7 +53,8 @@ function steadyWatch(world: World, group: LeapGroup): number | null {
   return -1
 }
 
-function isCorrect(
+/** Whether an observer suspects a member exactly if it cannot hear it, and will go on doing so. */
+export function isCorrect(
   world: World,
   { shortest, spreads, channel }: LeapGroup,
   { detector }: Monitor,
@@ -80,25 +80,17 @@ function steadyService(world: World, group: LeapGroup): number | null {
   if (hasRefusals(world, group.index)) return null
   const statuses = statusesOf(world, group.index, service)
   const leader = leaderOf(view, statuses)
-  if (leader < 0) return awaitsPerson(world, group, view, statuses) ? view.live : null
+  if (leader < 0) return null
   if (!willRemain(world, service, view, leader)) return null
   const together = view.peers[leader]
-  if (together !== view.live && !isIsolated(world, group.index, view, together)) return null
+  if (together !== view.live && !leapsAlone(world, group.index, view, together)) return null
   if (!areInSync(view, statuses, leader)) return null
-  return areDetectorsCorrect(world, group, together) ? together : null
-}
-
-/** Whether the backups of a standby only wait for a manual failover: they hear each other, and the old primary is down. */
-function awaitsPerson(world: World, group: LeapGroup, view: View, statuses: readonly (Status | null)[]): boolean {
-  const { manual, leader } = world.state.services[group.index]
-  if (!hasJob(manual) || hasBit(view.live, leader)) return false
-  const isIdle = (status: Status | null, m: number): boolean =>
-    status === null || (status.pending === 0 && view.peers[m] === view.live)
-  return statuses.every(isIdle) && areDetectorsCorrect(world, group, view.live)
+  if (!areDetectorsCorrect(world, group, together)) return null
+  return together === view.live ? together : withFormerLeaders(world, group, view, statuses, together)
 }
 
 /** Returns the serving member with the highest term, or -1. */
-function leaderOf(view: View, statuses: readonly (Status | null)[]): number {
+function leaderOf(view: View, statuses: Statuses): number {
   let leader = -1
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
@@ -116,27 +108,28 @@ function willRemain(world: World, service: Service, view: View, leader: number):
 }
 
 /**
- * Whether the members in the mask contain a quorum, can all exchange messages, and have no link to other live members
- * in either direction. The members outside are simulated message by message. Without quorums both sides may serve, so
- * such times are simulated.
+ * Whether one side of a partition can leap while the others are simulated. No other side may be able to elect a leader,
+ * because the group is not checked again during the leap. Without quorums every side may serve.
  */
-function isIsolated(world: World, s: ServiceIndex, view: View, mask: number): boolean {
+function leapsAlone(world: World, s: ServiceIndex, view: View, side: number): boolean {
   const service = world.plan.scenario.services[s]
-  const members = nodesOf(world, s)
-  const { quorum } = world.state.services[s]
-  if (!needsQuorum(service) || (inQuorum(view, members.length, quorum) & mask) === 0) return false
-  for (const [a, from] of members.entries()) {
-    if (hasBit(mask, a) && (view.peers[a] & mask) !== mask) return false
-    if (hasBit(mask, a) || !hasBit(view.live, a)) continue
-    for (const [b, to] of members.entries()) {
-      if (hasBit(mask, b) && !(isCut(world, from, to) && isCut(world, to, from))) return false
-    }
-  }
-  return true
+  const electors = inQuorum(view, service.members.length, world.state.services[s].elects)
+  return needsQuorum(service) && (electors & ~side) === 0 && isIsolated(world, s, view, side)
+}
+
+/** Adds the sides whose members go on following a deposed leader. */
+function withFormerLeaders(world: World, group: LeapGroup, view: View, statuses: Statuses, steady: number): number {
+  const service = world.plan.scenario.services[group.index]
+  return statuses.reduce((mask, status, m) => {
+    const side = view.peers[m]
+    const leads = status?.serving === true && !hasBit(mask, m) && willRemain(world, service, view, m)
+    const isSteady = leads && isIsolated(world, group.index, view, side) && areInSync(view, statuses, m)
+    return isSteady && areDetectorsCorrect(world, group, side) ? mask | side : mask
+  }, steady)
 }
 
 /** Whether all members follow the leader in its term, have its complete log, and have no pending work. */
-function areInSync(view: View, statuses: readonly (Status | null)[], leader: number): boolean {
+function areInSync(view: View, statuses: Statuses, leader: number): boolean {
   const lead = statuses[leader]!
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]

@@ -1,6 +1,9 @@
 import { isPaused } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
+import type { ProcessState, TimerState } from '../processes/state.js'
+import { isElectable } from '../services/protocol-service.js'
 import { configOf, protocolOf } from '../services/protocols.js'
+import { hasBit, maskOfAll, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
 import { MESSAGE, REFUSAL, TIMER } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
@@ -8,69 +11,102 @@ import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { isDisturbed } from './certificate.js'
 import type { LeapGroup } from './group.js'
+import { usualGuard } from './guard.js'
 import { moveLastArrivals } from './move.js'
 
 /**
- * Checks a group whose protocol declares `quiet`. Once it has been quiet for `settles`, all its timers and messages are
- * moved by the same time, to just before the next boundary. So its members may have any number of periods.
+ * Checks a group whose members may have any number of periods. Once it only repeats itself, its timers and messages are
+ * moved by the same time, to just before the next boundary or the end of a wait.
  *
  * @returns the time of the next check
  */
 export function checkToFreeze(world: World, g: GroupIndex, group: LeapGroup, settles: number): number {
+  const { now } = world
   const state = world.state.groups[g]
-  const { period, guard } = group
-  const soon = world.now + period
-  if (!isQuiet(world, group)) {
-    state.steady = 0
-    return soon
-  }
-  const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
-  if (boundary > soon && state.steady++ * period < settles) return soon
-  const by = (Math.floor((Math.min(boundary, world.tools.leapsUntil) - world.now) / period) - guard) * period
-  if (by > 0) {
-    const seen = world.tools.leapWatcher?.wants(g, world.now + by) ? world.snapshot() : null
-    const shifts = group.nodes.map(() => by)
-    freeze(world, group, by)
-    moveLastArrivals(world, group, { by: shifts })
-    state.leapt += by
-    state.leaps++
-    world.hooks.skipped?.(world, group, world.now + by)
-    if (world.trace.detail) world.trace.record(world.now, 'detail', group.label, 'leap', { by })
-    if (seen !== null) world.tools.leapWatcher?.see(g, seen, shifts)
+  const { period } = group
+  const soon = now + period
+  const processes = processesOf(world, group)
+  const isUpset = group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group)
+  const isBusy = isUpset || hasOpenRequests(world, group.index) || processes.some(({ unsynced }) => unsynced.length > 0)
+  const serves = processes.some(({ status }) => status?.serving) && processes.every(({ status }) => !status?.pending)
+  if (isUpset) state.changedUntil = now
+  let boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
+  if (boundary > soon) {
+    // The first `settles` lets a change set its timers. The second tells them from those that are set again and again.
+    if (isBusy || now - state.changedUntil < (serves ? 1 : 2) * settles) return soon
+    boundary = Math.min(boundary, endOfWaits(world, group, settles))
+    const by = (Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / period) - usualGuard) * period
+    if (by <= 0) return soon
+    freeze(world, g, maskOfAll(group.nodes.length), by)
   }
   // The members need time to notice what happens at the boundary.
-  state.steady = 0
-  return Math.max(soon, boundary)
+  state.changedUntil = Math.max(soon, boundary)
+  return state.changedUntil
 }
 
-function isQuiet(world: World, group: LeapGroup): boolean {
-  if (group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group) || hasOpenRequests(world, group.index))
-    return false
-  const first = world.plan.firstProcess[group.index]
-  const processes = world.state.processes.slice(first, first + nodesOf(world, group.index).length)
-  return (
-    processes.some(({ status }) => status?.serving) &&
-    processes.every(({ status, unsynced }) => status === null || status.pending + unsynced.length === 0)
-  )
-}
-
-function freeze(world: World, { index, period }: LeapGroup, by: number): void {
-  const service = world.plan.scenario.services[index]
+export function processesOf(world: World, { index, nodes }: LeapGroup): ProcessState[] {
   const first = world.plan.firstProcess[index]
-  const nodes = nodesOf(world, index)
-  for (const [m, node] of nodes.entries()) {
-    const { state, timers } = world.state.processes[first + m]
+  return world.state.processes.slice(first, first + nodes.length)
+}
+
+/** Whether a timer runs towards its end, and is not one that polls or heartbeats set again. */
+const isWait = ({ now }: World, { period, due, value }: TimerState, settles: number): boolean =>
+  period === 0 && due >= 0 && due - value < now - settles
+
+/** The first end of a timer or deadline that a member waits for. One that has just passed may not have had its effect. */
+function endOfWaits(world: World, group: LeapGroup, settles: number): number {
+  const service = world.plan.scenario.services[group.index]
+  const { deadlines } = protocolOf(service)
+  const hasQuorum = isElectable(world, group.index, service)
+  let end = Number.POSITIVE_INFINITY
+  for (const [m, { state, timers }] of processesOf(world, group).entries()) {
     if (state === null) continue
+    for (const timer of timers) if (isWait(world, timer, settles)) end = Math.min(end, timer.due)
+    const speed = 1 + world.state.nodes[service.members[m]].drift
+    for (const left of deadlines?.(configOf(service), state, hasQuorum) ?? [])
+      if (left > -settles) end = Math.min(end, world.now + left / speed)
+  }
+  return end
+}
+
+/**
+ * Moves the messages of the members in the mask by the same time, and their timers except those that they wait for. No
+ * other member may have a link to them.
+ */
+export function freeze(world: World, g: GroupIndex, mask: number, by: number): void {
+  const group = world.plan.groups[g]
+  const { settles = Number.POSITIVE_INFINITY } = group
+  const seen = world.tools.leapWatcher?.wants(g, world.now + by) ? world.snapshot() : null
+  const service = world.plan.scenario.services[group.index]
+  const first = world.plan.firstProcess[group.index]
+  const nodes = nodesOf(world, group.index)
+  const shifts = nodes.map((_, m) => (hasBit(mask, m) ? by : 0))
+  const processes = processesOf(world, group)
+  world.sim.shift((kind, target, a) => {
+    const m = target - first
+    if (m < 0 || m >= nodes.length) return 0
+    if (kind === TIMER) return isWait(world, processes[m].timers[a], settles) ? 0 : shifts[m]
+    return kind === MESSAGE ? shifts[a] : kind === REFUSAL ? shifts[m] : 0
+  })
+  for (const [m, node] of nodes.entries()) {
+    const { state, timers } = processes[m]
+    if (state === null || !hasBit(mask, m)) continue
     const local = by * (1 + world.state.nodes[node].drift)
-    protocolOf(service).advance(configOf(service), state, '', local / period)
+    if (group.settles !== undefined) protocolOf(service).advance(configOf(service), state, '', local / group.period)
     for (const timer of timers) {
+      if (isWait(world, timer, settles)) continue
       timer.base += local
       timer.armedAt += by
       if (timer.due >= 0) timer.due += by
     }
   }
-  world.sim.shift((kind, target) => {
-    const isMember = target >= first && target < first + nodes.length
-    return isMember && (kind === TIMER || kind === MESSAGE || kind === REFUSAL) ? by : 0
-  })
+  moveLastArrivals(world, group, { by: shifts })
+  world.hooks.skipped?.(world, group, world.now + by)
+  // The share of skipped time is that of the whole group.
+  if ((viewOf(world, group.index).live & ~mask) === 0) {
+    world.state.groups[g].leapt += by
+    world.state.groups[g].leaps++
+    if (world.trace.detail) world.trace.record(world.now, 'detail', group.label, 'leap', { by })
+  }
+  if (seen !== null) world.tools.leapWatcher?.see(g, seen, shifts)
 }

@@ -60,16 +60,19 @@ export interface LeapGroup {
   readonly models: readonly (BeatModel | null)[]
   /**
    * Number of heartbeat intervals that are simulated between the end of a leap and the next fault or other boundary. So
-   * two leaps never use the same draws, and the heartbeats missed just before the boundary have their exact
-   * distribution.
+   * the heartbeats missed just before the boundary have their exact distribution.
    */
   readonly guard: number
   /**
    * For each link class, the maximum difference in delay between two heartbeats that are not grave, in microseconds.
    */
   readonly spreads: readonly number[]
-  /** Of a group that stands still as a whole (`freeze.ts`): the quiet time before it does. */
+  /** Of a group that may stand still as a whole (`freeze.ts`): the quiet time before it does. */
   readonly settles?: number
+  /** What its protocol lets it skip besides the heartbeats of a settled leader. */
+  readonly skips?: 'waits' | 'elections' | 'timers'
+  /** Whether it skips the time between its changes, so that it must be told of each. */
+  readonly notesChanges?: boolean
 }
 
 /**
@@ -109,7 +112,11 @@ function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: S
   }
   if (quiet !== undefined) return withRequests(plan, s, frozen(plan, named, quiet))
   if (silenceCheck === null) return alwaysSimulated(plan, named, hasLeader(service))
-  const group = finish(plan, known, silenceCheck, members, named)
+  const { skips } = protocolOf(service)
+  const beating = finish(plan, known, silenceCheck, members, named)
+  // Standing still would postpone the suspicions that are drawn ahead.
+  const settles = skips === 'timers' && beating.treatment !== 'drawn' ? 4 * beating.period : undefined
+  const group = { ...beating, skips, settles, notesChanges: skips === 'waits' || settles !== undefined }
   return withLeaderPatience(plan, service, withRequests(plan, s, group))
 }
 
@@ -122,7 +129,7 @@ function frozen(plan: Compiled, named: Named, { period, settles, silences }: Qui
     expected * scenario.trials > negligibleIfFrozen
       ? withoutModels('simulated', 'lost or late messages may start a failover', 0, scenario)
       : withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
-  return { ...alwaysSimulated(plan, named, true), ...treated, period, shortest: period, settles }
+  return { ...alwaysSimulated(plan, named, true), ...treated, period, shortest: period, settles, notesChanges: true }
 }
 
 function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watch): LeapGroup {

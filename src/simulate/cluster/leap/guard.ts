@@ -2,18 +2,19 @@ import { survival } from '../../../base/laws/index.js'
 import type { LinkClass } from '../../../scenario/index.js'
 import { type BeatModel, learns, type SilenceCheck } from '../network/beat-model.js'
 
-/** The guard is the number of whole rounds that are simulated between a leap and its boundary. */
+/** The guard is the number of heartbeat intervals that are simulated between a leap and its boundary. */
 export const usualGuard = 3
 const unlikely = 1e-6
 
 /**
- * The guard of a group without false suspicions. One round is enough if its heartbeats and their answers all arrive
- * before the next. They then replace whatever earlier rounds left, unless a detector remembers intervals.
+ * The guard of a group without false suspicions. It needs none if the heartbeats of a round and their answers all
+ * arrive before the next. Each round then replaces whatever earlier ones left, unless a detector remembers intervals. So
+ * the last round before the leap can stand for the last one before the boundary.
  */
 export function guardOfLinks(links: readonly LinkClass[], silenceCheck: SilenceCheck): number {
   const isPrompt = ({ loss, latency }: LinkClass): boolean =>
     loss === 0 && survival(latency, silenceCheck.period / 4) <= unlikely
-  return links.every(isPrompt) && !learns(silenceCheck) ? 1 : usualGuard
+  return links.every(isPrompt) && !learns(silenceCheck) ? 0 : usualGuard
 }
 
 /**

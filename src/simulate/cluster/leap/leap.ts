@@ -1,14 +1,17 @@
 import { beatsLeft } from '../network/beats.js'
 import { beatStream, linkIndex, linkOf } from '../network/links.js'
+import { viewOf } from '../services/views.js'
 import { CHECK, LAST } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { type Cadence, cadencesOf } from './cadence.js'
 import { steadyMembers } from './certificate.js'
+import { skipElections, strandedMembers } from './elections.js'
 import { checkToFreeze } from './freeze.js'
 import type { LeapGroup } from './group.js'
 import { moveCadences } from './move.js'
+import { endOfWait } from './waits.js'
 import { eachWay } from './ways.js'
 
 /** Number of consecutive checks, one heartbeat interval apart, that must find a group steady before it leaps. */
@@ -39,32 +42,67 @@ function scheduleCheck(world: World, g: GroupIndex, at: number): void {
   if (at < world.plan.to) world.sim.scheduleBackground(Math.ceil(at), CHECK, g, 0, 0, null, LAST)
 }
 
-/** Checks a group, and leaps when it has been steady for several checks. */
+/** Checks a group, skips what it can, and schedules the next check. */
 export function onCheck(world: World, g: GroupIndex): void {
   const group = world.plan.groups[g]
-  if (group.settles !== undefined) return scheduleCheck(world, g, checkToFreeze(world, g, group, group.settles))
-  const state = world.state.groups[g]
-  const mask = steadyMembers(world, group)
-  const soon = world.now + group.period
-  if (mask === null) {
-    state.steady = Math.min(0, state.steady) - 1
-    const wait = Math.max(1, Math.min(longestWait, Math.floor(-state.steady / patience)))
-    return scheduleCheck(world, g, world.now + wait * group.period)
+  if (group.settles !== undefined && (group.skips !== 'timers' || steadyMembers(world, group) === null)) {
+    world.state.groups[g].steady = 0
+    return scheduleCheck(world, g, checkToFreeze(world, g, group, group.settles))
   }
-  state.steady = Math.max(0, state.steady) + 1
-  if (state.steady < checksBeforeLeap) return scheduleCheck(world, g, soon)
-  scheduleCheck(world, g, Math.max(soon, leap(world, g, group, mask)))
+  if (group.skips !== 'elections') return scheduleCheck(world, g, skipHeartbeats(world, g, group))
+  const state = world.state.groups[g]
+  const stranded = strandedMembers(world, group)
+  const next = skipElections(world, g, group, stranded)
+  if (stranded !== 0 && stranded === viewOf(world, group.index).live) {
+    state.steady = 0
+    return scheduleCheck(world, g, next)
+  }
+  if (world.now >= state.resumesAt) state.resumesAt = skipHeartbeats(world, g, group)
+  scheduleCheck(world, g, Math.min(next, state.resumesAt))
 }
 
-/** Leaps as far as possible. Returns the time before which no further leap is possible. */
-function leap(world: World, g: GroupIndex, group: LeapGroup, mask: number): number {
+/** Leaps if a group only waits, or has been steady for several checks. Returns the time of the next check. */
+function skipHeartbeats(world: World, g: GroupIndex, group: LeapGroup): number {
+  const state = world.state.groups[g]
+  const soon = world.now + group.period
+  const waits = group.skips === 'waits'
+  const found = waits ? endOfWait(world, g, group) : steadyMembers(world, group)
+  if (found === null) {
+    state.steady = Math.min(0, state.steady) - 1
+    const wait = Math.max(1, Math.min(longestWait, Math.floor(-state.steady / patience)))
+    return Math.max(world.now + wait * group.period, endOfSilence(world, group))
+  }
+  state.steady = Math.max(0, state.steady) + 1
+  if (waits) return Math.max(soon, leap(world, g, group, viewOf(world, group.index).live, found))
+  return state.steady < checksBeforeLeap ? soon : Math.max(soon, leap(world, g, group, found, Number.POSITIVE_INFINITY))
+}
+
+/** While no member sends heartbeats and all wait for timeouts, there is nothing to check before the first of these. */
+function endOfSilence(world: World, group: LeapGroup): number {
+  if (group.skips !== 'elections') return world.now
+  const first = world.plan.firstProcess[group.index]
+  let end = Number.POSITIVE_INFINITY
+  for (let p = first; p < first + group.nodes.length; p++) {
+    for (const { due, period, value } of world.state.processes[p].timers) {
+      if (due < 0) continue
+      // Timers that stand still were set in the future.
+      if (Math.abs(due - (period || value) - world.now) <= group.period) return world.now
+      end = Math.min(end, due)
+    }
+  }
+  return Math.min(end, nextBoundary(world, group), world.tools.nextVisit)
+}
+
+/** Leaps as far as possible, and not beyond `end`. Returns the time before which no further leap is possible. */
+function leap(world: World, g: GroupIndex, group: LeapGroup, mask: number, end: number): number {
   const cadences = cadencesOf(world, group, mask)
   if (cadences === null || !hasFreshHeartbeats(world, g, group, cadences)) return world.now
-  const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
+  const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit, end)
   const before = Math.min(boundary, world.tools.leapsUntil) - group.guard * group.period
   const until = Math.min(before, limitOfBeats(world, g, group, cadences))
   const rounds: number[] = []
-  for (const cadence of cadences) rounds.push(roundsUntil(cadence, until))
+  // Without a guard, the present state itself is moved, and not beyond the boundary.
+  for (const { tick, period } of cadences) rounds.push(roundsUntil(group.guard === 0 ? world.now : tick, period, until))
   if (rounds.some(count => count >= minRounds)) {
     const seen = world.tools.leapWatcher?.wants(g, until) ? world.snapshot() : null
     const by = moveCadences(world, g, group, mask, cadences, rounds)
@@ -109,6 +147,6 @@ function limitOfBeats(world: World, g: GroupIndex, group: LeapGroup, cadences: r
   return until
 }
 
-/** Returns the number of whole rounds to skip so that the next round is due at `until` at the latest. */
-const roundsUntil = ({ tick, period }: Cadence, until: number): number =>
-  Math.max(0, Math.floor((until - tick - 1) / period))
+/** Returns the number of whole rounds by which a time can be moved so that it stays before `until`. */
+const roundsUntil = (time: number, period: number, until: number): number =>
+  Math.max(0, Math.floor((until - time - 1) / period))

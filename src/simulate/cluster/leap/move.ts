@@ -1,7 +1,9 @@
 import { trueTime } from '../fleet/clocks.js'
-import { nodeOf } from '../fleet/placement.js'
+import { nodesOf } from '../fleet/placement.js'
+import { isCut } from '../network/cuts.js'
 import { linkIndex } from '../network/links.js'
 import { monitorOf } from '../processes/peers.js'
+import type { TimerState } from '../processes/state.js'
 import { configOf, protocolOf } from '../services/protocols.js'
 import { hasBit } from '../services/views.js'
 import { HEARD, HEARTBEAT, MESSAGE, PEER_CHECK, TIMER, WATCH } from '../world/events.js'
@@ -87,6 +89,7 @@ function moveService(world: World, group: LeapGroup, mask: number, cadences: rea
   const first = world.plan.firstProcess[group.index]
   const protocol = protocolOf(service)
   const monitor = monitorOf(world, group.index)
+  const nodes = nodesOf(world, group.index)
   const last = first + service.members.length - 1
   const names = new Array<string | undefined>(service.members.length)
   for (const { member, name } of cadences) names[member] = name
@@ -102,22 +105,28 @@ function moveService(world: World, group: LeapGroup, mask: number, cadences: rea
     const process = world.state.processes[first + m]
     protocol.advance(configOf(service), process.state!, names[m]!, moves.rounds[m])
     for (const timer of process.timers) {
+      if (!followsHeartbeats(group, timer)) continue
       timer.armedAt += moves.by[m]
       if (timer.due >= 0) timer.due += moves.by[m]
     }
     if (process.peers === null || monitor === null) continue
     for (const [other, peer] of process.peers.entries()) {
       const { by, rounds } = moves
-      if (peer.handle >= 0)
-        moveBelief(world, group, monitor, peer.detector, other, nodeOf(world, group.index, m), by[other], rounds[other])
+      if (peer.handle >= 0 && !isCut(world, nodes[other], nodes[m]))
+        moveBelief(world, group, monitor, peer.detector, other, nodes[m], by[other], rounds[other])
     }
   }
   world.sim.shift((kind, target, a) => {
     if (target < first || target > last || !hasBit(mask, target - first)) return 0
-    if (kind === TIMER) return moves.by[target - first]
-    return (kind === MESSAGE || kind === PEER_CHECK) && hasBit(mask, a) ? moves.by[a] : 0
+    const m = target - first
+    if (kind === TIMER) return followsHeartbeats(group, world.state.processes[target].timers[a]) ? moves.by[m] : 0
+    const isHeard = kind === MESSAGE || (kind === PEER_CHECK && !isCut(world, nodes[a], nodes[m]))
+    return isHeard && hasBit(mask, a) ? moves.by[a] : 0
   })
 }
+
+/** In a group that skips waits, heartbeats set no timer but their own. */
+const followsHeartbeats = ({ skips }: LeapGroup, { period }: TimerState): boolean => skips !== 'waits' || period > 0
 
 /** Moves the last arrival times of links, which keep messages in order. */
 export function moveLastArrivals(world: World, group: LeapGroup, { by }: Pick<Moves, 'by'>): void {

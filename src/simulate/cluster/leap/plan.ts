@@ -27,7 +27,19 @@ export function firstGroup(plan: Plan, group: LeapGroup): GroupState {
   const ways = plan.scenario.fidelity === 'leap' && group.treatment !== 'simulated' ? waysOf(plan, group) : 0
   const none = (length: number) => new Array<number>(length).fill(0)
   const drawn = group.treatment === 'drawn' ? ways : 0
-  return { steady: 0, leapt: 0, leaps: 0, run: none(drawn), left: none(drawn), firstGoodAt: none(ways) }
+  return {
+    steady: 0,
+    leapt: 0,
+    leaps: 0,
+    resumesAt: 0,
+    stranded: 0,
+    strandedSince: 0,
+    run: none(drawn),
+    left: none(drawn),
+    firstGoodAt: none(ways),
+    lastArrival: 0,
+    changedUntil: 0,
+  }
 }
 
 /** Returns the number of directed pairs of a group. */

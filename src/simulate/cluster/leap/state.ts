@@ -22,6 +22,11 @@ export interface GroupState extends BeatsAhead {
   /** Total microseconds skipped, and the number of leaps. */
   leapt: number
   leaps: number
+  /** No heartbeats can be skipped before this time. */
+  resumesAt: number
+  /** The members that had no quorum at the last check, as a bit mask, and the first check that found them so. */
+  stranded: number
+  strandedSince: number
 }
 
 /** An observer of leaps. */

@@ -16,4 +16,14 @@ export interface BeatsAhead {
    * group never leaps.
    */
   readonly firstGoodAt: number[]
+  /** Of a group that skips waits: the latest arrival of the messages sent so far to members that run. */
+  lastArrival: number
+  /** The time of its last change, or the later arrival of the messages that were under way then. */
+  changedUntil: number
+}
+
+/** Something has changed in a group, so only later heartbeats show that nothing follows from it. */
+export function noteChange(ahead: BeatsAhead, now: number): void {
+  ahead.changedUntil = Math.max(now, ahead.lastArrival, ahead.changedUntil)
+  for (let way = 0; way < ahead.firstGoodAt.length; way++) ahead.firstGoodAt[way] = -1
 }

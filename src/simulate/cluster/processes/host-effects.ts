@@ -5,6 +5,7 @@ import { monotonic, trueTime, wallClock } from '../fleet/clocks.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { NodeState } from '../fleet/state.js'
 import { isPlainBeat, sendBeat } from '../network/beats.js'
+import { type BeatsAhead, noteChange } from '../network/beats-ahead.js'
 import { linkIndex, linkOf } from '../network/links.js'
 import { transmit, transmitOn } from '../network/sending.js'
 import type { LinkState } from '../network/state.js'
@@ -53,6 +54,10 @@ export class HostEffects implements Effects<Plain> {
   readonly machine: NodeState
   readonly protocol: HostedProtocol
   readonly config: Plain
+  /** Null unless the group skips the time between its changes. */
+  readonly ahead: BeatsAhead | null
+  /** Whether all but heartbeats is a change. Otherwise the members poll, and only notes and new statuses are. */
+  readonly onlyBeats: boolean
   private readonly world: World
   private readonly group: GroupIndex
   private readonly members: readonly NodeIndex[]
@@ -71,6 +76,9 @@ export class HostEffects implements Effects<Plain> {
     this.members = nodesOf(world, this.process.service)
     const service = world.plan.scenario.services[this.process.service]
     this.group = world.plan.groupOfService[this.process.service]
+    const { skips, notesChanges } = world.plan.groups[this.group]
+    this.onlyBeats = skips === 'waits'
+    this.ahead = notesChanges ? world.state.groups[this.group] : null
     this.protocol = protocolOf(service)
     this.config = configOf(service)
     for (const _ of this.members) this.links.push(null)
@@ -106,6 +114,10 @@ export class HostEffects implements Effects<Plain> {
         ? transmitOn(world, link, MESSAGE, receiver, member, 0, message)
         : this.sendByNodes(to, way, receiver, message)
     if (world.trace.detail) traceSend(world, this.p, receiver, message, arrives)
+    if (!this.onlyBeats) return
+    const ahead = this.ahead!
+    if (arrives > ahead.lastArrival && world.state.nodes[members[to]].running) ahead.lastArrival = arrives
+    if (!world.tools.beating) noteChange(ahead, world.now)
   }
 
   /** Sends any message, and keeps its link for later ones. Returns the time of its arrival, or -1. */
@@ -190,6 +202,7 @@ export class HostEffects implements Effects<Plain> {
       const fields = { service: this.service(), value: JSON.stringify(value) }
       this.world.trace.record(this.world.now, 'story', this.name(), what, fields)
     }
+    if (this.ahead !== null) noteChange(this.ahead, this.world.now)
     noteDecision(this.world, this.process.service, what, value)
     noteData(this.world, this.process.service, what, value)
     noteHandOver(this.world, this.process.service, what)

@@ -31,7 +31,10 @@ export function watchPeers(world: World, p: ProcessIndex): void {
 function newPeer(monitor: Monitor, now: number): PeerState {
   const { detector, heartbeat } = monitor
   const state = detectorFor(detector).init(detector, heartbeat, now)
-  return { detector: state, suspected: false, handle: -1 }
+  // V8 stores -0 as a double, which handles become in a long trial. It would otherwise convert every new peer.
+  const peer = { detector: state, suspected: false, handle: -0 }
+  peer.handle = -1
+  return peer
 }
 
 export function forgetPeers(world: World, p: ProcessIndex): void {
@@ -84,7 +87,8 @@ function armPeer(world: World, p: ProcessIndex, from: MemberIndex, peer: PeerSta
   peer.handle = world.sim.schedule(at, PEER_CHECK, p, from, incarnation, null, ARRIVALS_FIRST)
 }
 
-function deadline(world: World, p: ProcessIndex, peer: PeerState, monitor: Monitor): number {
+/** When process `p` will suspect a peer, unless it hears from it. */
+export function deadline(world: World, p: ProcessIndex, peer: PeerState, monitor: Monitor): number {
   const local = detectorFor(monitor.detector).deadline(monitor.detector, peer.detector)
   return trueTime(world, nodeOfProcess(world, p), local)
 }

@@ -1,4 +1,5 @@
 import type { Input, Plain, Status } from '../../../algorithms/protocols/index.js'
+import { noteChange } from '../network/beats-ahead.js'
 import { markDirty } from '../services/dirty.js'
 import { sameQuorum } from '../services/service-quorum.js'
 import type { ProcessIndex } from '../world/indices.js'
@@ -19,10 +20,19 @@ export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>):
   protocol.step(config, process.state as Plain, input, host)
   const status = protocol.status(config, process.state as Plain)
   if (world.trace.detail) traceStatus(world, p, process.status, status)
-  if (hasChanged(process.status, status)) markDirty(world, host.process.service)
+  const isNew = hasChanged(process.status, status)
+  if (isNew) markDirty(world, host.process.service)
+  if (host.ahead !== null) {
+    const isWork = process.status?.pending !== status.pending || (host.onlyBeats && !isRoutine(world, input))
+    if (isNew || isWork) noteChange(host.ahead, world.now)
+  }
   process.status = status
   if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)
 }
+
+/** Whether an input also occurs in quiet time. */
+const isRoutine = (world: World, { kind }: Input<Plain>): boolean =>
+  kind === 'message' || kind === 'stored' || world.tools.beating
 
 function hasChanged(before: Status | null, after: Status): boolean {
   return (

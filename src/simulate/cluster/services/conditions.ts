@@ -43,7 +43,7 @@ function refresh(world: World, s: ServiceIndex): void {
   const own = ownCondition(world, s, service)
   state.ownUp = own.up
   if (service.dormancy !== undefined) updateDormancy(world, s)
-  const hasErrors = world.plan.errorSources.length > 0
+  const hasErrors = world.state.errorFaults > 0
   const ownSets = service.replication === undefined ? own.sets : withStalls(world, s, own.sets)
   if (service.replication !== undefined) notePrimary(world, s, own.up ? own.sets : ownSets)
   const sets = withDependencies(world.state.services, service, hasErrors ? withTotalErrors(world, s, ownSets) : ownSets)

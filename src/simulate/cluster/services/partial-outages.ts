@@ -130,7 +130,8 @@ const SIMPSON = [
  * Divides what faults fail together among them. A request that several would fail counts for each equally, which gives
  * fault i the integral of shareᵢ × Π(1 − t × shareⱼ) over t. The rule is exact for four faults, and the sum always is.
  */
-function divided(shares: readonly number[]): number[] {
+function divided(shares: readonly number[]): readonly number[] {
+  if (shares.length === 1) return shares
   const total = shares.filter(share => share === 1).length
   if (total > 0) return shares.map(share => (share === 1 ? 1 / total : 0))
   const passing = SIMPSON.map(([t]) => 1 - together(shares.map(share => t * share)))

@@ -4,6 +4,7 @@ import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario
 import { ascending } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
+import { noteChange } from '../network/beats-ahead.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { chargeFor, falseSuspicion, type OwnCondition, startUp } from './charges.js'
@@ -31,6 +32,8 @@ declare module '../world/part.js' {
  */
 export function protocolCondition(world: World, s: ServiceIndex, service: Service): OwnCondition {
   const state = world.state.services[s]
+  const g = world.plan.groupOfService[s]
+  if (world.plan.groups[g].notesChanges) noteChange(world.state.groups[g], world.now)
   const statuses = statusesOf(world, s, service)
   const view = withoutRecovering(viewOf(world, s), statuses)
   learnQuorums(state, statuses)

@@ -76,7 +76,7 @@ export const firstPrevention = (): Prevention => ({
 })
 
 export const monitorsOn = ({ plan, state }: World, n: NodeIndex): MonitorState[] =>
-  plan.nodeSources[n].flatMap(source => state.prevention?.monitors[source] ?? [])
+  plan.nodeSources[n].map(source => state.prevention?.monitors[source] ?? null).filter(monitor => monitor !== null)
 
 export const causes = [
   { id: 'hand-over/warning', label: 'hand-over after a warning' },

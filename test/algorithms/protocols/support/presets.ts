@@ -4,6 +4,7 @@ import type { TrialSummary } from '../../../../src/simulate/tallies/index.js'
 
 /** A service `s` on the nodes `db`. The groups `aux`, `more` and `disk` are there for its settings. */
 export interface Setup {
+  /** `{ standby: … }` counts as a protocol here. */
   readonly protocol: string
   readonly count?: number
   readonly faults?: readonly string[]
@@ -32,7 +33,7 @@ nodes:
   aux: { count: 3, disk: { sync: 1ms } }
   more: { count: 2 }
   disk: {}
-services: { s: { on: db, protocol: ${protocol} } }
+services: { s: { on: db, ${protocol.startsWith('{ standby:') ? protocol.slice(1, -1) : `protocol: ${protocol}`} } }
 faults: { ${faults.map((fault, i) => `f${i}: { ${fault} }`).join(', ')} }
 ${rest}`
 }

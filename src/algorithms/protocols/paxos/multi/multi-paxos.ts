@@ -48,6 +48,7 @@ export const multiPaxos: Protocol<MultiPaxosConfig, MultiPaxosState, MultiPaxosM
   describe,
   budget,
   listening,
+  skips: 'elections',
   aloneUntil: leasedUntil,
 }
 

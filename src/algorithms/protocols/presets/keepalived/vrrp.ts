@@ -46,6 +46,7 @@ export const vrrp: Protocol<VrrpConfig, VrrpState, Advertisement> = {
   step,
   status,
   advance() {},
+  skips: 'timers',
   describe: ({ priority }) => `advertisement, priority ${priority}`,
   listening: config => ({
     least: masterDown(config, Math.max(...config.priorities)),

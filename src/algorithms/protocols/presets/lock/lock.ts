@@ -164,7 +164,7 @@ function status(config: LockConfig, { contender, store, resource }: LockState): 
     serving: contender?.role === 'primary',
     lastIndex: 0,
     commitIndex: 0,
-    pending: waits || (store !== null && isBusy(config, store)) ? 1 : 0,
+    pending: Number(waits) + Number(store !== null && isBusy(config, store)),
     quorum: config.serves,
     elects: config.quorums.elect,
     step,

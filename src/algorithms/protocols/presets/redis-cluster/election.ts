@@ -18,7 +18,7 @@ import {
 /** The default of `repl-ping-replica-period`. */
 const REPLICA_PING = 10 * SECOND
 
-const electionTimeout = ({ timeout }: ShardConfig): number => Math.max(2 * timeout, 2 * SECOND)
+export const electionTimeout = ({ timeout }: ShardConfig): number => Math.max(2 * timeout, 2 * SECOND)
 
 /** Whether this is a replica whose master has failed, and whose data is new enough. After a restart it has no age. */
 export function isCandidate({ timeout, validityFactor }: ShardConfig, me: ShardState): boolean {

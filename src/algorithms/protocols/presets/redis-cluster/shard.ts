@@ -5,7 +5,6 @@ import { answer } from '../clients.js'
 import { onSynced } from '../config-file.js'
 import { beginLoad } from '../loading.js'
 import { moveTo, type Position, passTime } from '../replication.js'
-import { RETRANSMISSION } from '../tcp.js'
 import { campaign, isCandidate, onAuthAck, onAuthRequest } from './election.js'
 import { onGossip, pick, pingSome, watch } from './gossip.js'
 import {
@@ -21,6 +20,7 @@ import {
   shardsOf,
   silenceOf,
 } from './state.js'
+import { deadlinesOf, isLate, passWaits } from './waits.js'
 
 const TICKS_A_SECOND = 10
 /** A restarted master waits so long for news of a successor. */
@@ -35,11 +35,14 @@ export const redisCluster: Protocol<ShardConfig, ShardState, ShardMessage> = {
   advance(_, me, _cadence, periods) {
     me.leapt += periods * SECOND
     passTime(me.copy, periods * SECOND)
+    passWaits(me, periods * SECOND)
   },
+  deadlines: deadlinesOf,
   describe: message => ('epoch' in message ? `${message.type} e${message.epoch}` : message.type),
   quiet: config => ({
     period: SECOND,
-    settles: config.timeout + 3 * SECOND,
+    // A sample of five of n nodes misses a silent one for 4n seconds with a probability below e^-20.
+    settles: Math.min(config.timeout, 4 * config.members * SECOND) + 3 * SECOND,
     silences: shardsOf(config)
       .slice(0, config.fullCoverage ? undefined : 1)
       .map(() => silenceOf(config, 1)),
@@ -144,7 +147,7 @@ function status(config: ShardConfig, me: ShardState): Status {
   const isUncovered = config.fullCoverage === true && me.failedAt.some((at, s) => s > 0 && at !== null)
   // A master that has returned keeps its flag for a while.
   const isFlagged = me.failedAt.some((at, s) => at !== null && !peers[saved.owners[s].node].suspected)
-  const isLate = peers.some(({ suspected, waitingSince }) => !suspected && now - (waitingSince ?? now) > RETRANSMISSION)
+  const doubts = peers.some(peer => !peer.suspected && isLate(now, peer))
   // An attempt that has failed delays the next one.
   const isBlocked = now - Math.max(...me.votedAt, me.election?.at ?? NEVER) < 4 * Math.max(config.timeout, SECOND)
   return {
@@ -154,7 +157,7 @@ function status(config: ShardConfig, me: ShardState): Status {
     serving: owner.node === self && me.known && now >= me.writableAt && !me.loading && !isUncovered,
     lastIndex: 0,
     commitIndex: 0,
-    pending: step !== 'detect' || isLate || isBlocked || isFlagged || me.loading || isCandidate(config, me) ? 1 : 0,
+    pending: step !== 'detect' || doubts || isBlocked || isFlagged || me.loading || isCandidate(config, me) ? 1 : 0,
     quorum: config.serves,
     elects: me.elects,
     step: owner.node === self && isUncovered ? 'promote' : step,

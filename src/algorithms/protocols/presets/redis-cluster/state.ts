@@ -58,7 +58,7 @@ export type Out = Effects<ShardMessage>
 /** A time before all others. */
 export const NEVER = -1e15
 
-interface Peer {
+export interface Peer {
   pingedAt: number
   /** When the oldest ping without an answer was sent. */
   waitingSince: number | null

@@ -6,7 +6,6 @@ import { answer } from '../clients.js'
 import { onSynced, sendSynced } from '../config-file.js'
 import { firstPlaces } from '../members.js'
 import { passTime } from '../replication.js'
-import { RETRANSMISSION } from '../tcp.js'
 import { HELLO_PERIOD, INFO_PERIOD, type SentinelConfig, silenceOf, TILT_PERIOD, TILT_TRIGGER } from './config.js'
 import { act, confirm, vote } from './failover.js'
 import { describe, isToServer, type Out, type SentinelMessage, type ToSentinel } from './messages.js'
@@ -21,6 +20,7 @@ import {
 } from './server.js'
 import { drawShutdown } from './shutdown.js'
 import { newSentinel, type Sentinel, save, suspectsMaster, switchMaster } from './state.js'
+import { deadlinesOf, isLate, passWaits } from './waits.js'
 import { advancePingPhase, onInfo, poll, suspect } from './watching.js'
 
 /** The parts that run on one node. */
@@ -46,7 +46,9 @@ export const redisSentinel: Protocol<SentinelConfig, SentinelState, SentinelMess
     if (sentinel === null) return
     sentinel.leapt += periods * SECOND
     sentinel.unticked += periods * SECOND
+    passWaits(sentinel, periods * SECOND)
   },
+  deadlines: (config, { sentinel }) => (sentinel === null ? [] : deadlinesOf(config, sentinel)),
   describe,
   quiet: config => ({
     period: SECOND,
@@ -156,10 +158,7 @@ function onMessage(config: SentinelConfig, me: Sentinel, out: Out, from: number,
 function isBusy(me: Sentinel): boolean {
   const { now, links } = me
   if (me.failover !== null || suspectsMaster(me) || now < Math.max(me.tiltUntil, me.notBefore)) return true
-  return links.some(
-    ({ downSince, waitingSince, wrongSince }) =>
-      downSince === null && (wrongSince !== null || now - (waitingSince ?? now) > RETRANSMISSION),
-  )
+  return links.some(link => link.downSince === null && (link.wrongSince !== null || isLate(now, link)))
 }
 
 function stepOf(config: SentinelConfig, { server, sentinel }: SentinelState): FailoverStep {
@@ -181,7 +180,7 @@ function status(config: SentinelConfig, state: SentinelState): Status {
     serving: server !== null && acceptsWrites(config, server),
     lastIndex: 0,
     commitIndex: 0,
-    pending: waits || (sentinel !== null && isBusy(sentinel)) ? 1 : 0,
+    pending: Number(waits) + Number(sentinel !== null && isBusy(sentinel)),
     quorum: config.serves,
     elects: config.quorums.elect,
     step: stepOf(config, state),
