@@ -3,6 +3,7 @@ import { compile, runNode } from './run-node.mjs'
 
 /** Each name is that of a file in bench/. */
 const BENCHMARKS = [
+  ['ordinary', '', 'a shop with a standby and releases, against SimPy'],
   ['three-zones', '', 'nodes, zones and k of n, against SimPy and C++'],
   ['jobs', '', 'processor time and memory of whole commands'],
   ['threads', '', 'two threads, against one'],
