@@ -46,7 +46,11 @@ export function onTimer(world: World, p: ProcessIndex, index: number): void {
   stepProcess(world, p, { kind: 'timer', name: timer.name })
   world.tools.beating = false
   // What follows from the end of a long wait may show only at the next poll.
-  if (ahead !== null && timer.due < 0 && timer.value > world.plan.groups[world.plan.groupOfService[process.service]].period)
+  if (
+    ahead !== null &&
+    timer.due < 0 &&
+    timer.value > world.plan.groups[world.plan.groupOfService[process.service]].period
+  )
     noteChange(ahead, world.now)
 }
 

@@ -23,7 +23,10 @@ const locks = {
 
 const consensus = ['raft', 'multi-paxos', 'vsr', 'zab', 'etcd', 'consul', 'zookeeper'].flatMap(name => {
   const protocol = `{ ${name}: {} }`
-  const withFaults = (faults: (length: number) => string[]) => (length: number) => ({ protocol, faults: faults(length) })
+  const withFaults = (faults: (length: number) => string[]) => (length: number) => ({
+    protocol,
+    faults: faults(length),
+  })
   return Object.entries({
     'without a majority': withFaults(length => [lostLeader(length), `at: 3m, for: ${length}s, crash-leader: s`]),
     'with one of three left': withFaults(length => [crash('db-1, db-2', length)]),

@@ -11,7 +11,8 @@ export function deadlinesOf(config: ShardConfig, me: ShardState, hasQuorum: bool
   // Reports travel with pings to random nodes, so no time is long enough to be sure that all have arrived.
   if (hasQuorum && mastersOf(me.saved).some((m, s) => peers[m].suspected && failedAt[s] === null)) return [0]
   const times: number[] = []
-  for (const peer of peers) if (isLate(now, peer)) times.push(Math.max(peer.waitingSince!, peer.heardAt) + config.timeout)
+  for (const peer of peers)
+    if (isLate(now, peer)) times.push(Math.max(peer.waitingSince!, peer.heardAt) + config.timeout)
   for (const at of failedAt) if (at !== null) times.push(at + 2 * config.timeout)
   if (election !== null && isCandidate(config, me)) times.push(election.at, election.at + 2 * electionTimeout(config))
   return times.map(time => time - now)

@@ -6,7 +6,10 @@ import type { Link, Sentinel } from './state.js'
 export const isLate = (now: number, { waitingSince }: Link): boolean => now - (waitingSince ?? now) > RETRANSMISSION
 
 /** The times until the limits of `suspect`, `onInfo` and `act` are reached. */
-export function deadlinesOf(config: SentinelConfig, { now, links, notBefore, tiltUntil, failover }: Sentinel): number[] {
+export function deadlinesOf(
+  config: SentinelConfig,
+  { now, links, notBefore, tiltUntil, failover }: Sentinel,
+): number[] {
   const { downAfter, failoverTimeout, rebootDownAfter = Infinity } = config
   const times = [notBefore, tiltUntil, failover?.deadline ?? Infinity]
   for (const link of links) {
