@@ -60,9 +60,12 @@ describe.each(taken)('a preset against the recording $name', recording => {
     expect(error()).toBeLessThanOrEqual(TOLERANCE)
   })
 
+  // The distance has a standard error of 0.025 in 400 trials, which is too much for a floor.
+  const exactDistance = () => compared(recording, 10 * TRIALS).distance
+
   itHolds(
     'has its distribution',
-    miss && { ...miss, floor: () => expect(found.distance).toBeLessThanOrEqual(miss.distance) },
+    miss && { ...miss, floor: () => expect(exactDistance()).toBeLessThanOrEqual(miss.distance) },
     () => expect(found.distance).toBeLessThan(found.critical),
   )
 })

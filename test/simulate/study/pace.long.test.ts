@@ -74,9 +74,9 @@ describe('a year of elections and heartbeats', () => {
     )
   })
 
-  it('is forecast by a whole trial, and as far more than anyone could wait for in full', () => {
+  it('is forecast by whole trials, and as far more than anyone could wait for in full', () => {
     const told = forecast(scenario, {})
-    expect(told.method).toMatch(/^from a look at 1 of the trials/)
+    expect(told.method).toMatch(/^from a look at 2 of the trials/)
     expect(told.eventsPerTrial).toBeLessThan(3e6)
     expect(told.outagesPerTrial).toBeGreaterThan(0)
     expect(told.leapt).toBeGreaterThan(0.999)

@@ -339,8 +339,10 @@ faults: { f: { mtbf: 100d, for: 20s, ${effect} } }
 expect: [availability(s) >= 99.97%]`
     const { services, verdict } = await study(text, { trials: 3 })
     // A change of leader costs an hour in a hundred days.
-    expect([services[0].outages.count, verdict]).toEqual([0, 'unknown'])
+    expect(services[0].outages.count).toBe(0)
     expect(services[0].unavailability.high).toBeGreaterThan(0.99 / 2400)
+    // That misses the target, which side runs can show for some of the faults.
+    expect(verdict).not.toBe('pass')
   })
 })
 
