@@ -25,7 +25,7 @@ export const settings = {
 const serviceWith = (protocol: string) => `version: 1
 name: own
 horizon: 1y
-trials: ${sized(40, 200)}
+trials: ${sized(50, 250)}
 nodes: { box: { count: 3, mtbf: 10d, mttr: 10m } }
 services: { store: { on: box, protocol: ${protocol} } }
 `

@@ -258,7 +258,7 @@ export interface Protocol<C, S, M> {
    */
   deadlines?(config: C, state: S, hasQuorum: boolean): number[]
   /**
-   * What a simulation may skip besides the heartbeats of a settled leader.
+   * What a simulation may skip in addition to the heartbeats of a settled leader.
    *
    * - `waits`: any time until the next timer or suspicion. Heartbeats set no timer, and one that repeats the last
    *   changes nothing. It needs the host's failure detector.

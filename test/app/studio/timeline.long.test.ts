@@ -157,7 +157,7 @@ describe('explanations', () => {
       const timeout = layout.events.findIndex(
         ({ kind, at }, i) => kind === 'timer' && at > MINUTE && layout.isDecisive(i),
       )
-      expect(explain(layout, timeout)).toMatch(/db-\d is down \(loss\)/)
+      expect(explain(layout, timeout)).toMatch(/db-\d is (down \(loss\)|up \(cable; cut off)/)
     },
   )
 

@@ -69,7 +69,7 @@ export interface LeapGroup {
   readonly spreads: readonly number[]
   /** Of a group that may stand still as a whole (`freeze.ts`): the quiet time before it does. */
   readonly settles?: number
-  /** What its protocol lets it skip besides the heartbeats of a settled leader. */
+  /** What its protocol lets it skip in addition to the heartbeats of a settled leader. */
   readonly skips?: 'waits' | 'elections' | 'timers'
   /** Whether it skips the time between its changes, so that it must be told of each. */
   readonly notesChanges?: boolean

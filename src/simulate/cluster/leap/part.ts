@@ -1,3 +1,4 @@
+import { noteChange } from '../network/beats-ahead.js'
 import { CHECK } from '../world/events.js'
 import type { Part } from '../world/part.js'
 import { beginLeaping, onCheck } from './leap.js'
@@ -13,5 +14,11 @@ export const leap: Part = {
   state: plan => ({ groups: plan.groups.map(group => firstGroup(plan, group)) }),
   tools: () => ({ leapsUntil: Number.POSITIVE_INFINITY, nextVisit: Number.POSITIVE_INFINITY, leapWatcher: null }),
   events: { [CHECK]: (world, event) => onCheck(world, event.target) },
-  hooks: { start: beginLeaping },
+  hooks: {
+    start: beginLeaping,
+    protocolChanged({ plan, state, now }, s) {
+      const g = plan.groupOfService[s]
+      if (plan.groups[g].notesChanges) noteChange(state.groups[g], now)
+    },
+  },
 }

@@ -120,3 +120,9 @@ function goodDelay(model: BeatModel, latency: Law, stream: Stream): number {
     if (delay <= model.patience) return delay
   }
 }
+
+/** What the members of a group need to report its changes. `ahead` is null unless it skips the time between them. */
+export function changesOf({ plan, state }: World, g: GroupIndex) {
+  const { skips, notesChanges, period } = plan.groups[g]
+  return { ahead: notesChanges ? state.groups[g] : null, onlyBeats: skips === 'waits', period }
+}

@@ -4,7 +4,7 @@ import { type Stream, sample } from '../../../base/random/index.js'
 import { monotonic, trueTime, wallClock } from '../fleet/clocks.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { NodeState } from '../fleet/state.js'
-import { isPlainBeat, sendBeat } from '../network/beats.js'
+import { changesOf, isPlainBeat, sendBeat } from '../network/beats.js'
 import { type BeatsAhead, noteChange } from '../network/beats-ahead.js'
 import { linkIndex, linkOf } from '../network/links.js'
 import { transmit, transmitOn } from '../network/sending.js'
@@ -58,6 +58,8 @@ export class HostEffects implements Effects<Plain> {
   readonly ahead: BeatsAhead | null
   /** Whether all but heartbeats is a change. Otherwise the members poll, and only notes and new statuses are. */
   readonly onlyBeats: boolean
+  /** The time between the heartbeats or polls of its group. */
+  readonly period: number
   private readonly world: World
   private readonly group: GroupIndex
   private readonly members: readonly NodeIndex[]
@@ -76,9 +78,10 @@ export class HostEffects implements Effects<Plain> {
     this.members = nodesOf(world, this.process.service)
     const service = world.plan.scenario.services[this.process.service]
     this.group = world.plan.groupOfService[this.process.service]
-    const { skips, notesChanges } = world.plan.groups[this.group]
-    this.onlyBeats = skips === 'waits'
-    this.ahead = notesChanges ? world.state.groups[this.group] : null
+    const changes = changesOf(world, this.group)
+    this.onlyBeats = changes.onlyBeats
+    this.ahead = changes.ahead
+    this.period = changes.period
     this.protocol = protocolOf(service)
     this.config = configOf(service)
     for (const _ of this.members) this.links.push(null)

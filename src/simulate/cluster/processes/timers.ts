@@ -28,7 +28,7 @@ function arm(world: World, p: ProcessIndex, timer: TimerState): void {
 
 /** Handles the standing event of a timer. */
 export function onTimer(world: World, p: ProcessIndex, index: number): void {
-  const { node, state, ahead, process } = world.tools.hosts[p]
+  const { node, state, ahead, period } = world.tools.hosts[p]
   const timer = state.timers[index]
   timer.handle = -1
   if (timer.due < 0) return
@@ -46,12 +46,7 @@ export function onTimer(world: World, p: ProcessIndex, index: number): void {
   stepProcess(world, p, { kind: 'timer', name: timer.name })
   world.tools.beating = false
   // What follows from the end of a long wait may show only at the next poll.
-  if (
-    ahead !== null &&
-    timer.due < 0 &&
-    timer.value > world.plan.groups[world.plan.groupOfService[process.service]].period
-  )
-    noteChange(ahead, world.now)
+  if (ahead !== null && timer.due < 0 && timer.value > period) noteChange(ahead, world.now)
 }
 
 /**

@@ -4,7 +4,6 @@ import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario
 import { ascending } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
-import { noteChange } from '../network/beats-ahead.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { chargeFor, falseSuspicion, type OwnCondition, startUp } from './charges.js'
@@ -21,6 +20,8 @@ declare module '../world/part.js' {
   interface Hooks {
     /** Adds to `by` the operators' orders that are moving the leadership of a service. */
     findLeadMoves(world: World, service: ServiceIndex, by: number[]): void
+    /** Something has happened that the condition of a service with a protocol depends on. */
+    protocolChanged(world: World, service: ServiceIndex): void
   }
 }
 
@@ -32,8 +33,7 @@ declare module '../world/part.js' {
  */
 export function protocolCondition(world: World, s: ServiceIndex, service: Service): OwnCondition {
   const state = world.state.services[s]
-  const g = world.plan.groupOfService[s]
-  if (world.plan.groups[g].notesChanges) noteChange(world.state.groups[g], world.now)
+  world.hooks.protocolChanged?.(world, s)
   const statuses = statusesOf(world, s, service)
   const view = withoutRecovering(viewOf(world, s), statuses)
   learnQuorums(state, statuses)

@@ -147,7 +147,7 @@ function status(config: ShardConfig, me: ShardState): Status {
   const isUncovered = config.fullCoverage === true && me.failedAt.some((at, s) => s > 0 && at !== null)
   // A master that has returned keeps its flag for a while.
   const isFlagged = me.failedAt.some((at, s) => at !== null && !peers[saved.owners[s].node].suspected)
-  const doubts = peers.some(peer => !peer.suspected && isLate(now, peer))
+  const hasLatePeer = peers.some(peer => !peer.suspected && isLate(now, peer))
   // An attempt that has failed delays the next one.
   const isBlocked = now - Math.max(...me.votedAt, me.election?.at ?? NEVER) < 4 * Math.max(config.timeout, SECOND)
   return {
@@ -157,7 +157,8 @@ function status(config: ShardConfig, me: ShardState): Status {
     serving: owner.node === self && me.known && now >= me.writableAt && !me.loading && !isUncovered,
     lastIndex: 0,
     commitIndex: 0,
-    pending: step !== 'detect' || doubts || isBlocked || isFlagged || me.loading || isCandidate(config, me) ? 1 : 0,
+    pending:
+      step !== 'detect' || hasLatePeer || isBlocked || isFlagged || me.loading || isCandidate(config, me) ? 1 : 0,
     quorum: config.serves,
     elects: me.elects,
     step: owner.node === self && isUncovered ? 'promote' : step,
