@@ -32,7 +32,16 @@ export { INFINITE_LATENCY } from './compare/compared.js'
 export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
-export { type JudgeContext, judge, type Threshold } from './judge.js'
+export {
+  type Decision,
+  type Doubt,
+  decide,
+  isProven,
+  type MetricBounds,
+  type TargetLimit,
+  type VerdictEvidence,
+} from './judge.js'
+export { isDecidedByFormula, type JudgeContext, judge, judgedTarget, type Threshold } from './judged-target.js'
 export { withLaterFields } from './later-fields.js'
 export { unavailabilityAllowedBy } from './metrics/allowed.js'
 export {
@@ -144,6 +153,7 @@ export type {
   SolveResult,
 } from './solve/solve.js'
 export { solveResultSchema, writeSolveResults } from './solve/solve-schema.js'
+export { areWide } from './solve/wide-bounds.js'
 export { type Baseline, type Part, partOptions, storedSchemas } from './stored.js'
 export type * from './system.js'
 export type { Culprit, OutageStory } from './trace/story.js'

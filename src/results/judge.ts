@@ -1,57 +1,68 @@
-import { moreTrialsNeeded } from '../base/statistics/index.js'
-import { asWritten, keeps, type Operator } from './comparison.js'
-import type { Estimate, ExpectationResult, Verdict } from './run/result.js'
+/** The one place where evidence becomes a verdict: for `run`, `solve`, `compare`, and the ticks of advice. */
+import { keeps, type Operator, type Unit } from './comparison.js'
+import type { Verdict } from './run/result.js'
 
-/** A promise. Expectations of a scenario have these fields. */
-export interface Threshold {
-  readonly text: string
-  readonly name: string
-  readonly metric: string
-  readonly subject: string
-  readonly errorShare?: number
+/** What a target allows. With the unit `unavailability` the operator refers to the availability, the threshold not. */
+export interface TargetLimit {
+  readonly unit: Unit
   readonly op: Operator
-  /**
-   * Threshold in the unit of the metric. For the unit `unavailability` it is the unavailability that the promised
-   * availability allows.
-   */
   readonly threshold: number
 }
 
-export interface JudgeContext {
-  readonly unit: ExpectationResult['unit']
-  /** Number of trials behind the estimate. */
-  readonly trials: number
-  /** Why there is no estimate. */
-  readonly why?: string
-  /**
-   * Further trials needed for a verdict, if more is known than the interval shows; null if no useful number is known.
-   */
-  readonly moreTrials?: number | null
+/** Where a metric lies, in the unit of its target. An end without a bound is infinite. */
+export interface MetricBounds {
+  readonly low: number
+  readonly high: number
 }
 
-/**
- * Compares an estimate with a promise. The promise passes if the whole interval keeps it, and fails if no point of the
- * interval does. Otherwise, and without data, it is unknown. With the unit `unavailability` the operator refers to the
- * availability, so `>=` requires an unavailability of at most the threshold.
- */
-export function judge(promise: Threshold, estimate: Estimate | null, context: JudgeContext): ExpectationResult {
-  const { text, name, metric, subject, errorShare, op, threshold } = promise
-  const { unit } = context
-  const base = { text, name, metric, subject, ...(errorShare !== undefined && { errorShare }), op, threshold, unit }
-  if (estimate === null) {
-    const why = context.why ?? 'nothing was measured'
-    return verdictOf('unknown', null, why)
-  }
-  const holds = keeps(unit, op)
-  const low = holds(estimate.low, threshold)
-  const high = holds(estimate.high, threshold)
-  if (low && high) return verdictOf('pass', null, 'the whole interval keeps it')
-  if (!low && !high) return verdictOf('fail', null, 'no point of the interval keeps it')
-  const { moreTrials = moreTrialsNeeded(estimate, threshold, context.trials) || null } = context
-  return verdictOf('unknown', moreTrials, 'the interval straddles the threshold')
+/** Something that an interval does not allow for, with the bounds that allow for it and for all doubts before it. */
+export interface Doubt extends MetricBounds {
+  readonly kind: 'rare-fault' | 'heavy-tail' | 'horizon' | 'unfinished-requests'
+  /** One sentence for the reader. No decision depends on its words. */
+  readonly why: string
+}
 
-  function verdictOf(verdict: Verdict, moreTrials: number | null, why: string): ExpectationResult {
-    const found = estimate ?? { value: null, low: null, high: null }
-    return { ...base, verdict, observed: estimate, moreTrials, why, asWritten: asWritten(unit, op, threshold, found) }
+export interface VerdictEvidence<D extends Doubt = Doubt> {
+  /** A confidence interval from trials or side runs; null if they show too little. */
+  readonly interval?: MetricBounds | null
+  /** What the interval leaves out. */
+  readonly doubts?: readonly D[]
+  /** An exact figure or bounds by formula. They have their own margins, and need no trials. */
+  readonly formula?: MetricBounds
+  /** Whether the trials rule the formula out. */
+  readonly isContradicted?: boolean
+}
+
+/** A verdict and what it rests on. For `unknown`, that is what keeps the target open. */
+export type Decision<D extends Doubt = Doubt> =
+  | { readonly verdict: Verdict; readonly by: 'formula' | 'interval' }
+  | { readonly verdict: 'unknown'; readonly by: 'no-data' | 'contradiction' }
+  | { readonly verdict: 'unknown'; readonly by: 'doubt'; readonly doubt: D }
+
+/**
+ * A target is decided in one of two ways. Either a formula, which the trials do not contradict, puts the metric on one
+ * side of the threshold. Or the interval does, and it stays on that side with every doubt at its worst.
+ */
+export function decide<D extends Doubt>(limit: TargetLimit, evidence: VerdictEvidence<D>): Decision<D> {
+  const { interval = null, doubts = [], formula, isContradicted = false } = evidence
+  if (isContradicted) return { verdict: 'unknown', by: 'contradiction' }
+  if (formula !== undefined) {
+    const verdict = sideOf(limit, formula)
+    if (verdict !== 'unknown' || interval === null) return { verdict, by: 'formula' }
   }
+  if (interval === null) return { verdict: 'unknown', by: 'no-data' }
+  const verdict = sideOf(limit, interval)
+  const doubt = verdict === 'unknown' ? undefined : doubts.find(one => sideOf(limit, one) !== verdict)
+  return doubt === undefined ? { verdict, by: 'interval' } : { verdict: 'unknown', by: 'doubt', doubt }
+}
+
+/** Whether formulas prove a target. A figure without an upper bound proves none. */
+export const isProven = (limit: TargetLimit, high: number | null): boolean =>
+  high !== null && decide(limit, { formula: { low: high, high } }).verdict === 'pass'
+
+function sideOf({ unit, op, threshold }: TargetLimit, { low, high }: MetricBounds): Verdict {
+  if (Number.isNaN(low) || Number.isNaN(high)) return 'unknown'
+  const holds = keeps(unit, op)
+  const [atLow, atHigh] = [holds(low, threshold), holds(high, threshold)]
+  return atLow !== atHigh ? 'unknown' : atLow ? 'pass' : 'fail'
 }

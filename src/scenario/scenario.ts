@@ -33,6 +33,8 @@ export interface Scenario {
   /** The default of version 0.7.0, if that was shorter than the one of 0.12.0. It serves the same purpose. */
   readonly earlierWarmup?: number
   readonly trials: number
+  /** Present if the file states no `trials`. While `trials` has this value, a run goes on where a target is open. */
+  readonly defaultTrials?: number
   /**
    * Relative half-width at which the study stops, for the unavailability of every service named in an expectation; 0
    * for a fixed number of trials.

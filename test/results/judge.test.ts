@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { exitCode, judge, type Threshold, type Verdict, worst } from '../../src/results/index.js'
+import { decide, exitCode, isProven, judge, type Threshold, type Verdict, worst } from '../../src/results/index.js'
 
 const estimate = (low: number, value: number, high: number) => ({ low, value, high, level: 0.95, method: 'by hand' })
 const promise = (op: Threshold['op'], threshold: number): Threshold => ({
@@ -87,5 +87,37 @@ describe('verdicts', () => {
   it('stand for the exit codes 0, 3 and 1', () => {
     const codes = (['pass', 'unknown', 'fail'] satisfies Verdict[]).map(exitCode)
     expect(codes).toEqual([0, 3, 1])
+  })
+})
+
+describe('the judge', () => {
+  const limit = { unit: 'count', op: '<=', threshold: 10 } as const
+  const doubt = (low, high, why = '') => ({ low, high, kind: 'rare-fault', why }) as const
+
+  it('names the first doubt that reaches the other side, of a pass and of a fail', () => {
+    const doubts = [doubt(1, 9, 'small'), doubt(1, 11, 'large'), doubt(1, Infinity, 'endless')]
+    expect(decide(limit, { interval: { low: 1, high: 2 }, doubts })).toMatchObject({
+      verdict: 'unknown',
+      doubt: { why: 'large' },
+    })
+    expect(decide(limit, { interval: { low: 11, high: 12 }, doubts: [doubt(9, 12)] }).verdict).toBe('unknown')
+  })
+
+  it('keeps a verdict that no doubt can change', () => {
+    expect(decide(limit, { interval: { low: 1, high: 2 }, doubts: [doubt(0, 10)] }).verdict).toBe('pass')
+    expect(decide(limit, { interval: { low: 11, high: 12 }, doubts: [doubt(11, Infinity)] }).verdict).toBe('fail')
+  })
+
+  it('prefers a formula, unless the trials contradict it or its bounds straddle the threshold', () => {
+    const interval = { low: 1, high: 2 }
+    expect(decide(limit, { interval, formula: { low: 11, high: 11 } })).toEqual({ verdict: 'fail', by: 'formula' })
+    expect(decide(limit, { interval, formula: { low: 9, high: 11 } })).toEqual({ verdict: 'pass', by: 'interval' })
+    expect(decide(limit, { interval, formula: { low: 3, high: 3 }, isContradicted: true }).verdict).toBe('unknown')
+  })
+
+  it('decides nothing by a bound that is missing or no number', () => {
+    expect(decide(limit, { interval: { low: NaN, high: NaN } }).verdict).toBe('unknown')
+    expect(decide(limit, { interval: { low: 1, high: 2 }, doubts: [doubt(1, NaN)] }).verdict).toBe('unknown')
+    expect([null, 10, 11].map(high => isProven(limit, high))).toEqual([false, true, false])
   })
 })

@@ -141,7 +141,11 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     )
     .argument('<file...>', 'scenario files, or names that `nines init --list` shows; - for standard input')
     .option('--seed <text>', 'any text; the same seed gives the same result on every machine')
-    .option('--trials <n>', 'number of independent runs of the horizon', trialCount)
+    .option(
+      '--trials <n>',
+      'number of independent runs of the horizon (default: 100, and more while a target is undecided)',
+      trialCount,
+    )
     .option(
       '--precision <share>',
       'stop when the unavailability of every service with a target is known to this relative half-width, e.g. 5%',

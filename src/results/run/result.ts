@@ -44,6 +44,8 @@ export interface RunResult {
     readonly stopped: 'count' | 'precision' | 'interrupted'
     /** Present in a long run: the number of batches to which its trials were added up. */
     readonly batches?: number
+    /** Present if the run went on because a target was open: the number of its first trials. */
+    readonly continuedAfter?: number
   }
   /** How much of the time was skipped, and how much was simulated message by message. */
   readonly fidelity: FidelityResult
@@ -125,6 +127,8 @@ export interface ServiceResult {
    * those that the trials had.
    */
   readonly forcing?: ForcingResult
+  /** The exact unavailability in the long run; present if that decides a target. Reports then show it. */
+  readonly formula?: number
   /** Of a service of services: the ids of its members. */
   readonly of?: readonly string[]
   /** Present if it stands for the reads of a replicated service: the id of that service. Its own is `reads of db`. */
@@ -341,6 +345,8 @@ export interface ExpectationResult {
   readonly failedShare?: number
   /** Present if nothing is random. The estimate is then exact whatever its confidence interval, and decides the verdict. */
   readonly exact?: true
+  /** The exact figure by formula in `unit`, if it decides the verdict or the trials contradict it. */
+  readonly formula?: number
 }
 
 export interface Note {

@@ -72,6 +72,7 @@ const expectation = z.strictObject({
   asWritten: asWrittenSchema.optional(),
   failedShare: number.optional(),
   exact: z.literal(true).optional(),
+  formula: number.optional(),
 })
 
 const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
@@ -126,6 +127,7 @@ const wholeService = z.strictObject({
   kind: z.string(),
   unavailability: estimate,
   weakBound: z.literal(true).optional(),
+  formula: number.optional(),
   forcing: forcing.optional(),
   of: z.array(z.string()).optional(),
   readsOf: z.string().optional(),
@@ -289,6 +291,7 @@ const runResult = z.strictObject({
     done: count,
     incomplete: z.boolean(),
     stopped: z.enum(['count', 'precision', 'interrupted']),
+    continuedAfter: count.optional(),
     batches: count.optional(),
   }),
   fidelity,

@@ -80,6 +80,7 @@ const wholeService = z.strictObject({
     .nullable(),
   unreplaced: z.strictObject({ unavailability: share, most: share }).optional(),
   range: z.strictObject({ low: share, high: share.nullable() }).optional(),
+  wideBounds: z.strictObject({ low: share, high: share }).optional(),
   waiting: share.optional(),
   degraded: share.nullable(),
   shardsDown: share.optional(),
@@ -114,6 +115,7 @@ const service = wholeService.extend({
     .pick({
       unavailability: true,
       total: true,
+      wideBounds: true,
       waiting: true,
       causes: true,
       changes: true,

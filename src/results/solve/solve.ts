@@ -93,6 +93,8 @@ export interface SolvedService {
    * or the members that answer reads.
    */
   readonly range?: { readonly low: number; readonly high: number | null }
+  /** Bounds of `total`. Present if they are more than a factor of three apart; reports then show them in its place. */
+  readonly wideBounds?: { readonly low: number; readonly high: number }
   /** Share of `total` in which its cause waits for a person or a spare; absent if none, or if it is not known. */
   readonly waiting?: number
   /** Failovers; null for a service without a leader to replace. */
@@ -158,7 +160,15 @@ export interface SolvedLosses {
 /** The figures of a service without maintenance. */
 export type SolvedUnplanned = Pick<
   SolvedService,
-  'unavailability' | 'total' | 'waiting' | 'causes' | 'changes' | 'nextNine' | 'changesTruncated' | 'advice'
+  | 'unavailability'
+  | 'total'
+  | 'wideBounds'
+  | 'waiting'
+  | 'causes'
+  | 'changes'
+  | 'nextNine'
+  | 'changesTruncated'
+  | 'advice'
 >
 
 /** Equal components, or the failovers of a service. */

@@ -160,6 +160,7 @@ const ofScenario: Rules<keyof Scenario> = {
   warmupWithoutLockDelay: null,
   earlierWarmup: null,
   trials: null,
+  defaultTrials: null,
   precision: null,
   fidelity: null,
   calendar: null,

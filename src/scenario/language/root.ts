@@ -80,9 +80,14 @@ export const fields = {
     located(duration),
     'time before measuring and faults begin, in which protocols settle; by default ten times the longest election timeout or detector silence (or promotion, if that would not end in time), or 0s without any',
   ),
-  trials: preset(count(1, 100_000_000), 100, 'number of independent runs', {
-    misspellings: ['runs', 'replications', 'iterations'],
-  }),
+  trials: preset(
+    located(count(1, 100_000_000)),
+    100,
+    'number of independent runs; without this key, a run goes on for about ten seconds while a target is undecided',
+    {
+      misspellings: ['runs', 'replications', 'iterations'],
+    },
+  ),
   precision: preset(
     share,
     0,

@@ -228,8 +228,8 @@ function warnOfFewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   if (expectations.length > 0 && expectations.every(({ metric }) => isAbout(metric, 'durability'))) return
   // Scheduled faults happen in every trial, so more trials would add no information.
   if (!failsByChance(scenario)) return
-  // With a precision the study adds trials until it has seen enough.
-  if (scenario.precision > 0) return
+  // With a precision, or with targets and no stated number, a run adds trials until it has seen enough.
+  if (scenario.precision > 0 || (scenario.defaultTrials !== undefined && expectations.length > 0)) return
   const expected = scenario.trials * failuresPerTrial(scenario)
   if (Math.round(expected) >= enoughFailures) return
   const message = say`only ${Number(expected.toPrecision(2))} failures are expected in all trials together`

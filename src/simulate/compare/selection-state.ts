@@ -1,4 +1,4 @@
-import { type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
+import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
 import { judgeDifference } from './checks.js'
 import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
@@ -120,10 +120,8 @@ export const priceOf = ({ runs }: ComparisonDesign, v: number): number =>
 function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' | 'open'> {
   const { runs, by, rules, target } = design
   const meets = runs.map(({ evidence }): Verdict => {
-    const found = boundsOf(evidence(by), levelOfOne(LEVEL, runs.length, evidence(by).trials, rules))
-    if (found === null) return 'unknown'
-    const [low, high] = [found.low, found.high].map(end => rules.sign * (end - target!) <= 0)
-    return low && high ? 'pass' : low || high ? 'unknown' : 'fail'
+    const interval = boundsOf(evidence(by), levelOfOne(LEVEL, runs.length, evidence(by).trials, rules))
+    return decide({ unit: 'count', op: rules.sign > 0 ? '<=' : '>=', threshold: target! }, { interval }).verdict
   })
   const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
   const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)

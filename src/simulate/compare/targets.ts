@@ -2,6 +2,7 @@ import { mean, quantile } from '../../base/laws/index.js'
 import { SECOND, yearLength } from '../../base/units/index.js'
 import {
   countsWrites,
+  type Doubt,
   type Estimate,
   type ExpectationResult,
   INFINITE_LATENCY,
@@ -33,14 +34,13 @@ export function judgeTarget(run: VariantRun, target: Expectation, rules: Rules):
   if (needsTrials && trials === 0) return unchecked('it has no formula, and nothing was simulated')
   const level = levelOfOne(target.level, 1, trials, rules)
   const estimate = isMaximum(target) ? maximumOf(evidence, target, run.scenario.trials) : boundsOf(evidence, level)
-  const found = judge(target, estimate && withRulesOfData(run, target, estimate), {
-    unit,
-    trials,
-    why: 'the trials show too little',
-    moreTrials: null,
-  })
-  const isFlattered = found.verdict === 'pass' && unfinishedOf(run, target) > 0
-  return isFlattered ? { ...found, verdict: 'unknown', why: 'many requests still waited when the trials ended' } : found
+  const found = estimate && withRulesOfData(run, target, estimate)
+  const why = 'many requests still waited when the trials ended'
+  const doubts: Doubt[] =
+    found !== null && unfinishedOf(run, target) > 0
+      ? [{ low: found.low, high: Infinity, kind: 'unfinished-requests', why }]
+      : []
+  return judge(target, found, { unit, trials, why: 'the trials show too little', moreTrials: null, doubts })
 }
 
 /** Trials show neither that no write can be lost, nor the lags that they did not draw. */

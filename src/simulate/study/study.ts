@@ -13,6 +13,7 @@ import { rowsOf } from './result/trial-rows.js'
 import { beginStudy } from './run/event-budget.js'
 import { Plans } from './run/plans.js'
 import { needsSecondPass, secondPass } from './run/second-pass.js'
+import type { StudyTrials } from './run/study-trials.js'
 import { TrialSequence } from './run/trial-sequence.js'
 import type { TrialStore } from './run/trial-store.js'
 import { localRunner } from './run/trials.js'
@@ -20,17 +21,21 @@ import { type Variation, vary } from './run/variation.js'
 import { VersionCount } from './run/version-count.js'
 import { WorkerPool } from './run/worker-pool.js'
 import { worstOutageIn } from './trace/trace-outage.js'
+import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
 import { isPrecise } from './verdicts/precision.js'
 
 export interface StudyOptions extends Variation {
   /** By default that of the scenario, like the next two options. */
   readonly seed?: string
+  /** If the file states none either, the run goes on while a target is open, up to a fixed amount of work. */
   readonly trials?: number
   /**
    * Relative half-width of unavailability at which to stop, for every service in an expectation; 0 for a fixed number
    * of trials.
    */
   readonly precision?: number
+  /** True to judge by the trials alone, also where a formula is exact. */
+  readonly trialsOnly?: boolean
   /** Number of threads. The result does not depend on it. */
   readonly workers: number
   /** The file as given on the command line, for the command that reproduces the result. */
@@ -43,6 +48,8 @@ export interface StudyOptions extends Variation {
   readonly onRows?: (rows: readonly TrialRow[]) => void
   /** Called with those of each trial in turn, so that they need not stay in memory. */
   readonly onTrialRows?: (rows: readonly TrialRow[]) => void
+  /** Called before the trials, with the number of events that they will probably have. */
+  readonly onStart?: (events: number) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
@@ -64,6 +71,8 @@ export interface Progress {
   readonly simulated: number
   /** Relative half-width that ends the study early; 0 if none was requested. */
   readonly precision: number
+  /** True while the run goes on for an open target. It may then end before `asked`. */
+  readonly isContinued?: boolean
   /**
    * Unavailability of the main service. With a precision it is that of the service with the widest interval. It is
    * computed on access.
@@ -106,20 +115,40 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     versions.add([trial])
     if (wantsRows && !needsSecondPass(plan)) report(trial)
   }
+  let most = asked
   const run = new TrialSequence(pool, {
     ...{ plan, seed, stop, eventsPerTrial: begun.events, withDowntimes: options.onDowntimes !== undefined },
     ...((wantsRows || options.store !== undefined) && { onTrial }),
-    onRange: done => options.onProgress?.(progressOf(plan, run.trials, { done, asked, precision: aim })),
+    onRange: done =>
+      options.onProgress?.(
+        progressOf(plan, run.trials, { done, asked: most, precision: aim, isContinued: most > asked }),
+      ),
   })
   try {
-    const stopped = await runTrials(run, plan, asked, aim)
+    options.onStart?.(asked * begun.events)
+    const { trialsOnly } = options
+    const stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
+    const pass = { pool, plans, variant: 0, seed, stop }
+    const first = { plan, trials: run.trials.all, trialsOnly }
+    const forced = stopped === 'interrupted' ? null : await forcingPass(pass, first, aim)
+    const firsts = forced && (await firstEventsPass(pass, first, precision))
+    const isOpenEnded = options.trials === undefined && precision === 0 && mayContinue(scenario)
+    const looks = forced && firsts && isOpenEnded ? looksAfter({ ...first, forced, firsts }) : null
+    const ending = forced && firsts ? { stopped, forced, firsts } : { stopped: 'interrupted' as const }
+    most = looks?.counts.at(-1) ?? asked
+    const later = looks && (await continueTrials(run, { ...first, ...ending }, looks))
     const trials = run.trials.all
     options.onDowntimes?.(downtimesOf(scenario, run.downtimes))
-    const pass = { pool, plans, variant: 0, seed, stop }
-    const forced = stopped === 'interrupted' ? null : await forcingPass(pass, { plan, trials }, aim)
-    const firsts = forced && (await firstEventsPass(pass, { plan, trials }, precision))
-    const ending = forced && firsts ? { stopped, forced, firsts } : { stopped: 'interrupted' as const }
-    const context: StudyContext = { seed, asked, ...ending, file: options.file, precision, ...variation }
+    const context: StudyContext = {
+      seed,
+      asked,
+      ...ending,
+      ...later,
+      file: options.file,
+      precision,
+      trialsOnly,
+      ...variation,
+    }
     const sampled = needsSecondPass(plan) && trials.length > 0
     const weighed = sampled ? await secondPass(pass, trials) : null
     if (wantsRows && sampled) for (const trial of weighed?.trials ?? trials) report(trial)
@@ -154,7 +183,7 @@ function downtimesOf({ services }: Scenario, figures: readonly number[]): Downti
 /** Runs trials until there are enough, and says what ended them. */
 async function runTrials(
   run: TrialSequence,
-  plan: Plan,
+  study: Omit<StudyTrials, 'trials'>,
   asked: number,
   precision: number,
 ): Promise<StudyContext['stopped']> {
@@ -163,16 +192,29 @@ async function runTrials(
     const until = nextLook(run.trials.count)
     await run.extend(until)
     if (run.trials.count < until) return 'interrupted'
-    if (precision > 0 && isPrecise({ plan, trials: run.trials.all }, precision, asked)) return 'precision'
+    if (precision > 0 && isPrecise({ ...study, trials: run.trials.all }, precision, asked)) return 'precision'
   }
   return 'count'
+}
+
+/** Adds trials until no look could decide a further target. */
+async function continueTrials(run: TrialSequence, first: StudyTrials, { counts, errorShare }: Looks) {
+  const continued = { after: run.trials.count, errorShare }
+  for (let look = 0; ; look++) {
+    const asked = counts[look]
+    await run.extend(asked)
+    const study = withNarrowerEstimates({ ...first, trials: run.trials.all })
+    const found = { asked, continued, forced: study.forced }
+    if (run.trials.count < asked) return { ...found, stopped: 'interrupted' as const }
+    if (look === counts.length - 1 || !needsTrials(study, errorShare, counts[counts.length - 1])) return found
+  }
 }
 
 /** Progress is never part of a result. */
 function progressOf(
   plan: Plan,
   trials: TrialBatches,
-  counts: Pick<Progress, 'done' | 'asked' | 'precision'>,
+  counts: Pick<Progress, 'done' | 'asked' | 'precision' | 'isContinued'>,
 ): Progress {
   const { scenario } = plan
   return {

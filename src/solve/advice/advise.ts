@@ -58,7 +58,10 @@ function adviceOf(start: SolvedDesign, goal: Goal, search: Search, why: string):
 export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft | null): RunResult {
   const whole = advisedOnLosses(advisedBy(Model, result, scenario, draft), scenario, draft)
   if (!scenario.expectations.some(({ unplanned }) => unplanned)) return whole
-  const views = result.services.map(service => ({ ...service, ...service.unplanned }))
+  const views = result.services.map(service => ({
+    ...service,
+    ...(service.unplanned && { ...service.unplanned, formula: undefined }),
+  }))
   const advised = advisedBy(UnplannedModel, { ...result, services: views }, unplannedTargets(scenario), draft)
   const services = whole.services.map((service, i) => {
     const { advice } = advised.services[i]
@@ -84,10 +87,10 @@ function advisedBy(Formulas: typeof Model, result: RunResult, scenario: Scenario
   const places = new Map(scenario.services.map(({ id }, s) => [id, s]))
   const [breach] = breaches(scenario, 'fault-tree')
   const least = 8 * modelWork(scenario)
-  const targets = result.services.map(({ id, unavailability }) => {
+  const targets = result.services.map(({ id, unavailability, formula = unavailability.value }) => {
     const s = places.get(id) ?? -1
     const target = s < 0 ? null : downtimeTarget(scenario, s)
-    return target === null || target.isMetBy(unavailability.value) ? null : { s, target }
+    return target === null || target.isMetBy(formula) ? null : { s, target }
   })
   let waiting = targets.filter(one => one !== null).length
   let left = WORK_OF_RUN + (isLargeSystem(scenario) ? LARGE.designs * designWork(scenario) : 0)
@@ -123,7 +126,8 @@ function adviceOnRun(
     return none(target, `there is no formula, because ${patient.id} outlasts short outages of its store`)
   const start = search.solve({ scenario: model.scenario, draft, tuning: noTuning }, model)
   if (start === null) return none(target, TOO_LARGE, null, true)
-  const { low, value, high } = service.unavailability
+  const exact = service.formula
+  const { low, value, high } = exact === undefined ? service.unavailability : { low: exact, value: exact, high: exact }
   const formula = start.unavailability
   const known = new Set(model.unmerged.map(({ id }) => id))
   if (model.needed(s).some(n => hasHandOvers(model.failover(n))))

@@ -1,7 +1,7 @@
 /** Changes to a scenario file that make a loss of data less likely. */
 import { mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { type AdvisedChange, demandsGood, keeps, type SolvedDurability, withMetric } from '../../results/index.js'
+import { type AdvisedChange, demandsGood, isProven, type SolvedDurability, withMetric } from '../../results/index.js'
 import { type Draft, isProtocol, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'
 import { lossOf, Model } from '../model/index.js'
 import { addingNodes, halved } from './instructions.js'
@@ -40,7 +40,7 @@ export function withDurabilityAdvice(
   const before = solved.loss.value
   const targets = withMetric(scenario.expectations, 'durability', scenario.services[s].id).filter(demandsGood)
   const isMet = (loss: number): boolean =>
-    targets.every(({ op, threshold }) => keeps('unavailability', op)(loss, threshold))
+    targets.every(({ op, threshold }) => isProven({ unit: 'unavailability', op, threshold }, loss))
   if (draft === null || isMet(before)) return solved
   let nodesLeft = MOST.nodes
   const tried = (from: ReadDraft, loss: number, kinds?: readonly string[]): Tried[] =>

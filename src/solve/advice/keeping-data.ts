@@ -1,6 +1,6 @@
 /** Changes that lose fewer writes, and what they cost in availability. */
 import { nearly } from '../../base/numerics/index.js'
-import { keeps, type LossAdvice, type LossChange, limitsLosses, type ScenarioEdit } from '../../results/index.js'
+import { isProven, type LossAdvice, type LossChange, limitsLosses, type ScenarioEdit } from '../../results/index.js'
 import { quorumsOverlap } from '../../scenario/consistency/index.js'
 import {
   type Draft,
@@ -83,7 +83,7 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
       const meets = targets.every(target => {
         const found = lossFor(after, s, target)
         const high = typeof found === 'string' ? null : (found?.high ?? null)
-        return high !== null && keeps('count', target.op)(high, target.threshold)
+        return isProven({ ...target, unit: 'count' }, high)
       })
       const isBound = downIn(after) === null
       const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
-import { keeps, unavailabilityAllowedBy } from '../../results/index.js'
+import { isProven, unavailabilityAllowedBy } from '../../results/index.js'
 import type { Expectation, Scenario } from '../../scenario/index.js'
 
 /** The targets of a service that limit its downtime. */
@@ -28,6 +28,8 @@ export function downtimeTarget(scenario: Scenario, s: number): DowntimeTarget | 
 function limitOf({ metric, op, threshold }: Expectation, { calendar }: Scenario): DowntimeTarget | null {
   const allowed = unavailabilityAllowedBy({ metric, op, threshold }, yearLength(calendar))
   if (allowed === null) return null
-  const holds = keeps('share', op.endsWith('=') ? '<=' : '<')
-  return { allowed, isMetBy: u => holds(u, allowed) }
+  return {
+    allowed,
+    isMetBy: u => isProven({ unit: 'share', op: op.endsWith('=') ? '<=' : '<', threshold: allowed }, u),
+  }
 }

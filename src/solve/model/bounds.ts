@@ -1,3 +1,4 @@
+import { areWide, type SolvedService } from '../../results/index.js'
 import { bootError, TOLERANCE } from './assumptions.js'
 import type { BoundedEstimate } from './bounded-estimate.js'
 import type { Component } from './components/component.js'
@@ -72,7 +73,20 @@ export function serviceBounds(
     total,
     margins.map(([because, less, more]) => [because, less / period, more / period]),
   )
-  return overPageDelays(model, own, other => serviceBounds(other, s))
+  const low = topEvent.ignoresGroups ? Math.max(own.low, leastOfDependencies(model, s)) : own.low
+  return overPageDelays(model, { ...own, low, observed: Math.max(low, own.observed) }, other => serviceBounds(other, s))
+}
+
+/** The bounds of a service, if they say more than its estimate does. */
+export function wideBoundsOf(model: Model, s: number, topEvent: CompiledTopEvent): Pick<SolvedService, 'wideBounds'> {
+  const { low, high } = serviceBounds(model, s, topEvent)
+  return high !== null && areWide(low, high) ? { wideBounds: { low, high } } : {}
+}
+
+/** A service is never better than a hard dependency, whose own figure may be exact where that of both is not. */
+function leastOfDependencies(model: Model, s: number): number {
+  const hard = model.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'hard')
+  return model.excluded(s).value > 0 ? 0 : Math.max(0, ...hard.map(({ service }) => serviceBounds(model, service).low))
 }
 
 /**

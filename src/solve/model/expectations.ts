@@ -1,8 +1,8 @@
 import { nines, yearLength } from '../../base/units/index.js'
 import {
   asWritten,
+  decide,
   isAboutFirstOutage,
-  keeps,
   type SolvedExpectation,
   type SolvedService,
   type Unit,
@@ -10,7 +10,7 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { type Expectation, metrics } from '../../scenario/index.js'
+import { type Expectation, type Measure, metrics } from '../../scenario/index.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
@@ -88,20 +88,24 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   if (lost !== null) return lost
   if (!solvable.has(metric)) return NO_FORMULA
   if (metric === 'shards-down') return bounded(one => shardsDownBounds(one, s))
-  const u = s < 0 ? bounded(one => partBounds(one, subject)) : serviceBounds(model, s)
-  const excluded = s < 0 ? 0 : model.excluded(s).value
-  const year = yearLength(model.scenario.calendar) * (1 - excluded)
-  switch (metric) {
-    case 'availability':
-      return u
-    case 'nines':
-      return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
-    case 'downtime':
-      return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
-    default:
-      if (s < 0 || excluded > 0) return NO_FORMULA
-      return metric === 'degraded' ? ofDegraded(model, services, s) : ofOutages(model, services[s], s, metric, u)
-  }
+  const ofTime = shareOfTimeFor(model, expectation)
+  if (ofTime !== null) return ofTime
+  if (s < 0 || model.excluded(s).value > 0) return NO_FORMULA
+  if (metric === 'degraded') return ofDegraded(model, services, s)
+  return ofOutages(model, services[s], s, metric, serviceBounds(model, s))
+}
+
+/** The bounds of a metric that is the unavailability in some unit; null for any other. */
+export function shareOfTimeFor(model: Model, { metric, subject }: Measure): BoundedEstimate | null {
+  if (metric !== 'availability' && metric !== 'nines' && metric !== 'downtime') return null
+  const s = model.scenario.services.findIndex(({ id }) => id === subject)
+  const ofPart = (one: Model): BoundedEstimate => partBounds(one, subject)
+  const u = s < 0 ? overPageDelays(model, ofPart(model), ofPart) : serviceBounds(model, s)
+  if (metric === 'availability') return u
+  if (metric === 'nines')
+    return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
+  const year = yearLength(model.scenario.calendar) * (1 - (s < 0 ? 0 : model.excluded(s).value))
+  return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
 }
 
 /** Metrics that follow from shares of time and rates of outages. */
@@ -170,10 +174,12 @@ function held(
   threshold: number,
   unit: Unit,
 ): { readonly verdict: Verdict; readonly why: string } {
-  const holds = keeps(unit, op)
-  const ends = [holds(low, threshold), holds(high ?? (unit === 'share' ? 1 : Infinity), threshold)]
-  if (ends[0] !== ends[1]) return { verdict: 'unknown', why: `${because} decide; use \`nines run\`` }
+  const { verdict } = decide(
+    { unit, op, threshold },
+    { formula: { low, high: high ?? (unit === 'share' ? 1 : Infinity) } },
+  )
+  if (verdict === 'unknown') return { verdict, why: `${because} decide; use \`nines run\`` }
   const exact = low === high
-  if (ends[0]) return { verdict: 'pass', why: exact ? 'exact' : `also with ${because} at their worst` }
-  return { verdict: 'fail', why: exact ? 'exact' : `even with ${because} at their best` }
+  if (verdict === 'pass') return { verdict, why: exact ? 'exact' : `also with ${because} at their worst` }
+  return { verdict, why: exact ? 'exact' : `even with ${because} at their best` }
 }

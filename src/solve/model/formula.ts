@@ -28,7 +28,7 @@ export interface Formula {
 }
 
 /** One metric by formula, without the importances and advice of a whole solution. Null if there is no formula. */
-export function formulaFor(whole: Model, measure: Measure): Formula | null {
+export function formulaFor(whole: Model, measure: Measure, isSettled = startsSettled): Formula | null {
   const model = measure.unplanned ? new UnplannedModel(whole.scenario, whole.tuning, {}, whole.cache) : whole
   if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
   const isPaged = pageWaitsOf(model.scenario).length > 0
@@ -39,7 +39,7 @@ export function formulaFor(whole: Model, measure: Measure): Formula | null {
     if (found === null || !Number.isFinite(found.value)) return null
     return {
       value: found.value,
-      exact: found.exact && !isPaged && startsSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
+      exact: found.exact && !isPaged && isSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
     }
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
@@ -135,9 +135,12 @@ function ofPart(model: Model, subject: string): Formula | null {
 }
 
 /** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
-function startsSettled({ scenario, components, calendar }: Model): boolean {
-  if (calendar.size > 0 || components.some(({ meanDown }) => meanDown === Infinity)) return false
-  const laws = lifetimesOf(scenario)
+const startsSettled = (model: Model): boolean => model.calendar.size === 0 && hasSettledParts(model)
+
+/** The same apart from the calendar, which gives each trial its own number of windows. */
+export function hasSettledParts({ scenario, written, components }: Model): boolean {
+  if (components.some(({ meanDown }) => meanDown === Infinity)) return false
+  const laws = lifetimesOf(written)
   if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))
   const deliveries = (scenario.spares ?? []).map(({ restock }) => mean(restock))
   const times = [...components.map(({ meanDown }) => meanDown), ...deliveries]

@@ -44,6 +44,7 @@ import {
   shardsDownBounds,
   solvedDurability,
   UnplannedModel,
+  wideBoundsOf,
 } from '../model/index.js'
 import { type Effort, effortsOf } from './efforts.js'
 import { solvedUnplanned } from './unplanned.js'
@@ -142,6 +143,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft }: Asked):
     leftOut: leftOutOf(model, s, topEvent),
     ...(overcount > 0 && { range: { low: Math.max(0, unavailability - overcount), high: unavailability } }),
     ...figuresOfGroups(model, s, topEvent),
+    ...(isListed && wideBoundsOf(model, s, topEvent)),
     failover: failoverOf(model, s, year),
     ...(unelectable !== null && { unreplaced: { unavailability: unelectable.estimate, most: unelectable.most } }),
     degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),

@@ -11,7 +11,6 @@ name: My first shop
 
 # Each trial simulates one year of failures and repairs.
 horizon: 1y
-trials: 300
 
 # mtbf is the mean time between failures, mttr the mean time
 # to repair. A zone that fails takes its nodes with it.

@@ -193,6 +193,7 @@ async function studies(
           ...study(options, environment, file),
           ...wanted,
           store,
+          onStart: events => warnOfLongRun(scenario, events, options, environment),
           onProgress,
           onTurn,
           stop,
@@ -207,6 +208,20 @@ async function studies(
   }
   const incomplete = results.length < scenarios.length || results.some(result => result.trials.incomplete)
   return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
+}
+
+/** So many events take a minute or more on one thread. */
+const EVENTS_OF_MINUTE = 40_000_000
+
+/** Whoever has stated a number of trials knows how to lower it. */
+function warnOfLongRun(scenario: Scenario, events: number, options: RunOptions, environment: Environment): void {
+  const isDefault = options.trials === undefined && scenario.trials === scenario.defaultTrials
+  const minutes = events / EVENTS_OF_MINUTE / workersOf(environment, options.workers)
+  if (!isDefault || options.quiet || (options.precision ?? scenario.precision) > 0 || minutes < 2) return
+  const fewer = Math.max(2, Math.floor(scenario.trials / minutes / 4))
+  environment.stderr.write(
+    `note: ${scenario.trials} trials will take minutes; --trials ${fewer} gives a first answer sooner\n`,
+  )
 }
 
 function study(options: RunOptions, environment: Environment, file: string): StudyOptions {

@@ -42,8 +42,15 @@ export function shade({ paint }: Page, verdict: Headline['verdict']): (text: str
 }
 
 /** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
-export function verdictLine(verdict: Headline['verdict'], text: string, options: TextOptions): string {
+export function verdictLine(
+  verdict: Headline['verdict'],
+  text: string,
+  options: TextOptions,
+  isPartial = false,
+): string {
   const page = new Page(options)
-  page.addLine(`${shade(page, verdict)(wordOf({ verdict }))}  ${page.safe(text)}`)
+  page.addLine(
+    `${shade(page, isPartial ? 'unknown' : verdict)(wordOf({ verdict, ...(isPartial && { isPartial }) }))}  ${page.safe(text)}`,
+  )
   return page.toString()
 }

@@ -4,11 +4,13 @@ import {
   type ExpectationResult,
   INFINITE_LATENCY,
   isAboutData,
+  isDecidedByFormula,
   traitsOf,
   type Verdict,
 } from '../../index.js'
 import { A_YEAR, countIn } from './data-loss.js'
 import { durabilityInterval } from './durability.js'
+import { exactly } from './exact.js'
 import { firstOutageInterval, reliabilityInterval } from './first-outage.js'
 import {
   atLeast,
@@ -25,8 +27,19 @@ import {
 
 /** The observed value in the unit of the expectation: `99.984% (95% CI 99.981–99.987)`. */
 export function observed(e: ExpectationResult): string {
+  if (isDecidedByFormula(e)) return `${inUnit(exactly(e.formula!), e)} (exact formula)`
   const value = e.observed === null ? 'too little data' : inUnit(e.observed, e)
   return e.failedShare ? `${value}; ${shareText(e.failedShare)} failed` : value
+}
+
+/** The other figure of a target that has an exact formula. */
+export function formulaLines(e: ExpectationResult): string[] {
+  if (e.formula === undefined || e.observed === null) return []
+  return [
+    isDecidedByFormula(e)
+      ? `the simulation gives ${inUnit(e.observed, e)}`
+      : `the formula gives ${inUnit(exactly(e.formula), e)}`,
+  ]
 }
 
 /** The time until a page, where it may not come at all. */
@@ -78,7 +91,7 @@ function excess(e: ExpectationResult): string {
   if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY) return 'too many incidents have no page'
   if (e.threshold === 0 && e.op === '<=' && isAboutData(e)) return ''
   if (e.observed === null || e.threshold === 0) return e.why
-  const ratio = e.observed.value / e.threshold
+  const ratio = (e.formula ?? e.observed.value) / e.threshold
   if (e.unit === 'unavailability') return `${factor(ratio)} times the allowed ${SPENT[e.metric] ?? 'downtime'}`
   return e.op.startsWith('<') && e.unit !== 'nines' ? `${factor(ratio)} times what is allowed` : e.why
 }

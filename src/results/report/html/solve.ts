@@ -119,15 +119,17 @@ function figuresOf(service: SolvedService, result: SolveResult): Content {
     return found?.verdict === 'not-solved' ? undefined : found && { ...found, verdict: found.verdict }
   }
   const exactness =
-    leftOut.length > 0
-      ? 'without causes that have no formula'
-      : service.range !== undefined
-        ? service.readsOf === undefined
-          ? 'waits or dormancy are estimated'
-          : 'an estimate'
-        : total > unavailability
-          ? 'failovers are estimated'
-          : 'exact in the long run'
+    service.wideBounds !== undefined
+      ? 'a range by formulas; nines run gives a figure'
+      : leftOut.length > 0
+        ? 'without causes that have no formula'
+        : service.range !== undefined
+          ? service.readsOf === undefined
+            ? 'waits or dormancy are estimated'
+            : 'an estimate'
+          : total > unavailability
+            ? 'failovers are estimated'
+            : 'exact in the long run'
   const [cause] = causeGroups(asCausesOfRun(service))
   const failovers = failover !== null && failover.perYear > 0 && failover
   const durable = targetOn('durability')

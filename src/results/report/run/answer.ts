@@ -3,13 +3,22 @@ import {
   isAbout,
   isAboutData,
   type Note,
+  operand,
   promisesAvailability,
   type RunResult,
   type ServiceResult,
+  shellCommand,
   type WorkloadResult,
 } from '../../index.js'
-import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
-import { observed, shortfall } from '../format/expectation.js'
+import {
+  type Blocks,
+  type Brief,
+  type ExpectationRow,
+  type Fact,
+  factsBlock,
+  type ReportFormat,
+} from '../document/blocks.js'
+import { formulaLines, observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
 import { byUrgency, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsText, withFewPasses } from './brief.js'
@@ -37,7 +46,8 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
   const plain = format === 'html' ? entries.map(({ row }) => row) : explained(entries, { result, format, details })
   const rows = plain.map((row, i) => {
-    const lines = entries[i].target === undefined ? [] : firstOutageLines(entries[i].target)
+    const { target } = entries[i]
+    const lines = target === undefined ? [] : [...formulaLines(target), ...firstOutageLines(target)]
     return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))
@@ -58,9 +68,22 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       others !== '' && factsBlock([{ label: 'no target', value: others }]),
+      format !== 'html' && factsBlock(decidingCommand(result)),
     ],
     brief: { notes: result.notes.filter(note => isUrgent(note, shown, result)), closing: closingOf(result) },
   }
+}
+
+/** The one command that would decide all targets that more trials can decide. */
+function decidingCommand({ expectations, trials, scenario }: RunResult): Fact[] {
+  const more = Math.max(0, ...expectations.map(({ moreTrials }) => moreTrials ?? 0))
+  if (more === 0 || trials.incomplete) return []
+  // Two digits, rounded up.
+  let unit = 1
+  while (trials.done + more > 100 * unit) unit *= 10
+  const count = Math.ceil((trials.done + more) / unit) * unit
+  const command = shellCommand(['nines', 'run', operand(scenario.file), '--trials', `${count}`, ...scenario.options])
+  return [{ label: 'to decide', value: `run ${counted(count, 'trial')}:`, command }]
 }
 
 /** A service and a workload may have the same name, so the metric decides. */
@@ -174,7 +197,16 @@ function othersOf(result: RunResult, shown: ReadonlySet<Subject>): string[] {
     })
 }
 
+/** Notes on what the intervals may lack. The verdicts allow for all of it, and an open target names its own reason. */
+const DOUBTS = ['R401', 'R402', 'R403', 'R413', 'R441']
+/** Why the trials or side runs may be unable to decide a target. */
+const OF_OPEN_TARGETS = ['R415', 'R504']
+
 function isUrgent({ code, severity, services }: Note, shown: ReadonlySet<Subject>, result: RunResult): boolean {
+  const { expectations } = result
+  if (expectations.length > 0 && DOUBTS.includes(code)) return false
+  if (expectations.length > 0 && OF_OPEN_TARGETS.includes(code) && expectations.every(one => one.verdict !== 'unknown'))
+    return false
   if (severity === 'note' && !QUALIFYING.includes(code)) return false
   if (severity === 'warning' && restsOnOthers(shown, result)) return true
   const ids = [...shown].map(subject => (isWorkload(subject) ? subject.service : subject.id))

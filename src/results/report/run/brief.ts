@@ -66,13 +66,19 @@ export function targetsText(all: readonly { readonly verdict: Verdict | 'not-sol
 }
 
 /** The last line of several reports. Without it the screen would end with the verdict of the last file alone. */
-export function totalLine(verdicts: readonly Verdict[], refused: number, options: TextOptions): string {
+export function totalLine(
+  verdicts: readonly Verdict[],
+  refused: number,
+  options: TextOptions,
+  hasPartial = false,
+): string {
   if (verdicts.length + refused < 2 || verdicts.length === 0) return ''
   const count = (verdict: Verdict): number => verdicts.filter(one => one === verdict).length
   const counts = { 'not read': refused, failed: count('fail'), undecided: count('unknown'), passed: count('pass') }
   const parts = Object.entries(counts).flatMap(([word, n]) => (n === 0 ? [] : [`${grouped(n)} ${word}`]))
   const text = `${grouped(verdicts.length + refused)} scenarios: ${parts.join(', ')}`
-  return `\n${verdictLine(refused > 0 ? 'error' : worst(verdicts), text, options)}`
+  const verdict = refused > 0 ? 'error' : worst(verdicts)
+  return `\n${verdictLine(verdict, text, options, hasPartial && verdict === 'pass')}`
 }
 
 /** The first items that fit into `columns`, and the number of the others: `edge 99.9%, db 99.99% and 3 more`. */

@@ -13,6 +13,9 @@ export function withExactFigures(result: RunResult): RunResult {
     ...result,
     services: result.services.map(one => ({
       ...printed(withForcedFigures(one)),
+      ...(one.formula !== undefined && {
+        unavailability: withoutInterval({ ...one.unavailability, value: one.formula }),
+      }),
       ...(one.unplanned && { unplanned: printed(one.unplanned) }),
     })),
     expectations: result.expectations.map(one =>

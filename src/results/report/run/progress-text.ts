@@ -13,6 +13,8 @@ export interface ProgressFacts {
   readonly simulated: number
   /** Relative half-width at which the study ends early; 0 for never. */
   readonly precision: number
+  /** True while the run goes on for an open target. It may then end before `asked`. */
+  readonly isContinued?: boolean
   readonly unavailability: Estimate | null
 }
 
@@ -27,7 +29,8 @@ export function progressLine(
   const u = p.unavailability
   const parts = [
     forTerminal(label),
-    `${grouped(p.done)}/${p.precision > 0 ? glyphs.atMost : ''}${grouped(p.asked)} trials`,
+    `${grouped(p.done)}/${p.precision > 0 || p.isContinued ? glyphs.atMost : ''}${grouped(p.asked)} trials`,
+    p.isContinued ? 'still undecided' : '',
     interval(u, glyphs),
     remaining(p, u, seconds),
     speed(p.simulated, seconds),
@@ -53,7 +56,7 @@ function remaining(p: ProgressFacts, u: Estimate | null, seconds: number): strin
   const needed = trialsNeeded(p, u)
   if (p.done === 0 || p.done >= p.asked || needed === null) return ''
   const left = Math.max(1, Math.round((seconds / p.done) * Math.max(0, needed - p.done)))
-  return `${formatDuration(left * 1e6)} left`
+  return `${p.isContinued ? 'at most ' : ''}${formatDuration(left * 1e6)} left`
 }
 
 /**

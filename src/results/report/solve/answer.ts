@@ -79,6 +79,7 @@ export function budgetText(service: SolvedService, result: SolveResult): string 
   const targets = shownTargets(result.expectations, [service]).filter(e => e.subject === id && promisesAvailability(e))
   const allowed = Math.min(...targets.map(({ threshold }) => threshold))
   if (targets.length === 0 || allowed === 0) return ''
+  if (service.wideBounds !== undefined) return `with an error budget of ${duration(allowed * periodOf(result).length)}`
   const share = total > allowed ? `${factor(total / allowed)} times` : `${percent(total, allowed)} of`
   return `${share} the error budget of ${duration(allowed * periodOf(result).length)}`
 }
@@ -195,6 +196,9 @@ function explanationOf(
       [down, budgetText(service, result)].filter(Boolean).join(', '),
       ...(joined.length <= COLUMNS - 6 ? [joined] : often),
       waitingText(service),
+      service.wideBounds && result.verdict !== 'unknown'
+        ? 'formulas give only this range; `nines run` gives a figure'
+        : '',
       service.shardsDown
         ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(service.shardsDown, periodOf(result))
         : '',

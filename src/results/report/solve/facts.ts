@@ -1,10 +1,13 @@
+import { pow } from '../../../base/numerics/index.js'
 import { formatAvailability, formatNines, nines } from '../../../base/units/index.js'
 import {
+  areWide,
   type Change,
   countsWrites,
   type GroupImportance,
   isAbout,
   isAboutFirstOutage,
+  type MetricBounds,
   type SolvedExpectation,
   type SolvedService,
 } from '../../index.js'
@@ -60,17 +63,26 @@ const mayUnderflow = (components: SolvedService['components']): boolean =>
 const aboutOf = ({ total, unavailability, range }: SolvedService): string =>
   total > unavailability || range !== undefined ? 'about ' : ''
 
+const boundsText = ({ low, high }: MetricBounds): string =>
+  `${availabilityAfter(high)} to ${low === 0 ? '100%' : availabilityAfter(low)}`
+
 /** `at most about 99.95%`: the qualification says what the formulas estimate or leave out. */
 export function shortAvailability(service: SolvedService): string {
-  const { total, leftOut, components, range } = service
+  const { total, leftOut, components, range, wideBounds } = service
+  if (wideBounds !== undefined) return boundsText(wideBounds)
   if (total === 0)
     return leftOut.length > 0 || range !== undefined ? 'no formula' : mayUnderflow(components) ? UNDERFLOW : '100%'
   return `${leftOut.length > 0 ? 'at most ' : aboutOf(service)}${availabilityAfter(total)}`
 }
 
 /** `at least 26m 33s a month` */
-export const downtimeText = (service: SolvedService, { length, text }: Period): string =>
-  `${service.leftOut.length > 0 ? 'at least ' : aboutOf(service)}${duration(service.total * length)} ${text}`.trimEnd()
+export function downtimeText(service: SolvedService, { length, text }: Period): string {
+  const { total, leftOut, wideBounds } = service
+  const time = wideBounds
+    ? `${duration(wideBounds.low * length)} to ${duration(wideBounds.high * length)}`
+    : `${leftOut.length > 0 ? 'at least ' : aboutOf(service)}${duration(total * length)}`
+  return `${time} ${text}`.trimEnd()
+}
 
 /** `62% of the downtime is spent waiting for a person or a spare`; empty if nothing waits. */
 export const waitingText = ({ waiting, range }: SolvedService): string =>
@@ -126,6 +138,8 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
 function availabilityFacts(service: SolvedService): Fact[] {
   const { unavailability, total, leftOut, components, range } = service
   const label = 'availability'
+  if (service.wideBounds !== undefined)
+    return [{ label, value: `${boundsText(service.wideBounds)} · \`nines run\` gives a figure` }]
   if (leftOut.length > 0) {
     const bound = `at most ${aboutOf(service)}${availabilityOf(total)}`
     const value = total === 0 ? 'no bound: every cause of downtime is left out' : bound
@@ -191,6 +205,11 @@ export function solvedText(e: SolvedExpectation): string {
   )
 }
 
+function hasWideBounds({ low, high, unit, metric }: SolvedExpectation): boolean {
+  if (low === null || high === null || !isAbout(metric, 'uptime')) return false
+  return unit === 'nines' ? areWide(pow(10, -high), pow(10, -low)) : areWide(low, high)
+}
+
 function valueText(e: SolvedExpectation): string {
   if (e.observed === null) return 'not solved'
   if (e.metric === 'durability')
@@ -199,7 +218,7 @@ function valueText(e: SolvedExpectation): string {
   if (e.low === 0 && e.high !== null && e.high > 0 && isAboutFirstOutage(e)) return `at most ${inUnit(e.high, e)}`
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
-    if (e.verdict !== 'unknown' || e.low === null || e.high === null)
+    if ((e.verdict !== 'unknown' && !hasWideBounds(e)) || e.low === null || e.high === null)
       return `${e.low === e.high ? '' : 'about '}${inUnit(e.observed, e)}`
     const [from, to] = e.unit === 'unavailability' ? [e.high, e.low] : [e.low, e.high]
     return `${inUnit(from, e)} to ${inUnit(to, e)}`

@@ -14,7 +14,14 @@ export function withLeadingSolutions(result: SolveResult): SolveResult {
   const services = result.services.map((service): ShownService => {
     const { id, unplanned, total, outages } = service
     if (unplanned === undefined || 'whole' in service || !isUnplannedFirst(targets, id)) return service
-    const { advice: _, changesTruncated: __, monthsBroken: _months, firstOutage: _first, ...rest } = service
+    const {
+      advice: _,
+      changesTruncated: __,
+      monthsBroken: _months,
+      firstOutage: _first,
+      wideBounds: _bounds,
+      ...rest
+    } = service
     return { ...rest, ...unplanned, outages: unplanned.total === total ? outages : null, whole: service }
   })
   return { ...result, services }
@@ -27,7 +34,7 @@ export function solvedMaintenanceFacts(service: ShownService, period: Period): F
   const planned = (whole.total - unplanned.total) / (1 - unplanned.total)
   const other =
     service.whole === undefined
-      ? `without it ${shortAvailability({ ...service, ...unplanned })}`
+      ? `without it ${shortAvailability({ ...service, wideBounds: undefined, ...unplanned })}`
       : `not counted above; with it ${shortAvailability(whole)}`
   return [{ label: 'maintenance', value: `${duration(planned * period.length)} ${period.text}; ${other}` }]
 }

@@ -47,7 +47,10 @@ export function renderSolutions(
   if (format === 'markdown') return results.map(renderSolveMarkdown).join('\n')
   if (quiet) return results.map(result => renderSolveVerdict(result, look)).join('')
   const verdicts = results.map(({ verdict }) => verdict)
-  return results.map(result => renderSolveText(result, look)).join('\n\n') + totalLine(verdicts, refused, look)
+  return (
+    results.map(result => renderSolveText(result, look)).join('\n\n') +
+    totalLine(verdicts, refused, look, results.some(isPartial))
+  )
 }
 
 export function renderSolveText(result: SolveResult, options: TextOptions = {}): string {
@@ -74,7 +77,12 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
     cause && `${percent(cause.downtime, 1)} caused by: ${cause.label}`,
     open > 0 && `${open} of ${result.expectations.length} not solved`,
   ]
-  return verdictLine(verdictOf(result), `${result.scenario.name}  ${parts.filter(Boolean).join('; ')}`, options)
+  return verdictLine(
+    verdictOf(result),
+    `${result.scenario.name}  ${parts.filter(Boolean).join('; ')}`,
+    options,
+    isPartial(result),
+  )
 }
 
 /**
@@ -116,6 +124,8 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
     reproduce,
   }
 }
+
+const isPartial = (result: SolveResult): boolean => uncheckedText(result) !== ''
 
 /** A pass does not cover the targets without a formula, and must not be read as if it did. */
 function uncheckedText({ verdict, expectations: all }: SolveResult): string {

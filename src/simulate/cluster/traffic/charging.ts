@@ -32,8 +32,20 @@ function ownErrors({ causes, scenario: { services } }: Plan, s: ServiceIndex, me
   return causes.length + requestCauses.length + s + (standsOut ? (member + 1) * services.length : 0)
 }
 
+/** Causes of timeouts in which no queue was long. Stored trials name causes by number, so these come after all others. */
+const slowCauses: readonly Cause[] = [
+  { id: 'service-time', label: 'long service times' },
+  { id: 'network-latency', label: 'network latency' },
+]
+
+function firstSlowCause(plan: Plan): number {
+  const { services, nodes } = plan.scenario
+  return ownErrors(plan, 0) + (nodes.length + 1) * services.length
+}
+
 /** Returns the cause of a failed request by its number. */
 export function causeOfRequest(plan: Plan, cause: number): Cause {
+  if (cause >= firstSlowCause(plan)) return slowCauses[cause - firstSlowCause(plan)]
   if (cause < ownErrors(plan, 0)) return plan.causes[cause] ?? requestCauses[cause - plan.causes.length]
   const { services, nodes } = plan.scenario
   const place = cause - ownErrors(plan, 0)
@@ -46,7 +58,7 @@ export function causeOfRequest(plan: Plan, cause: number): Cause {
 /**
  * Charges a failed request to the most direct cause. The order is: faults that affect the member it was last sent to;
  * the causes of an outage of its service or of a dependency; faults of other members, whose work this member had to do;
- * a lost message; and otherwise overload. If a call to another service made it fail or delayed it, the cause of that
+ * a lost message; and otherwise what took the time. If a call to another service made it fail or delayed it, the cause of that
  * call counts.
  */
 export function chargeFailure(world: World, request: RequestState, error: string): void {
@@ -111,8 +123,20 @@ export function setsOf(world: World, request: RequestState, error: string): Char
   if (error === 'no-backend' && state.partial?.failing !== undefined) return [state.partial.failing]
   if (error === 'no-backend')
     return sharedBy([service.errors === undefined ? falseSuspicion(world.plan) : ownErrors(world.plan, s)])
-  const isLost = request.lost || lostCopy(request)
-  return sharedBy([isLost && withoutAnswer.has(error) ? messageLoss(world.plan) : overload(world.plan)])
+  if (!withoutAnswer.has(error)) return sharedBy([overload(world.plan)])
+  return sharedBy([request.lost || lostCopy(request) ? messageLoss(world.plan) : slowestStep(world, request)])
+}
+
+/** Returns the cause number of what took the most time of the last attempt: a queue, its own work or the network. */
+function slowestStep({ plan, now }: World, request: RequestState): number {
+  // Messages to the process of a log have no times of their own.
+  if (request.queued || request.ask > 0) return overload(plan)
+  const [arrived, began, served] = [request.arrivedAt, request.beganAt, request.servedAt].map(time =>
+    time >= request.sentAt ? time : now,
+  )
+  const [network, queue, work] = [arrived - request.sentAt + (now - served), began - arrived, served - began]
+  if (queue >= Math.max(network, work)) return overload(plan)
+  return firstSlowCause(plan) + (work >= network ? 0 : 1)
 }
 
 /** Of a service with a log, `member` is the last member that the client asked, and `last` is not set. */

@@ -61,6 +61,7 @@ export function onRequest(world: World, event: EventView): void {
   // The entry of an abandoned attempt may belong to another request by now.
   if (order === null && request.serial === serial) {
     request.connected = true
+    request.arrivedAt = world.now
     if (request.connect >= 0) stopConnecting(world, request)
     job.demand = request.demand
     request.demand = -1
@@ -145,6 +146,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
     else free(world, target, done)
     return startCalls(world, s, target.member, job)
   }
+  if (world.state.requests[r].serial === serial) world.state.requests[r].servedAt = world.now
   free(world, target, done)
   if (job.order !== null && isAble) handOver(world, s, job, job.order)
   else if (isReplicated && isAble) beginRound(world, r, serial, where)

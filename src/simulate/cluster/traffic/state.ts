@@ -197,6 +197,10 @@ export interface RequestState {
   /** Whether the connection of the attempt is established. */
   connected: boolean
   sentAt: number
+  /** When an attempt last reached its member, got a slot and was served. Times before `sentAt` are of earlier ones. */
+  arrivedAt: number
+  beganAt: number
+  servedAt: number
   member: number
   /** The member that the request was last sent to, or -1, and whether the network lost that message or its answer. */
   last: number

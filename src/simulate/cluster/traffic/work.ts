@@ -29,6 +29,8 @@ function work(world: World, target: RouteTarget, job: Job): void {
   if (job.task !== null && !takeTask(world, target, job, job.task)) return
   scheduleEnd(world, target, job)
   job.began = world.now
+  const request = world.state.requests[job.request]
+  if (request.serial === job.serial && job.called === undefined) request.beganAt = world.now
   append(target.backend.working, job)
   noteStart(world, target.backend)
 }

@@ -2,6 +2,7 @@
 import { type Estimate, isAbout } from '../../../results/index.js'
 import type { Expectation, Measure } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import {
   type ForcedFirst,
@@ -50,7 +51,7 @@ export async function firstEventsPass(
         )
         .every(({ result }) => result.verdict !== 'unknown')
     try {
-      const found = await forceFirst(pass, target, effortFor(precision), decidesAll)
+      const found = await forceFirst(pass, target, effortFor(precision, trialCount(study.trials)), decidesAll)
       const seen = measured(study, { ...target, level: SURE })
       const isAtOdds = typeof found === 'object' && seen !== null && areApart(seen, forcedFirst(study, found, SURE))
       firsts.set(key, isAtOdds ? 'its side runs contradict the trials' : found)

@@ -31,11 +31,17 @@ const PATIENCE = 10
 /** Looking again and again gives a verdict more chances. So the sample stops for one only at this level. */
 export const STRICT = 0.998
 
+/** Fewer trials than this ask for a quick answer, and get fewer side runs in proportion. */
+const FULL_EFFORT = 20
+
 /** @param requested the requested relative half-width, or 0 */
-export const effortFor = (requested: number): { readonly precision: number; readonly mostWork: number } =>
+export const effortFor = (
+  requested: number,
+  trials = FULL_EFFORT,
+): { readonly precision: number; readonly mostWork: number } =>
   requested > 0
     ? { precision: requested, mostWork: PATIENCE * MOST_WORK }
-    : { precision: PRECISION.cheap, mostWork: MOST_WORK }
+    : { precision: PRECISION.cheap, mostWork: MOST_WORK * Math.min(1, trials / FULL_EFFORT) }
 
 /**
  * Null if it was stopped.
@@ -69,7 +75,12 @@ function servicesToForce(study: StudyTrials, precision: number): number[] {
   const isWanted = (s: number): boolean =>
     (precision > 0 && !(relativeHalfWidth(downShare(study, s, 0.95)) <= precision)) ||
     (wantsFigure && s === leadService(scenario) && outagesSeen(study, s) === 0) ||
-    targetsToForce(study.plan, s).some(target => verdictOn(study, target).result.verdict === 'unknown')
+    // Where only a formula shows that a target is missed, the side runs find the causes.
+    targetsToForce(study.plan, s).some(
+      target =>
+        verdictOn(study, target).result.verdict !== 'pass' &&
+        verdictOn({ ...study, trialsOnly: true }, target).result.verdict === 'unknown',
+    )
   return watchedServices(scenario).filter(s => hasRareOutages(study, s) && isWanted(s))
 }
 
@@ -88,7 +99,7 @@ async function force(
     {
       run: workOf(pass),
       isEnough: sample => whyNot(sample) === null && isEnough(study, s, outagesOf(sample), precision || aimOf(sample)),
-      mostWork: effortFor(precision).mostWork,
+      mostWork: effortFor(precision, trialCount(study.trials)).mostWork,
     },
   )
   const why = whyNot(sample)

@@ -6,8 +6,11 @@ import {
   type DetectionResult,
   type Estimate,
   type ExpectationResult,
+  isAbout,
+  isDecidedByFormula,
   operand,
   type RunResult,
+  type ServiceResult,
   shellCommand,
   version,
   worst,
@@ -24,8 +27,11 @@ import { fidelityOf } from '../run/fidelity.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
 import { sampledResult, windowsResult } from '../sampled/index.js'
+import { levelAt } from '../verdicts/continuation.js'
+import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
 import { verdictOn } from '../verdicts/verdicts.js'
+import { withBatchesNamed, withLooksNamed } from './interval-names.js'
 import { notesOf } from './notes.js'
 import { pagingResult } from './paging-result.js'
 import { queueResults } from './queue-results.js'
@@ -34,16 +40,20 @@ import { serviceResult } from './service-result.js'
 import { callResult, workloadResult } from './traffic-result.js'
 
 /** The options of a study, and how it ended. */
-export interface StudyContext extends Omit<VariedScenario, 'scenario'>, Pick<StudyTrials, 'forced' | 'firsts'> {
+export interface StudyContext
+  extends Omit<VariedScenario, 'scenario'>,
+    Pick<StudyTrials, 'forced' | 'firsts' | 'trialsOnly'> {
   readonly seed: string
   readonly asked: number
   readonly stopped: RunResult['trials']['stopped']
   /** 0 if the number of trials was fixed. */
   readonly precision: number
   readonly file: string
+  /** Present if the run went on after so many trials, with the share of α that each later look has. */
+  readonly continued?: { readonly after: number; readonly errorShare: number }
 }
 
-const level = 0.95
+const LEVEL = 0.95
 
 /** Merges the trials of a study, in order of their numbers, into its result, and checks the expectations. */
 export function collect(
@@ -52,10 +62,13 @@ export function collect(
   context: StudyContext,
   sampled?: { readonly scenario: Scenario } & Pick<StudyTrials, 'sample' | 'drawn'>,
 ): RunResult {
-  const study: StudyTrials = { ...sampled, plan, trials, forced: context.forced, firsts: context.firsts }
+  const { forced, firsts, trialsOnly, continued } = context
+  const study: StudyTrials = { ...sampled, plan, trials, forced, firsts, trialsOnly }
+  const atLook = (level: number): number => (continued ? levelAt(level, continued.errorShare) : level)
+  const level = atLook(LEVEL)
   const { scenario } = plan
   const seen = trials.length > 0
-  const judged = scenario.expectations.map(expectation => verdictOn(study, expectation))
+  const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
   const expectations = judged.map(({ result }) => result)
   const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
@@ -74,6 +87,17 @@ export function collect(
     const load = countsFailed(e.metric) ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
     return load === undefined ? e : { ...e, failedShare: load.unavailability.value }
   }
+  const withFormula = (service: ServiceResult): ServiceResult => {
+    const target = scenario.expectations.find(
+      (one, i) =>
+        one.subject === service.id &&
+        isAbout(one.metric, 'uptime') &&
+        !one.unplanned &&
+        isDecidedByFormula(expectations[i]),
+    )
+    const formula = target && formulaOn(study, { ...target, metric: 'availability' }).formula
+    return formula === undefined ? service : { ...service, formula: formula.value }
+  }
   const result: RunResult = {
     format: 'nines.run/1',
     version,
@@ -84,12 +108,13 @@ export function collect(
       incomplete: context.stopped === 'interrupted',
       stopped,
       ...(areBatches(trials) && { batches: trials.length }),
+      ...(continued && { continuedAfter: continued.after }),
     },
     fidelity: fidelityOf(study, context.timeOnly),
     ...(isScripted(plan) && { scripted: true }),
     verdict: verdictOf(expectations),
     expectations: expectations.map(withFailed),
-    services: seen ? scenario.services.map((_, s) => serviceResult(study, s, level)) : [],
+    services: seen ? scenario.services.map((_, s) => withFormula(serviceResult(study, s, level))) : [],
     nodes: seen
       ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, ofNodes[n], nodeFailures[n]))
       : [],
@@ -102,25 +127,14 @@ export function collect(
     ...(plan.sampling !== null && seen && { sampled: windowsResult(scenario, trials) }),
     ...(calls.length > 0 && { calls }),
     ...(seen && queueResults(study)),
-    notes: seen ? notesOf(study, level, { leftOut: context.leftOut, precision: missed, judged }) : [],
+    notes: seen ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }
-  return trials.length < result.trials.done ? withBatchesNamed(result, trials.length) : result
-}
-
-/** An interval takes a batch for a trial, and its `method` counts them as such. All trials together are always more. */
-function withBatchesNamed<T>(value: T, batches: number): T {
-  if (Array.isArray(value)) return value.map(item => withBatchesNamed(item, batches)) as T
-  if (typeof value !== 'object' || value === null) return value
-  const named = (method: string): string =>
-    method.replace(/(\d+) trials/g, (words, count) => (Number(count) <= batches ? `${count} batches of trials` : words))
-  const entries = Object.entries(value).map(([key, field]) => [
-    key,
-    key === 'method' && typeof field === 'string' ? named(field) : withBatchesNamed(field, batches),
-  ])
-  return Object.fromEntries(entries)
+  const named = trials.length < result.trials.done ? withBatchesNamed(result, trials.length) : result
+  const levels = [LEVEL, ...scenario.expectations.map(target => target.level)]
+  return continued ? withLooksNamed(named, new Map(levels.map(one => [atLook(one), one]))) : named
 }
 
 /** The worst verdict; `pass` without expectations. */
@@ -162,9 +176,11 @@ function detection({ plan, trials }: StudyTrials, d: number): DetectionResult {
 }
 
 /** The command that reproduces a study. For an interrupted study it asks for the number of completed trials. */
-function reproductionCommand({ file, seed, asked, stopped, precision, options }: StudyContext, done: number): string {
+function reproductionCommand(context: StudyContext, done: number): string {
+  const { file, seed, asked, stopped, precision, options, continued } = context
   const trials = stopped === 'interrupted' && done > 0 ? done : asked
-  const words = ['nines', 'run', operand(file), '--seed', seed, '--trials', String(trials)]
+  const words = ['nines', 'run', operand(file), '--seed', seed]
+  if (continued === undefined || stopped === 'interrupted') words.push('--trials', String(trials))
   if (precision > 0 && stopped !== 'interrupted') words.push('--precision', `${inPercent(precision)}%`)
   return shellCommand([...words, ...options])
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
 import { controllersOf, type Scenario, type Service } from '../../../scenario/index.js'
@@ -8,6 +9,7 @@ import { initialTransientOf } from '../estimates/initial-transient.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { forcedOf } from '../forced/index.js'
 import { failingOfService } from '../metrics/determined.js'
+import { heavyTailOf } from '../metrics/heavy-tails.js'
 import { strikesByChance } from '../metrics/timing-of-faults.js'
 import { fidelityNotes } from '../run/fidelity.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
@@ -16,7 +18,6 @@ import { sampleNotes, windowNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/verdicts.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
-import { heavyTails } from './heavy-tails.js'
 import { unrepairedNotes } from './paging-result.js'
 import { unseenNotes } from './unseen-notes.js'
 
@@ -51,6 +52,19 @@ export function notesOf(study: StudyTrials, level: number, { leftOut, precision,
     ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
     ...(study.plan.sampling === null ? [] : windowNotes(study.trials)),
   ]
+}
+
+/** One warning for each heavy tail, with the services that it takes down. */
+function heavyTails(study: StudyTrials): Note[] {
+  const all = study.plan.scenario.services.flatMap(({ id }, s) => {
+    const tail = heavyTailOf(study, s)
+    return tail === null ? [] : [{ id, what: tail.what }]
+  })
+  return [...groupBy(all, ({ what }) => what)].map(([what, alike]) => {
+    const services = alike.map(({ id }) => id)
+    const message = `${services.join(', ')}: ${what} have a heavy tail, so the true downtime may be above the confidence interval`
+    return { ...warning('R401', message), services }
+  })
 }
 
 function roughBounds({ plan }: StudyTrials): Note[] {

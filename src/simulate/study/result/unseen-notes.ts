@@ -5,8 +5,8 @@ import { controllersOf, type Scenario, timetablesOf } from '../../../scenario/in
 import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, type MissedCause } from '../unseen/index.js'
-import { type JudgedExpectation, largestOf } from '../verdicts/verdicts.js'
+import { exposureOf, largestOf, type MissedCause } from '../unseen/index.js'
+import type { JudgedExpectation } from '../verdicts/verdicts.js'
 
 /** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
 export function unseenNotes(study: StudyTrials, judged: readonly JudgedExpectation[], level: number): Note[] {

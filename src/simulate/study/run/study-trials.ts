@@ -16,6 +16,8 @@ export interface StudyTrials {
   readonly forced?: ForcedServices
   /** The same for metrics of the first loss or outage. */
   readonly firsts?: ForcedFirsts
+  /** True if no formula may decide a target. */
+  readonly trialsOnly?: boolean | undefined
   /** True to use only what was observed, without the failure rates in the scenario. */
   readonly seenOnly?: boolean
   /** True for the confidence intervals of services even where nothing is random. */

@@ -18,6 +18,7 @@ import {
 import type { Plan } from '../../cluster/index.js'
 import { bySize, scheduledByChance } from './by-chance.js'
 import { byWarning } from './by-warning.js'
+import { ofControlledNodes } from './controlled.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
 import type { FaultImpact, Harm } from './harm.js'
@@ -313,6 +314,9 @@ const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
   })
 const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
 
+const controlled = (plan: Plan, places: readonly number[]): MissedCause[] =>
+  ofControlledNodes(plan, timedOf(plan), places, (fault, count) => labelOfEqual(plan, fault, count))
+
 /** The services that a service needs. What harms a primary harms the reads that depend on it. */
 const harmedBy = ({ scenario }: Plan, s: number): number[] =>
   neededBy(scenario, followsPrimary(scenario, s) ? writtenIndex(scenario, s) : s)
@@ -333,6 +337,7 @@ export const causes = {
     ),
     ...bounded(plan, harming(plan, 'downtime', harmedBy(plan, s))),
     ...lateOperations(plan, harmedBy(plan, s), 'downtime'),
+    ...controlled(plan, harmedBy(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */
   shards: listed('shards', (plan, s) =>
@@ -369,6 +374,7 @@ export const causes = {
       ...bounded(plan, [...pools, ...harming(plan, 'downtime', uncalled)]),
       ...overlaps(plan, pools),
       ...lateOperations(plan, asked, 'requests'),
+      ...controlled(plan, asked),
       ...peaksOn(plan.scenario, called),
     ]
   }),

@@ -154,3 +154,6 @@ export function weightOf(exposure: MetricExposure, cause: MissedCause): number {
   if (quantile === 1) return longestOf(exposure, form, cause)
   return form.share?.(cause, target) ?? valuesOf(cause)
 }
+
+export const largestOf = (exposure: MetricExposure, causes: readonly MissedCause[]): MissedCause =>
+  causes.reduce((most, cause) => (weightOf(exposure, cause) > weightOf(exposure, most) ? cause : most))

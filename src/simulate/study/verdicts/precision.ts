@@ -1,6 +1,6 @@
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { inPercent } from '../../../base/units/index.js'
-import { isAbout, isAboutData, type Note } from '../../../results/index.js'
+import { isAboutData, type Note } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -9,10 +9,10 @@ import { forcedOf } from '../forced/index.js'
 import { failingOfService } from '../metrics/determined.js'
 import { measured } from '../metrics/metric-values.js'
 import { unavailability } from '../metrics/unavailability.js'
-import { needsSecondPass } from '../run/second-pass.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
 import { unplannedStudyOf } from '../run/unplanned.js'
 import { exposureOf, isRare, outageKindsOf } from '../unseen/index.js'
+import { awaitsSecondPass } from './continuation.js'
 import { leavesToForcing, targetsToForce } from './needs-forcing.js'
 import { verdictOn } from './verdicts.js'
 
@@ -38,11 +38,10 @@ function awaitsFault(study: StudyTrials, maxTrials: number, forced: readonly Exp
   const { plan, trials } = study
   return plan.scenario.expectations.some(expectation => {
     if (forced.includes(expectation)) return false
-    const { missed, target } = exposureOf(plan, expectation)
+    const { missed } = exposureOf(plan, expectation)
     if (!missed.some(cause => !cause.cutOff && isRare(cause, trialCount(trials)) && !isRare(cause, maxTrials)))
       return false
-    // Sampled requests are known only after the last trial.
-    if (needsSecondPass(plan) && (target.kind === 'workload' || isAbout(expectation.metric, 'balance'))) return true
+    if (awaitsSecondPass(plan, expectation)) return true
     const { result, open } = verdictOn(study, expectation)
     return open?.cutOff === false && trialCount(trials) + (result.moreTrials ?? Infinity) <= maxTrials
   })

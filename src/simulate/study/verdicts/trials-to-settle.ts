@@ -1,8 +1,9 @@
 import { exp, log, normalQuantile, pow } from '../../../base/numerics/index.js'
 import { moreTrialsNeeded } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
-import { type Estimate, isAbout } from '../../../results/index.js'
+import { decide, type Estimate, isAbout } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
+import { metricNamed } from '../../../scenario/variants/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -10,7 +11,8 @@ import { measured } from '../metrics/metric-values.js'
 import { type RareCauses, rareAmong } from '../metrics/rare.js'
 import { commonUnavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, isRare } from '../unseen/index.js'
+import { exposureOf, isRare, type MissedCause, trialsToSee } from '../unseen/index.js'
+import { type RunDoubt, rareCausesOf } from './evidence.js'
 
 /** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
 const power = 0.8
@@ -19,12 +21,41 @@ const ofOtherTime: ReadonlySet<string> = new Set(['degraded', 'shards-down'])
 /** More trials than this are not practical. */
 const mostTrials = 1e9
 
+/** The further trials for an open target with rare causes; undefined if its interval alone tells, null if too many. */
+export function trialsForRareFaults(
+  study: StudyTrials,
+  target: Expectation,
+  doubt?: RunDoubt,
+): number | null | undefined {
+  const rare = rareCausesOf(study, target)
+  const settling = rare.length === 0 ? undefined : trialsToSettle(study, target)
+  if (settling !== undefined || doubt?.cause === undefined) return settling
+  return untilSeen(rare, trialCount(study.trials), asIf => isDecidedIn({ ...study, asIf }, target))
+}
+
+export const isDecidedIn = (study: StudyTrials, target: Expectation): boolean =>
+  decide({ ...target, unit: metricNamed(target.metric).unit }, { interval: measured(study, target) }).verdict !==
+  'unknown'
+
+/** The further trials after which the faults that are still rare leave the verdict alone; null if too many. */
+function untilSeen(rare: readonly MissedCause[], done: number, isDecided: (trials: number) => boolean): number | null {
+  const counts = rare.map(trialsToSee).filter(count => count <= mostTrials)
+  counts.sort((a, b) => a - b)
+  let [few, enough] = [-1, counts.length]
+  while (enough - few > 1) {
+    const middle = Math.floor((few + enough) / 2)
+    if (isDecided(counts[middle] + 1)) enough = middle
+    else few = middle
+  }
+  return enough === counts.length ? null : Math.max(1, counts[enough] - done)
+}
+
 /**
  * Number of further trials until a promise of availability is decided. Common outages are taken from the trials, rare
  * ones from the scenario. A kind stops being rare when ten of its outages are expected. Undefined if no rare outage
  * matters; null if the number would be too large.
  */
-export function trialsToSettle(study: StudyTrials, expectation: Expectation): number | null | undefined {
+function trialsToSettle(study: StudyTrials, expectation: Expectation): number | null | undefined {
   const { metric, threshold } = expectation
   if (!Object.hasOwn(asShare, metric)) return undefined
   const { missed, target } = exposureOf(study.plan, expectation)

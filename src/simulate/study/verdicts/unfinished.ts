@@ -1,8 +1,13 @@
 import { mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import { SECOND } from '../../../base/units/index.js'
-import { longestRequest, type Measure, type Scenario } from '../../../scenario/index.js'
+import { inPercent, SECOND } from '../../../base/units/index.js'
+import { countsFailed, type Estimate } from '../../../results/index.js'
+import { type Expectation, longestRequest, type Measure, type Scenario } from '../../../scenario/index.js'
 import type { RetryTally } from '../../tallies/index.js'
+import { trialCount } from '../estimates/batch.js'
+import { subjectOf } from '../estimates/subject.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import type { RunDoubt } from './evidence.js'
 
 /** Chance leaves the number of arrivals within this many standard deviations. */
 const CHANCE = 4
@@ -10,6 +15,31 @@ const CHANCE = 4
 const USUAL = 0.01
 /** Time-outs within this share of the horizon end enough of the waiting requests to show them as failures. */
 const SHORT = 0.25
+
+/** Requests without an outcome can only make a metric worse. Nothing bounds how much, unless they are few. */
+export function unfinishedDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+  if (study.sample !== undefined) return null
+  const [{ scenario }, { trials }] = [study.plan, study]
+  const { place } = subjectOf(scenario, target)
+  const share = unfinishedShare(
+    scenario,
+    target,
+    () => trials.map(t => t.workloads[place].requests),
+    () => trials.flatMap(t => t.workloads[place].retrying ?? []),
+    trialCount(trials),
+  )
+  if (share === 0) return null
+  // The quantile of a latency stands if the waiting requests fit well above it.
+  const tolerated = countsFailed(target.metric) ? (1 - target.quantile) / 2 : target.threshold / 2
+  // Requests in a back-off have failed an attempt, so they may all fail.
+  const failing = target.metric === 'request-availability' && scenario.workloads[place].backOff !== undefined
+  return {
+    ...before,
+    high: share > tolerated ? Infinity : before.high + (failing ? share : 0),
+    kind: 'unfinished-requests',
+    why: `${share < 0.01 ? inPercent(share, 1) : Math.round(100 * share)}% of the requests still waited at the end; use a longer horizon`,
+  }
+}
 
 /**
  * The share of requests that still waited when the trials ended; 0 unless it is clearly above the usual. They count

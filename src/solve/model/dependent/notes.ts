@@ -65,14 +65,25 @@ export function notesOnGroups(model: Model): Note[] {
     const { times = [], lacks = [] } = approximationsOf(model, topEvent) ?? {}
     const reasons = [...(times.length === 0 ? [] : [`it depends on ${times.join(' and ')}`]), ...lacks]
     const code = reasons.length > 0 ? 'R475' : 'R476'
-    return [{ id, range, code, why: reasons.join('; ') || CUT_SHORT, size: topEvent.components.length }]
+    return [
+      {
+        id,
+        range,
+        code,
+        hasFailovers: model.failoverShare(s) > 0,
+        why: reasons.join('; ') || CUT_SHORT,
+        size: topEvent.components.length,
+      },
+    ]
   })
   return [...groupBy(all, ({ why }) => why).values()].map((alike): Note => {
-    const { id, range, code, why } = alike.reduce((largest, one) => (one.size >= largest.size ? one : largest))
+    const { id, range, code, why, hasFailovers } = alike.reduce((largest, one) =>
+      one.size >= largest.size ? one : largest,
+    )
     const low = `${inPercent(range.low, 2)} %`
     const share = range.high === null ? `at least ${low}` : `${low} to ${inPercent(range.high, 2)} %`
     const names = alike.map(one => one.id).join(', ')
-    const message = `${names}: an estimate, because ${why}; ${id} is down for ${share} of the time; use \`nines run\``
+    const message = `${names}: an estimate, because ${why}; ${id} is down for ${share} of the time${hasFailovers ? ', not counting failovers' : ''}; use \`nines run\``
     return { code, severity: 'note', message }
   })
 }

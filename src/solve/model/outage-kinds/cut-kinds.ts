@@ -1,3 +1,4 @@
+import { sum } from '../../../base/numerics/index.js'
 import { both, never, plus, type ShareAndRate } from './chance.js'
 import type { Failure } from './failures.js'
 import type { Situations } from './situation.js'
@@ -11,6 +12,8 @@ export interface CutKind extends ShareAndRate {
   readonly count: number
   /** Names its parts, if other services may have the same outages. */
   readonly id?: string
+  /** Present if a limit of counting has made it an upper bound that may be far too high. */
+  readonly isRough?: true
 }
 
 /** Finds the kinds for these chances of all components. */
@@ -28,17 +31,21 @@ const mostShared = 3
 /** Sets whose probability is below this share of all others found so far are not extended. */
 const insignificant = 1e-4
 const mostOrbits = 60
+/** A bound on the sets that were not tried is a kind of its own above this share of all others. */
+const notable = 0.01
 
 /**
  * The kinds of minimal cut sets. The unavailability is a polynomial in the probabilities of the parts, each at most
  * once in a term. A set of kinds contributes what it adds beyond its subsets. Sets are never listed: equivalent shared
  * parts are tried once, and nodes are counted.
+ *
+ * Where a limit keeps sets from being tried, each of them counts as an outage.
  */
 export function cutKinds(situations: Situations, shared: readonly Failure[]): CutKind[] {
   const kinds: CutKind[] = []
   const choices = choicesOf(situations.ofNodes)
   const overlaps = overlapsOf(shared)
-  let found = 0
+  let [found, untried] = [0, never]
   let orbits: Orbit[] = [{ down: [], sets: 1, chance: { share: 1, rate: 0 } }]
   for (let depth = 0; ; depth++) {
     for (const orbit of orbits) {
@@ -47,14 +54,32 @@ export function cutKinds(situations: Situations, shared: readonly Failure[]): Cu
         found += kind.share
       }
     }
-    if (depth === mostShared || shared.length <= depth) return kinds
-    const all = orbits
-      .filter(({ down, sets, chance }) => situations.margin(down) > 0 && sets * chance.share > insignificant * found)
+    const open = orbits.filter(({ down }) => situations.margin(down) > 0)
+    const isExtended = ({ sets, chance }: Orbit): boolean =>
+      depth < mostShared && sets * chance.share > insignificant * found
+    const all = open
+      .filter(isExtended)
       .flatMap(orbit => larger(situations, orbit, overlaps))
       .sort((a, b) => b.sets * b.chance.share - a.sets * a.chance.share)
     // A set that is an outage by itself is not extended, and costs little.
     orbits = all.filter(({ down }, i) => i < mostOrbits || situations.margin(down) <= 0)
+    const tried = new Set(orbits)
+    const beyond = open.flatMap(orbit => (isExtended(orbit) ? [] : larger(situations, orbit, overlaps)))
+    for (const { sets, chance } of [...beyond, ...all.filter(orbit => !tried.has(orbit))])
+      untried = plus(untried, chance, sets)
+    if (orbits.length === 0) return withUntried(kinds, untried, shared, situations.isRough)
   }
+}
+
+function withUntried(kinds: CutKind[], untried: ShareAndRate, shared: readonly Failure[], isRough: boolean): CutKind[] {
+  const all = isRough ? kinds.map((kind): CutKind => ({ ...kind, isRough })) : kinds
+  if (untried.share === 0) return all
+  const found = sum(all.map(({ share }) => share))
+  if (untried.share <= notable * found)
+    return all.map(kind => ({ ...kind, ...plus(kind, untried, kind.share / found) }))
+  const parts = [...new Set(shared.map(({ kind }) => kind))].sort((a, b) => a - b)
+  const share = Math.min(1, untried.share)
+  return [...all, { shared: parts, ofNodes: [], count: 0, share, rate: Math.max(0, untried.rate), isRough: true }]
 }
 
 /**

@@ -361,12 +361,22 @@ export class OutageKinds {
     return [...merged.values()]
   }
 
-  /** Where the diagram of redundant services grows too large, the outage of each one counts. That is an upper bound. */
+  /**
+   * Counting is fast, and the diagram of `solve` takes over where it is rough. Where the diagram of redundant services
+   * grows too large, the outage of each one counts. That is an upper bound.
+   */
   #cutFinder(services: readonly number[], measure: ShardMeasure): CutFinder {
     const topEvent = this.#diagramOf(services)
     if (topEvent !== null) return chances => diagramKinds(topEvent, chances, this.#partKinds.ofComponent)
-    const counted = services.filter(s => this.#scenario.services[s].of === undefined)
-    return countedCuts(this.#parts, counted, measure)
+    const onNodes = services.filter(s => this.#scenario.services[s].of === undefined)
+    const count = countedCuts(this.#parts, onNodes, measure)
+    let exact: CompiledTopEvent | null | undefined
+    return chances => {
+      const counted = count(chances)
+      if (!counted.some(({ isRough }) => isRough)) return counted
+      if (exact === undefined) exact = anyDown(this.#scenario, this.#joined.components, onNodes, measure)
+      return exact === null ? counted : diagramKinds(exact, chances, this.#partKinds.ofComponent)
+    }
   }
 
   #label({ shared, ofNodes, count }: CutKind): string {

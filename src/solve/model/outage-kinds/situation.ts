@@ -22,6 +22,8 @@ interface Profile {
 export class Situations {
   /** Kinds of failures that affect a single node. */
   readonly ofNodes: readonly number[]
+  /** Whether a service counts as tolerating fewer failures than it does. */
+  readonly isRough: boolean
   readonly #members: readonly (readonly number[])[]
   readonly #tolerances: readonly Tolerance[]
   readonly #profiles = new Map<number, Profile>()
@@ -30,6 +32,7 @@ export class Situations {
   constructor({ services }: Scenario, { needed, ofNode }: Failures, measure: ShardMeasure = 'any') {
     this.#members = needed.map(s => services[s].members)
     this.#tolerances = needed.map(s => toleranceOf(services[s], measure))
+    this.isRough = this.#tolerances.some(one => one.kind === 'any' && one.isRough === true)
     const kinds = new Set<number>()
     // A node may have thousands of failures, so its key is a number.
     const keys = new Map<string, string>()

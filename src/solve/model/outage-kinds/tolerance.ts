@@ -6,11 +6,11 @@ import type { ShardMeasure } from '../shards/shard-gate.js'
 
 /** The failures that a service tolerates: any number of its members up to a limit, or sets that leave a quorum. */
 export type Tolerance =
-  | { readonly kind: 'any'; readonly most: number }
+  | { readonly kind: 'any'; readonly most: number; readonly isRough?: boolean }
   | { readonly kind: 'some'; readonly serves: (has: (member: number) => boolean) => boolean }
   | { readonly kind: 'shards'; readonly shards: IndependentMembers }
 
-/** With more members, quorums of unequal members are not evaluated set by set. */
+/** With more members, quorums of unequal members are not evaluated set by set. Every member then counts as the worst. */
 const mostSetBySet = 12
 
 export function toleranceOf(service: Service, measure: ShardMeasure): Tolerance {
@@ -37,7 +37,11 @@ function withAwaitedReplicas(service: Service): Tolerance {
   const isPlain = own.kind === 'any' && awaiting.copies === n && firstNeeded(service) === 0
   if (isPlain || n > mostSetBySet) {
     const spare = firstNeeded(service) > 0 ? 0 : awaiting.copies - awaiting.minAcks
-    return { kind: 'any', most: Math.min(own.kind === 'any' ? own.most : n, spare) }
+    return {
+      kind: 'any',
+      most: Math.min(own.kind === 'any' ? own.most : n, spare),
+      isRough: !isPlain || own.isRough === true,
+    }
   }
   const leads = (has: (member: number) => boolean): boolean =>
     own.kind === 'some' ? own.serves(has) : members.filter((_, m) => !has(m)).length <= own.most
@@ -54,12 +58,21 @@ function ofProtocol(service: Service): Exclude<Tolerance, { readonly kind: 'shar
   const [electors, committers] = [countOf(elect, n), countOf(commit, n)]
   if (everyone && electors !== null && committers !== null)
     return { kind: 'any', most: n - Math.max(electors, committers) }
-  if (n > mostSetBySet) return { kind: 'any', most: n - moreThanHalf(n) }
+  if (n > mostSetBySet) {
+    const leaders = members.filter((_, m) => mayLead(service, m)).length
+    return { kind: 'any', most: Math.min(leaders - 1, sparesOf(elect), sparesOf(commit)), isRough: true }
+  }
   return {
     kind: 'some',
     serves: has =>
       members.some((_, m) => has(m) && mayLead(service, m)) && isQuorum(elect, has) && isQuorum(commit, has),
   }
+}
+
+/** A number of failures that a quorum survives, whichever members they strike. */
+function sparesOf(quorum: Quorum): number {
+  if (quorum.kind === 'majority') return quorum.of.length - moreThanHalf(quorum.of.length)
+  return quorum.kind === 'count' ? quorum.of.length - quorum.needed : 0
 }
 
 /** The number of members in a quorum; null if it depends on which members they are. */

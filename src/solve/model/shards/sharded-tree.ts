@@ -9,6 +9,7 @@ import {
   type Gate,
   topProbability,
 } from '../../fault-tree/index.js'
+import type { DownAndUp } from '../shocks/weighted-states.js'
 import { equalVertices } from './equal-events.js'
 import type { BoundedChance } from './member-groups.js'
 import { type MemberFailures, ShardGate, type ShardMeasure } from './shard-gate.js'
@@ -19,6 +20,13 @@ export interface GateOfShards extends Gate {
 }
 
 export const isOfShards = (gate: Gate): gate is GateOfShards => 'shards' in gate
+
+/** Evaluates the tree beside the shards, where its events depend on each other. */
+export interface JointRest {
+  readonly cells: number
+  probability(probabilities: Float64Array): number
+  eachDownAndUp(probabilities: Float64Array): DownAndUp[]
+}
 
 /** Some values of the shared events, with their probability. */
 interface Case extends BoundedChance {
@@ -47,6 +55,7 @@ export class ShardedTree {
   readonly #gates: readonly ShardGate[]
   /** Its events are those of the tree, and then the gates. */
   readonly #rest: Diagram
+  readonly joint: JointRest | null
   /** Events that several gates use, or a gate and the rest. Those of more members come first. */
   readonly #shared: readonly number[]
   /** The gates that use each event. */
@@ -55,14 +64,23 @@ export class ShardedTree {
   #last: { readonly probabilities: Float64Array; readonly chance: BoundedChance } | undefined
   #classes: readonly number[] | null = null
 
-  /** @throws {AnalysisLimitError} if the diagram of the rest grows too large */
-  constructor(tree: FaultTree, limits: AnalysisLimits) {
+  /**
+   * @param jointOf gets the rest, and the events that the shards use. Null if the events of the rest count as independent.
+   * @throws {AnalysisLimitError} if the diagram of the rest grows too large
+   */
+  constructor(
+    tree: FaultTree,
+    limits: AnalysisLimits,
+    jointOf: (rest: FaultTree, ofShards: ReadonlySet<number>) => JointRest | null,
+  ) {
     this.#tree = tree
     this.#limits = limits
     const sharded = tree.gates.filter(isOfShards)
     const failures = sharded.map(gate => failuresOf(tree, gate))
     this.#gates = sharded.map(({ shards }, i) => new ShardGate(shards.service, shards.measure, failures[i]))
-    this.#rest = compileDiagram(withGatesAsEvents(tree, sharded), limits)
+    const rest = withGatesAsEvents(tree, sharded)
+    this.#rest = compileDiagram(rest, limits)
+    this.joint = jointOf(rest, new Set(failures.flat(3)))
     this.#users = tree.events.map(() => [])
     for (const gate of tree.gates) for (const arg of gate.args) this.#users[Math.abs(arg) - 1]?.push(gate)
     const [users, members] = [0, 0].map(() => new Int32Array(tree.events.length))
@@ -129,6 +147,12 @@ export class ShardedTree {
     return { topIfTrue: given(1), topIfFalse: given(0) }
   }
 
+  /** By event, what the joint rest says with each gate at its mean; null without one. */
+  jointDownAndUp(probabilities: Float64Array): DownAndUp[] | null {
+    const gates = (): number[] => this.#gates.map(gate => gate.chance(probabilities).value)
+    return this.joint?.eachDownAndUp(Float64Array.of(...probabilities, ...gates())) ?? null
+  }
+
   /** The diagram of the failures with which a shard can be down. */
   forCutSets(): Diagram {
     return compileDiagram(withPlacements(this.#tree), this.#limits)
@@ -140,7 +164,7 @@ export class ShardedTree {
     all.set(probabilities)
     const given = (chanceOf: (gate: BoundedChance, i: number) => number): number => {
       all.set(gates.map(chanceOf), probabilities.length)
-      return topProbability(this.#rest, all)
+      return this.joint?.probability(all) ?? topProbability(this.#rest, all)
     }
     const value = given(gate => gate.value)
     const sum = (of: (gate: BoundedChance) => number): number => gates.reduce((total, gate) => total + of(gate), 0)

@@ -47,6 +47,8 @@ export class CompiledTopEvent {
   readonly #joint: JointDiagram | null
   /** True if components that depend on each other are taken to be independent. */
   readonly ignoresGroups: boolean
+  /** By event, whether it belongs to a group. */
+  readonly #isDependent: readonly boolean[]
   readonly #evaluated: Omit<Independent, 'size'>
 
   /** @throws {AnalysisLimitError} if its diagram grows too large */
@@ -63,7 +65,15 @@ export class CompiledTopEvent {
       components[c] ?? { id: `chance ${c}`, label: '', probability: this.#chances[c - this.#first] }
     this.#apart = () => {
       const { tree, eventOf } = structure.builder.tree(top, eventAt)
-      const diagram = tree.gates.some(isOfShards) ? new ShardedTree(tree, limits) : compileDiagram(tree, limits)
+      const jointOf = (rest: FaultTree, ofShards: ReadonlySet<number>) =>
+        jointBeside(
+          rest,
+          ofShards,
+          eventOf.map(c => components[c]),
+        )
+      const diagram = tree.gates.some(isOfShards)
+        ? new ShardedTree(tree, limits, jointOf)
+        : compileDiagram(tree, limits)
       return { tree, diagram, eventOf }
     }
     const shared = structure.isShared ? structure.builder.sharedDiagram(top, limits.maxNodes) : null
@@ -75,7 +85,8 @@ export class CompiledTopEvent {
     const own = eventOf.map(c => components[c])
     const isJoint = 'tree' in compiled && hasJointParts(own)
     this.#joint = isJoint && !this.hasShards ? JointDiagram.of(compiled.tree as FaultTree, own) : null
-    this.ignoresGroups = isJoint && this.#joint === null
+    this.ignoresGroups = isJoint && (diagram instanceof ShardedTree ? diagram.joint : this.#joint) === null
+    this.#isDependent = own.map(component => component?.dependence !== undefined)
     this.#events = ascending(eventOf, components.length)
     const plain = this.#independent(this.#events.map(i => eventOf[i]))
     const hasVictims = plain.components.some(c => components[c].isVictim)
@@ -106,7 +117,9 @@ export class CompiledTopEvent {
         if (each !== undefined) return places.map(i => each[i])
         const { topIfTrue, topIfFalse } =
           'conditionals' in solved ? solved.conditionals(own) : conditionals(solved, own)
-        return places.map(i => ({ down: topIfTrue[i], up: topIfFalse[i] }))
+        const ofGroups = solved instanceof ShardedTree ? solved.jointDownAndUp(own) : null
+        const isJoint = (i: number): boolean => ofGroups !== null && this.#isDependent[i]
+        return places.map(i => (isJoint(i) ? ofGroups![i] : { down: topIfTrue[i], up: topIfFalse[i] }))
       },
     }
   }
@@ -127,7 +140,7 @@ export class CompiledTopEvent {
 
   /** About the number of diagram nodes that take as long as one probability. */
   get work(): number {
-    return this.size + (this.#joint?.cells ?? 0)
+    return this.size + ((this.#solved instanceof ShardedTree ? this.#solved.joint : this.#joint)?.cells ?? 0)
   }
 
   /** Whether it is a copy from diagrams that all services share, which takes little work. */
@@ -216,6 +229,16 @@ export class CompiledTopEvent {
     const byOrder = sets.countByOrder.flatMap((count, order) => (count > 0n ? [{ order, count: String(count) }] : []))
     return { maxOrder, count: String(sets.count), byOrder, sets: ranked }
   }
+}
+
+/** Shards count independent nodes. If none of theirs is in a group, the groups of other services keep their chains. */
+function jointBeside(
+  rest: FaultTree,
+  ofShards: ReadonlySet<number>,
+  components: readonly Component[],
+): JointDiagram | null {
+  const isApart = [...ofShards].every(event => components[event]?.dependence === undefined)
+  return isApart && hasJointParts(components) ? JointDiagram.of(rest, components) : null
 }
 
 interface OwnDiagram {

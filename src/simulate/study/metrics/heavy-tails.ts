@@ -2,15 +2,14 @@ import { equilibriumSurvival, type Law, mean, survival, survivalQuantile, varian
 import { sum } from '../../../base/numerics/index.js'
 import { moments } from '../../../base/statistics/index.js'
 import { awaitsRepair } from '../../../base/units/index.js'
-import type { Note } from '../../../results/index.js'
 import { hasPrimary } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import { areBatches, evened, type ServiceOrBatch } from '../estimates/batch.js'
 import { asLengths, failoversOf, numberOf, pooled, timeOf } from '../estimates/durations.js'
+import { modeOf } from '../result/equal-causes.js'
 import { joined, type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import { modeOf } from './equal-causes.js'
 
 /** With a smaller squared coefficient of variation, intervals covered their level at every number of outages. */
 const heavySpread = 3
@@ -30,25 +29,24 @@ const mostUnseen = 0.25
 /** Failovers that vary widely need to be worth this many of equal length. */
 const enoughFailovers = 100
 
+/** The upper end of failovers with a heavy tail is so many times that of their interval. It is a heuristic. */
+const factorOfFailovers = 2
+
+export interface HeavyTail {
+  /** The times that have it. */
+  readonly what: string
+  /** The true downtime may be so many times what the trials suggest. */
+  readonly factor: number
+}
+
 /**
- * One warning for each cause whose heavy tail makes the intervals too narrow at this number of outages, with the
- * services that it takes down. Repairs are judged by their distributions: a sample may miss a tail, and short and long
- * exponential repairs together look like one.
+ * The heavy tail that makes the interval of a service too narrow at this number of outages; null if none does. Repairs
+ * are judged by their distributions: a sample may miss a tail, and short and long exponential repairs together look
+ * like one.
  */
-export function heavyTails(study: StudyTrials): Note[] {
-  const { plan, trials } = study
-  const found = new Map<string, string[]>()
-  for (const [s, { id }] of plan.scenario.services.entries()) {
-    const summaries = summariesOf(trials, s)
-    const what = heavyRepairs(plan, s, summaries) ?? heavyFailovers(summaries)
-    if (what !== null) found.set(what, [...(found.get(what) ?? []), id])
-  }
-  return [...found].map(([what, services]) => ({
-    code: 'R401',
-    severity: 'warning',
-    message: `${services.join(', ')}: ${what} have a heavy tail, so the true downtime may be above the confidence interval`,
-    services,
-  }))
+export function heavyTailOf({ plan, trials }: StudyTrials, s: number): HeavyTail | null {
+  const summaries = summariesOf(trials, s)
+  return heavyRepairs(plan, s, summaries) ?? heavyFailovers(summaries)
 }
 
 /** The outages that waited for repairs of one kind. */
@@ -58,7 +56,7 @@ interface Waits {
   downtime: number
 }
 
-function heavyRepairs(plan: Plan, s: number, summaries: readonly ServiceOrBatch[]): string | null {
+function heavyRepairs(plan: Plan, s: number, summaries: readonly ServiceOrBatch[]): HeavyTail | null {
   const heavy = heavyCauses(plan, summaries)
   if (heavy.size === 0) return null
   // A failover is charged to the fault before it, and does not wait for its repair.
@@ -98,7 +96,11 @@ function heavyRepairs(plan: Plan, s: number, summaries: readonly ServiceOrBatch[
   }
   const tails = [...waits].map(([label, one]) => ({ label, ...tailOf(one) })).sort((a, b) => b.unseen - a.unseen)
   const error = Math.sqrt(squaresOfOthers + total(tails, ({ squares }) => squares))
-  return total(tails, ({ unseen }) => unseen) > mostUnseen * error ? tails[0].label : null
+  if (!(total(tails, ({ unseen }) => unseen) > mostUnseen * error)) return null
+  return {
+    what: tails[0].label,
+    factor: 1 + total(tails, ({ lacking }) => lacking) / total(summaries, t => t.downtime),
+  }
 }
 
 /** The causes with downtime whose repairs vary widely. Equal parts have the same label. */
@@ -125,17 +127,24 @@ function heavyCauses(
 /**
  * The expected downtime beyond the longest of `count` repairs, and the sum of the squares of the repairs up to that
  * length. Both are scaled to the downtime that was seen. Steps other than the most variable one count as constant.
+ *
+ * If a share b of all repair time lies beyond that length and the trials had none of it, they are `lacking` b / (1 − b)
+ * times their downtime. Outages that need several repairs at once have a lighter tail.
  */
-function tailOf({ steps, count, downtime }: Waits): { readonly unseen: number; readonly squares: number } {
+function tailOf({ steps, count, downtime }: Waits): Record<'unseen' | 'lacking' | 'squares', number> {
   const length = sum(steps.map(mean))
-  if (!Number.isFinite(length)) return { unseen: Number.MAX_VALUE, squares: 0 }
+  if (!Number.isFinite(length)) return { unseen: Number.MAX_VALUE, lacking: Infinity, squares: 0 }
   const law = steps.reduce((most, step) => (variance(step) > variance(most) ? step : most))
   const rest = length - mean(law)
   const longest = survivalQuantile(law, 1 / Math.max(2, count))
   const beyond = mean(law) * equilibriumSurvival(law, longest)
   const square = cappedSquare(law, longest) + rest * (2 * mean(law) + rest)
   const scale = downtime / length
-  return { unseen: scale * beyond, squares: (scale * scale * square) / count }
+  return {
+    unseen: scale * beyond,
+    lacking: (downtime * beyond) / (length - beyond),
+    squares: (scale * scale * square) / count,
+  }
 }
 
 /** E[min(X, cap)²], by the midpoint rule on a geometric grid that reaches down to a millionth of `cap`. */
@@ -149,11 +158,12 @@ function cappedSquare(law: Law, cap: number): number {
 }
 
 /** The scenario has no distribution of failovers, so their lengths are judged as they were seen. */
-function heavyFailovers(summaries: readonly ServiceOrBatch[]): string | null {
+function heavyFailovers(summaries: readonly ServiceOrBatch[]): HeavyTail | null {
   const all = pooled(summaries.map(failoversOf))
   const [count, time] = [numberOf(all), timeOf(all)]
   if (count < 2 || time === 0 || time < total(summaries, t => t.downtime) / 2) return null
   const deviations = asLengths(all).map(one => ({ count: one.count, by: (one.length * count) / time - 1 }))
   const cv2 = total(deviations, one => one.count * one.by * one.by) / (count - 1)
-  return cv2 > heavySpread && count / (1 + cv2) < enoughFailovers ? 'the lengths of failovers' : null
+  const isHeavy = cv2 > heavySpread && count / (1 + cv2) < enoughFailovers
+  return isHeavy ? { what: 'the lengths of failovers', factor: factorOfFailovers } : null
 }

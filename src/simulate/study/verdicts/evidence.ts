@@ -1,0 +1,88 @@
+/** What a study knows about a target: the interval of its trials or side runs, and all that it leaves out. */
+import type { Doubt, Estimate, VerdictEvidence } from '../../../results/index.js'
+import type { Expectation } from '../../../scenario/index.js'
+import { trialCount } from '../estimates/batch.js'
+import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
+import { measured } from '../metrics/metric-values.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
+import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import { tailDoubt, waitsOfOperationsDoubt } from './tail-doubts.js'
+import { unfinishedDoubt } from './unfinished.js'
+
+export interface RunDoubt extends Doubt, Estimate {
+  /** The largest of the faults behind it. */
+  readonly cause?: MissedCause
+}
+
+export interface RunEvidence extends VerdictEvidence<RunDoubt> {
+  readonly interval: Estimate | null
+  readonly doubts: readonly RunDoubt[]
+}
+
+/** Widens the bounds so far by one doubt; null if the study has no such doubt. */
+export type DoubtFinder = (study: StudyTrials, target: Expectation, before: Estimate) => RunDoubt | null
+
+/** Every doubt about a run. More trials close the first three. */
+const DOUBTS: readonly DoubtFinder[] = [
+  rareFaults,
+  tailDoubt,
+  waitsOfOperationsDoubt,
+  faultsCutOff,
+  endOfTrialsDoubt,
+  extraOccurrencesDoubt,
+  unfinishedDoubt,
+]
+
+export function evidenceOn(study: StudyTrials, target: Expectation): RunEvidence {
+  const interval = study.trials.length > 0 ? measured({ ...study, seenOnly: true }, target) : null
+  const doubts: RunDoubt[] = []
+  if (interval === null) return { interval, doubts }
+  for (const find of DOUBTS) {
+    const doubt = find(study, target, estimateOf(doubts.at(-1) ?? interval))
+    if (doubt !== null) doubts.push(doubt)
+  }
+  return { interval, doubts }
+}
+
+export function estimateOf(doubt: Estimate | RunDoubt): Estimate {
+  const { kind: _kind, why: _why, cause: _cause, ...estimate } = doubt as RunDoubt
+  return estimate
+}
+
+/** The side runs behind the estimate of a target; null if it comes from the trials. */
+export function sideRunsFor(study: StudyTrials, target: Expectation) {
+  const { kind, place } = exposureOf(study.plan, target).target
+  const isForcible = FORCED_METRICS.has(target.metric) && kind === 'service'
+  return forcedFirstOf(study, target) ?? (isForcible ? forcedOf(study, place) : null)
+}
+
+/** The causes of which fewer than ten are expected in all trials. */
+export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Expectation): MissedCause[] =>
+  exposureOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
+
+function rareFaults(study: StudyTrials, target: Expectation): RunDoubt {
+  const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
+  const unreached = sideRunsFor(study, target)?.unreached
+  const rare = unreached ?? rareCausesOf(study, target)
+  if (rare.length === 0) return { ...widened, why: 'the interval straddles the threshold' }
+  const cause = largestOf(exposureOf(study.plan, target), rare)
+  if (unreached !== undefined) return { ...widened, why: `the side runs did not reach ${cause.label}` }
+  return { ...widened, why: `the trials have too few of ${cause.label}`, cause }
+}
+
+function faultsCutOff(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+  const exposure = exposureOf(study.plan, target)
+  const cutOff = exposure.missed.filter(cause => cause.cutOff)
+  if (cutOff.length === 0) return null
+  const [short, long] = [false, true].map(longRun => measured({ ...study, longRun }, target)!)
+  const cause = largestOf(exposure, cutOff)
+  return {
+    ...long,
+    low: Math.max(0, long.low - (short.low - before.low)),
+    high: long.high + (before.high - short.high),
+    kind: 'horizon',
+    why: cause.leftOut ?? `the horizon cuts off ${cause.label}`,
+    cause,
+  }
+}

@@ -1,0 +1,69 @@
+/** What single metrics add to the wording of a verdict, and to the trials that it suggests. No verdict changes here. */
+import { INFINITE_LATENCY, isAbout, isAboutData, isAboutFirstOutage } from '../../../results/index.js'
+import { type Expectation, hasPrimary, needsCounting } from '../../../scenario/index.js'
+import { subjectOf } from '../estimates/subject.js'
+import { hasNoUpperEnd, whyNone } from '../metrics/data.js'
+import { withLossRemedy } from '../metrics/durability.js'
+import { withFirstOutage } from '../metrics/first-outage.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { exposureOf, largestOf } from '../unseen/index.js'
+import { isDecidedIn } from './trials-to-settle.js'
+import type { JudgedExpectation } from './verdicts.js'
+
+export function withReasonOfMetric(
+  study: StudyTrials,
+  target: Expectation,
+  judged: JudgedExpectation,
+): JudgedExpectation {
+  const { result } = judged
+  const because = (why: string): JudgedExpectation => ({ ...judged, result: { ...result, why, moreTrials: null } })
+  if (isAboutData(target)) return onData(study, target, judged)
+  if (isAbout(target.metric, 'durability'))
+    return { ...judged, result: withLossRemedy(study, subjectOf(study.plan.scenario, target).place, result) }
+  if (isAboutFirstOutage(target) && study.trials.length > 0)
+    return { ...judged, result: withFirstOutage(study, target, result) }
+  if (result.verdict !== 'unknown') return judged
+  if (
+    study.drawn !== undefined &&
+    needsCounting(target) &&
+    isDecidedIn({ ...study, drawn: new Map(), longRun: true }, target)
+  )
+    return because('the sample of requests is too small; lower the `precision` and `floor` of `traffic`')
+  if (target.metric === 'detection' && result.observed?.high === INFINITE_LATENCY)
+    return because('the trials cannot rule out that too many incidents have no page')
+  return judged
+}
+
+/** A pass that rests on a guarantee names it. No number of trials shows that something which can happen never does. */
+function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged: JudgedExpectation): JudgedExpectation {
+  const { result } = judged
+  if (result.observed === null && expectation.metric === 'data-loss' && trials.length > 0)
+    return { ...judged, result: { ...result, why: 'no trial had a failover' } }
+  // The upper end is then the horizon, from which no number of trials follows.
+  if (result.verdict === 'unknown' && hasNoUpperEnd(result.observed))
+    return {
+      ...judged,
+      result: { ...result, why: 'too few failovers for this quantile; add trials', moreTrials: null },
+    }
+  if (result.observed?.value !== 0) return judged
+  const why = whyNone(plan, expectation.metric, subjectOf(plan.scenario, expectation).place)
+  if (result.verdict === 'pass' && why !== null) return { ...judged, result: { ...result, why } }
+  if (
+    result.verdict !== 'unknown' ||
+    expectation.threshold > 0 ||
+    (expectation.quantile > 0 && expectation.quantile < 1)
+  )
+    return judged
+  const exposure = exposureOf(plan, expectation)
+  const harmful = exposure.missed.filter(cause => cause.share > 0)
+  if (judged.open?.leftOut !== undefined && harmful.every(({ cutOff }) => cutOff)) return judged
+  const isOfFailovers =
+    !isAbout(expectation.metric, 'stale-reads') && hasPrimary(plan.scenario.services[exposure.target.place])
+  const cause =
+    harmful.length > 0
+      ? `: ${largestOf({ ...exposure, form: { kind: 'sum', adds: one => one.share } }, harmful).label}`
+      : isOfFailovers
+        ? ': faults that meet by chance, or a false suspicion'
+        : ''
+  return { open: null, result: { ...result, why: `no trial had any, but it can happen${cause}`, moreTrials: null } }
+}

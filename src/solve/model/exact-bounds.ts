@@ -1,0 +1,50 @@
+/** The figures by formula that may decide the targets of a run. */
+import type { MetricBounds } from '../../results/index.js'
+import { breaches } from '../../scenario/assumptions/index.js'
+import { hasPrimary, type Measure, type Scenario } from '../../scenario/index.js'
+import { AnalysisLimitError } from '../bdd/index.js'
+import { TOLERANCE } from './assumptions.js'
+import { shareOfTimeFor, solvable } from './expectations.js'
+import { formulaFor, hasSettledParts } from './formula.js'
+import { Model } from './model.js'
+import { neededBy } from './structure/needed.js'
+
+/** Every run with a target asks, so larger diagrams and larger systems that wait for crews are left to the trials. */
+const MOST_NODES = 50_000
+const MOST_WAITING = 30
+
+export interface ExactBounds extends MetricBounds {
+  readonly value: number
+  /** Whether it counts recurring faults as the long run has them, and a trial may not. */
+  readonly followsCalendar: boolean
+}
+
+const models = new WeakMap<Scenario, Model>()
+
+/** The exact long-run value of a metric; null if there is none, or if the start of a trial can matter. */
+export function exactBoundsOf(scenario: Scenario, measure: Measure): ExactBounds | null {
+  if (!solvable.has(measure.metric) || !mayBeExact(scenario, measure)) return null
+  try {
+    const model = models.get(scenario) ?? new Model(scenario, undefined, { maxNodes: MOST_NODES })
+    models.set(scenario, model)
+    const found = formulaFor(model, measure, hasSettledParts)
+    if (found === null || !found.exact) return null
+    const { value } = found
+    // `solve` judges by these bounds, so the two commands agree.
+    const bounds = measure.unplanned ? null : shareOfTimeFor(model, measure)
+    const { low, high } = bounds ?? { low: value * (1 - TOLERANCE), high: value * (1 + TOLERANCE) }
+    return high === null ? null : { value, low, high, followsCalendar: model.calendar.size > 0 }
+  } catch (error) {
+    if (error instanceof AnalysisLimitError) return null
+    throw error
+  }
+}
+
+/** What rules a formula out without building its model. */
+function mayBeExact(scenario: Scenario, { subject }: Measure): boolean {
+  const { services, nodes, crews, spares } = scenario
+  const s = services.findIndex(({ id }) => id === subject)
+  if (s >= 0 && neededBy(scenario, s).some(n => hasPrimary(services[n]))) return false
+  if ((crews ?? spares) !== undefined && nodes.length > MOST_WAITING) return false
+  return breaches(scenario, 'fault-tree').length === 0
+}
