@@ -5,11 +5,11 @@ import { tailsOf } from '../../../base/numerics/index.js'
 import { isUncertain, thinned } from '../../../scenario/index.js'
 import { type ShareAndRate, victimsLeft } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { Timed } from './timed.js'
+import type { FaultProcess } from './fault-process.js'
 
 /** Faults at given times that happen by chance, with their rate in a trial. */
-export function scheduledByChance({ sources, scenario: { horizon } }: Plan): Timed[] {
-  return sources.flatMap((source): Timed[] => {
+export function scheduledByChance({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
+  return sources.flatMap((source): FaultProcess[] => {
     const { id, times, probability } = source
     if (!isUncertain(source)) return []
     const ended = (probability ?? 1) * times.filter(time => time < horizon).length
@@ -26,13 +26,13 @@ const FEW = 8
 const NEGLIGIBLE = 1e-15
 
 /** Small shocks that trials show say nothing of large ones. So a shock is one fault for each least number of victims. */
-export function bySize(timed: Timed): Timed[] {
+export function bySize(timed: FaultProcess): FaultProcess[] {
   const { source, cycle } = timed
   if (source.hits === undefined || !('nodes' in source.effect)) return [timed]
   const struck = victimsLeft(source.hits, source.effect.nodes.length)
   const [tails, victims] = [tailsOf(struck), tailsOf(struck.map((chance, count) => chance * count))]
   const isConstant = cycle.repair.every(({ kind }) => kind === 'constant')
-  const sizes: Timed[] = []
+  const sizes: FaultProcess[] = []
   for (let least = 1, before = 2; tails[least] > NEGLIGIBLE; least += Math.ceil(least / FEW)) {
     const chance = Math.min(1, tails[least])
     if (chance > before / 2) continue

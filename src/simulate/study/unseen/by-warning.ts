@@ -1,13 +1,13 @@
 import { exponential, mean } from '../../../base/laws/index.js'
 import { preventionOf, thinned } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
-import type { Timed } from './timed.js'
+import type { FaultProcess } from './fault-process.js'
 
 /**
  * Announced failures that trials show say nothing of the others, so those are a fault of their own. So are the false
  * alarms of a member that is drained, which harm requests at most as a failure of the same length does.
  */
-export function byWarning({ warnings, sources, scenario }: Plan): (timed: Timed) => Timed[] {
+export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultProcess) => FaultProcess[] {
   const ofSources = new Map([...warnings].map(([s, warning]) => [sources[s], warning]))
   const drains = scenario.services.map(service => warnings.size > 0 && preventionOf(scenario, service) === 'drain')
   return timed => {
@@ -17,7 +17,7 @@ export function byWarning({ warnings, sources, scenario }: Plan): (timed: Timed)
     const { share, lead, falseEvery } = warning
     const all = [timed]
     if (share > 0 && share < 1) {
-      const rest = (of: Timed['trials']): Timed['trials'] => ({
+      const rest = (of: FaultProcess['trials']): FaultProcess['trials'] => ({
         rate: (1 - share) * of.rate,
         share: (1 - share) * of.share,
       })

@@ -21,7 +21,8 @@ import { byWarning } from './by-warning.js'
 import { ofControlledNodes } from './controlled.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
-import type { FaultImpact, Harm } from './harm.js'
+import type { FaultProcess } from './fault-process.js'
+import type { FaultImpact, HarmBound } from './harm.js'
 import { type Harms, harms } from './harms.js'
 import {
   enoughOutages,
@@ -36,16 +37,15 @@ import { calledBy, takesDown } from './of-requests.js'
 import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
-import type { Timed } from './timed.js'
 import { hasQueues, ofLongWaits, ofWaitingFault, ofWaitingPart } from './waits/long-waits.js'
 
 type Source = Plan['sources'][number]
 
 const never: ShareAndRate = { rate: 0, share: 0 }
 
-const timings = remembered<Timed[]>()
+const timings = remembered<FaultProcess[]>()
 
-export function timedOf(plan: Plan): Timed[] {
+export function faultProcessesOf(plan: Plan): FaultProcess[] {
   const { scenario, sources } = plan
   const { horizon, start } = scenario
   return timings(plan, '', () => {
@@ -55,8 +55,8 @@ export function timedOf(plan: Plan): Timed[] {
       if (!numbers.has(law)) numbers.set(law, JSON.stringify(law))
       return numbers.get(law)!
     }
-    const known = new Map<string, Pick<Timed, 'trials' | 'longRun' | 'ended'>>()
-    const withRates = sources.flatMap((source): Timed[] => {
+    const known = new Map<string, Pick<FaultProcess, 'trials' | 'longRun' | 'ended'>>()
+    const withRates = sources.flatMap((source): FaultProcess[] => {
       const { lifetime, times, recurs, effect, node, domain, id } = source
       const repair = source.repair.map(({ law }) => law)
       const length = (lifetime === null && durations.get(id)) || repair[0]
@@ -106,7 +106,9 @@ const commonTermsOf = (plan: Plan) =>
     // Trials may have each recurring fault often enough, and still lack times in which two meet.
     differs:
       [...plan.sources, ...(plan.scenario.restarts ?? [])].some(({ recurs }) => recurs !== undefined) ||
-      timedOf(plan).some(({ trials, longRun }) => trials.rate !== longRun.rate || trials.share !== longRun.share),
+      faultProcessesOf(plan).some(
+        ({ trials, longRun }) => trials.rate !== longRun.rate || trials.share !== longRun.share,
+      ),
     longestFailover: plan.scenario.services.reduce((most, _, s) => Math.max(most, failoverBound(plan, s)), 0),
   }))
 
@@ -145,14 +147,14 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   return found
 }
 
-/** Each kind of the long run after that of the trials with its label. Then the other kinds of trials, twice. */
+/** Each kind of the long run after that of the trials with its key. Then the other kinds of trials, twice. */
 function paired(
   short: readonly OutageKind[],
   long: readonly OutageKind[],
 ): (readonly [OutageKind | undefined, OutageKind])[] {
   if (short === long) return short.map(kind => [kind, kind])
-  const byLabel = groupBy([...short].reverse(), ({ label }) => label)
-  const pairs = long.map(kind => [byLabel.get(kind.label)?.pop(), kind] as const)
+  const byKey = groupBy([...short].reverse(), ({ key }) => key)
+  const pairs = long.map(kind => [byKey.get(kind.key)?.pop(), kind] as const)
   const matched = new Set(pairs.map(([twin]) => twin))
   return [...pairs, ...short.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]
 }
@@ -167,15 +169,18 @@ function harming(
   places: readonly number[],
   skip?: (impact: FaultImpact) => boolean,
 ): Pool[] {
-  const timed = timedOf(plan)
-  const found = new Map<number, { readonly at: number; readonly harm: Harm }[]>()
+  const timed = faultProcessesOf(plan)
+  const found = new Map<number, { readonly at: number; readonly harm: HarmBound }[]>()
   for (const [at, place] of places.entries()) {
     for (const [first, done] of harmsAt(plan, harm, place)) {
       if (!found.has(first)) found.set(first, [])
       found.get(first)!.push({ at, harm: done })
     }
   }
-  const pools = new Map<string, { readonly timed: Timed; readonly harm: Harm; readonly all: (readonly number[])[] }>()
+  const pools = new Map<
+    string,
+    { readonly timed: FaultProcess; readonly harm: HarmBound; readonly all: (readonly number[])[] }
+  >()
   for (const [first, each] of [...found].sort(([a], [b]) => a - b)) {
     if (skip !== undefined && places.some(place => skip(impactOf(plan, timed[first], place)))) continue
     const key = `${timed[first].kind} ${JSON.stringify(each)}`
@@ -186,7 +191,7 @@ function harming(
   return [...pools.values()].map(({ all, ...pool }) => ({ ...pool, sources: all.flat().map(i => timed[i].source) }))
 }
 
-const impactOf = (plan: Plan, { source, cycle }: Timed, place: number): FaultImpact => ({
+const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): FaultImpact => ({
   plan,
   effect: source.effect,
   source,
@@ -194,7 +199,7 @@ const impactOf = (plan: Plan, { source, cycle }: Timed, place: number): FaultImp
   place,
 })
 
-/** Indices into `timedOf`. */
+/** Indices into `faultProcessesOf`. */
 interface EqualFaults {
   /** Faults that do equal harm, by the first of them. */
   readonly alike: ReadonlyMap<number, readonly number[]>
@@ -207,10 +212,10 @@ const equalFaults = remembered<EqualFaults>()
 /** Equal nodes of the same services and detectors do equal harm, so a fleet is evaluated once. */
 function equalFaultsOf(plan: Plan): EqualFaults {
   return equalFaults(plan, '', () => {
-    const timed = timedOf(plan)
+    const timed = faultProcessesOf(plan)
     const groups = plan.scenario.detectors.map(({ members }) => new Set(members))
     const watching = (node: number): string => groups.map(members => members.has(node)).join()
-    const keyOf = ({ source: { node, services, id }, kind }: Timed): string =>
+    const keyOf = ({ source: { node, services, id }, kind }: FaultProcess): string =>
       node >= 0 ? `${kind} ${services.join()} ${watching(node)}` : `${id} ${kind}`
     const leftOut = new Set(plan.withoutMaintenance ? [...plan.plannedCauses].map(cause => plan.sources[cause]) : [])
     const all = [...groupBy([...timed.keys()], i => keyOf(timed[i])).values()]
@@ -221,7 +226,7 @@ function equalFaultsOf(plan: Plan): EqualFaults {
   })
 }
 
-type HarmsAtPlace = readonly (readonly [first: number, harm: Harm])[]
+type HarmsAtPlace = readonly (readonly [first: number, harm: HarmBound])[]
 
 const harmsOfPlaces = remembered<HarmsAtPlace[]>()
 
@@ -233,7 +238,7 @@ function harmsAt(plan: Plan, harm: keyof Harms, place: number): HarmsAtPlace {
   // A service of services has no nodes, but links between those of its members matter.
   const isOnNodes = harm !== 'suspicions' && harm !== 'detection' && plan.scenario.services[place].of === undefined
   known[place] = (isOnNodes ? onService[place] : [...alike.keys()]).flatMap(first => {
-    const timed = timedOf(plan)[first]
+    const timed = faultProcessesOf(plan)[first]
     const done = harms[timed.source.effect.kind][harm]?.(impactOf(plan, timed, place)) ?? null
     return done === null ? [] : [[first, done] as const]
   })
@@ -242,18 +247,18 @@ function harmsAt(plan: Plan, harm: keyof Harms, place: number): HarmsAtPlace {
 
 /** Equal faults with equal harm. */
 interface Pool {
-  readonly timed: Timed
-  readonly harm: Harm
+  readonly timed: FaultProcess
+  readonly harm: HarmBound
   readonly sources: Source[]
 }
 
-function together(a: Harm, b: Harm): Harm {
+function together(a: HarmBound, b: HarmBound): HarmBound {
   const [chance, part] = [Math.min(1, a.chance + b.chance), Math.min(1, a.part + b.part)]
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
 /** The name of so many equal faults. */
-export function labelOfEqual({ scenario }: Plan, { source, label }: Timed, count: number): string {
+export function labelOfEqual({ scenario }: Plan, { source, label }: FaultProcess, count: number): string {
   if (count === 1) return label ?? source.label
   const owner = source.node >= 0 ? scenario.nodes[source.node].group : scenario.domains[source.domain]?.kind
   return `${owner}${source.label.slice(source.label.lastIndexOf(': '))}`
@@ -315,7 +320,7 @@ const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
 const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
 
 const controlled = (plan: Plan, places: readonly number[]): MissedCause[] =>
-  ofControlledNodes(plan, timedOf(plan), places, (fault, count) => labelOfEqual(plan, fault, count))
+  ofControlledNodes(plan, faultProcessesOf(plan), places, (fault, count) => labelOfEqual(plan, fault, count))
 
 /** The services that a service needs. What harms a primary harms the reads that depend on it. */
 const harmedBy = ({ scenario }: Plan, s: number): number[] =>

@@ -10,8 +10,8 @@ import { breaches } from '../../../scenario/assumptions/index.js'
 import type { ClusterNode } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { failoverBound } from './failover-bound.js'
+import type { FaultProcess } from './fault-process.js'
 import { type MissedCause, missedOf, remembered } from './missed.js'
-import type { Timed } from './timed.js'
 
 const controlledNodes = remembered<ReadonlySet<number>>()
 
@@ -21,9 +21,9 @@ const restartOf = ({ boot, process }: ClusterNode): number =>
 /** @param labelOf names so many equal faults */
 export function ofControlledNodes(
   plan: Plan,
-  faults: readonly Timed[],
+  faults: readonly FaultProcess[],
   places: readonly number[],
-  labelOf: (fault: Timed, count: number) => string,
+  labelOf: (fault: FaultProcess, count: number) => string,
 ): MissedCause[] {
   const { scenario } = plan
   const nodes = controlledNodes(plan, '', () => new Set(breaches(scenario, 'rare-outages').flatMap(one => one.nodes)))

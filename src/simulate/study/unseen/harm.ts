@@ -14,7 +14,7 @@ export interface FaultImpact {
 }
 
 /** An upper bound for what one occurrence of a fault does, on average. */
-export interface Harm {
+export interface HarmBound {
   /** Probability that it does anything. */
   readonly chance: number
   /** Share of its length, or of the requests in that time, that it affects. */
@@ -30,6 +30,6 @@ export interface Harm {
 }
 
 /** Null if the fault cannot do this harm. */
-export type HarmRule = (impact: FaultImpact) => Harm | null
+export type HarmRule = (impact: FaultImpact) => HarmBound | null
 
-export const throughout: Harm = { chance: 1, part: 1, after: 0, events: 1 }
+export const throughout: HarmBound = { chance: 1, part: 1, after: 0, events: 1 }

@@ -14,10 +14,10 @@ import {
 } from '../../../scenario/index.js'
 import { absencesOf, machineOf, neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { causes, labelOfEqual, timedOf } from './causes.js'
+import { causes, faultProcessesOf, labelOfEqual } from './causes.js'
+import type { FaultProcess } from './fault-process.js'
 import { type Disturbance, isDisturbance, latenessOf } from './lateness.js'
 import { remembered } from './missed.js'
-import type { Timed } from './timed.js'
 
 /** Equal faults that keep members of a service from copying writes. */
 export interface MemberFault {
@@ -55,8 +55,8 @@ export const memberFaultsOf = (plan: Plan, s: number): readonly MemberFault[] =>
 function ofSources(plan: Plan, s: number): MemberFault[] {
   const members = nodesByMember(plan.scenario.services, s)
   const own = new Set(plan.scenario.services[s].of === undefined ? [s] : neededBy(plan.scenario, s))
-  const pools = new Map<string, { readonly timed: Timed; readonly reach: Reach; count: number }>()
-  for (const timed of [...timedOf(plan), ...scheduledOf(plan)]) {
+  const pools = new Map<string, { readonly timed: FaultProcess; readonly reach: Reach; count: number }>()
+  for (const timed of [...faultProcessesOf(plan), ...scheduledOf(plan)]) {
     const { source } = timed
     const reach = source.services.some(one => own.has(one)) ? reachOf(plan, s, source, members) : null
     if (reach === null) continue
@@ -82,7 +82,7 @@ type Reach = Pick<MemberFault, 'nature' | 'members'>
 function reachOf(
   plan: Plan,
   s: number,
-  source: Timed['source'],
+  source: FaultProcess['source'],
   members: readonly (readonly number[])[],
 ): Reach | null {
   const { scenario } = plan
@@ -130,8 +130,8 @@ function ofOperations({ scenario }: Plan, s: number): MemberFault[] {
 }
 
 /** Faults at given times, as if those were random. They may meet faults that strike by chance. */
-function scheduledOf({ sources, scenario: { horizon } }: Plan): Timed[] {
-  return sources.flatMap((source): Timed[] => {
+function scheduledOf({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
+  return sources.flatMap((source): FaultProcess[] => {
     const ended = source.times.filter(time => time < horizon).length
     if (source.lifetime !== null || isUncertain(source) || ended === 0) return []
     const repair = source.repair.map(({ law }) => law)

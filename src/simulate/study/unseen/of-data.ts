@@ -16,7 +16,7 @@ import {
 } from '../../../scenario/index.js'
 import { atLeast, neededBy, resyncOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { causes, timedOf } from './causes.js'
+import { causes, faultProcessesOf } from './causes.js'
 import { failoverBound } from './failover-bound.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
 import { FOREVER, type MissedCause, missedOf, remembered } from './missed.js'
@@ -194,7 +194,7 @@ function withoutPrimary(plan: Plan, s: number): MissedCause[] {
 function ofClockSteps(plan: Plan, s: number): MissedCause[] {
   if (hasPrimary(plan.scenario.services[s])) return []
   const size = { window: plan.scenario.horizon, longest: plan.scenario.horizon, hasTimes: true }
-  return timedOf(plan)
+  return faultProcessesOf(plan)
     .filter(({ source }) => source.effect.kind === 'clock-step' && source.services.includes(s))
     .flatMap(timed => boundOf(plan, timed.source.label, view => timed[view].rate, size))
 }

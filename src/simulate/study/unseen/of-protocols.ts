@@ -12,7 +12,7 @@ import {
   type Service,
 } from '../../../scenario/index.js'
 import { failoverBound } from './failover-bound.js'
-import { type FaultImpact, type Harm, type HarmRule, throughout } from './harm.js'
+import { type FaultImpact, type HarmBound, type HarmRule, throughout } from './harm.js'
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
 const serviceOf = ({ plan, place }: FaultImpact): Service => plan.scenario.services[place]
@@ -32,7 +32,7 @@ function linksHit(impact: FaultImpact): number {
 }
 
 /** A fault that makes members lose each other `times` times. Each time the leader may change. */
-function unsettled(impact: FaultImpact, times: number): Harm | null {
+function unsettled(impact: FaultImpact, times: number): HarmBound | null {
   if (times === 0) return null
   const chance = Math.min(1, times)
   return { chance, part: 1, after: chance * failoverBound(impact.plan, impact.place), events: times }

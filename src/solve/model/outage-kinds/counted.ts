@@ -1,15 +1,15 @@
 import { type Component, isOfShock } from '../components/component.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
 import { never, type ShareAndRate } from './chance.js'
+import { ConditionalUnavailability } from './conditional-unavailability.js'
 import { type CutFinder, type CutKind, cutKinds } from './cut-kinds.js'
 import { type FailingParts, type Failures, failuresOf } from './failures.js'
 import { shockKindsOf } from './shocks.js'
-import { Situations } from './situation.js'
 
 interface Counting {
   readonly chances: readonly ShareAndRate[]
   readonly failures: Failures
-  readonly situations: Situations
+  readonly conditional: ConditionalUnavailability
 }
 
 /**
@@ -28,9 +28,9 @@ export function countedCuts(
   const isApart = (one: Component): boolean => (ofShocks === null ? one.isVictim === true : isOfShock(one))
   return chances => {
     const failures = failuresOf(parts, c => (isApart(parts.components[c]) ? never : chances[c]), services)
-    const situations = new Situations(parts.scenario, failures, measure)
+    const conditional = new ConditionalUnavailability(parts.scenario, failures, measure)
     return [
-      ...change(cutKinds(situations, failures.shared), { chances, failures, situations }),
+      ...change(cutKinds(conditional, failures.shared), { chances, failures, conditional }),
       ...(ofShocks?.(chances) ?? []),
     ]
   }

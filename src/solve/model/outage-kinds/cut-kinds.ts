@@ -1,7 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { both, never, plus, type ShareAndRate } from './chance.js'
+import type { ConditionalUnavailability } from './conditional-unavailability.js'
 import type { Failure } from './failures.js'
-import type { Situations } from './situation.js'
 
 /** Parts whose failures together take a service down, over all combinations. */
 export interface CutKind extends ShareAndRate {
@@ -20,7 +20,7 @@ export interface CutKind extends ShareAndRate {
 export type CutFinder = (chances: readonly ShareAndRate[]) => CutKind[]
 
 /** Equivalent sets of shared parts: one of them, and their number. */
-interface Orbit {
+interface EquivalentSets {
   readonly down: readonly Failure[]
   readonly sets: number
   readonly chance: ShareAndRate
@@ -30,7 +30,7 @@ interface Orbit {
 const mostShared = 3
 /** Sets whose probability is below this share of all others found so far are not extended. */
 const insignificant = 1e-4
-const mostOrbits = 60
+const mostClasses = 60
 /** A bound on the sets that were not tried is a kind of its own above this share of all others. */
 const notable = 0.01
 
@@ -41,33 +41,33 @@ const notable = 0.01
  *
  * Where a limit keeps sets from being tried, each of them counts as an outage.
  */
-export function cutKinds(situations: Situations, shared: readonly Failure[]): CutKind[] {
+export function cutKinds(conditional: ConditionalUnavailability, shared: readonly Failure[]): CutKind[] {
   const kinds: CutKind[] = []
-  const choices = choicesOf(situations.ofNodes)
+  const choices = choicesOf(conditional.ofNodes)
   const overlaps = overlapsOf(shared)
   let [found, untried] = [0, never]
-  let orbits: Orbit[] = [{ down: [], sets: 1, chance: { share: 1, rate: 0 } }]
+  let classes: EquivalentSets[] = [{ down: [], sets: 1, chance: { share: 1, rate: 0 } }]
   for (let depth = 0; ; depth++) {
-    for (const orbit of orbits) {
-      for (const kind of kindsWith(situations, orbit, choices)) {
+    for (const equivalent of classes) {
+      for (const kind of kindsWith(conditional, equivalent, choices)) {
         kinds.push(kind)
         found += kind.share
       }
     }
-    const open = orbits.filter(({ down }) => situations.margin(down) > 0)
-    const isExtended = ({ sets, chance }: Orbit): boolean =>
+    const open = classes.filter(({ down }) => conditional.margin(down) > 0)
+    const isExtended = ({ sets, chance }: EquivalentSets): boolean =>
       depth < mostShared && sets * chance.share > insignificant * found
     const all = open
       .filter(isExtended)
-      .flatMap(orbit => larger(situations, orbit, overlaps))
+      .flatMap(equivalent => larger(conditional, equivalent, overlaps))
       .sort((a, b) => b.sets * b.chance.share - a.sets * a.chance.share)
     // A set that is an outage by itself is not extended, and costs little.
-    orbits = all.filter(({ down }, i) => i < mostOrbits || situations.margin(down) <= 0)
-    const tried = new Set(orbits)
-    const beyond = open.flatMap(orbit => (isExtended(orbit) ? [] : larger(situations, orbit, overlaps)))
-    for (const { sets, chance } of [...beyond, ...all.filter(orbit => !tried.has(orbit))])
+    classes = all.filter(({ down }, i) => i < mostClasses || conditional.margin(down) <= 0)
+    const tried = new Set(classes)
+    const beyond = open.flatMap(equivalent => (isExtended(equivalent) ? [] : larger(conditional, equivalent, overlaps)))
+    for (const { sets, chance } of [...beyond, ...all.filter(equivalent => !tried.has(equivalent))])
       untried = plus(untried, chance, sets)
-    if (orbits.length === 0) return withUntried(kinds, untried, shared, situations.isRough)
+    if (classes.length === 0) return withUntried(kinds, untried, shared, conditional.isRough)
   }
 }
 
@@ -100,9 +100,13 @@ function overlapsOf(shared: readonly Failure[]): Map<Failure, string> {
 }
 
 /** Adds one more shared part to a set. Parts that take the same nodes down are grouped. */
-function larger(situations: Situations, { down, sets, chance }: Orbit, shared: ReadonlyMap<Failure, string>): Orbit[] {
+function larger(
+  conditional: ConditionalUnavailability,
+  { down, sets, chance }: EquivalentSets,
+  shared: ReadonlyMap<Failure, string>,
+): EquivalentSets[] {
   const alike = new Map<string, { readonly failure: Failure; count: number }>()
-  const more = situations.lostBeyond(down)
+  const more = conditional.lostBeyond(down)
   for (const [failure, overlap] of shared) {
     if (down.some(({ set }) => set === failure.set)) continue
     const lost = more(failure)
@@ -120,13 +124,17 @@ function larger(situations: Situations, { down, sets, chance }: Orbit, shared: R
   }))
 }
 
-/** The contribution of the nodes' own failures to an orbit, by their kinds. The first entry is the orbit alone. */
-function kindsWith(situations: Situations, { down, sets, chance }: Orbit, choices: readonly Choice[]): CutKind[] {
-  const margin = situations.margin(down)
+/** The contribution of the nodes' own failures to equivalent sets, by their kinds. The first entry is the sets alone. */
+function kindsWith(
+  conditional: ConditionalUnavailability,
+  { down, sets, chance }: EquivalentSets,
+  choices: readonly Choice[],
+): CutKind[] {
+  const margin = conditional.margin(down)
   const subsets = subsetsOf(down)
   const beyondShared = (kinds: readonly number[]): ShareAndRate =>
     subsets.reduce(
-      (sum, some) => plus(sum, situations.chance(some, kinds), (down.length - some.length) % 2 === 0 ? 1 : -1),
+      (sum, some) => plus(sum, conditional.chance(some, kinds), (down.length - some.length) % 2 === 0 ? 1 : -1),
       never,
     )
   const added = new Map<string, ShareAndRate>()

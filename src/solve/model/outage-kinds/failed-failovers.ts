@@ -7,6 +7,7 @@ import type { OutageKind } from './outage-kind.js'
 /** A way to lose the primary: its rate, and the mean and a long time until that primary is back. */
 export interface Loss {
   readonly label: string
+  readonly key: string
   readonly rate: number
   readonly length: number
   readonly longest: number
@@ -20,11 +21,17 @@ export function failedFailovers(scenario: Scenario, s: number, losses: readonly 
   const busy = busyChanceOf(scenario, s)
   const name = manual.fails === 1 ? 'manual' : 'failed'
   const finite = (time: number): number => (time < Infinity ? time : scenario.horizon)
-  return losses.flatMap(({ label, length, longest, ...loss }) => {
+  return losses.flatMap(({ label, key, length, longest, ...loss }) => {
     const rate = manual.fails * loss.rate
     if (!(rate > 0)) return []
     return {
-      ...{ label: `${name} failover of ${id} after ${label}`, parts: [], rate, failover: false },
+      ...{
+        label: `${name} failover of ${id} after ${label}`,
+        key: `${key} manual:${id}`,
+        parts: [],
+        rate,
+        failover: false,
+      },
       ...(manual.crew !== undefined && { crew: manual.crew }),
       unavailability: Math.min(1, rate * finite(Math.min(length, usual + busy * finite(length)))),
       longest: finite(busy > 0 ? longest : Math.min(longest, long)),
@@ -51,6 +58,7 @@ export function lossesOnNodes(
     const known = losses.get(family) ?? { rate: 0, length: 0, longest: 0 }
     losses.set(family, {
       label: family,
+      key: family,
       // A fault of the current leader is divided among the members.
       rate: Math.min(most, set < 0 ? known.rate + rate : Math.max(known.rate, rate)),
       length: Math.max(known.length, meanDown),

@@ -16,6 +16,7 @@ import type { Layout } from '../structure/layout.js'
 /** Time without a leader, which structure functions do not contain. */
 export interface Leaderless {
   readonly label: string
+  readonly key: string
   readonly rate: number
   /** Mean length of one; 0 if it is unknown. */
   readonly length: number
@@ -81,6 +82,11 @@ export function leaderlessOf(
   ])
   const leading = leadingNodes(service)
   const { redundancy, members } = service
+  const [ofLeader, ofShards] = [`leader:${service.id}`, `shards:${service.id}`]
+  const labels = new Map([
+    [ofLeader, `failover of ${service.id}`],
+    [ofShards, `failover of another shard of ${service.id}`],
+  ])
   if (redundancy.kind === 'redis-cluster' && redundancy.config.fullCoverage) {
     const rateOn = (m: number): number =>
       onNodes.reduce(
@@ -90,20 +96,22 @@ export function leaderlessOf(
     const rate = redisShardsOf(redundancy.config)
       .slice(1)
       .reduce((sum, shard) => sum + Math.max(...shard.map(rateOn)), 0)
-    rates.set(`failover of another shard of ${service.id}`, rate)
+    rates.set(ofShards, rate)
   }
   for (const { family, effect, part, rate, set, shock } of components) {
     if (shock !== undefined) continue
     if (set < 0) {
       if (leaderStruck(scenario.faults[part.index].effect) !== writtenIndex(scenario, s)) continue
-      const label = effect.kind === 'stop' && effect.pause === true ? family : `failover of ${service.id}`
-      rates.set(label, (rates.get(label) ?? 0) + rate)
+      const key = effect.kind === 'stop' && effect.pause === true ? family : ofLeader
+      rates.set(key, (rates.get(key) ?? 0) + rate)
     } else if (deposes(effect, leading, service.members)) {
       // Any member of a family may be the one that usually leads, but only one leads at a time.
       rates.set(family, Math.max(rates.get(family) ?? 0, rate))
     }
   }
-  const failovers = [...rates].flatMap(([label, rate]) => (rate > 0 ? [{ label, rate, length, unknown }] : []))
+  const failovers = [...rates].flatMap(([key, rate]) =>
+    rate > 0 ? [{ label: labels.get(key) ?? key, key, rate, length, unknown }] : [],
+  )
   return warned === null ? failovers : [...failovers, ...handOvers(service, warned, { length, unknown })]
 }
 
@@ -118,8 +126,8 @@ function handOvers(
   const times = redundancy.kind === 'standby' && redundancy.config.failback === true ? 2 : 1
   const lasting = own === null ? failover : { length: times * mean(own), unknown: false }
   return [
-    { label: `hand-over of ${id} after a warning`, rate: warned, ...lasting },
-    { label: `hand-over of ${id} after a false alarm`, rate: alarms, ...lasting },
+    { label: `hand-over of ${id} after a warning`, key: `warning:${id}`, rate: warned, ...lasting },
+    { label: `hand-over of ${id} after a false alarm`, key: `false-alarm:${id}`, rate: alarms, ...lasting },
   ].filter(({ rate }) => rate > 0)
 }
 

@@ -10,7 +10,7 @@ import { CompiledTopEvent } from '../structure/top-event.js'
 import { never, plus, type ShareAndRate } from './chance.js'
 import { type CutKind, choicesOf, rounding } from './cut-kinds.js'
 import type { Loss } from './failed-failovers.js'
-import type { OutageKind } from './outage-kind.js'
+import { type OutageKind, variantOf } from './outage-kind.js'
 
 /** Every run needs these kinds, so it compiles no larger diagram. */
 const MOST_NODES = 50_000
@@ -82,14 +82,15 @@ export function standbyKinds(
   const active = activeAtMost(standby, ofMembers, horizon)
   for (const [m, kinds] of ofMembers.entries()) {
     for (const kind of kinds) {
-      const label = `failover of ${id} after ${kind.label.replace(/^failover of .* after /, '')}`
+      const { after = kind } = kind
+      const [key, label] = [`${after.key} failover:${id}`, `failover of ${id} after ${after.label}`]
       const rate = active[m] * kind.rate
       const isBrief = !kind.failover && kind.longest < latest - standby.monitor.heartbeat
       // One member is active at a time, so equal members count once.
-      if (rate <= (found.get(label)?.rate ?? 0)) continue
+      if (rate <= (found.get(key)?.rate ?? 0)) continue
       const unavailability = isBrief ? active[m] * kind.unavailability : rate * (latest + usual)
       const longest = isBrief ? kind.longest : long
-      found.set(label, { label, parts: [], rate, unavailability, longest, failover: false })
+      found.set(key, { label, key, after, parts: [], rate, unavailability, longest, failover: false })
     }
   }
   return [...found.values(), ...staleKinds(id, standby, ofMembers)]
@@ -103,12 +104,12 @@ export function lossesOfMembers(
 ): Loss[] {
   const active = activeAtMost(standby, ofMembers, horizon)
   const all = ofMembers.flatMap((kinds, m) =>
-    kinds.map(({ label, rate, unavailability, longest, failover }) => ({
-      ...{ label, rate: active[m] * rate },
+    kinds.map(({ label, key, rate, unavailability, longest, failover }) => ({
+      ...{ label, key, rate: active[m] * rate },
       ...(failover ? { length: Infinity, longest: Infinity } : { length: unavailability / rate, longest }),
     })),
   )
-  return [...groupBy(all, ({ label }) => label).values()].map(equal =>
+  return [...groupBy(all, ({ key }) => key).values()].map(equal =>
     equal.reduce((most, loss) => (loss.rate * loss.length > most.rate * most.length ? loss : most)),
   )
 }
@@ -143,8 +144,14 @@ function staleKinds(
   return ofMembers.slice(0, 2).flatMap((kinds, m) =>
     kinds.map(kind => {
       const chance = Math.min(1, unready[1 - m] || 0)
-      const label = `${kind.label} while the standby of ${id} is stale`
-      return { ...kind, label, parts: [], rate: chance * kind.rate, unavailability: chance * kind.unavailability }
+      const variant = variantOf(kind, `stale:${id}`, ` while the standby of ${id} is stale`)
+      return {
+        ...variant,
+        after: undefined,
+        parts: [],
+        rate: chance * kind.rate,
+        unavailability: chance * kind.unavailability,
+      }
     }),
   )
 }

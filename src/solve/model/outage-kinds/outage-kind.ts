@@ -2,6 +2,8 @@
 export interface OutageKind {
   /** Readable name: `zone a: power`, `2 of db: crash`. */
   readonly label: string
+  /** Equal for the same kind in changed scenarios and other views of time. It is made of names from the file, and tags. */
+  readonly key: string
   /** Kinds of the parts that must be down, ascending, without scheduled faults. */
   readonly parts: readonly number[]
   /** Outages per microsecond. */
@@ -13,8 +15,17 @@ export interface OutageKind {
   readonly longest: number
   /** True if each lasts until there is another leader, which takes a time that only simulation shows. */
   readonly failover: boolean
+  /** Of a failover between services: the outage at its root. */
+  readonly after?: Pick<OutageKind, 'key' | 'label'>
   /** Of failovers that wait for a crew: its index. */
   readonly crew?: number
   /** True if maintenance alone causes it. */
   readonly planned?: true
 }
+
+/** A kind that differs from another in one respect, which `tag` stands for and `words` describe. */
+export const variantOf = (kind: OutageKind, tag: string, words: string): OutageKind => ({
+  ...kind,
+  key: `${kind.key} ${tag}`,
+  label: kind.label + words,
+})

@@ -50,7 +50,7 @@ const longFailover = 2
 const MOST_COUNTED = 30
 
 /** A fault with `errors`, as a total outage and as what it is for a service that all requests pass once. */
-interface Erring {
+interface PartialOutage {
   readonly errors: NonNullable<ReturnType<typeof errorsOf>>
   readonly kind: OutageKind
   readonly usual: OutageKind
@@ -80,7 +80,7 @@ export class OutageKinds {
   readonly #partKinds: PartKinds
   readonly #parts: FailingParts
   /** The faults with `errors`. */
-  readonly #erring: readonly Erring[]
+  readonly #partialOutages: readonly PartialOutage[]
   /** The kinds of parts that are scheduled faults. */
   readonly #scheduled: ReadonlySet<number>
   /** For the kind of faults that are due together, the kinds of those among them that happen by chance. */
@@ -140,7 +140,7 @@ export class OutageKinds {
       if (part.kind === 'fault' && scenario.faults[part.index].id === family)
         this.#faultOfKind.set(kind, scenario.faults[part.index])
     }
-    this.#erring = this.#failing.flatMap((component, c) => {
+    this.#partialOutages = this.#failing.flatMap((component, c) => {
       const errors = errorsOf(component)
       if (errors === undefined) return []
       const kind = this.#alone(c)
@@ -168,8 +168,8 @@ export class OutageKinds {
 
   /** What each kind adds to the mean share of a service's shards that are down. It is seen when any shard is down. */
   ofShards(s: number): readonly OutageKind[] {
-    const rates = new Map(this.#cuts([s]).map(({ label, rate }) => [label, rate]))
-    return this.#cuts([s], 'mean').map(kind => ({ ...kind, rate: Math.max(kind.rate, rates.get(kind.label) ?? 0) }))
+    const rates = new Map(this.#cuts([s]).map(({ key, rate }) => [key, rate]))
+    return this.#cuts([s], 'mean').map(kind => ({ ...kind, rate: Math.max(kind.rate, rates.get(kind.key) ?? 0) }))
   }
 
   /** Outages of a node alone, with the enclosing domains. */
@@ -205,7 +205,16 @@ export class OutageKinds {
     const planned = part.kind === 'fault' && this.#scenario.faults[part.index].planned && { planned: true as const }
     const { share, rate } = this.#chances[c]
     const longest = this.#longOfFailing[c]
-    return { label, parts: [this.partKind(id)!], rate, unavailability: share, longest, failover: false, ...planned }
+    return {
+      label,
+      key: JSON.stringify([[label, 1]]),
+      parts: [this.partKind(id)!],
+      rate,
+      unavailability: share,
+      longest,
+      failover: false,
+      ...planned,
+    }
   }
 
   /** The changes of leader of a service alone. */
@@ -229,16 +238,19 @@ export class OutageKinds {
     if (!hasLeader(service)) return []
     this.#timed ??= this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
     const components = this.#timed
-    const kinds = leaderlessOf(this.#scenario, this.#layout, components, s).map(({ label, rate, length, unknown }) => {
-      return {
-        label,
-        parts: [],
-        rate,
-        unavailability: rate * length,
-        longest: longFailover * length,
-        failover: unknown,
-      }
-    })
+    const kinds = leaderlessOf(this.#scenario, this.#layout, components, s).map(
+      ({ label, key, rate, length, unknown }) => {
+        return {
+          label,
+          key,
+          parts: [],
+          rate,
+          unavailability: rate * length,
+          longest: longFailover * length,
+          failover: unknown,
+        }
+      },
+    )
     const most = kinds.reduce((all, { rate }) => all + rate, 0)
     return withFailed(kinds, () => lossesOnNodes(service.members, components, this.#longOfFailing, most))
   }
@@ -278,9 +290,9 @@ export class OutageKinds {
 
   /** Faults with `errors`. Where the cuts come from a diagram, they have those that fail all requests. */
   #errors(services: readonly number[], once: readonly number[]): OutageKind[] {
-    if (this.#erring.length === 0) return []
+    if (this.#partialOutages.length === 0) return []
     const first = new Map(services.map(s => [writtenIndex(this.#scenario, s), s] as const).reverse())
-    const all = this.#erring.filter(({ errors }) => first.has(errors.service))
+    const all = this.#partialOutages.filter(({ errors }) => first.has(errors.service))
     if (all.length === 0) return []
     const used = this.#timeInUse(services)
     const lacking = this.#seriesFor(services)?.withoutDiagram(services)
@@ -341,12 +353,15 @@ export class OutageKinds {
         const all = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
         const parts = all.flatMap(kind => this.#coinciding.get(kind) ?? (this.#scheduled.has(kind) ? [] : [kind]))
         if (parts.length === 0) continue
-        const label = asWritten(this.#label(cut))
-        const key = `${parts.join()} ${label} ${cut.id}`
-        const { rate, unavailability } = merged.get(key)?.kind ?? { rate: 0, unavailability: 0 }
+        const counts = this.#countsOf(cut)
+        const label = counts.map(([name, n]) => (n > 1 ? `${n} of ${name}` : name)).join(' with ')
+        const key = JSON.stringify(counts)
+        const place = `${parts.join()} ${key} ${cut.id}`
+        const { rate, unavailability } = merged.get(place)?.kind ?? { rate: 0, unavailability: 0 }
         const often = weight * overlapFactor(all.flatMap(kind => this.#faultOfKind.get(kind) ?? []))
         const kind: OutageKind = {
           label,
+          key,
           parts,
           rate: rate + often * cut.rate,
           unavailability: unavailability + often * cut.share,
@@ -355,7 +370,7 @@ export class OutageKinds {
           failover: false,
           ...(all.every(kind => this.#faultOfKind.get(kind)?.planned) && { planned: true }),
         }
-        merged.set(key, { kind, id: cut.id })
+        merged.set(place, { kind, id: cut.id })
       }
     }
     return [...merged.values()]
@@ -379,13 +394,12 @@ export class OutageKinds {
     }
   }
 
-  #label({ shared, ofNodes, count }: CutKind): string {
+  /** The name of each kind of part in a cut, and how many of it are down. */
+  #countsOf({ shared, ofNodes, count }: CutKind): (readonly [string, number])[] {
     const times = new Map<number, number>()
     for (const kind of shared) times.set(kind, (times.get(kind) ?? 0) + 1)
     for (const kind of ofNodes) times.set(kind, (times.get(kind) ?? 0) + Math.max(1, count))
-    return [...times]
-      .map(([kind, n]) => (n > 1 ? `${n} of ${this.#partKinds.labels[kind]}` : this.#partKinds.labels[kind]))
-      .join(' with ')
+    return [...times].map(([kind, n]) => [asWritten(this.#partKinds.labels[kind]), n])
   }
 }
 

@@ -16,7 +16,7 @@ import {
   timeToStart,
 } from '../../../scenario/index.js'
 import { layoutOf } from '../structure/layout.js'
-import type { OutageKind } from './outage-kind.js'
+import { type OutageKind, variantOf } from './outage-kind.js'
 import { placesNeeded } from './uncontrolled.js'
 
 /** The outages of the structure of the service in a changed scenario. */
@@ -69,7 +69,7 @@ function constrainedKinds(scenario: Scenario, s: number, written: Service, cutsI
     .kubernetes!.sets.filter(({ slots }) => slots.some(n => written.members.includes(n)))
     .flatMap(set => constraintsOf(set).flatMap(({ over, places }) => (over === 'node' ? [] : [{ set, places }])))
   if (constraints.length === 0) return []
-  const labels = new Set(cutsIn(scenario).map(({ label }) => label))
+  const known = new Set(cutsIn(scenario).map(({ key }) => key))
   return constraints.flatMap(({ set, places }) => {
     const pods = groupBy(homesOf(scenario, written), home => places[set.hosts.indexOf(home)])
     const parts = [...pods.keys()].map(place => ({
@@ -78,8 +78,8 @@ function constrainedKinds(scenario: Scenario, s: number, written: Service, cutsI
     }))
     const counts = [...pods.values()].map(({ length }) => length)
     const kinds = cutsIn(withParts(scenario, s, parts, placesNeeded(written, counts)))
-    const others = kinds.filter(({ label }) => !labels.has(label))
-    for (const { label } of others) labels.add(label)
+    const others = kinds.filter(({ key }) => !known.has(key))
+    for (const { key } of others) known.add(key)
     return others
   })
 }
@@ -105,10 +105,9 @@ function uncontrolledKinds(
     { members, needs: harm === 'requests' ? members.length : placesNeeded(written, counts) },
   ]
   const longer = withLongerRepairs(scenario, members, longOutageOf(scenario, controlPlane.nodes))
-  return cutsIn(withParts(longer, s, parts, 1)).map(kind => ({
-    ...kind,
-    label: `${kind.label}, while the control plane is down`,
-  }))
+  return cutsIn(withParts(longer, s, parts, 1)).map(kind =>
+    variantOf(kind, 'control-plane', ', while the control plane is down'),
+  )
 }
 
 /**
@@ -139,10 +138,10 @@ function containerKinds(scenario: Scenario, s: number, written: Service, harm: P
       parts.flatMap(({ members }) => members),
       horizon / 2,
     )
-    return cutsIn(longer).map(kind => ({ ...kind, label: `${kind.label}, and a probe kills the new container` }))
+    return cutsIn(longer).map(kind => variantOf(kind, 'probe', ', and a probe kills the new container'))
   }
-  const labels = new Set(cutsIn(scenario).map(({ label }) => label))
-  return cutsIn(structure).filter(({ label }) => !labels.has(label))
+  const known = new Set(cutsIn(scenario).map(({ key }) => key))
+  return cutsIn(structure).filter(({ key }) => !known.has(key))
 }
 
 /** Three means of an exponential distribution. That covers the moments by which up to six lost nodes are weighted. */

@@ -6,13 +6,13 @@ import { type Service, shapeOf } from '../../../scenario/index.js'
 import { errorsOf, isOfShock } from '../components/component.js'
 import { hasSpareServices, inSeries, neededBy } from '../structure/needed.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
+import type { ConditionalUnavailability } from './conditional-unavailability.js'
 import { countedCuts } from './counted.js'
 import type { CutFinder } from './cut-kinds.js'
 import type { FailingParts, Failures } from './failures.js'
 import { type CutSubject, identified, WHOLE } from './minimal-cuts.js'
 import { anyDown, diagramKinds } from './nested.js'
 import type { OutageKind } from './outage-kind.js'
-import type { Situations } from './situation.js'
 
 /** A kind of outages, with the `id` of its `CutKind`. */
 export interface IdentifiedKind {
@@ -136,7 +136,7 @@ export class Series {
       this.#counted[cut] ??= 0
       // Kinds that were too many to list may overlap, and so do those of a shock. Their sum would make rare outages look common.
       const isWhole = id?.startsWith(WHOLE) ?? kind.parts.some(part => this.#ofShocks.has(part))
-      return { kind, cut, total: numberIn(this.#totals, isWhole ? `cut ${cut}` : `${kind.parts.join()} ${kind.label}`) }
+      return { kind, cut, total: numberIn(this.#totals, isWhole ? `cut ${cut}` : `${kind.parts.join()} ${kind.key}`) }
     })
     return this.#terms[s]
   }
@@ -145,8 +145,8 @@ export class Series {
     const parts = this.#parts
     const service = parts.scenario.services[s]
     if (service.of === undefined)
-      return countedCuts(parts, [s], 'any', (kinds, { chances, failures, situations }) =>
-        identified(parts, { chances, ...this.#onNodes(s, failures, situations) }, kinds),
+      return countedCuts(parts, [s], 'any', (kinds, { chances, failures, conditional }) =>
+        identified(parts, { chances, ...this.#onNodes(s, failures, conditional) }, kinds),
       )
     const diagram = hasSpareServices(service) ? this.#diagramOf(s) : null
     if (diagram === null) return () => []
@@ -170,11 +170,11 @@ export class Series {
       )
   }
 
-  #onNodes(s: number, { ofComponent }: Failures, situations: Situations): Omit<CutSubject, 'chances'> {
+  #onNodes(s: number, { ofComponent }: Failures, conditional: ConditionalUnavailability): Omit<CutSubject, 'chances'> {
     const spare = spareOf(this.#parts.scenario.services[s])
     return {
       components: [...ofComponent.keys()],
-      isDownBy: down => situations.margin(down.map(c => ofComponent.get(c)!)) <= 0,
+      isDownBy: down => conditional.margin(down.map(c => ofComponent.get(c)!)) <= 0,
       isOwn: c => !this.#isShared[c],
       nameFor: components =>
         spare === null

@@ -2,7 +2,7 @@
 import { constant, mean, quantile } from '../../../base/laws/index.js'
 import { nodesByMember, type Replication, refusesStale, type Scenario, writtenIndex } from '../../../scenario/index.js'
 import { awaitingOf, resyncOf } from '../replication/awaited.js'
-import type { OutageKind } from './outage-kind.js'
+import { type OutageKind, variantOf } from './outage-kind.js'
 
 /** @param cutsIn the outages of the structure of the service in a scenario */
 export function stallKinds(scenario: Scenario, s: number, cutsIn: (changed: Scenario) => OutageKind[]): OutageKind[] {
@@ -16,27 +16,26 @@ export function stallKinds(scenario: Scenario, s: number, cutsIn: (changed: Scen
     return { ...from, services: from.services.with(s, { ...from.services[s], replication: changed }) }
   }
   const usual = cutsIn(scenario)
-  const beyond = (kinds: readonly OutageKind[], how: string, factor = 1): OutageKind[] =>
+  const beyond = (kinds: readonly OutageKind[], tag: string, how: string, factor = 1): OutageKind[] =>
     kinds.flatMap(kind => {
-      const twin = usual.find(({ label }) => label === kind.label)
+      const twin = usual.find(({ key }) => key === kind.key)
       const unavailability = factor * (kind.unavailability - (twin?.unavailability ?? 0))
-      const label = `${kind.label}, while ${service.id} ${how}`
+      const variant = variantOf(kind, `${tag}:${service.id}`, `, while ${service.id} ${how}`)
       // Outages that only last longer are seen as often as their twins.
-      return unavailability > 0 ? [{ ...kind, label, unavailability, rate: factor * kind.rate }] : []
+      return unavailability > 0 ? [{ ...variant, unavailability, rate: factor * kind.rate }] : []
     })
   const resync = resyncOf(service)
   const copying = resync > 0 ? withLongerBoots(scenario, written, resync) : scenario
   const toAsk = Math.min(copies - acks + 1, refusesStale(service) ? copies : minAcks)
   const needed = written === s ? minAcks : 1
   const candidates = toAsk > needed && fallBack === undefined ? cutsIn(needing(toAsk)) : []
-  const withoutHeir = beyond(candidates, 'has no member that may take over', 1 / toAsk)
-  if (written !== s) return withoutHeir
-  const copiers = resync > 0 && minAcks > 1 ? beyond(cutsIn(copying), 'waits for a replica that copies') : []
-  if (fallBack === undefined || (acks === minAcks && awaits === undefined)) return [...withoutHeir, ...copiers]
+  const withoutCandidate = beyond(candidates, 'no-candidate', 'has no member that may take over', 1 / toAsk)
+  if (written !== s) return withoutCandidate
+  const copiers = resync > 0 && minAcks > 1 ? beyond(cutsIn(copying), 'resync', 'waits for a replica that copies') : []
+  if (fallBack === undefined || (acks === minAcks && awaits === undefined)) return [...withoutCandidate, ...copiers]
   const share = awaits === 'first' ? acks / copies : 1
   const stalls = cutsIn(needing(awaits === 'first' ? copies : acks, copying)).map(kind => ({
-    ...kind,
-    label: `${kind.label}, until ${service.id} falls back`,
+    ...variantOf(kind, `fall-back:${service.id}`, `, until ${service.id} falls back`),
     rate: share * kind.rate,
     unavailability: share * Math.min(kind.unavailability, kind.rate * mean(fallBack)),
     longest: Math.min(kind.longest, quantile(fallBack, 0.99)),

@@ -131,28 +131,28 @@ const labelOf = (label: string): string => `a long wait after ${label}`
 /** What long waits add to some kinds of outages. */
 export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   if (!hasQueues(plan)) return []
-  const byLabel = (kinds: OutageKinds) => new Map(choose(kinds).map(kind => [kind.label, kind]))
-  const short = byLabel(outageKindsOf(plan))
-  const long = byLabel(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
+  const byKey = (kinds: OutageKinds) => new Map(choose(kinds).map(kind => [kind.key, kind]))
+  const short = byKey(outageKindsOf(plan))
+  const long = byKey(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
   const all = levelsOf(plan).waits.flatMap((wait, level) => {
     const { kinds, loadsOfPart } = levelOf(plan, wait)
     const held = choose(kinds).flatMap(kind => {
       const loads = kind.parts.flatMap(part => [...(loadsOfPart.get(part) ?? [])])
-      const longest = Math.min(kind.longest, wait + (long.get(kind.label)?.longest ?? kind.longest))
+      const longest = Math.min(kind.longest, wait + (long.get(kind.key)?.longest ?? kind.longest))
       const rate = Math.max(kind.rate, kind.unavailability / longest)
       return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
     })
     const outages = sum(held.map(({ kind }) => kind.rate))
     return held.map(({ kind, loads }): Occurrences => {
-      const { label, longest, failing } = kind
-      const [chance, usual] = [chanceOfLevel(loads, level), long.get(label)]
+      const { label, key, longest, failing } = kind
+      const [chance, usual] = [chanceOfLevel(loads, level), long.get(key)]
       // New parts fail less often than those in operation, or with early failures more often.
-      const young = usual?.rate ? (short.get(label)?.rate ?? 0) / usual.rate : 1
+      const young = usual?.rate ? (short.get(key)?.rate ?? 0) / usual.rate : 1
       const often = chance * Math.max(1, young)
       const occasions = often * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
       return {
         ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
-        parts: short.get(label)?.parts ?? [],
+        parts: short.get(key)?.parts ?? [],
         waits: true,
         ...(failing !== undefined && { failing }),
         share: often * (kind.unavailability - (usual?.unavailability ?? 0)),

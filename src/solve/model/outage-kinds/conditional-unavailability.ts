@@ -19,7 +19,7 @@ interface Profile {
  * Computes the probability that a service, or one of its hard dependencies, is down while some shared parts have
  * failed. Nodes are counted and not treated one by one.
  */
-export class Situations {
+export class ConditionalUnavailability {
   /** Kinds of failures that affect a single node. */
   readonly ofNodes: readonly number[]
   /** Whether a service counts as tolerating fewer failures than it does. */

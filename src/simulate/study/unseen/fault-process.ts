@@ -3,7 +3,7 @@ import type { ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 
 /** A source of faults with a rate, or with times that trials do not reach. */
-export interface Timed {
+export interface FaultProcess {
   readonly source: Plan['sources'][number]
   readonly cycle: RenewalCycle
   readonly trials: ShareAndRate
