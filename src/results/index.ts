@@ -34,11 +34,11 @@ export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type U
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
 export {
   type Decision,
-  type Doubt,
   decide,
   isProven,
   type MetricBounds,
   type TargetLimit,
+  type VerdictDoubt,
   type VerdictEvidence,
 } from './judge.js'
 export { isDecidedByFormula, type JudgeContext, judge, judgedTarget, type Threshold } from './judged-target.js'

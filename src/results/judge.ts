@@ -16,13 +16,13 @@ export interface MetricBounds {
 }
 
 /** Something that an interval does not allow for, with the bounds that allow for it and for all doubts before it. */
-export interface Doubt extends MetricBounds {
+export interface VerdictDoubt extends MetricBounds {
   readonly kind: 'rare-fault' | 'heavy-tail' | 'horizon' | 'unfinished-requests'
   /** One sentence for the reader. No decision depends on its words. */
   readonly why: string
 }
 
-export interface VerdictEvidence<D extends Doubt = Doubt> {
+export interface VerdictEvidence<D extends VerdictDoubt = VerdictDoubt> {
   /** A confidence interval from trials or side runs; null if they show too little. */
   readonly interval?: MetricBounds | null
   /** What the interval leaves out. */
@@ -34,7 +34,7 @@ export interface VerdictEvidence<D extends Doubt = Doubt> {
 }
 
 /** A verdict and what it rests on. For `unknown`, that is what keeps the target open. */
-export type Decision<D extends Doubt = Doubt> =
+export type Decision<D extends VerdictDoubt = VerdictDoubt> =
   | { readonly verdict: Verdict; readonly by: 'formula' | 'interval' }
   | { readonly verdict: 'unknown'; readonly by: 'no-data' | 'contradiction' }
   | { readonly verdict: 'unknown'; readonly by: 'doubt'; readonly doubt: D }
@@ -43,7 +43,7 @@ export type Decision<D extends Doubt = Doubt> =
  * A target is decided in one of two ways. Either a formula, which the trials do not contradict, puts the metric on one
  * side of the threshold. Or the interval does, and it stays on that side with every doubt at its worst.
  */
-export function decide<D extends Doubt>(limit: TargetLimit, evidence: VerdictEvidence<D>): Decision<D> {
+export function decide<D extends VerdictDoubt>(limit: TargetLimit, evidence: VerdictEvidence<D>): Decision<D> {
   const { interval = null, doubts = [], formula, isContradicted = false } = evidence
   if (isContradicted) return { verdict: 'unknown', by: 'contradiction' }
   if (formula !== undefined) {

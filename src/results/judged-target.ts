@@ -1,7 +1,7 @@
 /** A decision as the result of a target. */
 import { moreTrialsNeeded } from '../base/statistics/index.js'
 import { asWritten, type Operator } from './comparison.js'
-import { type Decision, type Doubt, decide } from './judge.js'
+import { type Decision, decide, type VerdictDoubt } from './judge.js'
 import type { Estimate, ExpectationResult } from './run/result.js'
 
 /** A promise. Expectations of a scenario have these fields. */
@@ -30,7 +30,7 @@ export interface JudgeContext {
    */
   readonly moreTrials?: number | null
   /** What the interval does not allow for. */
-  readonly doubts?: readonly Doubt[]
+  readonly doubts?: readonly VerdictDoubt[]
 }
 
 /** Decides a target by an estimate and its doubts. */

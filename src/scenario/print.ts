@@ -19,6 +19,9 @@ export function printResolved({ tree, scenario }: Pick<LoadedScenario, 'tree' | 
   if (entryOf(whole, 'warmup') === undefined) {
     whole = inOrder(withEntry(whole, 'warmup', treeOf(printDuration(scenario.warmup), tree.place)))
   }
+  // A stated number would keep the run from going on.
+  if (scenario.defaultTrials !== undefined)
+    whole = { ...whole, entries: whole.entries.filter(one => one !== entryOf(whole, 'trials')) }
   return printTree(whole, withOrigin) + [...new Set(scenario.services.map(presetComment))].join('')
 }
 

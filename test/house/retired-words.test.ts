@@ -10,7 +10,6 @@ const RETIRED = new Map(
     circumstance: 'context',
     complaint: 'error',
     dice: 'random choices',
-    doubt: 'warning',
     duel: 'pairwise test',
     flaw: 'error',
     foresee: 'schedule',
@@ -27,7 +26,7 @@ const RETIRED = new Map(
 )
 
 /** Fields of public types, results and trace records. They keep their names, but nothing else takes them. */
-const PUBLIC_FIELDS = ['doubts', 'said', 'slips', 'unreplaced']
+const PUBLIC_FIELDS = ['said', 'slips', 'unreplaced']
 
 /** A declaration of a field or a method, or a pattern that reads one. */
 const isField = (node: ts.Node): boolean =>
@@ -38,7 +37,7 @@ const isField = (node: ts.Node): boolean =>
 const wordsOf = (name: string): string[] =>
   (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map(word => word.toLowerCase().replace(/s$/, ''))
 
-/** The names that a file declares with a retired word. `Doubt` is only the alias of an export. */
+/** The names that a file declares with a retired word. */
 function breachesIn(tree: ts.SourceFile): string[] {
   const breaches: string[] = []
   const visit = (node: ts.Node): void => {
@@ -60,7 +59,7 @@ describe('retired words', () => {
   })
 
   it.each([
-    ['function presetDoubts() {}', ['presetDoubts: write warning']],
+    ['function presetFlaws() {}', ['presetFlaws: write error']],
     ['class A { #team = MOST_DUELS; MOST_DUELS = 1 }', ['#team: write pool', 'MOST_DUELS: write pairwise test']],
     ['const said = record.said', ['said: write parsed or text']],
     ['const { said } = { said: 1 }', []],

@@ -2,13 +2,13 @@ import { mean, quantile } from '../../base/laws/index.js'
 import { SECOND, yearLength } from '../../base/units/index.js'
 import {
   countsWrites,
-  type Doubt,
   type Estimate,
   type ExpectationResult,
   INFINITE_LATENCY,
   isAbout,
   isMaximum,
   judge,
+  type VerdictDoubt,
 } from '../../results/index.js'
 import { dataSubjectOf, type Expectation, hasPrimary, replicationOf, writeRateOf } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
@@ -36,7 +36,7 @@ export function judgeTarget(run: VariantRun, target: Expectation, rules: Rules):
   const estimate = isMaximum(target) ? maximumOf(evidence, target, run.scenario.trials) : boundsOf(evidence, level)
   const found = estimate && withRulesOfData(run, target, estimate)
   const why = 'many requests still waited when the trials ended'
-  const doubts: Doubt[] =
+  const doubts: VerdictDoubt[] =
     found !== null && unfinishedOf(run, target) > 0
       ? [{ low: found.low, high: Infinity, kind: 'unfinished-requests', why }]
       : []

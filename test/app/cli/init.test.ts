@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { templateFor } from '../../../src/app/cli/commands/init-template.js'
+import { renderResults } from '../../../src/app/library/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { fake, nines } from './fake-environment.js'
@@ -21,11 +22,8 @@ describe('nines init', () => {
   ])('with %s of the database gives %s without a warning', async (count, verdict) => {
     const { scenario, problems } = loadScenario(templateFor('shop.yaml').replace('count: 1', count), 'shop.yaml')
     const result = await runStudy(scenario, { workers: 1, file: 'shop.yaml' })
-    expect([result.verdict, problems, result.notes.filter(note => note.severity === 'warning')]).toEqual([
-      verdict,
-      [],
-      [],
-    ])
+    expect([result.verdict, problems]).toEqual([verdict, []])
+    expect(renderResults(result)).not.toContain('warning')
   })
 
   it('writes a command that can be pasted, whatever the file is called', async () => {

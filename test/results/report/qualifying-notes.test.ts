@@ -33,13 +33,23 @@ ${target}
 
 describe('the first screen', () => {
   it.each([
-    ['a heavy tail in a service that is called', 'run calls.yaml', 'R401'],
-    ['a heavy tail in a soft dependency', 'run soft.yaml', 'R401'],
-    ['rough bounds', 'run pods.yaml', 'R441'],
     ['a lifetime that counts as never ending', 'solve immortal.yaml', 'R424'],
     ['the middle of an uncertain range', 'compare unsure.yaml --vary nodes.web.mttr=1h,2h', 'R430'],
   ])('tells of %s', async (_, command, code) => {
     expect((await nines(command)).out).toContain(`[${code}]`)
+  })
+
+  it.each([
+    ['a heavy tail in a service that is called', 'calls.yaml', 'R401'],
+    ['rough bounds', 'pods.yaml', 'R441'],
+  ])('leaves %s to the details, because the verdict allows for it', async (_, file, code) => {
+    expect((await nines(`run ${file}`)).out).not.toContain(`[${code}]`)
+    expect((await nines(`run ${file} --details`)).out).toContain(`[${code}]`)
+  })
+
+  it.each(['calls.yaml', 'soft.yaml'])('of %s has a heavy tail of another service in its interval', async file => {
+    const [{ observed }] = JSON.parse((await nines(`run ${file} --format json`)).out).expectations
+    expect(observed.method).toContain('heavy tail')
   })
 
   it('leaves out a warning that concerns no target', async () => {

@@ -109,12 +109,15 @@ it('puts a missed target first that none of the usual figures answers', async ()
     'Downtime a month',
     'Main cause',
   ])
-  expect(answer).toMatch(/missed\. mean-outage\(shop\) is .* CI /)
+  expect(answer).toMatch(/missed\. mean-outage\(shop\) is 1h \(exact formula\)/)
   expect(markup).toMatch(/is-bad"><dt><code>mean-outage/)
 })
 
 it('does not colour an undecided target green', async () => {
-  const { figures, markup } = await pageOf(server('expect: [availability(shop) >= 99.86%]'), '--trials 5')
+  const { figures, markup } = await pageOf(
+    server('faults: [{ at: 1d, for: 1s, crash: web }]\nexpect: [availability(shop) >= 99.86%]'),
+    '--trials 5',
+  )
   expect(figures[0]).toContain('? undecided')
   expect(markup).not.toContain('is-good')
 })

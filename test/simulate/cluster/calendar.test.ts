@@ -100,6 +100,7 @@ describe('maintenance', () => {
   it('gives no pass that the occurrences beyond the horizon would break', async () => {
     // One in the trial is 52 hours a year, and the long run has 73.
     const [target] = await targetsOf(`${fault('at: 4d, every: 5d, for: 1h')}\nexpect: ["downtime(s) <= 60h"]`)
-    expect(target.verdict).toBe('unknown')
+    expect(target.verdict).toBe('fail')
+    expect(target.formula / 3600e6).toBeCloseTo(73, 6)
   })
 })

@@ -8,7 +8,7 @@ async function study(text: string, trials: number, seed = 'rare', precision = 0)
   const { scenario, problems } = loadScenario(`version: 1\nname: rare\n${text}`, 'rare.yaml')
   if (scenario === null) throw new Error(JSON.stringify(problems))
   const fidelity = scenario.detectors.length === 0 ? 'full' : 'leap'
-  return runStudy(scenario, { workers: 1, file: 'rare.yaml', seed, trials, precision, fidelity })
+  return runStudy(scenario, { workers: 1, file: 'rare.yaml', seed, trials, precision, fidelity, trialsOnly: true })
 }
 
 const noteOf = ({ notes }: RunResult, code: string): string => notes.find(note => note.code === code)?.message ?? ''

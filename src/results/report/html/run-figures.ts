@@ -128,7 +128,9 @@ function availabilityFigure(service: ServiceResult, subjects: RunSubjects): Figu
   const { id, unavailability: u } = service
   const target = targetOn(subjects, id, 'availability')
   const label = html`Availability of ${named(id)}${qualifierOf(service)}`
-  if (u.value > 0) return { label, target, ...estimateOf(availabilityInterval(u, target?.threshold)) }
+  const figure = estimateOf(availabilityInterval(u, target?.threshold))
+  if (u.value > 0)
+    return { label, target, ...figure, ...(service.formula !== undefined && { details: ['exact formula'] }) }
   const [, value, rest] = /^(100%|no outage):? (.*)/.exec(availabilityText(service, subjects.result))!
   return { label, target, value: capitalized(value), details: [rest] }
 }

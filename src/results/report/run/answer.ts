@@ -68,7 +68,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       others !== '' && factsBlock([{ label: 'no target', value: others }]),
-      format !== 'html' && factsBlock(decidingCommand(result)),
+      format === 'text' && factsBlock(decidingCommand(result)),
     ],
     brief: { notes: result.notes.filter(note => isUrgent(note, shown, result)), closing: closingOf(result) },
   }

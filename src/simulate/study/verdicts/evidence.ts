@@ -1,5 +1,5 @@
 /** What a study knows about a target: the interval of its trials or side runs, and all that it leaves out. */
-import type { Doubt, Estimate, VerdictEvidence } from '../../../results/index.js'
+import type { Estimate, VerdictDoubt, VerdictEvidence } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
@@ -10,7 +10,7 @@ import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { tailDoubt, waitsOfOperationsDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
 
-export interface RunDoubt extends Doubt, Estimate {
+export interface RunDoubt extends VerdictDoubt, Estimate {
   /** The largest of the faults behind it. */
   readonly cause?: MissedCause
 }

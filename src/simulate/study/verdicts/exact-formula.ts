@@ -3,10 +3,10 @@ import type { MetricBounds } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { exactBoundsOf } from '../../../solve/model/index.js'
 import { subjectOf } from '../estimates/subject.js'
-import { heavyTailOf } from '../metrics/heavy-tails.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { remembered } from '../unseen/index.js'
+import { heavyTailFor } from './tail-doubts.js'
 
 /** Trials contradict a formula if their interval at this level excludes it. */
 const CERTAIN = 1 - 1e-6
@@ -24,9 +24,9 @@ export function formulaOn(study: StudyTrials, target: Expectation): FormulaEvide
   const key = `${target.metric} ${target.subject} ${target.unplanned}`
   const formula = formulas(plan, key, () => exactBoundsOf(plan.scenario, target))
   if (formula === null) return {}
-  const { kind, place } = subjectOf(plan.scenario, target)
+  const { kind } = subjectOf(plan.scenario, target)
   // The interval of trials is not that of the long run on the calendar, and too narrow on a heavy tail.
-  const isComparable = !formula.followsCalendar && kind === 'service' && heavyTailOf(study, place) === null
+  const isComparable = !formula.followsCalendar && kind === 'service' && heavyTailFor(study, target) === null
   const seen = isComparable ? measured({ ...study, asRandom: true }, { ...target, level: CERTAIN }) : null
   return { formula, isContradicted: seen !== null && (seen.low > formula.high || seen.high < formula.low) }
 }

@@ -7,19 +7,33 @@ import { askedBy } from '../../../solve/model/outage-kinds/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { forcedOf } from '../forced/index.js'
-import { heavyTailOf } from '../metrics/heavy-tails.js'
+import { type HeavyTail, heavyTailOf } from '../metrics/heavy-tails.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import type { RunDoubt } from './evidence.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 /** The metrics that grow with the lengths of outages. */
-const OF_LENGTHS = new Set(['availability', 'nines', 'downtime', 'mean-outage', 'request-availability'])
+const OF_LENGTHS = new Set(['availability', 'nines', 'downtime', 'mean-outage', 'request-availability', 'degraded'])
+
+/** The heaviest tail among the services whose outages a target counts. */
+export function heavyTailFor(study: StudyTrials, target: Expectation): HeavyTail | null {
+  const { scenario } = study.plan
+  const { kind, place } = subjectOf(scenario, target)
+  if (kind !== 'service' && kind !== 'workload') return null
+  const soft = (): number[] =>
+    scenario.services[place].dependsOn.flatMap(one => (one.kind === 'soft' ? [one.service] : []))
+  const counted =
+    kind === 'workload'
+      ? askedBy(scenario, scenario.workloads[place].service)
+      : target.metric === 'degraded'
+        ? soft()
+        : [place]
+  const tails = counted.flatMap(s => (forcedOf(study, s) === null ? (heavyTailOf(study, s) ?? []) : []))
+  return tails.sort((a, b) => b.factor - a.factor)[0] ?? null
+}
 
 export function tailDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
-  const { kind, place } = subjectOf(study.plan.scenario, target)
-  if (!OF_LENGTHS.has(target.metric) || (kind !== 'service' && kind !== 'workload')) return null
-  const s = kind === 'workload' ? study.plan.scenario.workloads[place].service : place
-  const tail = forcedOf(study, s) === null ? heavyTailOf(study, s) : null
+  const tail = OF_LENGTHS.has(target.metric) ? heavyTailFor(study, target) : null
   if (tail === null) return null
   return {
     ...scaledBounds(target, before, 1, tail.factor),
