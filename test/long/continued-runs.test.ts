@@ -19,7 +19,7 @@ describe.each([
   ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761],
   // σ = ln(144) / 2.326348, and the mean is 10m × exp(σ² / 2).
   ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262],
-  ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, min: 10m } }', 0.375 / 1440.375],
+  ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375],
 ])('one server with %s, judged by its trials alone', (name, keys, truth) => {
   it('has the truth in 93% of its intervals, and no false verdict beyond its level', async () => {
     const found: { covers: boolean; isFalse: boolean }[] = []
@@ -57,7 +57,7 @@ const systems = [
     `${needs} of 40 members in 12 racks`,
     `racks: { r: { count: 12, mtbf: 99d, mttr: 1d } }\nnodes: { a: { count: 40, spread: racks, mtbf: 1y, mttr: 1d } }\nservices: { s: { on: a, needs: ${needs} } }`,
   ]),
-  ...[10, 37].map(learners => [
+  ...[10, 28].map(learners => [
     `three voters and ${learners} learners`,
     `nodes: { a: { count: 3, mtbf: 2y, mttr: 3d }, b: { count: ${learners}, mtbf: 2y, mttr: 3d } }\nservices: { s: { on: [a, b], ${raft(', learners: b')} } }`,
   ]),

@@ -83,8 +83,15 @@ describe('side runs', () => {
 
   it('end at an interrupt, and leave the target open', async () => {
     const stop = { requested: false }
-    const onDowntimes = () => setImmediate(() => Object.assign(stop, { requested: true }))
-    const result = await runStudy(loadScenario(text, 's.yaml').scenario!, { workers: 1, file: '', stop, onDowntimes })
+    const onProgress = ({ done, asked }) =>
+      done === asked && setImmediate(() => Object.assign(stop, { requested: true }))
+    const result = await runStudy(loadScenario(text, 's.yaml').scenario!, {
+      workers: 1,
+      file: '',
+      stop,
+      onProgress,
+      trialsOnly: true,
+    })
     expect([result.trials.stopped, result.expectations[0].verdict]).toEqual(['interrupted', 'unknown'])
   })
 

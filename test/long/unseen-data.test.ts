@@ -56,7 +56,9 @@ ${rest}`)
     ['operations: { o: { at: 1d, service: shop, restart: { down: 10d } } }', 'web'],
     [`${pods('anti-affinity: true')}\noperations: { o: { at: 1d, drain-nodes: { nodes: web, down: 10d } } }`, 'app'],
     [`${pods('start: 10d, max-surge: 0, max-unavailable: 1')}\noperations: { o: { at: 1d, rollout: app } }`, 'app'],
-  ])('has a failure during %s', (rest, on) => expectBound(shareOf(outagesOf(shop(rest, on), 0)), truth, 1.1))
+  ])('has a failure during %s', (rest, on) =>
+    expectBound(shareOf(outagesOf(shop(rest, on), 0).filter(({ exact }) => exact)), truth, 1.1),
+  )
 
   it('has a stalled disk that meets a crash', () => {
     const node = 'mtbf: 1000h, mttr: 1h, disk: { stall-every: 1000h, stall: 1h }'

@@ -13,7 +13,10 @@ kubernetes: { ${kind}: { web: { on: worker, ${set} } }, ${settings} }
 services: { shop: { on: web, needs: ${needs} } }\n${rest}`,
     '1y',
   )
-  const rare = causes.outages(compile(scenario), 0).filter(cause => (cutOff || !cause.cutOff) && isRare(cause, 100))
+  // Those by formula. A rare fault that Kubernetes handles also counts as an outage by itself.
+  const rare = causes
+    .outages(compile(scenario), 0)
+    .filter(cause => cause.exact && (cutOff || !cause.cutOff) && isRare(cause, 100))
   return { rare, labels: rare.map(({ label }) => label), share: rare.reduce((sum, { share }) => sum + share, 0) }
 }
 

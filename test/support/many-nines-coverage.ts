@@ -23,7 +23,13 @@ function inUnitOf(one: ExactCase, { value, low, high }: Estimate): number[] {
 /** Runs a case as `nines run` does. */
 export async function outcomeOf(one: ExactCase, seed: string, trials?: number): Promise<Outcome> {
   const { scenario } = loadScenario(scenarioText(one, SLACK), 'case.yaml')
-  const { expectations } = await runStudy(scenario!, { seed, workers: 1, file: 'case.yaml', ...(trials && { trials }) })
+  const { expectations } = await runStudy(scenario!, {
+    seed,
+    workers: 1,
+    file: 'case.yaml',
+    trialsOnly: true,
+    trials: trials ?? scenario!.trials,
+  })
   const [{ observed, verdict }] = expectations
   const [value, low, high] = observed === null ? [0, 0, Infinity] : inUnitOf(one, observed).map(x => x / one.truth)
   return { value, low, high, verdict }

@@ -47,7 +47,8 @@ describe('the answer of a run', () => {
     const lines = await linesOf('run missed.yaml')
     const places = [
       /^FAIL {2}Checkout/,
-      /✗ availability\(checkout\) >= 99\.99% +99\.96\d*% \(95% CI /,
+      /✗ availability\(checkout\) >= 99\.99% +99\.96\d*% \(exact formula\)/,
+      /the simulation gives 99\.96\d*% \(95% CI /,
       /a month, 3\.\d times the error budget of 4m 19s/,
       /caused by +cache crashes .* single point of failure/,
       /would help +Add a second cache node: .* ✓/,

@@ -57,8 +57,8 @@ describe('the page of a missed target', async () => {
   it('leads with the service that misses it', () => {
     expect(answer).toMatch(/^1 of 2 targets is missed\. checkout is available 99\.\d+% .* SLO of 99\.9%\.$/)
     expect(figures).toEqual([
-      expect.stringMatching(/^Availability of checkout \| 99\.\d+% \| ✗ misses target 99\.9% \| 95% CI /),
-      expect.stringMatching(/^Downtime a month \| .* times the error budget of 43m 12s/),
+      expect.stringMatching(/^Availability of checkout \| 99\.54% \| ✗ misses target 99\.9% \| exact formula/),
+      expect.stringMatching(/^Downtime a month \| 3h 17m .* times the error budget of 43m 12s/),
       expect.stringContaining(`bad month | ${Math.round((100 * checkout.months.broken) / checkout.months.total)}%`),
       expect.stringMatching(/^Main cause \| cache crashes \| \d+% of the downtime \| single point of failure/),
     ])

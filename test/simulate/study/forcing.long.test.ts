@@ -49,7 +49,7 @@ describe('five nodes with one repairer', () => {
     ['with `fidelity: full`', five('', `fidelity: full\n${targets}`), 'unknown'],
     ['for a target that the trials decide', five('', 'expect: [nines(db) >= 2]'), 'pass'],
   ])('have none %s', async (_, text, verdict) => {
-    const result = await runText(text)
+    const result = await runText(text, { trialsOnly: true })
     expect([result.verdict, result.services[0].forcing, codes(result)]).toEqual([verdict, undefined, ['R402']])
   })
 
@@ -64,7 +64,7 @@ describe('five nodes with one repairer', () => {
   it('are interrupted during the side runs', async () => {
     const stop = { requested: false }
     const onProgress = ({ done, asked }: { done: number; asked: number }) => (stop.requested = done === asked)
-    const { trials, verdict } = await runText(five('', targets), { stop, onProgress })
+    const { trials, verdict } = await runText(five('', targets), { stop, onProgress, trialsOnly: true })
     expect([trials.done, trials.incomplete, verdict]).toEqual([10, true, 'unknown'])
   })
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { written } from '../../support/sharding.js'
 
-const run = (text: string) => runStudy(written(`trials: 10\n${text}`), { workers: 1, file: '' })
+const run = (text: string) => runStudy(written(`trials: 10\n${text}`), { workers: 1, file: '', trialsOnly: true })
 const ONE_SHARD = 'services: { store: { on: [n, flaky], shards: 1, replicas: 2 } }'
 
 describe('a run with shards does not pass', () => {

@@ -12,7 +12,9 @@ ${rest}`
 /** The upper end of the unavailability must reach the long run's, and stay near it. */
 async function expectBound(text: string, truth: number, cause: string): Promise<void> {
   const target = (times: number): string => `availability(site) >= ${(100 * (1 - times * truth)).toFixed(10)}%`
-  const { expectations, notes } = await runText(`${text}\nexpect: [${target(0.9)}, ${target(1.5)}]`, { trials: 10 })
+  const { expectations, notes } = await runText(`${text}\nexpect: [${target(0.9)}, ${target(1.5)}]`, {
+    trialsOnly: true,
+  })
   expect(expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'pass'])
   expect(notes.map(({ message }) => message).join('\n')).toContain(cause)
 }

@@ -213,7 +213,7 @@ async function studies(
 /** So many events take a minute or more on one thread. */
 const EVENTS_OF_MINUTE = 40_000_000
 
-/** Whoever has stated a number of trials knows how to lower it. */
+/** Users who have stated a number of trials know how to lower it. */
 function warnOfLongRun(scenario: Scenario, events: number, options: RunOptions, environment: Environment): void {
   const isDefault = options.trials === undefined && scenario.trials === scenario.defaultTrials
   const minutes = events / EVENTS_OF_MINUTE / workersOf(environment, options.workers)

@@ -141,7 +141,8 @@ function downtimeFigure(service: ServiceResult, subjects: RunSubjects): Figure {
   const label = `Downtime ${period.text}`
   // A target on downtime is stated for a year.
   const target = period.length === period.year ? targetOn(subjects, id, 'downtime') : undefined
-  const { value, details } = estimateOf(durationInterval(target?.observed ?? downtimeIn(service, period)))
+  const judged = service.formula === undefined ? target?.observed : undefined
+  const { value, details } = estimateOf(durationInterval(judged ?? downtimeIn(service, period)))
   details.push(...maintenanceFacts(service, period).map(fact => `Maintenance: ${fact.value}`))
   if (budget === null || budget.objective === 0) return { label, value, details, target }
   const ratio = unavailability.value / budget.objective

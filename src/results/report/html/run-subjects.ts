@@ -86,7 +86,7 @@ function asJudged<T extends ServiceResult | WorkloadResult>(
   metric: MetricName,
 ): T {
   const judged = withMetric(targets, metric, one.id).at(0)?.observed
-  return judged ? { ...one, unavailability: judged } : one
+  return judged && !('formula' in one) ? { ...one, unavailability: judged } : one
 }
 
 /** Whether nearly all downtime is failovers. Only then may their time stand for the service. */

@@ -47,7 +47,8 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   const plain = format === 'html' ? entries.map(({ row }) => row) : explained(entries, { result, format, details })
   const rows = plain.map((row, i) => {
     const { target } = entries[i]
-    const lines = target === undefined ? [] : [...formulaLines(target), ...firstOutageLines(target)]
+    const isChecked = details || i === 0 || target?.verdict !== 'pass'
+    const lines = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
     return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))

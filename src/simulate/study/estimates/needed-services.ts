@@ -47,3 +47,6 @@ export function anyAmongSources(
   const greatest = greatestAmongSources((source, cause, plan) => Number(holds(source, cause, plan)))
   return (plan, s) => greatest(plan, s) > 0
 }
+
+/** The name of the failure mode of a node or domain. */
+export const modeOf = ({ label }: Source): string => label.slice(label.lastIndexOf(': ') + 2)

@@ -8,7 +8,7 @@ import type { Plan } from '../../cluster/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import { areBatches, evened, type ServiceOrBatch } from '../estimates/batch.js'
 import { asLengths, failoversOf, numberOf, pooled, timeOf } from '../estimates/durations.js'
-import { modeOf } from '../result/equal-causes.js'
+import { modeOf } from '../estimates/needed-services.js'
 import { joined, type StudyTrials, summariesOf, total } from '../run/study-trials.js'
 
 /** With a smaller squared coefficient of variation, intervals covered their level at every number of outages. */

@@ -14,6 +14,7 @@ import {
 import { causeOfRequest, type Plan } from '../../cluster/index.js'
 import type { ServiceSummary, WorkloadSummary } from '../../tallies/index.js'
 import { manyTrials } from '../estimates/index.js'
+import { modeOf } from '../estimates/needed-services.js'
 import { lawsOf } from '../metrics/equivalent-nodes.js'
 import { remembered } from '../unseen/index.js'
 
@@ -133,9 +134,6 @@ function samplesByClass(classes: readonly (readonly number[])[], samples: readon
 }
 
 export const isOfPart = ({ node, domain }: Source): boolean => node >= 0 || domain >= 0
-
-/** The name of the failure mode of a node or domain. */
-export const modeOf = ({ label }: Source): string => label.slice(label.lastIndexOf(': ') + 2)
 
 /** Equal for the same failure mode, with the same distributions, in one group of nodes or one kind of domains. */
 export function kindOf({ scenario }: Plan, source: Source): string {

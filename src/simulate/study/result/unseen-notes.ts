@@ -6,7 +6,7 @@ import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, largestOf, type MissedCause } from '../unseen/index.js'
-import type { JudgedExpectation } from '../verdicts/verdicts.js'
+import type { JudgedExpectation } from '../verdicts/reasons.js'
 
 /** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
 export function unseenNotes(study: StudyTrials, judged: readonly JudgedExpectation[], level: number): Note[] {

@@ -1,5 +1,5 @@
 /**
- * When a run whose number of trials nobody has stated goes on, and at which levels it looks at its targets.
+ * When a run without a stated number of trials goes on, and at which levels it looks at its targets.
  *
  * Every look is a chance of a wrong verdict, so the looks share the error α of a target (Bonferroni). The first has
  * α / 5, and the later ones have α / 2 together. A run that ends at its first look reports the usual interval. That
@@ -19,7 +19,7 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 import { verdictOn } from './verdicts.js'
 
 /** Work is counted in events, so that every machine gives the same result. This much takes ten seconds on two cores. */
-export const WORK_OF_RUN = 10_000_000
+const WORK_OF_RUN = 8_000_000
 /** Setting a trial up and adding it to the others takes as long as this many events, and one for each source of faults. */
 const WORK_OF_TRIAL = 100
 /** Each look has this many times the trials of the one before. */

@@ -1,5 +1,5 @@
 /** What a study knows about a target: the interval of its trials or side runs, and all that it leaves out. */
-import type { Estimate, VerdictDoubt, VerdictEvidence } from '../../../results/index.js'
+import type { Estimate, VerdictEvidence } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
@@ -7,13 +7,9 @@ import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import type { RunDoubt } from './run-doubt.js'
 import { tailDoubt, waitsOfOperationsDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
-
-export interface RunDoubt extends VerdictDoubt, Estimate {
-  /** The largest of the faults behind it. */
-  readonly cause?: MissedCause
-}
 
 export interface RunEvidence extends VerdictEvidence<RunDoubt> {
   readonly interval: Estimate | null
@@ -21,7 +17,7 @@ export interface RunEvidence extends VerdictEvidence<RunDoubt> {
 }
 
 /** Widens the bounds so far by one doubt; null if the study has no such doubt. */
-export type DoubtFinder = (study: StudyTrials, target: Expectation, before: Estimate) => RunDoubt | null
+type DoubtFinder = (study: StudyTrials, target: Expectation, before: Estimate) => RunDoubt | null
 
 /** Every doubt about a run. More trials close the first three. */
 const DOUBTS: readonly DoubtFinder[] = [

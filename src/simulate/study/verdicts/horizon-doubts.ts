@@ -6,7 +6,7 @@ import { type Expectation, rateOf, timetablesOf } from '../../../scenario/index.
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import type { RunDoubt } from './evidence.js'
+import type { RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 const OF_LENGTHS = new Set(['longest-outage', 'outage-length', 'mean-outage'])

@@ -1,14 +1,25 @@
 /** What single metrics add to the wording of a verdict, and to the trials that it suggests. No verdict changes here. */
-import { INFINITE_LATENCY, isAbout, isAboutData, isAboutFirstOutage } from '../../../results/index.js'
+import {
+  type ExpectationResult,
+  INFINITE_LATENCY,
+  isAbout,
+  isAboutData,
+  isAboutFirstOutage,
+} from '../../../results/index.js'
 import { type Expectation, hasPrimary, needsCounting } from '../../../scenario/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { hasNoUpperEnd, whyNone } from '../metrics/data.js'
 import { withLossRemedy } from '../metrics/durability.js'
 import { withFirstOutage } from '../metrics/first-outage.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, largestOf } from '../unseen/index.js'
+import { exposureOf, largestOf, type MissedCause } from '../unseen/index.js'
 import { isDecidedIn } from './trials-to-settle.js'
-import type { JudgedExpectation } from './verdicts.js'
+
+export interface JudgedExpectation {
+  readonly result: ExpectationResult
+  /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
+  readonly open: MissedCause | null
+}
 
 export function withReasonOfMetric(
   study: StudyTrials,

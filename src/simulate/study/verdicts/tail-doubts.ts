@@ -9,7 +9,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { forcedOf } from '../forced/index.js'
 import { type HeavyTail, heavyTailOf } from '../metrics/heavy-tails.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import type { RunDoubt } from './evidence.js'
+import type { RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 /** The metrics that grow with the lengths of outages. */

@@ -12,7 +12,8 @@ import { type RareCauses, rareAmong } from '../metrics/rare.js'
 import { commonUnavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, type MissedCause, trialsToSee } from '../unseen/index.js'
-import { type RunDoubt, rareCausesOf } from './evidence.js'
+import { rareCausesOf } from './evidence.js'
+import type { RunDoubt } from './run-doubt.js'
 
 /** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
 const power = 0.8

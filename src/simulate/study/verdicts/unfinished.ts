@@ -7,7 +7,7 @@ import type { RetryTally } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import type { RunDoubt } from './evidence.js'
+import type { RunDoubt } from './run-doubt.js'
 
 /** Chance leaves the number of arrivals within this many standard deviations. */
 const CHANCE = 4

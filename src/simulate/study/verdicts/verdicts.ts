@@ -7,17 +7,11 @@ import { subjectOf } from '../estimates/subject.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
-import type { MissedCause } from '../unseen/index.js'
-import { estimateOf, evidenceOn, type RunDoubt, type RunEvidence, sideRunsFor } from './evidence.js'
+import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
 import { type FormulaEvidence, formulaOn } from './exact-formula.js'
-import { withReasonOfMetric } from './reasons.js'
+import { type JudgedExpectation, withReasonOfMetric } from './reasons.js'
+import type { RunDoubt } from './run-doubt.js'
 import { trialsForRareFaults } from './trials-to-settle.js'
-
-export interface JudgedExpectation {
-  readonly result: ExpectationResult
-  /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
-  readonly open: MissedCause | null
-}
 
 export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpectation {
   const byFormula = formulaOn(study, target)

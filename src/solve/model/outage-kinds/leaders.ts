@@ -77,12 +77,10 @@ export function leaderlessOf(
   const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
   const onNodes = components.filter(({ set }) => set >= 0)
   const warned = preventionOf(scenario, service) === null ? null : ratesWithWarnings(scenario, onNodes, service)
-  const rates = new Map([
-    [`failover of ${service.id}`, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon)],
-  ])
+  const [ofLeader, ofShards] = [`leader:${service.id}`, `shards:${service.id}`]
+  const rates = new Map([[ofLeader, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon)]])
   const leading = leadingNodes(service)
   const { redundancy, members } = service
-  const [ofLeader, ofShards] = [`leader:${service.id}`, `shards:${service.id}`]
   const labels = new Map([
     [ofLeader, `failover of ${service.id}`],
     [ofShards, `failover of another shard of ${service.id}`],

@@ -16,10 +16,11 @@ import { askedBy, hasSpareServices, neededBy, outermostOf } from '../structure/n
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { withAbsencesAsFaults } from './absences.js'
 import { coincidencesOf, withRandomTimes } from './by-chance.js'
-import { asWritten, overlapFactor, withWaits } from './calendar.js'
+import { overlapFactor, withWaits } from './calendar.js'
 import type { ShareAndRate } from './chance.js'
 import { countedCuts } from './counted.js'
-import type { CutFinder, CutKind } from './cut-kinds.js'
+import type { CutFinder } from './cut-kinds.js'
+import { namesOf } from './cut-names.js'
 import { failedFailovers, type Loss, lossesOnNodes } from './failed-failovers.js'
 import { type FailingParts, failingPartsOf } from './failures.js'
 import { inStep, type JoinedComponents } from './in-step.js'
@@ -201,20 +202,11 @@ export class OutageKinds {
 
   #alone(c: number): OutageKind {
     const { id, part } = this.#failing[c]
-    const label = asWritten(this.#failing[c].label)
+    const names = namesOf({ shared: [0], ofNodes: [], count: 0 }, [this.#failing[c].label])
     const planned = part.kind === 'fault' && this.#scenario.faults[part.index].planned && { planned: true as const }
     const { share, rate } = this.#chances[c]
     const longest = this.#longOfFailing[c]
-    return {
-      label,
-      key: JSON.stringify([[label, 1]]),
-      parts: [this.partKind(id)!],
-      rate,
-      unavailability: share,
-      longest,
-      failover: false,
-      ...planned,
-    }
+    return { ...names, parts: [this.partKind(id)!], rate, unavailability: share, longest, failover: false, ...planned }
   }
 
   /** The changes of leader of a service alone. */
@@ -353,9 +345,7 @@ export class OutageKinds {
         const all = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
         const parts = all.flatMap(kind => this.#coinciding.get(kind) ?? (this.#scheduled.has(kind) ? [] : [kind]))
         if (parts.length === 0) continue
-        const counts = this.#countsOf(cut)
-        const label = counts.map(([name, n]) => (n > 1 ? `${n} of ${name}` : name)).join(' with ')
-        const key = JSON.stringify(counts)
+        const { label, key } = namesOf(cut, this.#partKinds.labels)
         const place = `${parts.join()} ${key} ${cut.id}`
         const { rate, unavailability } = merged.get(place)?.kind ?? { rate: 0, unavailability: 0 }
         const often = weight * overlapFactor(all.flatMap(kind => this.#faultOfKind.get(kind) ?? []))
@@ -392,14 +382,6 @@ export class OutageKinds {
       if (exact === undefined) exact = anyDown(this.#scenario, this.#joined.components, onNodes, measure)
       return exact === null ? counted : diagramKinds(exact, chances, this.#partKinds.ofComponent)
     }
-  }
-
-  /** The name of each kind of part in a cut, and how many of it are down. */
-  #countsOf({ shared, ofNodes, count }: CutKind): (readonly [string, number])[] {
-    const times = new Map<number, number>()
-    for (const kind of shared) times.set(kind, (times.get(kind) ?? 0) + 1)
-    for (const kind of ofNodes) times.set(kind, (times.get(kind) ?? 0) + Math.max(1, count))
-    return [...times].map(([kind, n]) => [asWritten(this.#partKinds.labels[kind]), n])
   }
 }
 
