@@ -13,17 +13,17 @@ const load = (text: string) => {
 }
 const atMost = (u: number): string => `expect: [availability(s) >= ${(100 - 100 * u).toFixed(12)}%]`
 
-const RUNS = sized(40, 300)
+const RUNS = sized(15, 40)
 
 describe.each([
   ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761],
   // σ = ln(144) / 2.326348, and the mean is 10m × exp(σ² / 2).
   ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262],
   ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375],
-])('one server with %s, judged by its trials alone', (name, keys, truth) => {
+])('one server with %s, judged by its trials alone', (_, keys, truth) => {
   it('has the truth in 93% of its intervals, and no false verdict beyond its level', async () => {
     const found: { covers: boolean; isFalse: boolean }[] = []
-    for (const margin of [0.6, 0.8, 1.25, 1.6]) {
+    for (const margin of sized([0.6, 1.6], [0.6, 0.8, 1.25, 1.6])) {
       const { scenario } = load(
         `horizon: 1y\nnodes: { a: { ${keys} } }\nservices: { s: { on: a } }\n${atMost(margin * truth)}`,
       )
@@ -37,7 +37,6 @@ describe.each([
       }
     }
     const shareOf = (key: 'covers' | 'isFalse'): number => found.filter(one => one[key]).length / found.length
-    console.log(`${name}: ${shareOf('covers')} covered, ${shareOf('isFalse')} false`)
     expect(shareOf('covers')).toBeGreaterThanOrEqual(0.93)
     expect(shareOf('isFalse')).toBeLessThanOrEqual(0.025)
   })

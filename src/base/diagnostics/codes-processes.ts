@@ -127,6 +127,6 @@ export const controllerPages: readonly CodePage[] = [
   notePage(
     'R441',
     'rough bounds on rare outages',
-    'The upper end of an interval includes outages that are too rare to be seen, by formula. That formula keeps pods and voters on their first nodes. It includes pods that a volume, a constraint or the control plane keeps from being replaced. It leaves out failures of containers, and counts one restart for each failure of a process. Observed downtime is not affected. If the verdict matters, run until the report has some dozens of outages.',
+    'The upper end of an interval includes outages that are too rare to be seen, by formula. That formula keeps pods and voters on their first nodes. It includes pods that a volume, a constraint or the control plane keeps from being replaced. It leaves out failures of containers, and counts one restart for each failure of a process. So a kind of fault of which the trials have fewer than ten also counts as an outage by itself. Observed downtime is not affected.',
   ),
 ]

@@ -19,7 +19,7 @@ export const runningPages: readonly CodePage[] = [
   warningPage(
     'R401',
     'outage lengths have a heavy tail',
-    'Repair times vary widely (a squared coefficient of variation above 3), or the failovers that were seen do, and the run has too few outages for that. A few long outages make up much of the downtime, and most runs lack them. The true downtime is then above the confidence interval more often than its level says. Run more trials or a longer horizon; with a very heavy tail that helps slowly. `nines solve` needs only the mean of the repair times, so its answer is not affected.',
+    'Repair times vary widely (a squared coefficient of variation above 3), or the failovers that were seen do, and the run has too few outages for that. A few long outages make up much of the downtime, and most runs lack them. The true downtime is then above the confidence interval more often than its level says, so the interval of a target is widened. Run more trials or a longer horizon; with a very heavy tail that helps slowly. `nines solve` needs only the mean of the repair times, so its answer is not affected.',
     longRepairs(20),
     longRepairs(400),
   ),

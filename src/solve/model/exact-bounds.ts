@@ -9,7 +9,7 @@ import { formulaFor, hasSettledParts } from './formula.js'
 import { Model } from './model.js'
 import { neededBy } from './structure/needed.js'
 
-/** Every run with a target asks, so larger diagrams and larger systems that wait for crews are left to the trials. */
+/** Every run with a target asks, so larger diagrams, and crews or spares with more nodes or with shards, are left to the trials. */
 const MOST_NODES = 50_000
 const MOST_WAITING = 30
 
@@ -45,6 +45,7 @@ function mayBeExact(scenario: Scenario, { subject }: Measure): boolean {
   const { services, nodes, crews, spares } = scenario
   const s = services.findIndex(({ id }) => id === subject)
   if (s >= 0 && neededBy(scenario, s).some(n => hasPrimary(services[n]))) return false
-  if ((crews ?? spares) !== undefined && nodes.length > MOST_WAITING) return false
+  const isLarge = nodes.length > MOST_WAITING || services.some(({ sharding }) => sharding !== undefined)
+  if ((crews ?? spares) !== undefined && isLarge) return false
   return breaches(scenario, 'fault-tree').length === 0
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { renderResults, solve } from '../../../src/app/library/index.js'
+import { renderResults, renderSolved, solve } from '../../../src/app/library/index.js'
+import { renderSolutions } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
@@ -19,6 +20,18 @@ expect: [${target}]
 ${more}`
 
 describe('an exact formula', () => {
+  it.each([
+    [200, '99%', true],
+    [201, '99%', false],
+    [201, '99.999999%', true],
+  ])('of %i nodes is worked out for a target of %s: %s', async (count, target, isUsed) => {
+    const text = server(`count: ${count}, mtbf: 1y, mttr: 1h`, `availability(s) >= ${target}`).replace(
+      'on: db',
+      `on: db, needs: ${count - 4}`,
+    )
+    expect('formula' in (await runText(text, { trials: 20, fidelity: 'full' })).expectations[0]).toBe(isUsed)
+  })
+
   const pair = (target: string, more = '') => server('count: 2, mtbf: 1y, mttr: 1h', target, more)
 
   it('decides what no trial has seen', async () => {
@@ -96,7 +109,7 @@ services: { s: { on: web } }
 operations: { patch: { at: 1h, drain-nodes: { nodes: new, down: 10m } } }
 expect: [availability(s) >= 99.99%]`
     const few = await byTrials(text, { trials: 3 })
-    expect(few).toMatchObject({ verdict: 'unknown', why: 'the trials have too few of old: crash' })
+    expect(few).toMatchObject({ verdict: 'unknown', why: 'old: crash is too rare for these trials' })
     expect(few.observed!.high).toBeGreaterThan(8 / 8768)
     expect((await byTrials(text, { trials: 200 })).verdict).toBe('fail')
   })
@@ -226,6 +239,29 @@ describe('a timeout without a fault', () => {
 })
 
 describe('solve', () => {
+  it('says PARTIAL PASS in every line of -q', () => {
+    const result = solve(load(server('mtbf: 1y, mttr: 1h', 'availability(s) >= 99%, longest-outage(s) <= 1s')))
+    expect(result.verdict).toBe('pass')
+    expect(renderSolutions([result], 'text', { quiet: true })).toMatch(/^PARTIAL PASS/)
+    expect(renderSolutions([result, result], 'text')).toMatch(/\nPARTIAL PASS {2}2 scenarios/)
+  })
+
+  it('prints a range and no figure where its bounds are far apart', () => {
+    const result = solve(
+      load(`horizon: 364d
+nodes: { db: { count: 2, mtbf: 1y, mttr: 1h } }
+services: { s: { on: db, standby: { detector: { timeout: 30s }, promotion: 5m } } }
+faults:
+  first: { at: 121h, every: 7d, for: 20m, crash: db-1 }
+  second: { at: 122h, every: 7d, for: 20m, crash: db-2 }
+expect: [availability(s) >= 99%]`),
+    )
+    const { low, high } = result.services[0].wideBounds!
+    // Two failovers of 329.5 s in each week.
+    expect([low < 1.09e-3, high > 1.09e-3]).toEqual([true, true])
+    expect(renderSolved(result)).toMatch(/>= 99% +99\.\d+% to 99\.\d+%\n +down \S+ to .*`nines run` gives a figure/s)
+  })
+
   it('multiplies a pair with spares and shards that share nothing', () => {
     const { services } = solve(
       load(`horizon: 1y

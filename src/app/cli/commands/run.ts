@@ -210,15 +210,15 @@ async function studies(
   return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
 }
 
-/** So many events take a minute or more on one thread. */
-const EVENTS_OF_MINUTE = 40_000_000
+/** So many events take about a minute on one thread. */
+const EVENTS_OF_MINUTE = 100_000_000
 
 /** Users who have stated a number of trials know how to lower it. */
 function warnOfLongRun(scenario: Scenario, events: number, options: RunOptions, environment: Environment): void {
   const isDefault = options.trials === undefined && scenario.trials === scenario.defaultTrials
   const minutes = events / EVENTS_OF_MINUTE / workersOf(environment, options.workers)
   if (!isDefault || options.quiet || (options.precision ?? scenario.precision) > 0 || minutes < 2) return
-  const fewer = Math.max(2, Math.floor(scenario.trials / minutes / 4))
+  const fewer = Math.max(2, Math.min(10, Math.floor(scenario.trials / minutes)))
   environment.stderr.write(
     `note: ${scenario.trials} trials will take minutes; --trials ${fewer} gives a first answer sooner\n`,
   )

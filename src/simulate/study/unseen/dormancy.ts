@@ -1,6 +1,7 @@
 /**
  * The formulas behind the bound on rare outages treat every standby as hot. Dormant members are down together less
  * often, so trials see fewer such outages. But a cold member is promoted while it is new, and may fail early.
+ * The factors for both are a heuristic.
  */
 import { cdf, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'

@@ -19,7 +19,7 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 import { verdictOn } from './verdicts.js'
 
 /** Work is counted in events, so that every machine gives the same result. This much takes ten seconds on two cores. */
-const WORK_OF_RUN = 8_000_000
+const WORK_OF_RUN = 6_000_000
 /** Setting a trial up and adding it to the others takes as long as this many events, and one for each source of faults. */
 const WORK_OF_TRIAL = 100
 /** Each look has this many times the trials of the one before. */

@@ -64,7 +64,7 @@ function rareFaults(study: StudyTrials, target: Expectation): RunDoubt {
   if (rare.length === 0) return { ...widened, why: 'the interval straddles the threshold' }
   const cause = largestOf(exposureOf(study.plan, target), rare)
   if (unreached !== undefined) return { ...widened, why: `the side runs did not reach ${cause.label}` }
-  return { ...widened, why: `the trials have too few of ${cause.label}`, cause }
+  return { ...widened, why: `${cause.label} is too rare for these trials`, cause }
 }
 
 function faultsCutOff(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {

@@ -9,7 +9,7 @@ import { remembered } from '../unseen/index.js'
 import { heavyTailFor } from './tail-doubts.js'
 
 /** Trials contradict a formula if their interval at this level excludes it. */
-const CERTAIN = 1 - 1e-6
+export const CERTAIN = 1 - 1e-6
 
 export interface FormulaEvidence {
   readonly formula?: MetricBounds & { readonly value: number }

@@ -8,13 +8,20 @@ import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
 import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
-import { type FormulaEvidence, formulaOn } from './exact-formula.js'
+import { CERTAIN, type FormulaEvidence, formulaOn } from './exact-formula.js'
 import { type JudgedExpectation, withReasonOfMetric } from './reasons.js'
 import type { RunDoubt } from './run-doubt.js'
 import { trialsForRareFaults } from './trials-to-settle.js'
 
+/** The formulas of larger systems take seconds, so they are left out where the trials leave no question. */
+const FEW_NODES = 200
+
 export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpectation {
-  const byFormula = formulaOn(study, target)
+  const isClear =
+    !study.trialsOnly &&
+    study.plan.scenario.nodes.length > FEW_NODES &&
+    verdictOn({ ...study, trialsOnly: true }, { ...target, level: CERTAIN }).result.verdict !== 'unknown'
+  const byFormula = isClear ? {} : formulaOn(study, target)
   if (!target.unplanned) return judged(study, target, byFormula)
   const { place } = subjectOf(study.plan.scenario, target)
   const { result, open } = judged(unplannedStudyOf(study, place), withoutMark(target), byFormula)
