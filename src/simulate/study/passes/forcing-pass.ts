@@ -75,11 +75,9 @@ function servicesToForce(study: StudyTrials, precision: number): number[] {
   const isWanted = (s: number): boolean =>
     (precision > 0 && !(relativeHalfWidth(downShare(study, s, 0.95)) <= precision)) ||
     (wantsFigure && s === leadService(scenario) && outagesSeen(study, s) === 0) ||
-    // Where only a formula shows that a target is missed, the side runs find the causes.
+    // Side runs also check a formula that decides, and they find the causes.
     targetsToForce(study.plan, s).some(
-      target =>
-        verdictOn(study, target).result.verdict !== 'pass' &&
-        verdictOn({ ...study, trialsOnly: true }, target).result.verdict === 'unknown',
+      target => verdictOn({ ...study, trialsOnly: true }, target).result.verdict === 'unknown',
     )
   return watchedServices(scenario).filter(s => hasRareOutages(study, s) && isWanted(s))
 }
