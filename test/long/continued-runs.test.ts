@@ -13,21 +13,23 @@ const load = (text: string) => {
 }
 const atMost = (u: number): string => `expect: [availability(s) >= ${(100 - 100 * u).toFixed(12)}%]`
 
-const RUNS = sized(15, 40)
+const WHOLE = { runs: 40, margins: [0.6, 0.8, 1.25, 1.6] }
+/** Heavy tails need many trials, which take minutes. */
+const OF_TAILS = sized({ runs: 15, margins: [0.6, 1.6] }, WHOLE)
 
 describe.each([
-  ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761],
+  ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761, WHOLE],
   // σ = ln(144) / 2.326348, and the mean is 10m × exp(σ² / 2).
-  ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262],
-  ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375],
-])('one server with %s, judged by its trials alone', (_, keys, truth) => {
+  ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262, OF_TAILS],
+  ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375, OF_TAILS],
+])('one server with %s, judged by its trials alone', (_, keys, truth, { runs, margins }) => {
   it('has the truth in 93% of its intervals, and no false verdict beyond its level', async () => {
     const found: { covers: boolean; isFalse: boolean }[] = []
-    for (const margin of sized([0.6, 1.6], [0.6, 0.8, 1.25, 1.6])) {
+    for (const margin of margins) {
       const { scenario } = load(
         `horizon: 1y\nnodes: { a: { ${keys} } }\nservices: { s: { on: a } }\n${atMost(margin * truth)}`,
       )
-      for (let seed = 0; seed < RUNS; seed++) {
+      for (let seed = 0; seed < runs; seed++) {
         const options = { workers: 1, file: 'x', seed: `${margin} ${seed}`, trialsOnly: true }
         const [{ observed, verdict }] = (await runStudy(scenario!, options)).expectations
         found.push({

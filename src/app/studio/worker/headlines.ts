@@ -1,10 +1,11 @@
-import type {
-  Estimate,
-  ExpectationResult,
-  RunResult,
-  SolvedExpectation,
-  SolveResult,
-  Verdict,
+import {
+  type Estimate,
+  type ExpectationResult,
+  isDecidedByFormula,
+  type RunResult,
+  type SolvedExpectation,
+  type SolveResult,
+  type Verdict,
 } from '../../../results/index.js'
 import { observed, withExactFigures } from '../../../results/report/index.js'
 
@@ -33,7 +34,8 @@ const AVAILABILITY: Omit<ExpectationResult, 'subject' | 'observed'> = {
   moreTrials: null,
 }
 
-const CONFIDENCE_INTERVAL = / \([\d.]+% CI [^)]*\)/
+/** A confidence interval, or the mark of a figure that has none. */
+const ASIDE = / \(([\d.]+% CI [^)]*|exact formula)\)/
 
 /** The figures that have a target. Without any, the availability of each service. */
 export function headlinesOf(stored: RunResult | SolveResult): Headline[] {
@@ -58,9 +60,9 @@ export function headlinesOf(stored: RunResult | SolveResult): Headline[] {
     return {
       key: `${label} ${namesakes.length}`,
       label,
-      text: observed(figure).replace(CONFIDENCE_INTERVAL, ''),
+      text: observed(figure).replace(ASIDE, ''),
       verdict: targets.length > 0 ? verdict : null,
-      interval: isExact ? null : [estimate.low, estimate.high],
+      interval: isExact || isDecidedByFormula(figure) ? null : [estimate.low, estimate.high],
     }
   })
 }
