@@ -68,7 +68,7 @@ async function frameRate(page: Page, part: string): Promise<number> {
   return rate
 }
 
-nines('trace raft-three-or-five --service raft-5 --from 0s --to 10m --format html')
+nines('trace raft-three-or-five --from 0s --to 10m --format html')
 const frames = await medians(async () => {
   const [page, seconds] = await open()
   const events = Number(await page.getAttribute('.stage', 'aria-valuemax'))

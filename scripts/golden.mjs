@@ -7,7 +7,7 @@
 //   --part I/N                         only every Nth scenario, comparison and search, which take nearly all the time
 
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -152,8 +152,10 @@ function numbersOf(plain) {
 }
 
 async function scenarioDigest(name, workers) {
-  const file = `scenarios/${name}`
-  const readFile = path => ({ file: path, text: readFileSync(join(ROOT, 'scenarios', path), 'utf8') })
+  // As in test/support/pinned.ts, a pinned scenario lies beside its result unless it is an example.
+  const folder = existsSync(join(ROOT, 'test/pinned', name)) ? 'test/pinned' : 'scenarios'
+  const file = `${folder}/${name}`
+  const readFile = path => ({ file: path, text: readFileSync(join(ROOT, folder, path), 'utf8') })
   const { scenario, problems } = nines.loadScenario(readFileSync(join(ROOT, file), 'utf8'), file, { readFile })
   if (scenario === null) throw new Error(`${file}: ${problems.map(problem => problem.code).join(', ')}`)
   const trials = goldenTrials(name.replace('.yaml', ''))
@@ -161,7 +163,7 @@ async function scenarioDigest(name, workers) {
 }
 
 async function comparisonDigest(name, workers) {
-  const file = join(ROOT, 'scenarios/compare', name)
+  const file = join(ROOT, 'scenarios', name)
   // The command contains the path of this checkout.
   const { reproduce: _, ...result } = await nines.compareFiles([file], { simulate: true, maxTrials: 30, workers })
   return ofText(JSON.stringify(result))
@@ -185,15 +187,25 @@ async function onThreads(digest, name) {
   return new Set(found).size === 1 ? found[0] : found.map((each, i) => `${each} with ${WORKERS[i]} workers`).join(', ')
 }
 
+/** Examples that are compared by different kinds of metrics. */
+const COMPARED = [
+  'balancers',
+  'cheapest-way',
+  'detect-or-repair',
+  'disaster-recovery',
+  'third-zone-cost',
+  'three-continents',
+  'which-alert-pages',
+].map(name => `${name}.yaml`)
+
 /** The cases that take long, by kind. Each is a name and a function. */
 function slowCases() {
-  const filesIn = folder =>
-    readdirSync(join(ROOT, folder))
-      .filter(name => name.endsWith('.yaml'))
-      .sort()
+  const pinned = readdirSync(join(ROOT, 'test/pinned'))
+    .flatMap(name => (name.endsWith('.json') ? name.replace('.json', '.yaml') : []))
+    .sort()
   return [
-    filesIn('scenarios').map(name => [`scenario ${name}`, () => onThreads(scenarioDigest, name)]),
-    filesIn('scenarios/compare').map(name => [`comparison ${name}`, () => onThreads(comparisonDigest, name)]),
+    pinned.map(name => [`scenario ${name}`, () => onThreads(scenarioDigest, name)]),
+    COMPARED.map(name => [`comparison ${name}`, () => onThreads(comparisonDigest, name)]),
     [
       ...['guided', 'pct', 'exhaustive'].map(strategy => [`check ${strategy}`, () => checkDigest(strategy)]),
       ['check story', () => checkDigest('guided', 'raft-stale-local-read')],

@@ -1,5 +1,6 @@
 // Bundles src/app/studio into dist/studio: the scripts and the style sheet that reports and `nines studio` carry inline.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { deflateSync } from 'fflate'
 import { rolldown } from 'rolldown'
 import { licencesOf } from './licences.mjs'
 
@@ -39,9 +40,13 @@ async function build(name, input) {
     strict: true,
   })
   await bundle.close()
-  // The worker is stored as JSON. The others lie in a script element, whose parser would act on these.
-  if (name !== 'worker' && /<\/script|<!--|[\0\r]/i.test(output[0].code)) throw new Error(`${name} cannot be inline`)
-  writeFileSync(`${FOLDER}/${name}.js`, output[0].code)
+  const { code } = output[0]
+  // The worker is most of a page, so it is compressed. The bytes of Node's zlib vary with the version and the processor.
+  if (name === 'worker')
+    writeFileSync(`${FOLDER}/worker.txt`, Buffer.from(deflateSync(Buffer.from(code))).toString('base64'))
+  // The others lie in a script element, whose parser would act on these.
+  else if (/<\/script|<!--|[\0\r]/i.test(code)) throw new Error(`${name} cannot be inline`)
+  else writeFileSync(`${FOLDER}/${name}.js`, code)
   return output
 }
 

@@ -6,7 +6,6 @@ import {
   measuredTable,
   type ProtocolPage,
   ran,
-  reportTable,
   table,
   type Wait,
 } from '../../test/support/protocol-pages.js'
@@ -85,7 +84,6 @@ function measured(name: string): string {
 export async function protocolPage(page: string, protocol: ProtocolPage): Promise<string> {
   const text = await withBlocks(await withBlocksOfKind(page, 'measured', measured), {
     latency: () => latency(protocol),
-    ...((protocol === 'raft' || protocol === 'paxos') && { report: reportTable }),
     ...(protocol === 'zab' && { silence }),
   })
   // Only the page of Paxos has several protocols in a table.

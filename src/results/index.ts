@@ -157,6 +157,7 @@ export { solveResultSchema, writeSolveResults } from './solve/solve-schema.js'
 export { areWide } from './solve/wide-bounds.js'
 export { type Baseline, type Part, partOptions, storedSchemas } from './stored.js'
 export type * from './system.js'
+export type { Tolerance } from './tolerance.js'
 export type { Culprit, OutageStory } from './trace/story.js'
 export type {
   LaneChange,

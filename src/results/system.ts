@@ -54,6 +54,8 @@ export interface SystemNode extends SystemPart {
   readonly group: string
   /** Index of its innermost domain, or -1. */
   readonly domain: number
+  /** Its role at the start, such as `primary`, or its speed if that is unusual. */
+  readonly note?: string
   /** The pods that it runs at the start. */
   readonly pods: readonly SystemPod[]
 }
@@ -73,6 +75,12 @@ export interface SystemService {
   readonly target: number | null
   /** Indices of its members, or of the nodes that may run its pods. */
   readonly nodes: readonly number[]
+  /** Ids of the sets of pods that are its members; absent without any. */
+  readonly podSets?: readonly string[]
+  /** Present if it is rented. */
+  readonly isProvider?: true
+  /** Indices of the nodes of a primary and its only replica. */
+  readonly copies?: readonly [from: number, to: number]
   readonly links: readonly SystemLink[]
   /** Ids of the nodes and domains whose failure alone takes it down. */
   readonly singlePoints: readonly string[]

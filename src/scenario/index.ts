@@ -35,7 +35,7 @@ export { scenarioJsonSchema } from './json-schema.js'
 export { helpAt, keyUses } from './key-help.js'
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
-export { type LoadedScenario, type LoadOptions, loadScenario } from './load.js'
+export { type LoadedScenario, type LoadOptions, loadScenario, variantNamesOf } from './load.js'
 export type { Pager, PageWait } from './monitoring/pagers.js'
 export {
   alertNamesOf,

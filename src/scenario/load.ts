@@ -13,7 +13,7 @@ import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
 import { placeholdersIn } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
-import { type MapTree, withEntry } from './text/tree.js'
+import { entryOf, type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
 
 export interface LoadOptions {
@@ -135,4 +135,10 @@ function cachedReader(readFile: ReadFile, tables: Map<string, string>): ReadFile
     if ('text' in found) tables.set(path, found.text)
     return found
   }
+}
+
+/** The names under `variants`, without the code that reads them. */
+export function variantNamesOf({ tree }: Original): string[] {
+  const written = entryOf(tree, 'variants')?.value
+  return written?.kind === 'map' ? written.entries.map(({ key }) => key) : []
 }

@@ -148,7 +148,7 @@ function fileOf(path: string): { file: string; text: string } | { reason: string
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'scenarios/compare', 'scenarios/check', 'docs/own-protocol'].flatMap(folder =>
+  ['scenarios', 'scenarios/check', 'docs/own-protocol'].flatMap(folder =>
     readdirSync(join(ROOT, folder))
       .filter(name => name.includes('.'))
       .map(name => [`/nines/${folder}/${name}`, read(`${folder}/${name}`)]),
@@ -196,7 +196,7 @@ async function understood(command: string): Promise<string> {
         .map(async word => [word, await import(pathToFileURL(join(ROOT, 'docs/own-protocol', word)).href)]),
     ),
   )
-  if (rest[0] === 'report') files[rest[1]] = read('reports/web-shop.json')
+  if (rest[0] === 'report') files[rest[1]] = read('test/pinned/web-shop.json')
   // A picture runs the trial that a result names, so the result must be real.
   const isPicture = /--format (html|svg|perfetto)|trace .* -o /.test(command)
   const on = fake({ files: { ...packaged, ...files }, modules, ...(isPicture && { experiments }) })

@@ -4,15 +4,15 @@ import { controllersOf, loadScenario } from '../../src/scenario/index.js'
 import { load, takeAdvice } from '../solve/advice/taking-advice.js'
 import { randomFile } from '../solve/model/random-files.js'
 import { everyNth, sized } from '../support/effort.js'
-import { loadShipped, shippedFolder, shippedNames } from '../support/shipped.js'
+import { loadPinned, pinnedNames, shippedFolder } from '../support/pinned.js'
 
 describe('advice, carried out in the text of the file, does what it promised', () => {
   const readFile = (path: string) => ({ file: path, text: readFileSync(new URL(path, shippedFolder), 'utf8') })
 
-  const solved = shippedNames.filter(name => controllersOf(loadShipped(name).scenario!).length === 0)
+  const solved = pinnedNames.filter(name => controllersOf(loadPinned(name).scenario!).length === 0)
 
   it.each(everyNth(3, solved))('%s', name => {
-    takeAdvice(loadShipped(name), text => loadScenario(text, `scenarios/${name}.yaml`, { readFile }))
+    takeAdvice(loadPinned(name), text => loadScenario(text, `scenarios/${name}.yaml`, { readFile }))
   })
 
   it.each(Array.from({ length: sized(1, 40) }, (_, i) => 1 + 10 * i))('random files from seed %i on', first => {

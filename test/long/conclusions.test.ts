@@ -3,14 +3,14 @@ import type { Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
 import { everyNth } from '../support/effort.js'
-import { loadShipped, reportOf, shippedNames } from '../support/shipped.js'
+import { loadPinned, pinnedNames, reportOf } from '../support/pinned.js'
 import { conclusions } from './support/conclusions.js'
 import { isAffordable } from './support/sizes.js'
 
 /** A shipped scenario with one text in place of another. */
 function load(name: string, from = '', to = ''): Scenario {
   let found = from === ''
-  const { scenario } = loadShipped(name, text => {
+  const { scenario } = loadPinned(name, text => {
     found ||= text.includes(from)
     return from === '' ? text : text.replaceAll(from, to)
   })
@@ -26,15 +26,15 @@ async function holds(name: string, scenario: Scenario, seed = scenario.seed): Pr
 }
 
 it('are there for every shipped scenario', () => {
-  expect(Object.keys(conclusions).sort()).toEqual(shippedNames)
+  expect(Object.keys(conclusions).sort()).toEqual(pinnedNames)
 })
 
-it.each(shippedNames)('the conclusion of %s holds in its report', async name => {
+it.each(pinnedNames)('the conclusion of %s holds in its report', async name => {
   const [told, scenario] = [conclusions[name], load(name)]
   expect('solved' in told ? await holds(name, scenario) : told.holds(reportOf(name), scenario)).toBe(true)
 })
 
-const affordable = shippedNames.filter(isAffordable)
+const affordable = pinnedNames.filter(isAffordable)
 
 it.each(
   everyNth(
@@ -45,7 +45,7 @@ it.each(
   expect(await holds(name, load(name), 'another')).toBe(true)
 })
 
-const variations = shippedNames
+const variations = pinnedNames
   .filter(name => 'solved' in conclusions[name] || isAffordable(name))
   .flatMap(name =>
     conclusions[name].unrelated.flatMap(([input, from, ...to]) => to.map(value => [name, input, from, value])),

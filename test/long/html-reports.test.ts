@@ -1,7 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import {
@@ -16,21 +15,19 @@ import {
   unfold,
 } from '../app/studio/support/browser.js'
 import { WATCHED } from '../app/studio/support/watched.js'
-import { shippedNames } from '../support/shipped.js'
+import { exampleNames, exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
 import { chosen } from './support/sizes.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
-const others = ['compare', 'check']
-  .flatMap(folder => readdirSync(join(ROOT, 'scenarios', folder)))
-  .map(file => file.replace('.yaml', ''))
+const drawn = chosen([...exampleNames, 'mutants'], ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
 
-const drawn = chosen([...shippedNames, ...others], ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
+const firstCommand = (name: string) => (/^variants:/m.test(exampleText(name)) ? 'compare' : 'run')
 
 // `-u` writes them again.
-it.each(['web-shop', 'raft-three-or-five'])('the committed page of %s is current', async name => {
-  await expect(node('dist/cli/main.js', 'report', `reports/${name}.json`, '--light')).toMatchFileSnapshot(
+it.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
+  await expect(node('dist/cli/main.js', firstCommand(name), name, '--format', 'html', '--light')).toMatchFileSnapshot(
     `../../reports/${name}.html`,
   )
 })
@@ -47,13 +44,14 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
   })
 
-  it.each(chosen(shippedNames, ['careful-rollout']))('a trial of %s has the bytes that it has in Node', async name => {
+  it.each(chosen(exampleNames, ['careful-rollout']))('a trial of %s has the bytes that it has in Node', async name => {
     const { stdout } = nines(`run ${name} --trials 1 --format json`)
     writeFileSync(path('one.json'), stdout)
     nines('report one.json -o one.html')
     const page = await open('one.html')
     await page.getByText('Edit the scenario').click()
     await page.getByText('Done in').waitFor({ timeout: 120_000 })
+    await unfold(page)
     expect(await downloaded(page, 'Save the result')).toBe(stdout)
   })
 
@@ -74,7 +72,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
       path('changed.html'),
       readFileSync(path('web-shop.html'), 'utf8').replaceAll('boot: 90s', 'boot: 91s'),
     )
-    await (await open('changed.html')).getByText('but the report has').waitFor()
+    await (await open('changed.html')).getByText('but the report has').waitFor({ state: 'attached' })
   })
 
   it('100,000 events can be scrubbed, zoomed, searched and clicked', async () => {
@@ -121,16 +119,32 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(readFileSync(path('timeline.html'), 'utf8')).toContain(count)
   })
 
-  it.skipIf(!installed('pdftotext'))(
-    'a PDF has the charts, the timelines and the folded figures, and no controls',
-    async () => {
-      await (await open('raft-three-or-five.html', { colorScheme: 'dark' })).pdf({ path: path('a.pdf'), format: 'A4' })
-      const text = execFileSync('pdftotext', ['-layout', path('a.pdf'), '-'], { encoding: 'utf8' })
-      for (const words of ['targets are met', 'Whiskers', 'candidate · term', 'Split vote', 'MTBF', 'nines run'])
-        expect(text).toContain(words)
-      expect(text).not.toMatch(/Step back|Replay the same|Edit the scenario/)
-    },
-  )
+  it('the first screen has the verdict, the picture, the causes and the best change', async () => {
+    nines('init shop.yaml')
+    nines('run shop.yaml -o shop.html')
+    expect(readFileSync(path('shop.html')).length).toBeLessThan(3e6)
+    const page = await open('shop.html', { viewport: { width: 1280, height: 800 } })
+    for (const part of ['h1 .badge', '.system-picture', 'text=db-1 crashes', 'text=Automate the failover']) {
+      const { y, height } = await page.locator(part).first().boundingBox()
+      expect(y + height, part).toBeLessThan(800)
+    }
+  })
+
+  it.skipIf(!installed('pdftotext'))('a PDF is one sheet, and has what the reader has unfolded', async () => {
+    nines('run raft-three-or-five -o raft.html')
+    const page = await open('raft.html', { colorScheme: 'dark' })
+    const printed = async () => {
+      await page.pdf({ path: path('a.pdf'), format: 'A4' })
+      return execFileSync('pdftotext', ['-layout', path('a.pdf'), '-'], { encoding: 'utf8' })
+    }
+    const sheet = await printed()
+    expect(sheet.split('\f')).toHaveLength(2)
+    expect(sheet).toContain('What takes it down')
+    await unfold(page)
+    const whole = await printed()
+    for (const words of ['candidate · term', 'Split vote', 'MTTF', 'nines run']) expect(whole).toContain(words)
+    expect(whole).not.toMatch(/Step back|Replay the same|Edit the scenario/)
+  })
 
   it.skipIf(!installed('firefox-esr'))('Firefox draws a report and gets the same fingerprint', async () => {
     // Playwright cannot drive Debian's Firefox. A script before the policy reports through the console instead.

@@ -8,7 +8,7 @@ import { afterAll, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { folder } from '../support/comparing.js'
 import { sized } from '../support/effort.js'
-import { shippedNames, shippedText } from '../support/shipped.js'
+import { pinnedNames, pinnedText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
 import { chosen } from './support/sizes.js'
 
@@ -41,7 +41,7 @@ expect: [request-availability(users) >= 99%]`,
 it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
   '%s merges from 1 to 20 shards in any order',
   async command => {
-    const { nines } = folder({ 'shop.yaml': shippedText('web-shop') })
+    const { nines } = folder({ 'shop.yaml': pinnedText('web-shop') })
     const whole = await nines(`${command} --trials 37 --format json`)
     const order = new SeedTree(command).stream()
     expect(whole.err).toBe('')
@@ -60,7 +60,7 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
 )
 
 it.each([
-  ...chosen(shippedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
+  ...chosen(pinnedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
   'run sampled.yaml --trials 3',
   `run ${sized('single-server', 'lock-service')} --trials 3 --time-only --seed other`,
   'compare sampled.yaml --vary workload.users.retries=0,1 --trials 3',

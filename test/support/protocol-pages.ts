@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { DAY, formatDuration, SECOND } from '../../src/base/units/index.js'
+import { DAY } from '../../src/base/units/index.js'
 import type { QuantileTable, RunResult } from '../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
@@ -208,26 +208,6 @@ export function downtimeByFault(run: Ran, faults: { readonly [name: string]: Reg
       })
       return [`\`${settings[id]}\``, ...means]
     }),
-  )
-}
-
-/**
- * Of a shipped scenario's committed report: a column a service. Faults at given times make the availability a matter of the
- * horizon, so downtime is given by the trial; an outage that the horizon cut off has no end.
- */
-export function reportTable(name: string): string {
-  const { services, trials, scenario } = JSON.parse(readPage(`../reports/${name}.json`)) as RunResult
-  const length = (time: number | undefined) => (time === undefined ? '—' : formatDuration(time))
-  const row = (what: string, of: (service: RunResult['services'][number]) => string) => [what, ...services.map(of)]
-  return table(
-    [`${trials.done} trials of ${formatDuration(scenario.horizon)}`, ...services.map(({ id }) => id)],
-    [
-      row('downtime in a trial', ({ downtime, outages }) =>
-        outages.censored > 0 ? 'without end' : length(Math.round(downtime / trials.done / SECOND) * SECOND),
-      ),
-      row('outages', ({ outages }) => String(outages.count)),
-      row('longest outage', ({ outages }) => (outages.censored > 0 ? 'without end' : length(outages.longest?.length))),
-    ],
   )
 }
 

@@ -143,6 +143,8 @@ export interface Policy<C, S> {
    * begins.
    */
   begun?(config: C, state: S, share: number): void
+  /** How often outlier detection has ejected a server so far; null if it is off. */
+  ejections?(config: C, state: S): number | null
   /**
    * The servers to probe at this moment; called after every `pick` and `tell`. Each probe is returned once. The host
    * sends the probes and reports the answers as `load`. The stream serves only these draws.

@@ -2,12 +2,14 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type Assets,
+  calculationPage,
   type EmbeddedScenario,
   type PageEntry,
   type PageResult,
   reportOf,
   studyOf,
 } from '../../results/report/html/index.js'
+import type { Answer } from '../../results/report/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { systemOf } from '../library/system/index.js'
 import type { Environment } from './environment.js'
@@ -19,8 +21,11 @@ export async function assetsOf(withSimulator: boolean): Promise<Assets> {
   const read = (name: string): Promise<string> => readFile(join(packageRoot(), 'dist', 'studio', name), 'utf8')
   const entry = withSimulator ? 'main' : 'light'
   const [style, script, licences] = await Promise.all(['style.css', `${entry}.js`, `${entry}-licences.txt`].map(read))
-  return { style, script, licences, simulator: withSimulator ? await read('worker.js') : null }
+  return { style, script, licences, simulator: withSimulator ? await read('worker.txt') : null }
 }
+
+export const renderCalculation = async (answer: Answer): Promise<string> =>
+  calculationPage(answer, await assetsOf(false))
 
 /** The scenario for the simulator in a page. A user's protocol is a Node module, which a page cannot load. */
 export function carriedOf(

@@ -12,11 +12,21 @@ export interface ShippedScenario {
 
 const SCENARIO = /\.ya?ml$/
 
+/** Examples of earlier versions, and those that now make their point. */
+const FORMER_NAMES = new Map([
+  ['grey-nodes', 'slow-node'],
+  ['slow-repair-fast-detection', 'detect-or-repair'],
+  ['which-balancer', 'balancers'],
+])
+
+/** The shipped scenario that has this name, or had it. */
+export const shippedNamed = (all: readonly ShippedScenario[], name: string): ShippedScenario | undefined =>
+  all.find(one => one.name === (FORMER_NAMES.get(name) ?? name))
+
 /** All shipped scenarios, by name. */
 export async function shippedScenarios(environment: Environment): Promise<ShippedScenario[]> {
   const folders = [
     { folder: join(environment.home, 'scenarios'), ownProtocol: false },
-    { folder: join(environment.home, 'scenarios', 'compare'), ownProtocol: false },
     { folder: join(environment.home, 'scenarios', 'check'), ownProtocol: false },
     { folder: join(environment.home, 'docs', 'own-protocol'), ownProtocol: true },
   ]
@@ -41,11 +51,11 @@ export async function inPlaceOf(environment: Environment, file: string): Promise
   const own = beside.find(name => join(dirname(file), name.replace(SCENARIO, '')) === join(file))
   if (own !== undefined) return { help: meant(join(dirname(file), own)) }
   const shipped = await shippedScenarios(environment)
-  const named = shipped.find(({ name }) => name === file)
+  const named = shippedNamed(shipped, file)
   if (named !== undefined && !named.ownProtocol) return { at: named.path }
   if (named !== undefined) return { help: `it needs a protocol module: \`nines init --from ${file}\` writes both` }
   const bare = (file.split(/[/\\]/).at(-1) as string).replace(SCENARIO, '')
-  if (shipped.some(({ name }) => name === bare)) return { help: `the scenario that comes with nines is \`${bare}\`` }
+  if (shippedNamed(shipped, bare)) return { help: `the scenario that comes with nines is \`${bare}\`` }
   const near = suggest(join(file), [
     ...beside.map(name => join(dirname(file), name)),
     ...shipped.map(({ name }) => name),

@@ -14,15 +14,3 @@ export function attachViewers(root: HTMLElement, onViewer?: (viewer: Viewer) => 
   const save = (): void => download('result.json', `${JSON.stringify(dataIn(root, 'result'), null, 2)}\n`)
   root.querySelector('[data-name="end"]')?.append(button('Save the result as JSON', save))
 }
-
-/** Paper cannot be unfolded. The tables behind charts stay closed, because they repeat the charts. */
-export function prepareForPrint(): void {
-  addEventListener('beforeprint', () => {
-    const closed = document.querySelectorAll<HTMLDetailsElement>(':is(section, .grid > div) > details:not([open])')
-    for (const details of closed) details.open = true
-    const restore = (): void => {
-      for (const details of closed) details.open = false
-    }
-    addEventListener('afterprint', restore, { once: true })
-  })
-}

@@ -1,5 +1,4 @@
 /** The entry of a report without the simulator. */
-import { attachViewers, prepareForPrint } from './article.js'
+import { attachViewers } from './article.js'
 
 for (const article of document.querySelectorAll('article')) attachViewers(article)
-prepareForPrint()

@@ -1,6 +1,5 @@
 /** The entry of `nines studio`, and of a report that carries the simulator. */
 import type { EmbeddedScenario, StudioData } from '../../results/report/html/index.js'
-import { prepareForPrint } from './article.js'
 import { button, dataIn } from './elements.js'
 import { addProof } from './proof.js'
 import { attachAdvice } from './results-pane.js'
@@ -41,4 +40,3 @@ for (const article of report.querySelectorAll('article')) {
   addProof(article, carried)
   attachEditor(article, carried)
 }
-prepareForPrint()

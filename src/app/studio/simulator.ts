@@ -1,11 +1,18 @@
 import { dataIn } from './elements.js'
 import type { JobReply, JobRequest, Jobs } from './worker/jobs.js'
 
-let script: string | undefined
+let script: Promise<string> | undefined
+
+/** Unpacks the script of the workers, and returns its address. */
+async function unpacked(): Promise<string> {
+  const bytes = Uint8Array.from(atob(dataIn<string>(document, 'simulator')!), letter => letter.charCodeAt(0))
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'))
+  return URL.createObjectURL(await new Response(stream, { headers: { 'content-type': 'text/javascript' } }).blob())
+}
 
 /** A web worker that starts with its first job. Browsers block worker files under `file://`, so its script is a blob. */
 export class Simulator {
-  #worker: Worker | null = null
+  #worker: Promise<Worker> | null = null
   #asked = 0
   readonly #waiting = new Map<number, (answer: JobReply) => void>()
 
@@ -16,7 +23,10 @@ export class Simulator {
   ): Promise<Awaited<ReturnType<Jobs[J]>>> {
     const id = ++this.#asked
     this.#worker ??= this.#start()
-    this.#worker.postMessage({ id, job, input } satisfies JobRequest)
+    this.#worker.then(
+      worker => worker.postMessage({ id, job, input } satisfies JobRequest),
+      (error: Error) => this.#fail(error.message),
+    )
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, answer => {
         if ('progress' in answer) return onProgress?.(answer.progress)
@@ -30,20 +40,22 @@ export class Simulator {
   /** Ends running jobs. Their promises never settle, so a late result cannot replace a newer one. */
   stop(): void {
     if (this.#waiting.size === 0) return
-    this.#worker?.terminate()
+    this.#worker?.then(worker => worker.terminate())
     this.#worker = null
     this.#waiting.clear()
   }
 
-  #start(): Worker {
-    script ??= URL.createObjectURL(new Blob([dataIn<string>(document, 'simulator')!], { type: 'text/javascript' }))
-    const worker = new Worker(script)
+  async #start(): Promise<Worker> {
+    script ??= unpacked()
+    const worker = new Worker(await script)
     worker.onmessage = ({ data }: MessageEvent<JobReply>) => this.#waiting.get(data.id)?.(data)
-    worker.onerror = ({ message = 'the browser did not start it' }) => {
-      this.#worker = null
-      for (const [id, answer] of this.#waiting) answer({ id, error: `The simulator failed: ${message}` })
-    }
+    worker.onerror = ({ message = 'the browser did not start it' }) => this.#fail(message)
     return worker
+  }
+
+  #fail(message: string): void {
+    this.#worker = null
+    for (const [id, answer] of this.#waiting) answer({ id, error: `The simulator failed: ${message}` })
   }
 }
 

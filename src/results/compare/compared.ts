@@ -42,6 +42,8 @@ export interface ComparedMetric {
   readonly month: number
   /** Length of a year, the period of the metric `downtime`. Absent in results of earlier versions. */
   readonly year?: number
+  /** Length of a trial. Reports state downtime in a trial if that is short. Absent in results of earlier versions. */
+  readonly horizon?: number
 }
 
 /** Variants of a scenario that ran with the same random draws, or were solved. */

@@ -24,7 +24,7 @@ const step = z.strictObject({
   owner: owner.nullable(),
 })
 
-/** The fields of a service that describe its failovers in detail. */
+/** The fields of a service that describe how it reacts to failures and load. */
 export const failoverFields = {
   preset: z.strictObject({ name: z.string(), product: z.string(), version: z.string().nullable() }).optional(),
   failoverSteps: z.strictObject({ whole: lengths, steps: z.array(step) }).optional(),
@@ -32,4 +32,7 @@ export const failoverFields = {
   failoverData: z
     .strictObject({ staleWrites: amount, fencedWrites: amount, stalePromotions: amount, lost: amount })
     .optional(),
+  ejections: amount.optional(),
+  scaling: z.strictObject({ up: amount, down: amount, fewest: amount, most: amount }).optional(),
+  survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
 }

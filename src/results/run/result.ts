@@ -1,5 +1,6 @@
 import type { Interval as Estimate, QuantileTable } from '../../base/statistics/index.js'
 import type { Advice, LossAdvice } from '../solve/advice.js'
+import type { Tolerance } from '../tolerance.js'
 import type { DurabilityResult } from './durability.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { ForcingResult } from './forcing.js'
@@ -188,6 +189,12 @@ export interface ServiceResult {
   readonly failoverSteps?: FailoverSteps
   /** What failovers did to data. */
   readonly failoverData?: FailoverData
+  /** How often outlier detection ejected a member, in all trials; absent without it, and with sampled traffic. */
+  readonly ejections?: number
+  /** The steps of its autoscaler in all trials, and the range of the replicas. */
+  readonly scaling?: { readonly up: number; readonly down: number; readonly fewest: number; readonly most: number }
+  /** The failures at one time that it outlasts. Only for a service with a target, and absent if there are none. */
+  readonly survives?: readonly Tolerance[]
   /** Lost writes, the RPO, conflicts and stale reads; absent without `replication`. */
   readonly replication?: ReplicationResult
   /** Absent unless it acts on warnings of its members. */

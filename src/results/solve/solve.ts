@@ -1,6 +1,7 @@
 import type { SolvedDurability } from '../run/durability.js'
 import type { EqualCauses } from '../run/equal-causes.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
+import type { Tolerance } from '../tolerance.js'
 import type { Advice, LossAdvice } from './advice.js'
 import type { SolvedCutSets } from './fault-tree.js'
 
@@ -131,6 +132,8 @@ export interface SolvedService {
   readonly domains: readonly GroupImportance[]
   /** Present if `causes`, `components`, `families` and `domains` are empty because the system is too large to list all. */
   readonly listsOmitted?: true
+  /** The failures at one time that it outlasts. Only for a service with a target, and absent if there are none. */
+  readonly survives?: readonly Tolerance[]
   /** Minimal sets of components whose joint failure takes the service down; null unless requested. */
   readonly cutSets: Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'> | null
   /** Effects of single changes, the best first. Those with a known cost lead, in order of gain per cost. */

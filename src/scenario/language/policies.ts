@@ -68,8 +68,8 @@ const described = Object.fromEntries([
 ])
 const names = new Set<string>([...balancerPolicies, ...Object.keys(described)])
 
-/** Messages list only the policies' own names, but a misspelt alias gets a suggestion too. */
-const word: Shape<PolicyBody> = refine(choice([...names], [...policyAliases.keys()]), (chosen, tree) =>
+/** Messages list the policies' own names and the best-known alias, and a misspelt alias gets a suggestion too. */
+const word: Shape<PolicyBody> = refine(choice([...names], ['power-of-two', ...policyAliases.keys()]), (chosen, tree) =>
   described[canonicalPolicy(chosen)].shape.read(treeOf({}, tree.place), readingAside()),
 )
 

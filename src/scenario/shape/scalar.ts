@@ -351,7 +351,9 @@ export function choice<const W extends string>(options: readonly W[], aliases: r
       const found = options.find(word => word === tree.text)
       if (found !== undefined) return found
       const meant = suggest(tree.text, [...options, ...aliases])
-      const help = words(`one of ${expected}`)
+      const help = words(
+        `one of ${expected}${aliases.length > 0 ? `, or another name of these, such as \`${aliases[0]}\`` : ''}`,
+      )
       report(reading, 'S108', tree.place, say`unknown word ${tree.text}${inWhere(reading)}`, {
         help: [help],
         suggestion: meant === null ? null : replacing(tree, meant, say`did you mean ${meant}?`),

@@ -148,8 +148,9 @@ const RIVALS = [
 ]
 
 function withoutRivals(map: MapTree, keys: readonly string[]): MapTree {
-  // Groups of nodes are often called `standby`. Only a service has `on`.
-  const rivals = RIVALS.filter(group => !group.includes('standby') || entryOf(map, 'on') !== undefined)
+  // Groups of nodes are often called `standby`. Only a service has `on` or `of`.
+  const isService = (entryOf(map, 'on') ?? entryOf(map, 'of')) !== undefined
+  const rivals = RIVALS.filter(group => !group.includes('standby') || isService)
   const touched = rivals.filter(group => group.some(key => keys.includes(key))).flat()
   return withoutKeys(
     map,

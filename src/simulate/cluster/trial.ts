@@ -143,6 +143,8 @@ export function summarise(world: World): TrialSummary {
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
       const { shards, maintenance } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
+      const { ejections } = state.pools[s].balancing
+      const scaling = state.kube?.sets[plan.scenario.services[s].pods?.set ?? -1]?.scaling
       // After a leading spread, V8 would give each summary a hidden class of its own.
       return Object.assign(summariseLedger(ledger), {
         failovers,
@@ -157,6 +159,8 @@ export function summarise(world: World): TrialSummary {
         ...(first !== undefined && { firstOutages: first.tallies.map(({ counts }) => counts) }),
         ...durabilityOf(world, s),
         ...(attempts !== null && { attempts }),
+        ...(attempts !== null && ejections !== undefined && { ejections }),
+        ...(scaling !== undefined && { scaling }),
         ...(health !== undefined && { health: health.tally }),
         ...(maintenance !== undefined && { unplanned: summariseUnplanned(maintenance.unplanned, maintenance.planned) }),
       })

@@ -47,10 +47,10 @@ export function textOf(measure: Measure): string {
   return `${metric}(${subject}${argument})`
 }
 
-export function described(measure: Measure, { calendar }: Scenario): ComparedMetric {
+export function described(measure: Measure, { calendar, horizon }: Scenario): ComparedMetric {
   const { metric } = measure
   const { unit } = metricNamed(metric)
-  return { text: textOf(measure), metric, unit, month: monthLength(calendar), year: yearLength(calendar) }
+  return { text: textOf(measure), metric, unit, month: monthLength(calendar), year: yearLength(calendar), horizon }
 }
 
 export function requireMeasure(name: string, scenario: Scenario, measure: Measure): void {

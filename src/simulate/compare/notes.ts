@@ -40,7 +40,7 @@ export function notesOf(
   return [
     ...onTrials(design, selection, blind),
     ...onDowntime(design, selection, best),
-    ...onFailures(design),
+    ...onFailures(design, selection),
     ...onMetric(design, selection),
     ...onBaseline(design),
     ...design.notes,
@@ -110,9 +110,10 @@ function* onMetric(design: ComparisonDesign, { tests }: SelectionState): Generat
 }
 
 /** Requests without an answer, where they affect a metric that was asked for. */
-function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator<Note> {
-  const waiting = runs.flatMap(one => {
-    const share = unfinishedOf(one, by)
+function* onFailures({ runs, by, checks, earlier }: ComparisonDesign, selection: SelectionState): Generator<Note> {
+  const waiting = runs.flatMap((one, v) => {
+    // Requests that are left out flatter a variant, so one that is worse even so stays worse.
+    const share = selection.tests[v]?.finding === 'worse' && earlier === null ? 0 : unfinishedOf(one, by)
     return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
   })
   if (waiting.length > 0)
@@ -135,7 +136,10 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
     if (runs.every(({ evidence }) => isInfinite(evidence(measure))))
       yield warning('R438', `${found}, as in every variant; ${instead}`)
     else if (names.length > 0)
-      yield note('R438', `${some([...new Set(names)])} may have no ${textOf(measure)}: it is infinite where ${limit}`)
+      yield note(
+        'R438',
+        `${some([...new Set(names)])} may have no ${textOf(measure)}, which needs ${measure.quantile === 1 ? 'every request' : `${Number((100 * measure.quantile).toPrecision(9))}% of the requests`} to be answered`,
+      )
     if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
       yield warning(
         'R438',

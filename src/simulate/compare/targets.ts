@@ -55,6 +55,8 @@ export function judgeTarget(run: VariantRun, target: Expectation, rules: Rules):
 /** Trials show neither that no write can be lost, nor the lags that they did not draw. */
 function withRulesOfData({ scenario, evidence }: VariantRun, target: Expectation, found: Estimate): Estimate {
   if (!isAbout(target.metric, 'lost-data')) return found
+  // One loss that was seen refutes a target of none, however wide the interval of the mean is.
+  if (target.threshold === 0 && found.value > 0) return { ...found, low: found.low || Number.MIN_VALUE }
   const s = dataSubjectOf(scenario, target)!.service
   const service = scenario.services[s]
   if (service.backup !== undefined) {

@@ -67,6 +67,7 @@ export type {
   LedgerSummary,
   QueueSummary,
   SampleSummary,
+  ScalingTally,
   ServiceSummary,
   TrialSummary,
   WarningTally,

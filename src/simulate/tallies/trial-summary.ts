@@ -75,6 +75,14 @@ export interface WarningTally {
   drains: number
 }
 
+/** The steps of an autoscaler, and the range of the replicas. */
+export interface ScalingTally {
+  readonly up: number
+  readonly down: number
+  readonly fewest: number
+  readonly most: number
+}
+
 export interface ServiceSummary extends LedgerSummary {
   /** Parts of outages in which no repair was awaited, in order. */
   readonly failovers: readonly number[]
@@ -95,6 +103,10 @@ export interface ServiceSummary extends LedgerSummary {
   readonly shardDowntime?: number
   /** Attempts at its members; absent if requests are not measured in detail. */
   readonly attempts?: BalancerTally
+  /** Of outlier detection; absent without it. */
+  readonly ejections?: number
+  /** Absent without an autoscaler. */
+  readonly scaling?: ScalingTally
   /** Reactions of health checks; absent without them. */
   readonly health?: HealthTally
   /** Absent unless something can erase a node that holds its data. */

@@ -25,7 +25,7 @@ export function saferFailover(design: TunedScenario, model: Model, s: number): L
 }
 
 /** Half as many need a person, or none in place of all. */
-function failingLess({ id }: Service, fails: number): Setting {
+function failingLess({ id, manual }: Service, fails: number): Setting {
   const value = printRatio(fails === 1 ? 0 : fails / 2)
   return {
     kind: 'failover',
@@ -35,7 +35,13 @@ function failingLess({ id }: Service, fails: number): Setting {
       fails === 1
         ? `Automate the failover of ${id}`
         : `Test the failover of ${id} until ${value} fail, not ${printRatio(fails)}`,
-    edit: draft => draft.withEdits([{ path: ['services', id, 'standby', 'fails'], value }]),
+    edit: draft =>
+      draft.withEdits(
+        // A crew would be left without work, and get a warning.
+        fails === 1 && manual?.crew === undefined
+          ? ['manual', 'fails'].map(key => ({ path: ['services', id, 'standby', key], value: null }))
+          : [{ path: ['services', id, 'standby', 'fails'], value }],
+      ),
   }
 }
 

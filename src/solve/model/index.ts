@@ -27,5 +27,6 @@ export { componentImportances, groupImportances } from './structure/importance.j
 export { layoutOf } from './structure/layout.js'
 export { isLargeSystem } from './structure/needed.js'
 export { singlePointsOfFailure } from './structure/single-points.js'
+export { toleranceFields } from './structure/tolerance.js'
 export type { CompiledTopEvent, CutSetsAsked } from './structure/top-event.js'
 export { UnplannedModel } from './unplanned.js'

@@ -45,6 +45,7 @@ import {
   overcountOf,
   shardsDownBounds,
   solvedDurability,
+  toleranceFields,
   UnplannedModel,
   wideBoundsOf,
 } from '../model/index.js'
@@ -174,6 +175,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft }: Asked):
     ...figuresOfLosses(model, s),
     // Only its components tell an exact zero from an underflow.
     ...(isListed || total === 0 ? listsOf(model, s, topEvent, importances) : UNLISTED),
+    ...toleranceFields(scenario, s),
     cutSets: cutSets === null ? null : topEvent.cutSets(components, cutSets),
     ...improvements(solved, s, effort.searchChanges()),
     ...(advice && { advice }),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, builtIn, type Effects, raft, vsr } from '../../../src/algorithms/protocols/index.js'
 import { generalMutants, mutantsOf } from '../../../src/algorithms/protocols/mutants/index.js'
 import { sized } from '../../support/effort.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 import { raftSubject } from './support/consensus/subjects/raft.js'
 import { runTrial } from './support/consensus/trial.js'
 
@@ -25,7 +25,7 @@ describe('the list of mutants', () => {
 })
 
 describe('the shipped scenario for mutants', () => {
-  const { scenario, problems } = loadShipped('check/mutants')
+  const { scenario, problems } = loadPinned('check/mutants')
   const services = scenario?.services ?? []
   const unmet = (among: typeof services) =>
     kinds.flatMap(kind => {

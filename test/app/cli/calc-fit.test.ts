@@ -71,10 +71,17 @@ describe('nines calc fit', () => {
     const { nodes } = loadScenario(file, 'a.yaml').scenario!
     const [{ lifetime, repair }] = nodes[0].failures
     expect(mean(lifetime) / samples[0].fits[0].mean).toBeCloseTo(1, 3)
-    expect(mean(repair.repair) / samples[1].fits[0].mean).toBeCloseTo(1, 2)
+    // The best fit misses the mean of these repairs, so the line has the observed one.
+    expect(mean(repair.repair) / (samples[1].total / samples[1].ended)).toBeCloseTo(1, 2)
     const { out } = await fitted(text)
-    expect(out).toContain('# the observed mean')
+    expect(out).toContain('# the best fit')
     expect(out.split('\n').filter(line => line.length > 80)).toEqual([])
+  })
+
+  it('writes a page with the fit beside the data', async () => {
+    const text = `ttf_hours\n${[3, 5, 8, 9, 11, 12, 14].join('00\n')}00\n`
+    const { out } = await fitted(text, '--format html')
+    expect(out).toMatch(/fitted best by the Weibull distribution.*share that has ended.*class="curve"/s)
   })
 
   it('bounds the mean where nothing has failed', async () => {

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { shippedNames, shippedQuestion } from '../../support/shipped.js'
+import { exampleNames, exampleQuestion } from '../../support/pinned.js'
 import { type Fake, type FakeOptions, fake, nines } from './fake-environment.js'
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'scenarios/compare', 'scenarios/check', 'docs/own-protocol'].flatMap(folder => {
+  ['scenarios', 'scenarios/check', 'docs/own-protocol'].flatMap(folder => {
     const at = new URL(`../../../${folder}/`, import.meta.url)
     return readdirSync(at)
       .filter(name => name.includes('.'))
@@ -34,6 +34,12 @@ describe('a scenario that comes with nines', () => {
       file: 'lanl-cluster',
       name: "A cluster with LANL's failures",
     })
+  })
+
+  it('is found by a former name', async () => {
+    const on = withPackage()
+    expect(await nines('run grey-nodes --format json', on)).toBe(0)
+    expect(JSON.parse(on.out()).scenario.name).toBe('A slow node that passes its health checks')
   })
 
   it('steps back for a file of that name', async () => {
@@ -65,27 +71,32 @@ describe('nines init --list', () => {
     const lines = on.out().trimEnd().split('\n')
     for (const line of lines) expect([...line].length, line).toBeLessThanOrEqual(80)
     const listed = on.out().replace(/\n {3,}/g, ' ')
-    for (const name of shippedNames) expect(listed).toMatch(new RegExp(`^${name} +\\S`, 'm'))
-    for (const name of shippedNames) expect(listed).toContain(shippedQuestion(name))
+    for (const name of exampleNames) expect(listed).toMatch(new RegExp(`^  ${name} +\\S`, 'm'))
+    for (const name of exampleNames) expect(listed).toContain(exampleQuestion(name))
     expect(await nines('init --list shop.yaml', withPackage())).toBe(2)
   })
 })
 
 describe('nines init --from', () => {
-  it.each([...shippedNames, 'lease', 'lease-hunt'])('copies %s with all that it needs', async name => {
-    const on = withPackage()
-    expect(await nines(`init --from ${name} new/copy.yaml`, on), on.err()).toBe(0)
-    const [, next] = /next: nines (.*)\n/.exec(on.err())!
-    expect(on.files.get('new/copy.yaml')).toMatch(/^question: /m)
-    // What it was copied from is out of reach now.
-    const there = fake({ files: Object.fromEntries([...on.files].filter(([path]) => !path.startsWith('/nines/'))) })
-    if (!name.startsWith('lease')) expect(await nines('validate new/copy.yaml', there), there.err()).toBe(0)
-    else expect(next).toBe(`run new/copy.yaml --protocol ${join('new', 'majority-lease.mjs')}`)
-  })
+  it.each([...exampleNames, 'grey-nodes', 'slow-repair-fast-detection', 'lease', 'lease-hunt'])(
+    'copies %s with all that it needs',
+    async name => {
+      const on = withPackage()
+      expect(await nines(`init --from ${name} new/copy.yaml`, on), on.err()).toBe(0)
+      const [, next] = /next: nines (.*)\n/.exec(on.err())!
+      expect(on.files.get('new/copy.yaml')).toMatch(/^question: /m)
+      // What it was copied from is out of reach now.
+      const there = fake({ files: Object.fromEntries([...on.files].filter(([path]) => !path.startsWith('/nines/'))) })
+      if (!name.startsWith('lease')) expect(await nines('validate new/copy.yaml', there), there.err()).toBe(0)
+      else expect(next).toBe(`run new/copy.yaml --protocol ${join('new', 'majority-lease.mjs')}`)
+    },
+  )
 
   it.each([
     ['web-shop', 'run web-shop.yaml'],
+    ['balancers', 'compare balancers.yaml'],
     ['which-balancer', 'compare which-balancer.yaml'],
+    ['single-server', 'solve single-server.yaml'],
     ['cheapest-way', 'compare cheapest-way.yaml'],
     ['lock', 'check lock.yaml --protocol lock-server.mjs'],
     ['mutants', 'check mutants.yaml --mutants'],

@@ -1,12 +1,11 @@
-import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { isPair, parseDocument, visit } from 'yaml'
 import { placeAfter } from '../../../src/app/studio/editor/key-path.js'
 import { helpAt } from '../../../src/scenario/index.js'
-import { shippedNames } from '../../support/shipped.js'
+import { pinnedNames, pinnedText } from '../../support/pinned.js'
 
-it.each(shippedNames)('every key of %s is found where the YAML parser finds it', name => {
-  const text = readFileSync(new URL(`../../../scenarios/${name}.yaml`, import.meta.url), 'utf8')
+it.each(pinnedNames)('every key of %s is found where the YAML parser finds it', name => {
+  const text = pinnedText(name)
   visit(parseDocument(text), {
     Pair(_, { key }, parents) {
       const path = parents.filter(isPair).map(pair => pair.key.source)

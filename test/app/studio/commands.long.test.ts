@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { version } from '../../../src/results/index.js'
 import { folder, server } from '../../support/comparing.js'
-import { shippedNames } from '../../support/shipped.js'
+import { pinnedNames } from '../../support/pinned.js'
 import { WATCHED } from './support/watched.js'
 
 const home = join(import.meta.dirname, '../../..')
@@ -170,7 +170,7 @@ it('the studio serves its page at a secret path and nothing else, until Ctrl-C',
   const secret = new URL(url).pathname
   const { examples } = JSON.parse(/data-name="studio">([^<]*)/.exec(await (await fetch(url)).text())[1])
   expect(examples.map(({ scenario }) => scenario.file)).toEqual(
-    expect.arrayContaining([...shippedNames, 'cheapest-way']),
+    expect.arrayContaining([...pinnedNames, 'cheapest-way']),
   )
   for (const path of ['/', '/package.json', `${secret}/../package.json`, `/${'0'.repeat(32)}`])
     expect(await status({ path })).toBe(404)

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { ViewerState } from '../../../src/app/studio/viewer/player.js'
 import { anchorIn, fragmentOf, viewIn } from '../../../src/app/studio/viewer/view-address.js'
@@ -9,6 +8,7 @@ import { renderPerfetto, renderTimelineSvg, TimelineLayout } from '../../../src/
 import { eventText } from '../../../src/results/report/trace/event-words.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
+import { pinnedText } from '../../support/pinned.js'
 
 function traced(text: string, service: string) {
   const { scenario, problems } = loadScenario(text, 'a.yaml')
@@ -29,7 +29,6 @@ function traced(text: string, service: string) {
       layout.roles[timeline.lanes.findIndex(lane => lane.name === name)].map(({ label }) => label),
   }
 }
-const shipped = (name: string) => readFileSync(new URL(`../../../scenarios/${name}.yaml`, import.meta.url), 'utf8')
 const HEAD = 'version: 1\nname: x\nhorizon: 3h\n'
 
 const shop = (faults: string) => `${HEAD}zones: { east: {}, west: {} }
@@ -105,7 +104,7 @@ faults: { loss: { at: 1h, for: 1m, crash-leader: store } }`,
 })
 
 describe('a lost node of Kubernetes', () => {
-  const text = shipped('stateful-set-lost-node')
+  const text = pinnedText('stateful-set-lost-node')
 
   it('has a lane, and a pod that never exists has none', () => {
     const { tree, bands } = traced(text, 'deployment')
@@ -134,7 +133,7 @@ describe('a lost node of Kubernetes', () => {
 })
 
 describe('the failover of Sentinel', () => {
-  const { timeline, layout, outage } = traced(shipped('sentinel-stale-replica'), 'careless')
+  const { timeline, layout, outage } = traced(pinnedText('sentinel-stale-replica'), 'careless')
   const texts = ({ arrows }: TimelineLayout) => new Set(arrows.map(({ text }) => text))
 
   it('hides pings, but not the routine messages that spread the new master', () => {

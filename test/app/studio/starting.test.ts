@@ -10,9 +10,17 @@ import { html } from '../../../src/results/report/html/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
-const tier = { name: 'web', count: '3', needs: '2', mtbf: '30d', mttr: '10m' }
+const tier = { name: 'web', count: '3', needs: '2', mtbf: '30d', mttr: '10m', failover: '' }
 const formWith = (changes = {}, second = {}) => ({
   ...{ title: 'My system', target: '99.95%', zones: '3', zoneMtbf: '2y', zoneMttr: '1h' },
+  ...{
+    providerSla: '',
+    provider: 'payments',
+    releaseEvery: '',
+    releaseBad: '5%',
+    releaseFor: '20m',
+    releaseShare: '50%',
+  },
   tiers: [tier, { ...tier, name: 'db', ...second }],
   ...changes,
 })
@@ -24,6 +32,22 @@ const plainOf = markup =>
     .trim()
 
 describe('the form', () => {
+  it('writes a standby, a provider and releases', () => {
+    const form = formWith({ providerSla: '99.99%', releaseEvery: '1w' }, { count: '2', needs: '1', failover: '2m' })
+    const { scenario, problems } = loaded(form)
+    expect(problems).toEqual([])
+    expect(scenario.services.map(({ id, redundancy }) => `${id} ${redundancy.kind}`).slice(0, 2)).toEqual([
+      'web k-of-n',
+      'db standby',
+    ])
+    expect(scenario.services[0].dependsOn.map(({ service }) => scenario.services[service].id)).toEqual([
+      'db',
+      'payments',
+    ])
+    expect(scenario.faults.find(({ id }) => id === 'release').effect).toMatchObject({ kind: 'errors', share: 0.5 })
+    expect(Object.keys(systemFrom(formWith({}, { failover: '2m' })).problems)).toEqual(['1.failover'])
+  })
+
   it('writes the tiers as a chain that is spread over the zones', () => {
     const { scenario, problems } = loaded(formWith())
     expect(problems).toEqual([])

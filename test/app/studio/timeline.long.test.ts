@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
 import { ViewerState } from '../../../src/app/studio/viewer/player.js'
@@ -22,6 +21,7 @@ import { eventMarks } from '../../../src/results/report/timeline/marks.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
 import { sized } from '../../support/effort.js'
+import { pinnedText } from '../../support/pinned.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
 const read = (text: string) => {
@@ -29,7 +29,6 @@ const read = (text: string) => {
   if (scenario === null) throw new Error(JSON.stringify(problems))
   return scenario
 }
-const shipped = (name: string) => readFileSync(new URL(`../../../scenarios/${name}.yaml`, import.meta.url), 'utf8')
 const trial = { file: 'a.yaml', trial: 1 }
 const stretch = (from: number, to: number, text = WATCHED) => recordTimeline(read(text), { ...trial, from, to })
 
@@ -59,10 +58,10 @@ describe('a recording', () => {
     'stateful-set-lost-node',
     ...sized([], ['zookeeper-sync-limit']),
   ])('of %s shows the outages that the study counts, and causes before their effects', name => {
-    const timeline = worst(shipped(name))
+    const timeline = worst(pinnedText(name))
     const layout = new TimelineLayout(timeline)
     const isHeld = ([from, to]) => from > Math.max(0, timeline.holds[0]) && to < timeline.holds[1] && to > from
-    const counted = outagesOfTrial(read(shipped(name)), trial).records.map(({ start, length }) => [
+    const counted = outagesOfTrial(read(pinnedText(name)), trial).records.map(({ start, length }) => [
       start,
       start + length,
     ])
@@ -111,7 +110,7 @@ describe('a recording', () => {
   })
 
   it('shows suspicions in the lane of the suspect', () => {
-    const { conditions } = new TimelineLayout(worst(shipped('active-standby')))
+    const { conditions } = new TimelineLayout(worst(pinnedText('active-standby')))
     expect(conditions.flat().map(({ label }) => label)).toContainEqual(expect.stringMatching(/^suspected · .*pause/))
   })
 
@@ -178,7 +177,7 @@ describe('explanations', () => {
 })
 
 describe('the split vote of raft-three-or-five', () => {
-  const text = shipped('raft-three-or-five')
+  const text = pinnedText('raft-three-or-five')
   const timeline = worst(text, { trial: 142, service: 'raft-5' })
   const layout = new TimelineLayout(timeline)
 

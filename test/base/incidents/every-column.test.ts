@@ -134,7 +134,7 @@ it('suggests the rarer state as down, and doubts a service that is mostly down',
 
 it('counts failures at one moment in the observed mean', async () => {
   const { yaml } = await calc('fit', ['start', ...times(10, i => [at(60 * i * i), at(60 * i * i)])])
-  expect(yaml).toMatch(/4\.263h.*the observed mean/)
+  expect(yaml).toMatch(/^mtbf: .*mean: 4\.263h/)
 })
 
 it.each([

@@ -1,5 +1,5 @@
 import { FULL_SIZE } from '../../support/effort.js'
-import { reportOf } from '../../support/shipped.js'
+import { reportOf } from '../../support/pinned.js'
 
 /** All cases at full size, and otherwise the named ones. */
 export function chosen<T extends string | { readonly name: string }>(all: readonly T[], names: readonly string[]): T[] {

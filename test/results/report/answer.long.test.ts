@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderText } from '../../../src/results/report/index.js'
 import { folder } from '../../support/comparing.js'
-import { reportOf, shippedNames } from '../../support/shipped.js'
+import { pinnedNames, reportOf } from '../../support/pinned.js'
 
 const system = `version: 1
 name: Checkout
@@ -61,7 +61,7 @@ describe('the answer of a run', () => {
     expect(places.at(-1)).toBe(lines.length - 1)
   })
 
-  it.each(shippedNames)('fits one screen for %s', name => {
+  it.each(pinnedNames)('fits one screen for %s', name => {
     expect(renderText(reportOf(name)).split('\n').length - 1).toBeLessThanOrEqual(24)
   })
 

@@ -14,15 +14,14 @@ const textOf = markup =>
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
 
-/** The page of a run in parts: its sentence, its key figures, and its sections by title. */
+/** The page of a run in parts: its sentence, the lines below it, and its sections by title. */
 async function pageOf(yaml: string, options = '') {
   const { out, err } = await folder({ 'a.yaml': yaml }).nines(`run a.yaml --format html --light ${options}`)
   if (out === '') throw new Error(err)
   const markup = /<article.*<\/article>/s.exec(out)[0]
-  const figures = /class="key-figures.*?<\/dl>/.exec(markup)[0].match(/<dt>.*?<\/div>/g)
   const sections = Object.fromEntries(
     markup
-      .split('<section><h2>')
+      .split('<h2>')
       .slice(1)
       .map(part => part.split('</h2>')),
   )
@@ -31,8 +30,8 @@ async function pageOf(yaml: string, options = '') {
     sections,
     result: JSON.parse(/data-name="result">([^<]*)/.exec(markup)[1]),
     answer: textOf(/class="answer">(.*?)<\/p>/.exec(markup)[1]),
-    figures: figures.map(textOf),
-    firstScreen: textOf(markup.split('<section>')[0]),
+    lead: textOf(/class="lead">(.*?)<\/p>/.exec(markup)[1].replaceAll('</span>', ' | ')).replaceAll('\u00a0', ' '),
+    firstScreen: textOf(markup.split('<details class="part">')[0]),
   }
 }
 
@@ -51,23 +50,22 @@ expect: [availability(edge) >= 99%, availability(checkout) >= 99.9%]
 `
 
 describe('the page of a missed target', async () => {
-  const { answer, figures, sections, markup, result } = await pageOf(CHECKOUT)
+  const { answer, lead, firstScreen, sections, markup, result } = await pageOf(CHECKOUT)
   const checkout = result.services[2]
 
   it('leads with the service that misses it', () => {
     expect(answer).toMatch(/^1 of 2 targets is missed\. checkout is available 99\.\d+% .* SLO of 99\.9%\.$/)
-    expect(figures).toEqual([
-      expect.stringMatching(/^Availability of checkout \| 99\.54% \| ✗ misses target 99\.9% \| exact formula/),
-      expect.stringMatching(/^Downtime a month \| 3h 17m .* times the error budget of 43m 12s/),
-      expect.stringContaining(`bad month | ${Math.round((100 * checkout.months.broken) / checkout.months.total)}%`),
-      expect.stringMatching(/^Main cause \| cache crashes \| \d+% of the downtime \| single point of failure/),
-    ])
+    expect(lead).toMatch(/down 3h 17m a month, [\d.]+ times the error budget of 43m 12s/)
+    expect(lead).toContain(`${Math.round((100 * checkout.months.broken) / checkout.months.total)}% of months`)
+    expect(firstScreen).toMatch(
+      /The system.*cache crashes single point of failure.*What to change.*Add a second cache/s,
+    )
+    expect(firstScreen).not.toContain('Month by month')
   })
 
-  it('has a link to each section, and to the timeline of each long outage', () => {
+  it('has a link to the timeline of each long outage', () => {
     const links = [...markup.matchAll(/<a href="#([^"]*)">(.*?)<\/a>/g)]
     expect(links.map(([, , text]) => text)).toEqual([
-      ...Object.keys(sections),
       ...checkout.outages.worst.map(({ trial }) => expect.stringContaining(`trial ${trial},`)),
     ])
     for (const [, id] of links) expect(markup).toContain(` id="${id}"`)
@@ -88,46 +86,38 @@ describe('the page of a missed target', async () => {
   it('is drawn without its system and the later fields too', () => {
     const services = result.services.map(({ equalCauses, monthlyDowntime, advice, ...rest }) => rest)
     const text = textOf(articleOf({ result: { ...result, services } }).text)
-    expect(text).toContain('Main cause | cache: crash')
+    expect(text).toContain('checkout is down because | share | downtime a month | cache: crash')
     expect(text).not.toContain('Side by side')
   })
 })
 
-it('says that a met SLO is for the average, beside its bad months', async () => {
-  const { figures } = await pageOf(server('expect: [availability(shop) >= 99.8%]'))
-  expect(figures[0]).toContain('✓ meets target 99.8%')
-  expect(figures[2]).toMatch(/bad month \| [1-9]\d% .*The SLO is for the average/)
+it('states the verdict of a single target once, beside its bad months', async () => {
+  const { firstScreen, lead } = await pageOf(server('expect: [availability(shop) >= 99.8%]'))
+  expect(firstScreen.match(/Pass|is met/g)).toEqual(['Pass'])
+  expect(lead).toMatch(/[1-9]\d% of months are over the budget/)
 })
 
-it('puts a missed target first that none of the usual figures answers', async () => {
-  const { answer, figures, markup } = await pageOf(
-    server('expect: [availability(shop) >= 99%, mean-outage(shop) <= 5m]'),
-  )
-  expect(figures.map(text => text.split(' | ')[0])).toEqual([
-    'mean-outage(shop)',
-    'Availability of shop',
-    'Downtime a month',
-    'Main cause',
-  ])
-  expect(answer).toMatch(/missed\. mean-outage\(shop\) is 1h \(exact formula\)/)
-  expect(markup).toMatch(/is-bad"><dt><code>mean-outage/)
+it('leads with a missed target on another metric', async () => {
+  const { answer } = await pageOf(server('expect: [availability(shop) >= 99%, mean-outage(shop) <= 5m]'))
+  expect(answer).toBe('1 of 2 targets is missed. mean-outage(shop) is 1h, against a target of ≤ 5m.')
 })
 
-it('does not colour an undecided target green', async () => {
-  const { figures, markup } = await pageOf(
+it('does not colour an undecided target green, and says why it is undecided', async () => {
+  const { markup, lead } = await pageOf(
     server('faults: [{ at: 1d, for: 1s, crash: web }]\nexpect: [availability(shop) >= 99.86%]'),
     '--trials 5',
   )
-  expect(figures[0]).toContain('? undecided')
-  expect(markup).not.toContain('is-good')
+  expect(markup).toContain('badge unknown')
+  expect(markup).not.toContain('badge pass')
+  expect(lead).toMatch(/interval|trials/)
 })
 
 it('shows the interval by which a target is judged', async () => {
   const yaml = server('expect: [availability(shop) >= 99.9%]', 'mtbf: { weibull: { shape: 3, mean: 1y } }, mttr: 12h')
-  const { figures, result } = await pageOf(yaml.replace('start: steady', ''))
+  const { lead, result } = await pageOf(yaml.replace('start: steady', ''))
   const [{ observed }] = result.expectations
   expect(observed.high).toBeGreaterThan(result.services[0].unavailability.high)
-  expect(figures[0]).toContain(/95% CI [^)]*/.exec(availabilityInterval(observed))[0])
+  expect(lead).toContain(/95% CI [^)]*/.exec(availabilityInterval(observed))[0])
 })
 
 it('heads several results with the worst verdict', async () => {
@@ -150,9 +140,8 @@ trials: 20
 nodes: { a: { mtbf: 10d, mttr: 1h }, b: { count: ${count}, mtbf: 10d, mttr: 1h } }
 services: { one: { on: a }, other: { on: b, needs: any } }
 `
-  it('are compared in the first sentence', async () => {
-    const { answer, sections } = await pageOf(designs(2))
-    expect(answer).toMatch(/^other is down for \d+m a year, and one for 1d/)
+  it('are compared side by side', async () => {
+    const { sections } = await pageOf(designs(2))
     expect(textOf(sections['Side by side'])).toContain('other has the least downtime')
   })
 
@@ -163,7 +152,7 @@ services: { one: { on: a }, other: { on: b, needs: any } }
 })
 
 describe('the page of a scripted failover that loses writes', async () => {
-  const { answer, figures, firstScreen, sections } = await pageOf(`version: 1
+  const { answer, firstScreen, sections } = await pageOf(`version: 1
 name: Test
 horizon: 3m
 trials: 5
@@ -182,13 +171,7 @@ expect: ['longest-outage(careless) <= 20s']
     expect(firstScreen).toMatch(/Data at risk.*careless: 5 of 5 failovers lost writes/)
   })
 
-  it('has the failover time in place of an availability', () => {
-    expect(figures.map(text => text.split(' | ')[0])).toEqual([
-      'Failover time: careless',
-      'Downtime in a trial of 3m',
-      'Lost writes',
-      'Setting behind the wait',
-    ])
+  it('has the steps of the failover', () => {
     expect(textOf(sections['Where the time goes'])).toMatch(/detect [\d.]+s · down-after 5s \(set\)/)
   })
 
@@ -197,7 +180,7 @@ expect: ['longest-outage(careless) <= 20s']
 })
 
 it('is about requests, and has no bound, where nothing takes a service down', async () => {
-  const { figures, markup } = await pageOf(`version: 1
+  const { firstScreen, markup } = await pageOf(`version: 1
 name: Test
 horizon: 20s
 trials: 2
@@ -206,12 +189,7 @@ services: { shop: { on: web, balancer: { policy: round-robin } } }
 faults: { slow: { at: 5s, for: 10s, slow: web-1, factor: 50 } }
 workload: { users: { to: shop, arrivals: { poisson: 10/s }, service: 20ms, timeout: 500ms } }
 `)
-  expect(figures.map(text => text.split(' | ')[0])).toEqual([
-    'Requests of users in time',
-    'Failed requests',
-    'Latency p99',
-    'Main cause',
-  ])
+  expect(firstScreen).toMatch(/users gets \d+% of its requests.*p99 .*users fail because \| share \| web-1 slows down/s)
   expect(textOf(markup)).not.toMatch(/at least [\d.]+%/)
 })
 

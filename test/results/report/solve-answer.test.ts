@@ -161,14 +161,8 @@ describe('advice', () => {
   })
 })
 
-it('the page of solve has four large figures, and then causes and changes', () => {
+it('the page of solve has the answer, and then causes and changes', () => {
   const { text } = articleOf({ result: checkout })
-  const figures = /<dl class="key-figures">(.*?)<\/dl>/.exec(text)[1]
-  expect([...figures.matchAll(/<\/dt><dd[^>]*>(.*?)<\/dd>/g)].map(([, value]) => value)).toEqual([
-    '99.939%',
-    '26m 33s',
-    '35m 24s',
-    '<code>cache</code> crashes',
-  ])
+  expect(text).toMatch(/is <b>99\.939%<\/b>.*down 26m.33s a month.*<code>cache<\/code> crashes/s)
   expect(text).toMatch(/<h2>What takes it down.*<h2>What to change.*2 changes together reach.*<h2>How sure that is/s)
 })

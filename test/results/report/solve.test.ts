@@ -12,7 +12,7 @@ import {
 } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 /** The whole output stands in a file that is read in review; `UPDATE=1 npx vitest run test/results/report` writes it anew. */
 function expectTranscript(name: string, actual: string): void {
@@ -23,7 +23,7 @@ function expectTranscript(name: string, actual: string): void {
 }
 
 function solved(name: string): SolveResult {
-  const { scenario, draft } = loadShipped(name)
+  const { scenario, draft } = loadPinned(name)
   if (scenario === null) throw new Error(`${name} cannot be loaded`)
   const file = `scenarios/${name}.yaml`
   const cutSets = { most: 3, maxOrder: null }

@@ -15,11 +15,12 @@ import {
 } from '../../../src/results/report/system/index.js'
 import { diagramOf } from '../../../src/results/report/system/layout.js'
 import { Marks } from '../../../src/results/report/system/marks.js'
+import { withPodsAsNodes } from '../../../src/results/report/system/pod-rows.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { MARKUP } from '../../app/studio/support/watched.js'
-import { loadShipped, shippedNames } from '../../support/shipped.js'
+import { loadPinned, pinnedNames } from '../../support/pinned.js'
 
 function load(text: string) {
   const { scenario, problems } = loadScenario(`version: 1\nname: test\nhorizon: 1y\n${text}`, { file: 'test.yaml' })
@@ -54,8 +55,9 @@ const contains = (a, b) =>
   a.y + a.height >= b.y + b.height - 0.01
 
 /** What is wrong with the picture of a system. */
-function faultsOf(system: SystemView) {
-  const { width, height, cards, clients, nodes, pods, domains, lines } = drawn(system)
+function faultsOf(given: SystemView) {
+  const system = withPodsAsNodes(given)
+  const { width, height, cards, clients, nodes, domains, lines } = drawn(system)
   const solid = [...cards, ...clients, ...nodes]
   const faults: string[] = []
   const once = (what: string, shown, all) => {
@@ -65,11 +67,6 @@ function faultsOf(system: SystemView) {
     'nodes',
     nodes.flatMap(box => box.parts),
     system.nodes,
-  )
-  once(
-    'pods',
-    pods.flatMap(box => box.parts),
-    system.nodes.flatMap(node => node.pods),
   )
   once(
     'domains',
@@ -174,8 +171,8 @@ describe('the picture of a system', () => {
   })
 
   it('is as sound for every shipped scenario, and fits a page', () => {
-    for (const name of shippedNames) {
-      const system = systemOf(loadShipped(name).scenario!)
+    for (const name of pinnedNames) {
+      const system = systemOf(loadPinned(name).scenario!)
       expect([name, faultsOf(system), drawn(system).width < 1000]).toEqual([name, [], true])
     }
   })
@@ -238,11 +235,34 @@ services: { ${times(50, i => `${nameOf(i)}: { on: ${nameOf(i)}${needed(i).length
     expect(figureWith('soft')).toContain('36 more links')
   })
 
-  it('puts pods on the nodes that run them first', () => {
-    const { nodes, pods } = drawn(systemOf(loadShipped('stateful-set-lost-node').scenario!))
-    expect(nodes.map(node => pods.filter(pod => contains(node, pod)).map(pod => pod.title))).toEqual([
-      ['api-1', 'db-1'],
-      ['other-1'],
+  it('puts pods in the row of their service, and names their nodes', () => {
+    const { nodes, cards } = drawn(withPodsAsNodes(systemOf(loadPinned('stateful-set-lost-node').scenario!)))
+    const beside = card => nodes.filter(({ y }) => y >= card.y && y < card.y + card.height)
+    expect(cards.map(card => [card.title, ...beside(card).map(({ title, note }) => `${title} ${note}`)])).toEqual([
+      ['deployment', 'api-1 pod on worker-1'],
+      ['stateful-set', 'db-1 pod on worker-1'],
+    ])
+  })
+
+  it('marks a primary and its replica, and colours a provider and a service that fails over', () => {
+    const system = systemOf(
+      load(`
+nodes: { db: { count: 2, mtbf: 30d, mttr: 1h } }
+services:
+  pay: { availability: 99.9% }
+  db: { on: db, standby: { promotion: 1m }, replication: { lag: 1s }, depends-on: pay }
+`),
+    )
+    const causes = [
+      { label: '', ids: ['db/failover'], share: 0.3 },
+      { label: '', ids: [system.faults[0].id], share: 0.7 },
+    ]
+    const { nodes, cards, lines } = drawn(system, { service: 'db', causes })
+    expect(nodes.map(({ note }) => note)).toEqual(['primary', 'replica'])
+    expect(lines.filter(({ kind }) => kind === 'replication')).toHaveLength(1)
+    expect(cards.map(({ title, finding }) => [title, finding.share])).toEqual([
+      ['db', 0.3],
+      ['pay', 0.7],
     ])
   })
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { compile, startWorld, type World } from '../../../src/simulate/cluster/index.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 function worldAfter(events: number, name: string): World {
-  const scenario = loadShipped(name).scenario!
+  const scenario = loadPinned(name).scenario!
   const world = startWorld(compile(scenario), scenario.seed, 1)
   world.run(undefined, events)
   return world

@@ -4,8 +4,8 @@ import { fitsFastPath } from '../../../src/simulate/cluster/fast-path/eligibilit
 import { fastTrial } from '../../../src/simulate/cluster/fast-path/trial.js'
 import { compile, runTrial, startWorld, summarise, trialWithPauses } from '../../../src/simulate/cluster/index.js'
 import { sized } from '../../support/effort.js'
+import { loadPinned } from '../../support/pinned.js'
 import { constant, DAY, domain, exponential, mode, node, scenario, service } from '../../support/scenarios.js'
-import { loadShipped } from '../../support/shipped.js'
 
 /** A system with overlapping faults. Constant times make many events simultaneous, and tiny ones test the rounding. */
 function generated(seed) {
@@ -119,7 +119,7 @@ describe('the fast path', () => {
   })
 
   it.each(['single-server', 'web-shop', 'rack-power'])('runs %s', name => {
-    const plan = compile(loadShipped(name).scenario)
+    const plan = compile(loadPinned(name).scenario)
     expect(onFastPath(plan, 'seed', 3)).toEqual(inGeneralWorld(plan, 'seed', 3))
   })
 

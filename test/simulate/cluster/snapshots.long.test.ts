@@ -11,8 +11,8 @@ import {
   type WorldSnapshot,
 } from '../../../src/simulate/cluster/index.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
+import { loadPinned, pinnedNames } from '../../support/pinned.js'
 import { constant, domain, exponential, link, mode, node, scenario, service } from '../../support/scenarios.js'
-import { loadShipped, shippedNames } from '../../support/shipped.js'
 
 const mostEvents = 4000
 
@@ -97,11 +97,11 @@ function everything(): Scenario {
 const scenarios: [string, () => Scenario][] = [
   ['everything at once', everything],
   // Many requests and tables of hashes make the snapshots of these scenarios slow.
-  ...shippedNames
+  ...pinnedNames
     .filter(
       name => FULL_SIZE || !['consistent-hashing', 'grey-nodes', 'haproxy-or-nginx', 'retry-storm'].includes(name),
     )
-    .map((name): [string, () => Scenario] => [name, () => loadShipped(name).scenario!]),
+    .map((name): [string, () => Scenario] => [name, () => loadPinned(name).scenario!]),
 ]
 
 describe.each(scenarios)('a run of %s', (name, load) => {

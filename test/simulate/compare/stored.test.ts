@@ -133,9 +133,9 @@ expect: [${promises}, longest-outage(shop) <= 1h]
   it('draw a curve, and write its points', async () => {
     const { out } = await nines('compare one.yaml --vary mttr=1h..3h --points 3 -o curve.csv')
     expect(out.split('\n').flatMap((line, row) => (line.includes('*') ? [[row, line.indexOf('*')]] : []))).toEqual([
-      [3, 12],
-      [7, 45],
-      [11, 78],
+      [2, 12],
+      [6, 45],
+      [10, 78],
     ])
     expect(files['curve.csv'].split('\n')[2]).toMatch(/^mttr=2h,7200,availability\(shop\),0.9972299/)
   })

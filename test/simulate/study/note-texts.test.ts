@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { linesOfRecord } from '../../../src/simulate/study/trace/trace-text.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 /** The texts of the lines for a note of the first service of a shipped scenario. */
 function textsOfNote(shipped: string, what: string, value: unknown): string[] {
-  const plan = compile(loadShipped(shipped).scenario!)
+  const plan = compile(loadPinned(shipped).scenario!)
   const fields = { service: plan.scenario.services[0].id, value: JSON.stringify(value) }
   return linesOfRecord(plan, { time: 0, level: 'story', source: 'a', what, fields }).map(({ text }) => text)
 }

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import type { RunResult } from '../../../src/results/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { FULL_SIZE } from '../../support/effort.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 // Threads run JavaScript files: these studies are those of the built package.
 const built = new URL('../../../.cache/modules/', import.meta.url)
@@ -18,7 +18,7 @@ beforeAll(async () => {
 }, 60_000)
 
 function shipped(name: string, more: Partial<Scenario> = {}): Scenario {
-  const loaded = loadShipped(name)
+  const loaded = loadPinned(name)
   if (loaded.scenario === null) throw new Error(`scenario ${name} does not load`)
   return { ...loaded.scenario, ...more }
 }

@@ -5,7 +5,7 @@ import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { traceOutage } from '../../../src/simulate/study/index.js'
 import type { TrialCheckpoint } from '../../../src/simulate/study/trace/checkpoints.js'
 import { sized } from '../../support/effort.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 const from = vi.hoisted(() => ({ start: false }))
 
@@ -15,7 +15,7 @@ vi.mock('../../../src/simulate/study/trace/checkpoints.js', async original => {
 })
 
 function shipped(name: string): Scenario {
-  const loaded = loadShipped(name)
+  const loaded = loadPinned(name)
   if (loaded.scenario === null) throw new Error(`scenario ${name} does not load`)
   return loaded.scenario
 }

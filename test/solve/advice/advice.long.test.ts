@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { overAnotherDomain } from '../../../src/solve/advice/another-domain.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 import { randomFile } from '../model/random-files.js'
 import { down, load, servicesOf, takeAdvice } from './taking-advice.js'
 
@@ -10,7 +10,7 @@ const file = (body: string): string => `version: 1\nname: x\nhorizon: 1y\n${body
 
 describe('advice, carried out in the text of the file, does what it promised', () => {
   it.each(['two-zones-or-three', 'raft-three-or-five'])('%s', name => {
-    expect(takeAdvice(loadShipped(name))).toBeGreaterThan(5)
+    expect(takeAdvice(loadPinned(name))).toBeGreaterThan(5)
   })
 
   it('random files', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { parse, stringify } from 'yaml'
 import { type loadScenario, printResolved } from '../../../src/scenario/index.js'
-import { shippedFolder } from '../../support/shipped.js'
+import { shippedFolder } from '../../support/pinned.js'
 
 /**
  * Advice carried out as a user would: by editing the text of the file. Shares no code with the models, and knows of a change

@@ -3,7 +3,7 @@ import type { SolvedService } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 
 /** A shipped scenario, from its steady state, with traffic and promises left out: only what is up counts here. */
 export interface Case {
@@ -36,7 +36,7 @@ export interface Agreement {
 }
 
 export async function agreements({ name, trials, horizon, hotter, spread = 3 }: Case): Promise<Agreement[]> {
-  const shipped = loadShipped(name).scenario
+  const shipped = loadPinned(name).scenario
   if (shipped === null) throw new Error(`${name} cannot be loaded`)
   const own = {
     ...shipped,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { type OutageKind, OutageKinds } from '../../../src/solve/model/outage-kinds/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
-import { loadShipped } from '../../support/shipped.js'
+import { loadPinned } from '../../support/pinned.js'
 import { randomDesign } from '../advice/random-designs.js'
 
 const YEAR = 365 * 86_400e6
@@ -23,7 +23,7 @@ describe('kinds of outages', () => {
   it('add up to what diagrams say of shipped scenarios', () => {
     let compared = 0
     for (const name of ['lanl-cluster', 'packet-loss-or-outages', 'rack-power', 'two-zones-or-three', 'web-shop']) {
-      const scenario = { ...loadShipped(name).scenario!, start: 'steady' as const }
+      const scenario = { ...loadPinned(name).scenario!, start: 'steady' as const }
       const kinds = new OutageKinds(scenario)
       const solved = solveScenario(scenario, { file: '', cutSets: null, reproduce: '' })
       for (const [s, { unavailability, outages }] of solved.services.entries()) {

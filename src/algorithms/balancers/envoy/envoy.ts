@@ -42,6 +42,7 @@ export const envoy: Policy<EnvoyConfig, EnvoyState> = {
   begun: (config, { outliers }, share) => {
     if (config.outliers !== undefined) outliers.due = (1 - share) * intervalOf(config.outliers)
   },
+  ejections: (config, { outliers }) => (config.outliers === undefined ? null : outliers.ejections),
   due: ({ outliers }) => (outliers.due < 0 ? Infinity : outliers.due),
 }
 

@@ -29,6 +29,7 @@ export interface OutlierState {
   readonly hosts: OutlierHost[]
   /** When the current interval ends; -1 before the first event. */
   due: number
+  ejections: number
 }
 
 export function newOutliers(hosts: number): OutlierState {
@@ -40,6 +41,7 @@ export function newOutliers(hosts: number): OutlierState {
       ...{ ejected: false, ejectedAt: 0, backoff: 0, returnedAt: -1 },
     })),
     due: -1,
+    ejections: 0,
   }
 }
 
@@ -104,6 +106,7 @@ function eject(config: EnvoyOutlierConfig, state: OutlierState, i: number, now: 
   const out = state.hosts.filter(({ ejected }) => ejected).length
   const within = (100 * (out + 1)) / state.hosts.length <= Math.min(100, config.maxEjected ?? 10)
   if (!within && !((config.alwaysEjectOne ?? false) && out === 0)) return false
+  state.ejections++
   host.ejected = true
   host.ejectedAt = now
   const base = config.baseEjection ?? 30e6

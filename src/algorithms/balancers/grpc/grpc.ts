@@ -24,6 +24,8 @@ export const grpc: Policy<GrpcConfig, GrpcState> = {
   begun: (config, { outliers }, share) => {
     if (config.outliers !== undefined) outliers.due = (1 - share) * grpcIntervalOf(config.outliers)
   },
+  ejections: (config, { outliers }) =>
+    config.outliers === undefined ? null : outliers.endpoints.reduce((sum, one) => sum + one.ejections, 0),
   due: ({ outliers }) => (outliers.due < 0 ? Infinity : outliers.due),
 }
 

@@ -33,6 +33,7 @@ interface Endpoint {
   /** When it was ejected, µs; -1 if it is not ejected. */
   ejectedAt: number
   multiplier: number
+  ejections: number
 }
 
 export interface GrpcOutliers {
@@ -43,7 +44,8 @@ export interface GrpcOutliers {
 
 export function newGrpcOutliers(addresses: readonly unknown[]): GrpcOutliers {
   const fresh = () => ({ success: 0, failure: 0 })
-  return { endpoints: addresses.map(() => ({ now: fresh(), last: fresh(), ejectedAt: -1, multiplier: 0 })), due: -1 }
+  const endpoint = (): Endpoint => ({ now: fresh(), last: fresh(), ejectedAt: -1, multiplier: 0, ejections: 0 })
+  return { endpoints: addresses.map(endpoint), due: -1 }
 }
 
 /** Records a call. Every outcome except success counts as a failure of its address. */
@@ -128,4 +130,5 @@ function isFull({ maxEjected = 10 }: GrpcOutlierConfig, endpoints: readonly Endp
 function eject(endpoint: Endpoint, now: number): void {
   endpoint.ejectedAt = now
   endpoint.multiplier++
+  endpoint.ejections++
 }

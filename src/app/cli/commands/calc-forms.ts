@@ -16,6 +16,14 @@ interface Formatted {
   readonly format: 'text' | 'json' | 'markdown'
 }
 
+interface Written {
+  readonly format: Formatted['format'] | 'html'
+  readonly output?: string
+}
+
+/** The forms that read a file, and can write a web page. */
+const WITH_PAGE = ['history', 'fit']
+
 export const formatOption = () =>
   new Option('--format <format>', 'output format').choices(['text', 'json', 'markdown']).default('text')
 
@@ -66,11 +74,24 @@ export function addForms(calc: Command, environment: Environment, color: () => C
       .addHelpText('before', `Examples:\n${examples.map(example => `  $ nines calc ${name} ${example}\n`).join('')}`)
 
   const answers = (command: Command, answer: (args: readonly string[], options: never) => Promise<Answer>): void => {
-    command.addOption(formatOption()).action(async () => {
-      const options = optionsOf(calc, command)
+    const hasPage = WITH_PAGE.includes(command.name())
+    const format = formatOption()
+    command.addOption(hasPage ? format.choices([...format.argChoices!, 'html']) : format)
+    if (hasPage)
+      command.option('-o, --output <file>', 'write to a file; without --format, its extension chooses the format')
+    command.action(async () => {
+      const options: Written = optionsOf(calc, command)
+      const { output = null } = options
+      const { announce, checkOutput, emit } = await import('../output.js')
+      await checkOutput(environment, output)
       const made = await answer(command.args, options as never)
       const { renderAnswer } = await import('../../../results/report/calc/index.js')
-      environment.stdout.write(renderAnswer(made, options.format))
+      const text =
+        options.format === 'html'
+          ? await (await import('../pages.js')).renderCalculation(made)
+          : renderAnswer(made, options.format)
+      await emit(environment, text, output)
+      announce(environment, { output, color: color() }, () => '')
     })
   }
 

@@ -3,7 +3,7 @@ import { decodeText, suggest, wrap } from '../../../base/diagnostics/index.js'
 import { loadScenario } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
-import { type ShippedScenario, shippedScenarios } from '../shipped.js'
+import { type ShippedScenario, shippedNamed, shippedScenarios } from '../shipped.js'
 
 /** Maximum size in bytes of a file that comes with the package. */
 export const MOST_SHIPPED = 64 * 1024 * 1024
@@ -31,14 +31,28 @@ export function questionIn(text: string): string {
   return /^"(.*)"$/.exec(written)?.[1] ?? written
 }
 
+/** The shipped scenarios in the groups and the order of the tables of their README. */
+export async function groupsOfShipped(environment: Environment): Promise<[title: string, ShippedScenario[]][]> {
+  const all = await shippedScenarios(environment)
+  const sections = textOf(environment, join(environment.home, 'scenarios', 'README.md')).split(/^## /m)
+  const groups = sections.map((section): [string, ShippedScenario[]] => [
+    section.split('\n')[0].trim(),
+    [...section.matchAll(/^\| \[([\w-]+)\]/gm)].flatMap(([, name]) => shippedNamed(all, name) ?? []),
+  ])
+  groups.push(['Protocols of your own', all.filter(({ ownProtocol }) => ownProtocol)])
+  return groups.filter(([, members]) => members.length > 0)
+}
+
 /** The list of shipped scenarios in 80 columns. */
 export async function listOfShipped(environment: Environment): Promise<string> {
-  const all = await questionsOfShipped(environment)
-  const column = Math.max(...all.map(({ name }) => name.length)) + 2
-  const blocks = all.map(({ name, question }) =>
-    wrap(`${name.padEnd(column - 1)} ${question}`, COLUMNS, column).join('\n'),
-  )
-  return `${blocks.join('\n')}\n`
+  const groups = await groupsOfShipped(environment)
+  const column = Math.max(...groups.flatMap(([, members]) => members.map(({ name }) => name.length))) + 4
+  const row = ({ name, path }: ShippedScenario): string[] =>
+    wrap(questionIn(textOf(environment, path)), COLUMNS - column, 0).map(
+      (line, i) => `${(i === 0 ? `  ${name}` : '').padEnd(column)}${line}\n`,
+    )
+  const blocks = groups.map(([title, members]) => `${title}\n${members.flatMap(row).join('')}`)
+  return [...blocks, '`nines init --from NAME` writes a copy, and names the command that answers it.\n'].join('\n')
 }
 
 /** The command that answers the question of a shipped scenario. Its opening comment names it, unless it is the usual one. */
@@ -68,7 +82,7 @@ export interface CopiedScenario {
 /** A shipped scenario with all files that it refers to, to be written to `file`. An unknown name ends the command. */
 export async function copyOfShipped(environment: Environment, name: string, file: string): Promise<CopiedScenario> {
   const all = await shippedScenarios(environment)
-  const found = all.find(scenario => scenario.name === name)
+  const found = shippedNamed(all, name)
   if (found === undefined) {
     const near = suggest(
       name,

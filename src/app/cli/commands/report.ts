@@ -13,7 +13,7 @@ import { EXIT } from '../io.js'
 import { scenarioFrom } from '../load.js'
 import { checkOutput, emit } from '../output.js'
 import { inOrder, renderPage } from '../pages.js'
-import { shippedScenarios } from '../shipped.js'
+import { shippedNamed, shippedScenarios } from '../shipped.js'
 import { MOST_STORED, whyNotJson } from '../stored-file.js'
 
 const DRAWABLE = /^nines\.(run|solve|fault-tree|compare|influence|check|mutants|history)\/1$/
@@ -106,7 +106,7 @@ async function scenarioOf(
   environment: Environment,
 ): Promise<ComparedFile | string> {
   if (text === undefined) return 'the result does not contain its scenario'
-  const at = (await shippedScenarios(environment)).find(({ name }) => name === file)?.path ?? file
+  const at = shippedNamed(await shippedScenarios(environment), file)?.path ?? file
   const read = scenarioFrom(environment, { file, at, bytes: new TextEncoder().encode(text) })
   const { scenario, original } = read
   if (scenario === null || original === undefined)

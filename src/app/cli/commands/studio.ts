@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process'
-import { join } from 'node:path'
 import { escapeControls } from '../../../base/diagnostics/index.js'
 import {
   dataBlock,
@@ -19,8 +18,8 @@ import { CliExit, EXIT } from '../io.js'
 import { OpenedFile } from '../opened-file.js'
 import { servePage } from '../page-server.js'
 import { assetsOf } from '../pages.js'
-import { type ShippedScenario, shippedScenarios } from '../shipped.js'
-import { firstCommandOf, questionIn, textOf } from './init-shipped.js'
+import { shippedScenarios } from '../shipped.js'
+import { firstCommandOf, groupsOfShipped, questionIn, textOf } from './init-shipped.js'
 import { templateFor } from './init-template.js'
 
 interface StudioOptions {
@@ -52,7 +51,7 @@ export async function studio(
         )
   const opened = candidate?.isUsersFile() ? candidate : null
   const starter = { file: 'my-shop.yaml', text: templateFor('my-shop.yaml'), files: [] }
-  const examples = readExamples(shipped, environment)
+  const examples = await readExamples(environment)
   const assets = { ...(await assetsOf(true)), connects: opened !== null }
   const page = (): string => {
     const disk = opened?.read() ?? null
@@ -89,21 +88,15 @@ async function readNamed(file: string, { color }: StudioOptions, environment: En
   throw new CliExit(EXIT.usage)
 }
 
-/** The shipped scenarios that a page can run, in the groups and the order of the tables of their README. */
-function readExamples(shipped: readonly ShippedScenario[], environment: Environment): ShippedExample[] {
-  const sections = textOf(environment, join(environment.home, 'scenarios', 'README.md')).split(/^## /m)
-  return sections.flatMap(section =>
-    [...section.matchAll(/^\| \[([\w-]+)\]/gm)].flatMap(([, name]) => {
-      const found = shipped.find(one => one.name === name)
-      if (found === undefined) return []
-      const text = textOf(environment, found.path)
-      const scenario = embeddedScenarioOf({ file: name, at: found.path }, text, environment.files.readNow)
-      return {
-        scenario,
-        group: section.split('\n')[0].trim(),
-        question: questionIn(text),
-        flags: firstCommandOf(text).flags,
-      }
+/** The shipped scenarios that a page can run. */
+async function readExamples(environment: Environment): Promise<ShippedExample[]> {
+  return (await groupsOfShipped(environment)).flatMap(([group, members]) =>
+    members.flatMap(({ name, path, ownProtocol }) => {
+      const text = textOf(environment, path)
+      const { command, flags } = firstCommandOf(text)
+      if (ownProtocol || command === 'check') return []
+      const scenario = embeddedScenarioOf({ file: name, at: path }, text, environment.files.readNow)
+      return { scenario, group, question: questionIn(text), flags }
     }),
   )
 }

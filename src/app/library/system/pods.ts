@@ -17,7 +17,11 @@ export function podDetailsOf({ kubernetes, nodes }: Scenario, set: PodSet): (str
     apart?.required && `one pod in a ${apart.required.over}`,
     apart?.preferred && `prefers different ${apart.preferred.over}s`,
     ...spread.map(({ over, maxSkew, required }) =>
-      required ? `skew over ${over}s at most ${maxSkew}` : `prefers a spread over ${over}s`,
+      required
+        ? maxSkew === 1
+          ? `spread evenly over ${over}s`
+          : `${over}s differ by up to ${maxSkew} pods`
+        : `prefers a spread over ${over}s`,
     ),
     controlPlane && `control plane on ${groups.length === 1 ? groups[0] : `${controlPlane.nodes.length} nodes`}`,
   ]

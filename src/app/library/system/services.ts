@@ -43,9 +43,29 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
     ].filter(text => text !== undefined),
     target: targets.length === 0 ? null : Math.min(...targets.map(({ threshold }) => threshold)),
     nodes: sets[0]?.hosts ?? [...new Set(members.map(n => scenario.nodes[n].pod?.home ?? n))],
+    ...(sets.length > 0 && { podSets: sets.map(set => set.id) }),
+    ...(service.provider && { isProvider: true }),
+    ...(hasFixedPrimary(service) &&
+      service.replication &&
+      members.length === 2 && { copies: [members[0], members[1]] }),
     links: linksOf(scenario, service),
     singlePoints: singlePointsOfFailure(scenario, id),
   }
+}
+
+/** With a standby, the first member serves at the start. Other protocols elect one. */
+const hasFixedPrimary = ({ redundancy, pods }: Service): boolean => redundancy.kind === 'standby' && pods === undefined
+
+/** The roles of nodes at the start, by their indices. A node of several services has that in the first. */
+export function rolesOf({ services }: Scenario): Map<number, string> {
+  return new Map(
+    services
+      .filter(hasFixedPrimary)
+      .toReversed()
+      .flatMap(({ members, replication }) =>
+        members.map((n, m) => [n, m === 0 ? 'primary' : replication ? 'replica' : 'standby'] as const),
+      ),
+  )
 }
 
 function reactionText(scenario: Scenario, service: Service): string | undefined {
@@ -110,7 +130,7 @@ const MOST_RISKS = 5
 function risksOf(scenario: Scenario, s: number): string[] {
   const written = scenario.faults.filter(fault => providerOf(scenario, fault) === null)
   const all = written.flatMap(({ id, effect }) =>
-    effect.kind === 'errors' && effect.service === s ? `${printRatio(effect.share)} fail in ${id}` : [],
+    effect.kind === 'errors' && effect.service === s ? `${id}: ${printRatio(effect.share)} errors` : [],
   )
   return all.length <= MOST_RISKS ? all : [...all.slice(0, MOST_RISKS - 1), `${all.length - MOST_RISKS + 1} more risks`]
 }

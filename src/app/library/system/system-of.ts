@@ -1,10 +1,10 @@
-import { formatRate, grouped } from '../../../base/units/index.js'
+import { formatRate, grouped, printRatio } from '../../../base/units/index.js'
 import type { SystemFailure, SystemPod, SystemView } from '../../../results/index.js'
 import { machinesOf, readIdOf, type Scenario, writtenServices } from '../../../scenario/index.js'
 import { domainFailures, faultOf, nodeFailures } from './failures.js'
 import { queuesOf } from './queues.js'
 import { retriesOf } from './retries.js'
-import { serviceOf } from './services.js'
+import { rolesOf, serviceOf } from './services.js'
 
 /** The parts of a scenario, their places, and what depends on what. */
 export function systemOf(scenario: Scenario): SystemView {
@@ -22,6 +22,7 @@ export function systemOf(scenario: Scenario): SystemView {
     for (const slot of set.slots.slice(0, set.replicas).map(n => scenario.nodes[n]))
       pods[slot.pod!.home].push({ id: slot.id, group: set.id, profile: profileOf(nodeFailures(slot)) })
   const services = writtenServices(scenario).map((_, s) => serviceOf(scenario, s))
+  const roles = rolesOf(scenario)
   const needed = new Set(services.flatMap(({ links }) => links.map(({ to }) => to)))
   const subject = services.find(({ id }) => id === firstWithTarget(scenario)) ?? services.find((_, s) => !needed.has(s))
   return {
@@ -33,7 +34,8 @@ export function systemOf(scenario: Scenario): SystemView {
     }),
     nodes: machines.map((node, n) => {
       const { id, group, domain } = node
-      return { id, group, domain, profile: profileOf(nodeFailures(node)), pods: pods[n] }
+      const note = roles.get(n) ?? (node.speed < 1 ? `speed ${printRatio(node.speed)}` : undefined)
+      return { id, group, domain, ...(note && { note }), profile: profileOf(nodeFailures(node)), pods: pods[n] }
     }),
     services,
     workloads: scenario.workloads

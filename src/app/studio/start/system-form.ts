@@ -7,8 +7,8 @@ import type { SystemFields, TierFields, WrittenSystem } from '../worker/system-t
 const MOST_TIERS = 8
 
 const FIRST_TIERS: readonly TierFields[] = [
-  { name: 'web', count: '3', needs: '2', mtbf: '30d', mttr: '10m' },
-  { name: 'db', count: '1', needs: '1', mtbf: '90d', mttr: '2h' },
+  { name: 'web', count: '3', needs: '2', mtbf: '30d', mttr: '10m', failover: '' },
+  { name: 'db', count: '1', needs: '1', mtbf: '90d', mttr: '2h', failover: '' },
 ]
 
 let fieldsMade = 0
@@ -20,17 +20,28 @@ function field(label: string, name: keyof SystemFields | keyof TierFields, value
     <span id="${id}-message" class="message" aria-live="polite"></span></div>`
 }
 
-const tierRow = ({ name, count, needs, mtbf, mttr }: TierFields): Markup => html`<div class="fields tier" role="group">
+const tierRow = ({
+  name,
+  count,
+  needs,
+  mtbf,
+  mttr,
+  failover,
+}: TierFields): Markup => html`<div class="fields tier" role="group">
   ${field('Tier', 'name', name)}${field('Nodes', 'count', count)}${field('Needed', 'needs', needs)}
-  ${field('MTBF', 'mtbf', mtbf)}${field('MTTR', 'mttr', mttr)}<button type="button">Remove</button></div>`
+  ${field('MTBF', 'mtbf', mtbf)}${field('MTTR', 'mttr', mttr)}${field('Failover', 'failover', failover)}<button type="button">Remove</button></div>`
 
 const layout = (): Markup => html`<div class="view describe"><form novalidate><h2>Describe your system</h2>
   <div class="fields">${field('Name', 'title', 'My system')}${field('Availability target (SLO)', 'target', '99.95%')}</div>
   <fieldset><legend>Tiers</legend>
-    <p class="aside">Each tier depends on the next, and the target is for the first. MTBF is the mean time between failures of one node, MTTR its mean time to repair.</p>
+    <p class="aside">Each tier depends on the next, and the target is for the first. MTBF is the mean time between failures of one node, MTTR its mean time to repair. With a failover time, one node serves and the others are standbys.</p>
     <div data-name="tiers"></div><button type="button" data-name="add">Add a tier</button></fieldset>
   <fieldset><legend>Zones</legend><p class="aside">The nodes of each tier are spread over the zones. With 0 zones, nodes fail only one by one.</p>
     <div class="fields">${field('Zones', 'zones', '3')}${field('MTBF of a zone', 'zoneMtbf', '2y')}${field('MTTR of a zone', 'zoneMttr', '1h')}</div></fieldset>
+  <fieldset><legend>Provider</legend><p class="aside">A service that you rent, and that the first tier needs. Without an SLA there is none.</p>
+    <div class="fields">${field('SLA of the provider', 'providerSla', '')}${field('Name of the provider', 'provider', 'payments')}</div></fieldset>
+  <fieldset><legend>Releases</legend><p class="aside">Some releases of the first tier fail requests until they are rolled back. Enter a period, such as 1w.</p>
+    <div class="fields">${field('Release every', 'releaseEvery', '')}${field('Bad releases', 'releaseBad', '5%')}${field('Time to roll back', 'releaseFor', '20m')}${field('Failing requests', 'releaseShare', '50%')}</div></fieldset>
   <button class="primary">Run it in the editor</button></form>
   <section aria-label="The scenario" data-name="written"><div data-name="drawn"></div><pre data-name="yaml"></pre></section></div>`
 
@@ -78,7 +89,7 @@ export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HT
     const taken = [...form.querySelectorAll('input')].map(({ value }) => value)
     const name =
       ['cache', 'queue', 'search', 'storage', 'auth', 'api', 'edge', 'dns'].find(one => !taken.includes(one)) ?? ''
-    addTier({ name, count: '1', needs: '1', mtbf: '60d', mttr: '30m' }).querySelector('input')!.select()
+    addTier({ name, count: '1', needs: '1', mtbf: '60d', mttr: '30m', failover: '' }).querySelector('input')!.select()
     write()
   }
   form.oninput = write

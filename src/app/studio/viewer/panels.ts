@@ -45,7 +45,8 @@ export function whyPanel(layout: TimelineLayout, event: number): Content {
 
 export function membersPanel(layout: TimelineLayout, event: number): Markup {
   const { lanes, round } = layout.timeline
-  const titles = ['member', 'state', ...(round === '' ? [] : [round, 'log', 'commit'])]
+  const hasLog = layout.timeline.changes.some(({ log }) => log)
+  const titles = ['member', 'state', ...(round === '' ? [] : [round, 'log', 'commit'].slice(0, hasLog ? 3 : 1))]
   const rows = lanes.map(({ name, kind, parent }, lane) => {
     const state = layout.stateAt(lane, event)
     const words = [
@@ -53,10 +54,9 @@ export function membersPanel(layout: TimelineLayout, event: number): Markup {
       state.role,
       (state.run !== 'up' || !state.role) && (state.phase || state.run.replace('empty', 'no pod')),
     ].filter(Boolean)
-    const numbers =
-      round === ''
-        ? []
-        : [state.round, state.log, state.commit].map(n => html`<td>${state.role && !parent ? (n ?? '') : ''}</td>`)
+    const numbers = [state.round, state.log, state.commit]
+      .slice(0, titles.length - 2)
+      .map(n => html`<td>${state.role && !parent ? (n ?? '') : ''}</td>`)
     const condition = [conditionOf(state, name), state.isAtRisk && dataText(state, layout.timeline)]
       .filter(Boolean)
       .join('; ')

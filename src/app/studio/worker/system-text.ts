@@ -4,10 +4,14 @@ import type { EmbeddedScenario } from '../../../results/report/html/index.js'
 import { loadScenario } from '../../../scenario/index.js'
 import { refusalText } from './refusal.js'
 
-export type TierFields = Readonly<Record<'name' | 'count' | 'needs' | 'mtbf' | 'mttr', string>>
+export type TierFields = Readonly<Record<'name' | 'count' | 'needs' | 'mtbf' | 'mttr' | 'failover', string>>
+
+/** Each part is left out if its first field is empty. */
+type FurtherParts = 'providerSla' | 'provider' | 'releaseEvery' | 'releaseBad' | 'releaseFor' | 'releaseShare'
 
 /** The form, as it was typed. */
-export interface SystemFields extends Readonly<Record<'title' | 'target' | 'zones' | 'zoneMtbf' | 'zoneMttr', string>> {
+export interface SystemFields
+  extends Readonly<Record<'title' | 'target' | 'zones' | 'zoneMtbf' | 'zoneMttr' | FurtherParts, string>> {
   readonly tiers: readonly TierFields[]
 }
 
@@ -45,27 +49,53 @@ export function systemFrom(fields: SystemFields): WrittenSystem {
   }
 }
 
-function problemsIn({ title, target, zones, zoneMtbf, zoneMttr, tiers }: SystemFields): Record<string, string> {
+function problemsIn(fields: SystemFields): Record<string, string> {
+  const { title, target, zones, zoneMtbf, zoneMttr, tiers, provider, providerSla, releaseEvery } = fields
   const checks: Record<string, string | false> = {
     title: title === '' && 'Give the system a name.',
     target: checkTarget(target),
     zones: checkCount(zones, 0, ZONES.length),
     ...(Number(zones) !== 0 && { zoneMtbf: checkDuration(zoneMtbf), zoneMttr: checkDuration(zoneMttr) }),
+    ...(providerSla !== '' && {
+      providerSla: checkTarget(providerSla),
+      provider: checkName(
+        provider,
+        tiers.some(({ name }) => name === provider),
+      ),
+    }),
+    ...(releaseEvery !== '' && {
+      releaseEvery: checkDuration(releaseEvery),
+      releaseBad: checkShare(fields.releaseBad),
+      releaseFor: checkDuration(fields.releaseFor),
+      releaseShare: checkShare(fields.releaseShare),
+    }),
   }
-  for (const [i, { name, count, needs, mtbf, mttr }] of tiers.entries()) {
+  for (const [i, { name, count, needs, mtbf, mttr, failover }] of tiers.entries()) {
     const isNode = tiers.some(other => other.name !== name && other.name === name.replace(/-\d+$/, ''))
     const isTaken =
       isNode || tiers.slice(0, i).some(other => other.name === name) || ZONES.slice(0, Number(zones)).includes(name)
-    checks[`${i}.name`] = /^[a-z][\w-]*$/i.test(name)
-      ? isTaken && 'Another tier, a node or a zone has this name.'
-      : 'Use letters, digits, - and _, and begin with a letter.'
+    checks[`${i}.name`] = checkName(name, isTaken)
     checks[`${i}.count`] = checkCount(count, 1, MOST_NODES)
     checks[`${i}.needs`] = checkCount(needs, 1, checks[`${i}.count`] ? MOST_NODES : Number(count))
     checks[`${i}.mtbf`] = checkDuration(mtbf)
     checks[`${i}.mttr`] = checkDuration(mttr)
+    if (failover !== '')
+      checks[`${i}.failover`] =
+        Number(count) < 2 || Number(needs) !== 1
+          ? 'A standby needs 2 nodes or more, of which 1 is needed.'
+          : checkDuration(failover)
   }
   return Object.fromEntries(Object.entries(checks).filter((entry): entry is [string, string] => entry[1] !== false))
 }
+
+const checkName = (name: string, isTaken: boolean): string | false =>
+  /^[a-z][\w-]*$/i.test(name)
+    ? isTaken && 'Another tier, a node or a zone has this name.'
+    : 'Use letters, digits, - and _, and begin with a letter.'
+
+const checkShare = (text: string): string | false =>
+  !(/^\d+(\.\d+)?%$/.test(text) && Number.parseFloat(text) > 0 && Number.parseFloat(text) <= 100) &&
+  'Enter a share above zero, such as 5%.'
 
 const checkCount = (text: string, least: number, most: number): string | false =>
   !(/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) &&
@@ -93,7 +123,8 @@ const scalarOf = (text: string): string =>
 /** A line of the scenario, and the field that it comes from. */
 type Line = readonly [text: string, field?: string]
 
-function linesOf({ title, target, zones, zoneMtbf, zoneMttr, tiers }: SystemFields): Line[] {
+function linesOf(fields: SystemFields): Line[] {
+  const { title, target, zones, zoneMtbf, zoneMttr, tiers, provider, providerSla, releaseEvery } = fields
   const zoneLines = ZONES.slice(0, Number(zones)).flatMap((zone): Line[] => [
     [`  ${zone}:`, 'zones'],
     [`    mtbf: ${zoneMtbf}`, 'zoneMtbf'],
@@ -108,17 +139,44 @@ function linesOf({ title, target, zones, zoneMtbf, zoneMttr, tiers }: SystemFiel
     [`    mtbf: ${mtbf}`, `${i}.mtbf`],
     [`    mttr: ${mttr}`, `${i}.mttr`],
   ])
-  const services = tiers.flatMap(({ name, needs }, i): Line[] => [
-    [`  ${scalarOf(name)}:`, `${i}.name`],
-    [`    on: ${scalarOf(name)}`, `${i}.name`],
-    [`    needs: ${Number(needs)}`, `${i}.needs`],
-    ...tiers.slice(i + 1, i + 2).map((next): Line => [`    depends-on: ${scalarOf(next.name)}`, `${i + 1}.name`]),
-  ])
+  const hasProvider = providerSla !== ''
+  const services = tiers.flatMap(({ name, needs, failover }, i): Line[] => {
+    const needed = [...tiers.slice(i + 1, i + 2).map(next => next.name), ...(i === 0 && hasProvider ? [provider] : [])]
+    const list = needed.map(scalarOf).join(', ')
+    return [
+      [`  ${scalarOf(name)}:`, `${i}.name`],
+      [`    on: ${scalarOf(name)}`, `${i}.name`],
+      failover === ''
+        ? [`    needs: ${Number(needs)}`, `${i}.needs`]
+        : [`    standby: { promotion: ${failover} }`, `${i}.failover`],
+      ...when(needed.length > 0, [
+        `    depends-on: ${needed.length > 1 ? `[${list}]` : list}`,
+        `${Math.min(i + 1, tiers.length - 1)}.name`,
+      ]),
+    ]
+  })
+  const rented = when(
+    hasProvider,
+    [`  ${scalarOf(provider)}:`, 'provider'],
+    [`    availability: ${providerSla}`, 'providerSla'],
+  )
+  const release = when(
+    releaseEvery !== '',
+    [''],
+    ['faults:'],
+    ['  release:', 'releaseEvery'],
+    ['    at: Tue 10:00', 'releaseEvery'],
+    [`    every: ${releaseEvery}`, 'releaseEvery'],
+    [`    probability: ${fields.releaseBad}`, 'releaseBad'],
+    [`    for: ${fields.releaseFor}`, 'releaseFor'],
+    [`    errors: { service: ${scalarOf(tiers[0].name)}, share: ${fields.releaseShare} }`, 'releaseShare'],
+  )
   return [
     ...([['version: 1'], [`name: ${scalarOf(title)}`, 'title'], ['horizon: 1y'], ['trials: 200']] as const),
     ...when(hasZones, [''], ['zones:'], ...zoneLines),
     ...([[''], ['nodes:'], ...nodes] as const),
-    ...([[''], ['services:'], ...services] as const),
+    ...([[''], ['services:'], ...services, ...rented] as const),
+    ...release,
     ...([[''], ['expect:'], [`  - availability(${tiers[0].name}) >= ${target}`, 'target']] as const),
   ]
 }

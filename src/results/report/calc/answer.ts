@@ -8,6 +8,8 @@ export interface Answer {
   readonly facts: readonly Fact[]
   /** The lines of a drawing. They contain no text from the user. */
   readonly figure?: readonly string[]
+  /** What a web page has in place of the first facts and of the drawing. */
+  readonly page?: { readonly name: string; readonly answer: string; readonly charts: readonly AnswerChart[] }
   readonly tables: readonly Table[]
   readonly notes: readonly string[]
   /** Lines to paste into a scenario. */
@@ -16,9 +18,15 @@ export interface Answer {
   readonly document: { readonly [key: string]: unknown }
 }
 
+/** Amounts in numbered periods against a limit, or shares over times beside a fitted curve. */
+export type AnswerChart = { readonly finding: string } & (
+  | { readonly months: readonly { readonly name: string; readonly downtime: number }[]; readonly budget?: number }
+  | { readonly fitted: string; readonly shares: readonly Readonly<{ label: string; seen: number; fit: number }>[] }
+)
+
 const LABEL = 16
 const WIDTH = 80
-const PASTE = 'for a node in a scenario'
+export const PASTE = 'for a node in a scenario'
 
 /** For a terminal: at most 80 columns wide where possible, and readable without colour. */
 function renderAnswerText({ facts, figure = [], tables, notes, yaml = [] }: Answer): string {

@@ -3,7 +3,7 @@ import { describeCalendar, formatRounded, printDate } from '../../../base/units/
 import type { Fact } from '../document/blocks.js'
 import { cut } from '../format/width.js'
 import type { Answer } from './answer.js'
-import { bothForms, inOneUnit, shortNumber, windowText } from './facts.js'
+import { bothForms, shortNumber, windowText } from './facts.js'
 import { availabilityFields, calculatedText, shareText, withNines } from './numbers.js'
 
 /** The values of an expression in `nines calc`. Times are in microseconds. */
@@ -41,12 +41,8 @@ export function expressionAnswer(facts: ExpressionFacts): Answer {
     tables: [
       {
         title: 'downtime expected',
-        titles: ['window', 'downtime', 'in one unit'],
-        rows: budgets.map(b => [
-          windowText(b).padEnd(28),
-          formatRounded(b.downtime, 4).padEnd(10),
-          inOneUnit(b.downtime),
-        ]),
+        titles: ['window', 'downtime'],
+        rows: budgets.map(b => [windowText(b).padEnd(28), formatRounded(b.downtime, 4)]),
         bare: true,
       },
       {
@@ -59,7 +55,7 @@ export function expressionAnswer(facts: ExpressionFacts): Answer {
           shareText(part.saved),
         ]),
       },
-    ],
+    ].slice(0, parts.length > 1 ? 2 : 1),
     notes: [
       ...(parts.length > shown.length ? [`${parts.length - shown.length} more parts cost less.`] : []),
       `Parts fail and are repaired independently. Calendar ${calendarText}.`,

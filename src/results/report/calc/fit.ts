@@ -6,7 +6,7 @@ import type { Glyphs } from '../document/glyphs.js'
 import { Page } from '../document/page.js'
 import { addPlot } from '../document/text-plot.js'
 import { counted, grouped, threeDigits } from '../format/numbers.js'
-import type { Answer } from './answer.js'
+import type { Answer, AnswerChart } from './answer.js'
 import { inOneUnit } from './facts.js'
 import { plainNumber } from './numbers.js'
 
@@ -35,6 +35,13 @@ export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
   return {
     facts: [{ label: 'file', value: file }, ...uses.map(useFact)],
     figure: figureOf(pasted, glyphs),
+    page: {
+      name: 'Fitted distributions',
+      answer: pasted
+        .map(one => `The ${TITLES[one.kind]} is fitted best by the ${NAMES[one.fits[0].law.kind]} distribution.`)
+        .join(' '),
+      charts: pasted.filter(({ curve }) => curve.length > 1).map(chartOf),
+    },
     tables: fitted.map(tableOf),
     notes: [...samples.filter(isPasted).flatMap(cautionsOf), ...notes],
     yaml,
@@ -102,7 +109,7 @@ function yamlLines(sample: Sample): string[] {
     law.kind === 'weibull' ? `shape: ${plainNumber(law.shape)}` : `cv: ${plainNumber(coefficientOfVariation(law))}`
   const time = timeText(observedMean(sample), 4)
   const observed = `{ ${law.kind}: ${law.kind === 'exponential' ? time : `{ mean: ${time}, ${shape} }`} }`
-  return [best, `# ${key}: ${observed}   # the observed mean`]
+  return [`${key}: ${observed}`, `# ${best}   # the best fit`]
 }
 
 function parametersOf({ law, interval }: FittedDistribution): string {
@@ -136,6 +143,12 @@ function tableOf(sample: Sample): Table {
     ],
   }
 }
+
+const chartOf = ({ kind, curve, fits: [{ law, distance }] }: Sample): AnswerChart => ({
+  finding: `The fit of the ${TITLES[kind]} is up to ${Math.round(100 * distance)} percentage points from the data`,
+  fitted: NAMES[law.kind],
+  shares: curve.map(({ time, share }) => ({ label: timeText(time, 2), seen: share, fit: cdf(law, time) })),
+})
 
 function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {
   const page = new Page({ glyphs })
@@ -186,7 +199,7 @@ function cautionsOf(sample: Sample): string[] {
     seen.share < MOSTLY_ENDED &&
       `The data on ${subject} ends at ${timeText(seen.time)}, when ${percent(seen.share)} have ended. Means and later quantiles are extrapolated.`,
     ratio !== null &&
-      `The fitted mean of ${subject} is ${threeDigits(ratio)} times the observed one. Availability depends mostly on the mean, so prefer the line with the observed one.`,
+      `The fitted mean of ${subject} is ${threeDigits(ratio)} times the observed one. Availability depends mostly on the mean, so the line to paste has the observed one.`,
   ]
   return cautions.filter(caution => caution !== false)
 }

@@ -4,7 +4,6 @@ import {
   bothForms,
   type CalculatedCycle,
   type Calculation,
-  inOneUnit,
   ninesText,
   shortNumber,
   windowText,
@@ -12,7 +11,6 @@ import {
 
 const LABEL = 16
 const WINDOW = 30
-const WORDS = 12
 
 function field(label: string, value: string): string {
   return `${label.padEnd(LABEL)}${value}`
@@ -35,10 +33,7 @@ export function renderCalcText(calculation: Calculation): string {
     ...(cycle === null ? [] : cycleLines(cycle)),
     '',
     `downtime ${cycle?.derived === 'availability' ? 'expected' : 'allowed'}`,
-    ...budgets.map(budget => {
-      const words = formatRounded(budget.downtime, 4).padEnd(WORDS)
-      return `  ${windowText(budget).padEnd(WINDOW)}${words}${inOneUnit(budget.downtime)}`
-    }),
+    ...budgets.map(budget => `  ${windowText(budget).padEnd(WINDOW)}${formatRounded(budget.downtime, 4)}`),
     '',
     field('calendar', describeCalendar(calendar, start ?? undefined)),
   ]

@@ -1,11 +1,19 @@
-import { type ComparedVariant, type CompareResult, type Estimate, isAbout, type Verdict } from '../../index.js'
+import {
+  type ComparedVariant,
+  type CompareResult,
+  type Estimate,
+  isAbout,
+  isAboutData,
+  type Verdict,
+} from '../../index.js'
+import { amountText } from '../format/data-loss.js'
 import { money } from '../format/money.js'
 import { shareText } from '../format/numbers.js'
-import { dataLossText, losesData } from './data.js'
+import { dataLossText, losesData, lossPeriodOf } from './data.js'
 import { cheapestOf, crossingOf, leadOf, whyNegligible } from './findings.js'
-import { amountText, estimateText, periodOfValue, pointText, shownMetric, withPeriod } from './numbers.js'
+import { periodOfValue, pointText } from './numbers.js'
 import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
-import { bestMissesTarget, limitOf, standingOf, targetAnswer, targetLabel } from './targets.js'
+import { bestMissesTarget, limitOf, namesWith, standingOf, targetAnswer, targetLabel } from './targets.js'
 
 /**
  * Null if nothing was to be checked and the question is answered. A difference that holds gets no green verdict while
@@ -33,9 +41,9 @@ interface Answer {
 }
 
 /** Who meets the target, and then the answer to the question. */
-export function answerOf(result: CompareResult, withFigures = true): Sentence {
+export function answerOf(result: CompareResult): Sentence {
   const { finding, figures = null, hasTarget = false } = findingOf(result)
-  return joined([hasTarget ? null : targetAnswer(result), joined([finding, withFigures ? figures : null], ': ')], '; ')
+  return joined([hasTarget ? null : targetAnswer(result), joined([finding, figures], ': ')], '; ')
 }
 
 function findingOf(result: CompareResult): Answer {
@@ -66,34 +74,52 @@ function butLoses(result: CompareResult, variant: ComparedVariant, isFurther = f
 /** A latency alone would hide that the variant fails more than this share of its requests. */
 const MANY_FAILED = 0.001
 
-function figureOf({ by }: CompareResult, { estimate, failed, requests, cost }: ComparedVariant): Sentence {
+/** The deciding figure with the digits of the table, and the words around it where it is the first of a sentence. */
+function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = true): Sentence {
+  const { by } = result
+  const { estimate, failed, requests, cost, data } = variant
+  if (by.metric === 'request-availability' && requests?.failed)
+    return [shareText(requests.failed.value) + (isFirst ? ' of the requests fail' : '')]
+  if (by.metric === 'lost-writes' && data?.lostWrites) {
+    const { text, years } = lossPeriodOf(result)
+    return [amountText(data.lostWrites.value * years) + (isFirst ? ` writes lost ${text}` : '')]
+  }
+  if (!isFirst) return [pointText(estimate, by)]
   const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
-  const value = withPeriod(estimateText(estimate, by), estimate === null ? '' : currency + periodOfValue(by))
+  const period = estimate === null ? '' : currency + periodOfValue(by)
   const share = (isAbout(by.metric, 'balance') ? requests?.failed : failed)?.value ?? 0
   const but = share > MANY_FAILED ? `, but ${shareText(share)} of its requests fail` : ''
-  return sentence`${nameIn(by.text)} ${value}${but}`
+  return sentence`${nameIn(by.text)} ${pointText(estimate, by)}${period}${but}`
+}
+
+/** The figure of a variant beside that of the next one that differs, or that meets the targets if it does not. */
+function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
+  const { variants, tied } = result
+  const other = variants.find(one =>
+    bestMissesTarget(result) ? standingOf(result, one) === 'pass' : one !== variant && !tied.includes(one.name),
+  )
+  const own = figureOf(result, variant)
+  return other === undefined
+    ? own
+    : sentence`${own}, against ${figureOf(result, other, false)} for ${nameIn(other.name)}`
 }
 
 function rankingOf(result: CompareResult): Answer {
   const { variants, by, best, tied } = result
   if (best === null) return { finding: sentence`no ranking by ${nameIn(by.text)}` }
-  const figures = figureOf(result, variants[0])
+  const figures = contrastOf(result, variants[0])
   if (tied.length > 0) return { finding: sentence`no difference found between ${namesIn([best, ...tied])}`, figures }
   const lead = leadOf(result)
   if (lead?.negligible) {
     const pair = sentence`${variants.length > 2 ? 'the two best, ' : ''}${namesIn([best, lead.next.name])}`
-    const size = amountText(Math.abs(lead.difference.estimate.value), shownMetric(result))
-    return {
-      finding: sentence`negligible difference between ${pair}`,
-      figures: sentence`${size}, ${lead.negligible}`,
-    }
+    return { finding: sentence`negligible difference between ${pair}`, figures }
   }
   // The best by one metric may miss a target on another.
   const misses = bestMissesTarget(result)
-  return {
-    finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : 'is best'}${butLoses(result, variants[0], misses)}`,
-    figures,
-  }
+  const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
+  if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
+    return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
+  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : 'is best'}${loses}`, figures }
 }
 
 function againstBaseline(result: CompareResult): Answer {
@@ -136,6 +162,8 @@ export function rangeOf({ variants, by }: CompareResult): Sentence {
     .flatMap(({ estimate }): Estimate[] => (estimate ? [estimate] : []))
     .sort((a, b) => sign * (a.value - b.value))
   const [least, most] = [0, -1].map(end => pointText(sorted.at(end) ?? null, by))
+  if (most === 'inf' && least !== most)
+    return sentence`${nameIn(by.text)} rises from ${least} until too many requests fail`
   const range = least === most ? `is ${least}` : `lies between ${least} and ${most}`
   return sentence`${nameIn(by.text)} ${range}${periodOfValue(by)}`
 }

@@ -1,6 +1,6 @@
 import type { Note, Verdict } from '../../index.js'
 
-const ON_METHOD = ['R434', 'R439']
+const ON_METHOD = ['R434', 'R439', 'R509']
 
 /** Such a note changes no conclusion. Variants that are still close do only if they leave the verdict open. */
 const isOnMethod = ({ code, severity }: Note, verdict: Verdict): boolean =>

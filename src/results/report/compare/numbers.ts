@@ -1,4 +1,13 @@
-import { DAY, formatAvailability, HOUR, MILLISECOND, MINUTE, SECOND, YEAR } from '../../../base/units/index.js'
+import {
+  DAY,
+  formatAvailability,
+  formatDuration,
+  HOUR,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  YEAR,
+} from '../../../base/units/index.js'
 import {
   type ComparedMetric,
   type CompareResult,
@@ -25,7 +34,8 @@ type Metric = Pick<ComparedMetric, 'metric' | 'unit'>
 
 /** The deciding metric, with the one period in which its report states downtime. */
 export interface ShownMetric extends ComparedMetric {
-  readonly period: 'a month' | 'a year'
+  /** `a month`, `a year` or `in 2h` */
+  readonly period: string
   readonly length: number
 }
 
@@ -33,8 +43,11 @@ export interface ShownMetric extends ComparedMetric {
 export function shownMetric(result: CompareResult | InfluenceResult): ShownMetric {
   const { by } = result
   const targets = 'variants' in result ? [...result.expectations, ...result.variants.flatMap(v => v.targets ?? [])] : []
-  return [by, ...targets].some(({ metric }) => metric === 'downtime')
-    ? { ...by, period: 'a year', length: by.year ?? YEAR }
+  if ([by, ...targets].some(({ metric }) => metric === 'downtime'))
+    return { ...by, period: 'a year', length: by.year ?? YEAR }
+  // Faults that a script plays in an hour do not come every hour of a month.
+  return by.horizon !== undefined && by.horizon < DAY
+    ? { ...by, period: `in ${formatDuration(by.horizon)}`, length: by.horizon }
     : { ...by, period: 'a month', length: by.month }
 }
 

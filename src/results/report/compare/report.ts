@@ -9,10 +9,10 @@ import { ASSUMED, decisive } from '../format/expectation.js'
 import { counted } from '../format/numbers.js'
 import { answerOf, quietAnswer, shownVerdict } from './answer.js'
 import { addCurve, addGrid } from './curve-text.js'
-import { cheapestOf } from './findings.js'
+import { cheapestOf, featuredVariant } from './findings.js'
 import { briefMethod, methodFacts } from './method.js'
 import { briefNotes, notesForPage } from './notes.js'
-import { observedDifference } from './numbers.js'
+import { estimateText, observedDifference, periodOfValue, withPeriod } from './numbers.js'
 import { plainOf } from './sentence.js'
 import {
   boundsOf,
@@ -24,7 +24,7 @@ import {
   valueTable,
   waitTable,
 } from './tables.js'
-import { briefTargetLines, targetAnswer, targetLines, targetText } from './targets.js'
+import { briefTargetLines, targetLines, targetText } from './targets.js'
 
 /** In text, a curve with more points is only drawn. */
 const MOST_LISTED = 24
@@ -39,15 +39,11 @@ export function renderCompareText(
 ): string {
   if (options.quiet) return verdictLine(shownVerdict(result), withPlaceholders(quietAnswer(result), result), options)
   const report = compareReport(result, 'text', options.details ? wholeBlocks(result, 'text') : briefBlocks(result))
-  const headline = { ...report.headline, name: `${result.name} · ${briefMethod(result)}` }
-  const brief = { notes: briefNotes(result.notes, result.verdict), closing: closingOf(result) }
+  // The answer follows the question and the table, as the last line.
+  const { answer, ...title } = report.headline
+  const headline = { ...title, how: briefMethod(result) }
+  const brief = { notes: briefNotes(result.notes, result.verdict), closing: answer! }
   return toText({ ...report, headline, brief }, options)
-}
-
-/** The answer without figures, or else the part of it that fits one line behind the verdict. */
-function closingOf(result: CompareResult): string {
-  const whole = plainOf(answerOf(result, false))
-  return displayWidth(`DONE  ${whole}`) <= COLUMNS ? whole : plainOf(targetAnswer(result) ?? [whole])
 }
 
 export function renderCompareMarkdown(result: CompareResult, quiet = false): string {
@@ -140,6 +136,13 @@ const widthOf = ({ titles, rows, verdicts }: Table): number =>
     verdicts === undefined ? 0 : 2,
   )
 
+/** The table of differences has no room for the interval of a variant's own figure. */
+export function intervalLines(result: CompareResult): string[] {
+  const { name, estimate } = featuredVariant(result)
+  if (estimate === null || estimate.low === estimate.high) return []
+  return [`${name}: ${result.by.text} ${withPeriod(estimateText(estimate, result.by), periodOfValue(result.by))}`]
+}
+
 function wholeBlocks(result: CompareResult, format: ReportFormat): Blocks {
   const isText = format === 'text'
   const isDrawn = isText && result.question === 'curve'
@@ -151,6 +154,7 @@ function wholeBlocks(result: CompareResult, format: ReportFormat): Blocks {
     isDrawn && plotOf(result),
     block(requestTable(result)),
     !isGrid && block(differenceTable(result)),
+    result.question !== 'curve' && { kind: 'list', items: intervalLines(result) },
     { kind: 'list', items: [...targetLines(result).map(plainOf), ...boundsOf(result)] },
     !isGrid && block(waitTable(result)),
     block(costTable(result)),

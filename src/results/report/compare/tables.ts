@@ -2,6 +2,7 @@ import {
   type ComparedRequests,
   type ComparedVariant,
   type CompareResult,
+  type Estimate,
   isAbout,
   isAboutData,
   isShownAsDowntime,
@@ -9,13 +10,14 @@ import {
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
 import { levelText, percent, shareText } from '../format/numbers.js'
-import { dataColumns } from './data.js'
+import { dataColumns, lossPeriodOf } from './data.js'
 import { cheapestOf, whyNegligible } from './findings.js'
 import {
   amountText,
   differenceText,
   downtimeText,
   estimateText,
+  isBounded,
   periodOfValue,
   pointText,
   shownMetric,
@@ -36,6 +38,8 @@ export interface VariantTable {
   readonly columns: readonly Column[]
 }
 
+/** Below this, the work is spread evenly for all that a reader can see. */
+const LEAST_IMBALANCE = 1.005
 const NO_WORDS: Column = { title: '', cell: () => '' }
 const AVAILABILITY = { metric: 'availability', unit: 'unavailability' } as const
 const LATENCY = { metric: 'latency', unit: 'duration' } as const
@@ -122,12 +126,14 @@ export function differenceTable(result: CompareResult): VariantTable {
   const { variants, question, by } = result
   if (question === 'curve' || question === 'target' || variants.every(({ difference }) => difference === null))
     return valueTable(result)
+  // Writes that a script loses in minutes are no figure of a year. The columns of data have them.
+  const isPerTrial = by.metric === 'lost-writes' && lossPeriodOf(result).years !== 1
   const columns = [
-    valueColumn(result),
+    ...(isPerTrial ? [] : [valueColumn(result)]),
     ...downtimeColumns(result),
     ...(isAbout(by.metric, 'cost') ? [available] : [failedColumn]),
     ...besideData(result),
-    ...differenceColumns(result),
+    ...(isPerTrial ? [] : differenceColumns(result)),
     findingColumn(result),
   ]
   return { variants, columns }
@@ -141,12 +147,15 @@ export function requestTable(result: CompareResult): VariantTable | null {
     title,
     cell: ({ requests }) => (requests![title] === null ? 'no data' : text(requests!)),
   })
+  // A percentile that falls among the failed requests has no value. `inf` would rank it, so it stays where it decides.
+  const latency = (one: Estimate): string =>
+    isBounded(one.value) || by.metric === 'latency' ? pointText(one, LATENCY) : '–'
   const usual = [
     column('failed', ({ failed }) => shareText(failed!.value)),
-    column('p50', ({ p50 }) => pointText(p50, LATENCY)),
-    column('p99', ({ p99 }) => pointText(p99, LATENCY)),
+    column('p50', ({ p50 }) => latency(p50!)),
+    column('p99', ({ p99 }) => latency(p99!)),
   ]
-  if (variants.some(({ requests }) => requests!.imbalance !== null))
+  if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE))
     usual.push(column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })))
   const own = valueColumn(result)
   const isShown = by.metric === 'request-availability' || usual.some(({ title }) => title === own.title)

@@ -89,7 +89,10 @@ export function targetLabel(result: CompareResult): Sentence {
   if (target === undefined)
     return [targetsOf(result).every(({ isChecked }) => isChecked) ? 'every target' : 'every checked target']
   const isUsual = promisesAvailability(target) && !countsTime(result, target)
-  return isUsual ? [thresholdText(target)] : nameIn(targetText(target))
+  if (isUsual) return [thresholdText(target)]
+  // The answer goes on with this metric.
+  const isNamed = result.question === 'ranking' && isOn(decisiveTarget(result)!, result.by.text)
+  return isNamed ? [checkedTargets(result).length > 1 ? 'the targets' : 'the target'] : nameIn(targetText(target))
 }
 
 export const namesWith = (result: CompareResult, verdict: Verdict): string[] =>

@@ -167,3 +167,6 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 
 /** `Detector beats`, for Markdown and HTML. */
 export const headingOf = ({ title = '', name = '' }: Section): string => `${capitalized(title)} ${name}`.trim()
+
+export const factsIn = (blocks: Blocks): Fact[] =>
+  blocks.flatMap(block => (block !== false && block?.kind === 'facts' ? block.facts : []))

@@ -31,44 +31,16 @@ export const aside = (text: Content): Content => text !== '' && html`<p class="a
 /** A name from the user's file, in code type. */
 export const named = (id: string): Markup => html`<code>${id}</code>`
 
-export interface KeyFigure {
-  /** What is measured: `Downtime a month`. */
-  readonly label: Content
-  /** A number, or a few words. */
-  readonly value: Content
-  /** Lines below the value, such as the target and the confidence interval. */
-  readonly details?: readonly Content[]
-  /** Colours the value. The details must say the same in words. */
-  readonly tone?: 'good' | 'bad' | 'warn'
-}
-
-/** Values with more characters are set in smaller type: as a long number, and as words. */
-const LONGEST = { short: 8, number: 12 }
-
-/** The large figures of the first screen, at most four. `false` stands for one that does not apply. */
-export function keyFigures(all: readonly (KeyFigure | false)[]): Content {
-  const figures = all.filter(one => one !== false)
-  const lengthOf = ({ value }: KeyFigure): number => plainText(value).text.length
-  const items = figures.map(one => {
-    const { label, value, details = [], tone } = one
-    const size = typeof value === 'string' && lengthOf(one) <= LONGEST.number ? 'number' : 'words'
-    const lines = details.map(line => line !== false && line !== '' && html`<dd>${line}</dd>`)
-    return html`<div class="${tone !== undefined && `is-${tone}`}"><dt>${label}</dt><dd class="${size}">${value}</dd>${lines}</div>`
-  })
-  const hasLong = figures.map(lengthOf).some(length => length > LONGEST.short && length <= LONGEST.number)
-  return items.length > 0 && html`<dl class="key-figures${hasLong && ' long'}">${items}</dl>`
-}
-
 /** Content without its tags. Text is escaped, so every `<` begins a tag. */
 const plainText = (content: Content): Markup => trusted(html`${content}`.text.replace(/<[^>]*>/g, ''))
 
-/** A section that the navigation of its page can list. */
-export class SectionMarkup extends Markup {
-  readonly title: string
+/** A section that a page can fold. */
+class SectionMarkup extends Markup {
+  readonly closed: Markup
 
   constructor(title: string, content: Markup) {
     super(html`<section><h2>${title}</h2>${content}</section>`.text)
-    this.title = title
+    this.closed = html`<details class="part"><summary><h2>${title}</h2></summary><section>${content}</section></details>`
   }
 }
 
@@ -78,25 +50,35 @@ export function section(title: string, ...content: readonly Content[]): Content 
   return inner.text !== '' && new SectionMarkup(title, inner)
 }
 
-/** Two sections side by side where there is room. They stay separate parts, so that the navigation finds them. */
-export const sectionRow = (first: Content, second: Content): Content =>
-  first === false || second === false
-    ? [first, second]
-    : [trusted('<div class="section-row">'), first, second, trusted('</div>')]
+/** The same content, of whose sections only the titles show at first. */
+export function withSectionsFolded(content: Content): Content {
+  if (Array.isArray(content)) return content.map(withSectionsFolded)
+  return content instanceof SectionMarkup ? content.closed : content
+}
 
 export function folded(summary: Content, ...content: readonly Content[]): Content {
   const inner = html`${content}`
   return inner.text !== '' && html`<details><summary>${summary}</summary>${inner}</details>`
 }
 
-/** Empty columns are left out. On a phone, the rows of a table with many columns become cards. */
+/** A figure with at most a few words around it: `about 99.9%`, `21m 36s`, `+3 to +5`. */
+const FIGURE = /^(about |[≥≤<>+–-] ?)?\d[^;]{0,18}$|^(–|inf|never|none seen)$/
+
+/** Empty columns are left out, and figures end below each other. On a phone, the rows of a wide table become cards. */
 export function table({ titles, rows }: Table<Content>): Content {
   const used = [...titles.keys()].filter(c => rows.some(row => row[c] !== ''))
-  const head = used.map(c => (titles[c] === '' ? html`<td></td>` : html`<th scope="col">${titles[c]}</th>`))
-  const body = rows.map(row => html`<tr>${used.map(c => html`<td data-title="${titles[c]}">${row[c]}</td>`)}</tr>`)
+  const isFigure = (cell: Content): boolean =>
+    cell === '' || (!html`${cell}`.text.includes('<svg') && FIGURE.test(plainText(cell).text.replace(/&[gl]t;/, '<')))
+  const classes = titles.map((_, c) => c > used[0] && rows.every(row => isFigure(row[c])) && html` class="figures"`)
+  const head = used.map(c =>
+    titles[c] === '' ? html`<td></td>` : html`<th scope="col"${classes[c]}>${titles[c]}</th>`,
+  )
+  const body = rows.map(
+    row => html`<tr>${used.map(c => html`<td data-title="${titles[c]}"${classes[c]}>${row[c]}</td>`)}</tr>`,
+  )
   return (
     rows.length > 0 &&
-    html`<table class="${used.length > 2 && 'wide'}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
+    html`<table class="${used.length > 4 && 'wide'}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
   )
 }
 

@@ -5,6 +5,7 @@ import {
   type Blocks,
   capitalized,
   type ExpectationRow,
+  factsIn,
   headingOf,
   type Ranking,
   type Report,
@@ -25,34 +26,36 @@ import {
   named,
   notes,
   section,
-  sectionRow,
   table,
+  withSectionsFolded,
 } from './html-elements.js'
 
 /** What only a web page shows of a report. */
 export interface HtmlExtras {
   /** Takes the place of the headline's answer. */
   readonly answer?: Content
-  /** The large figures below the headline, from `keyFigures`. */
+  /** Stand below the headline. */
   readonly figures?: Content
-  /** The picture of the system. It is the first section. */
+  /** The picture of the system. */
   readonly system?: Content
-  /** A short section that stands beside the picture where there is room. */
-  readonly besideSystem?: Content
-  /** Stand below the summary. */
+  /** The sections beside the picture. With it and the headline they fill one screen, and one sheet of paper. */
+  readonly overview?: Content
+  /** Stand below the overview. */
   readonly links?: Content
-  /** Stand between the summary and the details. */
+  /** Further sections. With an overview they are folded, and so is all that follows them. */
   readonly charts?: Content
-  /** Whether the details are folded, because the charts show them. */
-  readonly isFolded?: boolean
-  /** Follows the folded details, or else the method. */
+  /** Follows the details. */
   readonly appendix?: Content
 }
+
+/** Further targets that are met stand only under all figures. */
+const MOST_TARGETS = 4
 
 /** A report as the content of an article. */
 export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
   const { headline, summary, details = [], notes: all = [], reproduce } = report
-  const { answer = headline.answer ?? '', links = null, charts = null, isFolded = false, appendix = null } = extras
+  const { answer = headline.answer ?? '', overview, links = null, charts = null, appendix = null } = extras
+  const isFolded = overview !== undefined
   const asides = [...(headline.lines ?? []).map(({ text }) => text), capitalized(headline.how ?? '')]
   // In a long page only warnings stand at the top, and notes that say what the verdict does not cover.
   const late = all.filter(note => note.severity === 'note' && details.length > 0 && !report.brief?.notes.includes(note))
@@ -62,19 +65,67 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
   const sections = details.map(one =>
     isFolded ? folded(summaryOf(one), contentOf(one.blocks)) : section(titleOf(one), contentOf(one.blocks)),
   )
-  return [
-    header(headline.isPartial ? 'partial' : headline.verdict, headline.name, answer, asides, headline.question),
-    notes(headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : []),
-    extras.figures ?? null,
-    contentOf(summary),
-    notes(all.filter(note => !late.includes(note))),
-    links,
-    sectionRow(section('The system', extras.system ?? null), extras.besideSystem ?? false),
+  const isLong = summary.some(
+    block => block !== false && block?.kind === 'expectations' && block.rows.length > MOST_TARGETS,
+  )
+  const rest = [
     charts,
-    isFolded ? section('All figures', sections, appendix) : sections,
+    isFolded ? section('All figures', isLong && contentOf(summary), sections, appendix) : sections,
     reproduce !== undefined && method(reproduce, facts(report.method ?? []), notes(late), !isFolded && appendix),
   ]
+  const system = section('The system', extras.system ?? null)
+  return [
+    header(
+      headline.isPartial ? 'partial' : headline.verdict,
+      headline.name,
+      answer,
+      isFolded ? [] : asides,
+      headline.question,
+    ),
+    isFolded && report.brief ? summary.map(briefContent) : contentOf(summary),
+    notes(headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : []),
+    extras.figures ?? null,
+    notes(all.filter(note => !late.includes(note))),
+    isFolded
+      ? [
+          html`<div class="overview-page">${system}<div>${overview}</div></div>`,
+          html`<p class="aside">${asides.map(text => text !== '' && `${text.trim().replace(/\.$/, '')}. `)}</p>`,
+        ]
+      : system,
+    links,
+    isFolded ? withSectionsFolded(rest) : rest,
+  ]
 }
+
+/** The answer of the headline has the figure of the first target. So one target needs no table, only what explains it. */
+function briefContent(block: Blocks[number]): Content {
+  if (block === false || block?.kind !== 'expectations') return contentOf([block])
+  const { rows } = block
+  const [first] = rows
+  if (first === undefined) return null
+  const isAlone = rows.length === 1
+  const certainty = isAlone ? (/ \(([^)]*(?:CI|exact|bound)[^)]*)\)/.exec(first.value)?.[1] ?? '') : ''
+  const explained = rows.find(row => row.lines?.length || row.blocks?.length)
+  const survives = factsIn(explained?.blocks ?? []).flatMap(({ label, value }) =>
+    label === 'survives' ? `${label} ${value}` : [],
+  )
+  // A duration such as `21m 36s` must not break.
+  const lines = [
+    certainty,
+    isAlone && first.verdict !== 'fail' ? first.why : '',
+    ...(explained?.lines ?? []),
+    ...survives,
+  ].map(line => line.replace(/(?<=\d[a-z]) (?=\d+[a-z]\b)/g, '\u00a0'))
+  const shown = rows.filter((row, i) => i < MOST_TARGETS || (row.verdict !== 'pass' && row.verdict !== 'none'))
+  return [
+    html`<p class="lead">${lines.filter(Boolean).map(line => html`<span>${withCode(line)}</span>`)}</p>`,
+    !isAlone && blockContent({ ...block, rows: shown.map(row => ({ ...row, lines: [] })) }),
+    !isAlone && shown.length < rows.length && aside(`${rows.length - shown.length} more: see All figures.`),
+  ]
+}
+
+export const withCode = (text: string): Content =>
+  text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : named(part)))
 
 /** Rankings with charts come last, side by side. */
 export function contentOf(blocks: Blocks): Content {
@@ -114,5 +165,5 @@ const expectationCells = ({ verdict, name, text, value, why, lines = [] }: Expec
   verdict !== 'none' && badge(verdict),
   html`${name !== '' && name !== text && `${name}: `}<code>${text}</code>`,
   [value, ...lines].join('; '),
-  why.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`)),
+  withCode(why),
 ]

@@ -6,6 +6,7 @@ import { type Drawing, tickLabels } from './row-charts.js'
 import { durations, type Scale, thinned } from './scales.js'
 
 const TOP = 10
+const TITLE = 18
 
 /** A plot with a vertical scale. `draw` gets the function from a value to its height in the drawing. */
 export function plot(
@@ -22,6 +23,14 @@ export function plot(
   const shapes = [lines, draw(value => pixel(up.at(value))), tickLabels(across, TOP + height + 18)]
   return { height: TOP + height + 24, shapes, indented: true }
 }
+
+/** A plot with the titles of its axes: one above the upper end of the vertical axis, and one below the other. */
+export const titled = ({ height, shapes, indented }: Drawing, across: string, up: string): Drawing => ({
+  height: height + 2 * TITLE,
+  indented,
+  shapes: html`<text class="axis" x="-64" y="10">${up}</text><g transform="translate(0 ${TITLE})">${shapes}</g>
+    <text class="axis" x="50%" y="${height + 2 * TITLE - 4}" text-anchor="middle">${across}</text>`,
+})
 
 /** Amounts in periods that are numbered from 1, against a limit. */
 export function columns(values: readonly number[], limit: number | undefined, scaleOf = durations): Drawing {
@@ -48,7 +57,7 @@ export interface Point {
   readonly high: number
 }
 
-const HEIGHT = 220
+const HEIGHT = 190
 const DASHES = ['none', '7 4', '2 3', '10 3 2 3']
 
 /** A target in a chart. */

@@ -87,7 +87,8 @@ export function intervals(
     const ends = (hasPoint ? [low, high] : [low, high].filter(end => end !== value)).map(at)
     const caps = low !== high && ends.map(x => html`<line x1="${x}%" x2="${x}%" y1="${y - 4}" y2="${y + 4}"/>`)
     const isNamed = limit !== undefined && limit !== rows[rows.indexOf(row) - 1]?.limit
-    return html`${limit !== undefined && limitMark(at(limit), y)}
+    // The line of its row ties a mark to the label above it, and not to the one below.
+    return html`<line class="rule" x2="100%" y1="${y + 9}" y2="${y + 9}"/>${limit !== undefined && limitMark(at(limit), y)}
       ${isNamed && nameOfLimit(limitName, at(limit), at(low), at(high), y)}
       <g class="whisker ${isBad ? 'bad' : 'fine'}"><line x1="${at(low)}%" x2="${at(high)}%" y1="${y}" y2="${y}"/>${caps}
       ${hasPoint && html`<circle cx="${at(value)}%" cy="${y}" r="3.5"/>`}</g>`
@@ -122,14 +123,3 @@ export const tickLabels = (ticks: Scale['ticks'], y: number): Content =>
     ({ at, label }) =>
       html`<text class="tick" x="${at}%" y="${y}" text-anchor="${at < 3 ? 'start' : at > 97 ? 'end' : 'middle'}">${label}</text>`,
   )
-
-/** A hundred squares, of which a share is marked. */
-export function hundred(share: number): Drawing {
-  const marked = share > 0 ? Math.max(1, Math.round(100 * share)) : 0
-  const shapes = Array.from(
-    { length: 100 },
-    (_, i) =>
-      html`<rect class="${i < marked ? 'over' : 'track'}" x="${5 * Math.floor(i / 5)}%" y="${1 + 22 * (i % 5)}" width="4.2%" height="18" rx="2"/>`,
-  )
-  return { height: 112, shapes }
-}

@@ -16,7 +16,7 @@ export interface Dot {
   readonly isChosen: boolean
 }
 
-const HEIGHT = 240
+const HEIGHT = 160
 const LINE = 15
 /** Percent of the width that a character takes on a phone. */
 const LETTER = 2.5

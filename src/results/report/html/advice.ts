@@ -6,7 +6,7 @@ import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { availabilityAfter } from '../format/exact.js'
 import { counted, duration } from '../format/numbers.js'
-import { type AdviceRow, adviceRemark, adviceRows, effectText, isUnconfirmed, outcomeText } from '../run/advice.js'
+import { type AdviceRow, adviceRemark, adviceRows, isUnconfirmed, MOST_ROWS, outcomeText } from '../run/advice.js'
 import { keptText, priceText } from '../run/loss-advice.js'
 import type { Period } from '../solve/facts.js'
 
@@ -18,9 +18,9 @@ import type { Period } from '../solve/facts.js'
  * editor. The job returns the new text, in which comments and layout are kept. It throws if the text is not YAML. The
  * edits of a step include those of the steps before it.
  */
-export function adviceFigure(advice: Advice, period: Period): Content {
+export function adviceFigure(advice: Advice, period: Period, most?: number): Content {
   const { before, target, steps, why } = advice
-  const rows = adviceRows(advice)
+  const rows = adviceRows(advice, most).map(row => ({ ...row, text: row.text.replace(' (--details)', '') }))
   if (rows.length === 0 || before === null) return aside(`No advice: ${why}.`)
   const goal = formatAvailability(Math.min(1, target))
   const byEstimate = steps.slice(-1).some(step => isUnconfirmed(step, target)) ? ', by the estimate' : ''
@@ -29,6 +29,12 @@ export function adviceFigure(advice: Advice, period: Period): Content {
       ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
       : `These changes bring it closer to the target of ${goal}`
   return changesFigure(rows, { finding, before, target, period, remark: adviceRemark(advice) })
+}
+
+/** Whether the overview of a page leaves out some advice. */
+export function hasMoreChanges(services: readonly { readonly advice?: Advice }[]): boolean {
+  const all = services.flatMap(({ advice }) => advice ?? [])
+  return all.length > 1 || all.some(advice => adviceRows(advice).length > adviceRows(advice, MOST_ROWS).length)
 }
 
 interface Changes {
@@ -50,13 +56,12 @@ export function changesFigure(
     withNames(row.text, row.names),
     row.meets ? html`<b class="met">${outcomeText(row, target)}</b>` : outcomeText(row, target),
     bar(row.unavailability),
-    effectText(before, row.unavailability),
     row.price ?? '',
     applyButton(row),
   ])
-  const titles = ['change', 'availability', `downtime ${period.text}`, 'effect', 'price', '']
-  const unchanged = ['As it is, by formulas', availabilityAfter(before, target), bar(before), '', '', '']
-  return html`<figure class="advice"><figcaption>${finding}</figcaption>${aside(`${capitalized(remark)}.`)}
+  const titles = ['change', 'availability', `downtime ${period.text}`, 'price', '']
+  const unchanged = ['As it is, by formulas', availabilityAfter(before, target), bar(before), '', '']
+  return html`<figure class="advice"><figcaption>${finding}</figcaption>${remark !== 'by formulas' && aside(`${capitalized(remark)}.`)}
     ${table({ titles, rows: [unchanged, ...cells] })}</figure>`
 }
 

@@ -17,7 +17,6 @@ import { checkSections, mutantsSections } from './check.js'
 import { compareSections } from './compare.js'
 import { influenceSections } from './compare-influence.js'
 import type { PageExtras } from './embedded.js'
-import { withNavigation } from './navigation.js'
 import { runSections } from './run.js'
 import { faultTreeSections, solveSections } from './solve.js'
 
@@ -47,7 +46,7 @@ export function articleOf(entry: PageEntry, place = 1): Markup {
   const { result, carried, system, timelines = [] } = entry
   const templates = system !== undefined && systemTemplates(system, timelines)
   const scenario = carried !== undefined && dataBlock('scenario', carried)
-  return html`<article id="result-${place}">${withNavigation(sectionsOf(entry), place)}${templates}${dataBlock('result', result)}${scenario}</article>`
+  return html`<article id="result-${place}">${sectionsOf(entry)}${templates}${dataBlock('result', result)}${scenario}</article>`
 }
 
 function sectionsOf({ result, ...beside }: PageEntry): Content {

@@ -8,7 +8,7 @@ import { costTable, differenceTable, valueTable } from '../compare/tables.js'
 import { availabilityLimit, type Limit, limitOf, MARKS, standingOf, targetLabel } from '../compare/targets.js'
 import { figure, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { curves } from '../drawing/plots.js'
+import { curves, titled } from '../drawing/plots.js'
 import { intervals } from '../drawing/row-charts.js'
 import { durations, linear, type Scale, thinned } from '../drawing/scales.js'
 import { scatter } from '../drawing/scatter.js'
@@ -120,7 +120,7 @@ export function costChart(result: CompareResult): Content {
       ? sentence`${nameIn(chosen.name)} costs least${isByCost ? ' with its outages' : ''}: ${price}`
       : sentence`${nameIn(chosen.name)} meets ${targetLabel(result)} for ${price}`
   const unit = currency === '' ? '' : ` in ${currency}`
-  const key = html`Across: running cost${unit} a month. Up: ${isByCost ? by.text : named(by.text)}. A star in the table marks the variants that no other beats in both.`
+  const key = 'A star in the table marks the variants that no other beats in both.'
   const values = [...dots.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])]
   const costs = dots.map(({ x }) => x)
   const margin = 0.05 * (Math.max(...costs) - Math.min(...costs) || Math.max(1, ...costs))
@@ -129,7 +129,11 @@ export function costChart(result: CompareResult): Content {
     { finding: sentenceContent(finding), key, ...variantCells(result, table) },
     dots.length === 0
       ? null
-      : scatter(dots, across, scaleFor(by, values), limit && { value: limit.value, text: `target ${limit.text}` }),
+      : titled(
+          scatter(dots, across, scaleFor(by, values), limit && { value: limit.value, text: `target ${limit.text}` }),
+          `running cost${unit} a month`,
+          by.text,
+        ),
   )
 }
 
@@ -170,10 +174,16 @@ export function curveChart(result: CompareResult): Content {
     ...series.flatMap(({ points }) => points.flatMap(({ low, high }) => [low, high])),
     ...(limit ? [limit.value] : []),
   ]
-  const lines = other !== undefined && html` Lines: ${named(other.name)}.`
-  const key = html`Across: ${named(name)}${scale === 'log' && ', on a logarithmic scale'}.${lines} ${keyOf(result, 'Bands are')}`
+  const lines = other !== undefined && html`Lines: ${named(other.name)}. `
+  const key = html`${lines}${keyOf(result, 'Bands are')}`
   return figure(
     { finding: sentenceContent(rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
-    series.length === 0 ? null : curves(series, scaleFor(by, values), ticksAt(places, labels), limit),
+    series.length === 0
+      ? null
+      : titled(
+          curves(series, scaleFor(by, values), ticksAt(places, labels), limit),
+          name + (scale === 'log' ? ' (logarithmic)' : ''),
+          by.text,
+        ),
   )
 }

@@ -7,6 +7,7 @@ import { valueTable } from '../compare/tables.js'
 import { availabilityLimit, MARKS, standingOf } from '../compare/targets.js'
 import { figure } from '../document/html-elements.js'
 import type { Content } from '../drawing/markup.js'
+import { titled } from '../drawing/plots.js'
 import { logFromZero, ninesScale } from '../drawing/scales.js'
 import { scatter } from '../drawing/scatter.js'
 import { amountText } from '../format/data-loss.js'
@@ -45,7 +46,7 @@ export function dataChart(result: CompareResult): Content {
   const up = ninesScale([...dots.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])])
   const unseen = variants.some(variant => !losesData(variant) && variant.data!.guarantee === undefined)
   const key = [
-    `Across: ${hasWrites ? `lost writes ${period}` : 'the largest RPO'}, on a logarithmic scale. Up: availability. The upper left is best.`,
+    'The upper left is best.',
     ...(unseen ? ['A variant at 0 may still lose writes, unless the table says "never".'] : []),
   ].join(' ')
   return figure(
@@ -54,7 +55,11 @@ export function dataChart(result: CompareResult): Content {
       key,
       ...variantCells(result, valueTable(result)),
     },
-    scatter(dots, across, up, limit && { value: limit.value, text: `target ${limit.text}` }),
+    titled(
+      scatter(dots, across, up, limit && { value: limit.value, text: `target ${limit.text}` }),
+      `${hasWrites ? `lost writes ${period}` : 'largest RPO'} (logarithmic)`,
+      'availability',
+    ),
   )
 }
 

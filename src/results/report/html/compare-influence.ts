@@ -4,21 +4,18 @@ import { distinctInputs, swingOf } from '../compare/equal-inputs.js'
 import {
   influenceAnswer,
   influenceReport,
-  leadingInputs,
   swingTable,
   swingText,
   swingTitle,
   swingValue,
-  targetSwing,
   varianceTable,
   varianceText,
 } from '../compare/influence.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
 import { shownMetric, valueText } from '../compare/numbers.js'
-import { namesIn } from '../compare/sentence.js'
 import { thresholdText } from '../compare/targets.js'
-import { capitalized, type Table } from '../document/blocks.js'
-import { figure, folded, grid, keyFigures, named, notes, section } from '../document/html-elements.js'
+import type { Table } from '../document/blocks.js'
+import { figure, named, notes, section } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { intervals, MOST_ROWS } from '../drawing/row-charts.js'
@@ -32,50 +29,17 @@ import { sentenceContent } from './compare-elements.js'
 export function influenceSections(result: InfluenceResult, system?: SystemView): Content {
   return toHtml(influenceReport(result, 'html'), {
     answer: sentenceContent(influenceAnswer(result)),
-    figures: influenceFigures(result),
-    system: system !== undefined && [systemFigure(system), folded('Assumed failure rates', assumptionsTable(system))],
-    appendix: notes(notesForPage(methodNotes(result.notes, 'pass'))),
-    charts: section('Inputs', grid(tornadoChart(result), varianceChart(result))),
+    system: system !== undefined && systemFigure(system),
+    overview: section('Inputs', tornadoChart(result) || varianceChart(result)),
+    charts: [
+      section('Shares of the variance', tornadoChart(result) ? varianceChart(result) : null),
+      section(
+        'How sure that is',
+        notes(notesForPage(methodNotes(result.notes, 'pass'))),
+        system !== undefined && assumptionsTable(system),
+      ),
+    ],
   })
-}
-
-function influenceFigures(result: InfluenceResult): Content {
-  const { centre, target, by } = result
-  const [first, ...tied] = leadingInputs(result)
-  const swing = targetSwing(result)
-  const isFound = first !== undefined
-  return keyFigures([
-    isFound && {
-      label: 'Largest influence',
-      value: named(first.name),
-      details: [
-        tied.length === 0
-          ? `${percent(first.total.value, 1)} of the variance`
-          : ['tied with ', sentenceContent(namesIn(tied.map(({ name }) => name)))],
-      ],
-    },
-    centre !== undefined && {
-      label: isShownAsDowntime(by) ? capitalized(swingTitle(result)) : named(swingTitle(result)),
-      value: swingValue(centre, result),
-      details: ['in the middle of all ranges'],
-    },
-    isFound &&
-      first.ends !== undefined && {
-        label: 'At the ends of its range',
-        value: swingText(first, result),
-        details: [`from ${first.ends[0].label} to ${first.ends[1].label}`],
-      },
-    swing !== null && {
-      label: `Target ${thresholdText({ ...by, ...target! })}`,
-      value: swing.turning.length > 0 ? 'depends' : swing.isMet ? 'within it' : 'beyond it',
-      details: [
-        swing.turning.length > 0
-          ? ['on ', sentenceContent(namesIn(swing.turning))]
-          : 'at both ends of each single input',
-      ],
-      tone: swing.turning.length > 0 ? 'warn' : swing.isMet ? undefined : 'bad',
-    },
-  ])
 }
 
 const withNames = ({ titles, rows }: Table): Table<Content> => ({

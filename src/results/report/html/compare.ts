@@ -1,21 +1,21 @@
 import type { CompareResult, SystemView, TrafficOverTime } from '../../index.js'
 import { answerOf } from '../compare/answer.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
+import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
-import { compareReport, mainTable } from '../compare/report.js'
+import { compareReport, intervalLines, mainTable } from '../compare/report.js'
 import { boundsOf, waitTable } from '../compare/tables.js'
 import { targetLines } from '../compare/targets.js'
-import { aside, folded, grid, named, notes, section, table } from '../document/html-elements.js'
+import { aside, grid, named, notes, section, table } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { assumptionsTable, systemFigure } from '../system/index.js'
 import { costChart, curveChart, differenceChart, valueChart } from './compare-charts.js'
 import { dataChart } from './compare-data.js'
 import { sentenceContent, variantCells } from './compare-elements.js'
-import { comparisonFigures } from './compare-figures.js'
 import { trafficFigures } from './traffic.js'
 
-/** With more variants the table stands only below the charts. */
+/** With more variants the table stands only behind the charts. */
 const MOST_LISTED = 12
 
 /** @param system that of `featuredVariant` */
@@ -26,33 +26,38 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
   const waits = waitTable(result)
   // A curve, or the chart of costs, has the same values against the same target.
   const hasRanking = curve === null && (cheapestOf(result)?.variant.cost ?? null) === null
-  return toHtml(compareReport(result, 'html', []), {
-    answer: sentenceContent(answerOf(result, false)),
-    figures: [
-      comparisonFigures(result),
-      isListed && table(variantCells(result, mainTable(result))),
-      targetLines(result).map(line => aside(sentenceContent(line))),
-    ],
-    system: system !== undefined && [
-      aside(html`The variant ${named(featuredVariant(result).name)}.`),
-      systemFigure(system),
-      folded('Assumed failure rates', assumptionsTable(system)),
-    ],
-    appendix: notes(notesForPage(methodNotes(result.notes, result.verdict))),
-    charts: [
-      section(
-        'Variants',
-        curve,
-        grid(
-          dataChart(result),
-          costChart(result),
-          hasRanking && valueChart(result),
-          hasRanking && differenceChart(result),
+  const charts = [
+    curve,
+    dataChart(result),
+    costChart(result),
+    hasRanking && valueChart(result),
+    hasRanking && differenceChart(result),
+  ].filter(Boolean)
+  const report = compareReport(result, 'html', [])
+  return toHtml(
+    { ...report, headline: { ...report.headline, how: briefMethod(result) } },
+    {
+      answer: [sentenceContent(answerOf(result)), '.'],
+      system: system !== undefined && [
+        aside(html`The variant ${named(featuredVariant(result).name)}.`),
+        systemFigure(system),
+      ],
+      figures: [
+        isListed && table(variantCells(result, mainTable(result))),
+        targetLines(result).map(line => aside(sentenceContent(line))),
+      ],
+      overview: section('The variants', charts.slice(0, 1)),
+      charts: [
+        section('More charts', grid(charts.slice(1))),
+        section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
+        section('Traffic', trafficFigures(traffic)),
+        section(
+          'How sure that is',
+          [...intervalLines(result), ...boundsOf(result)].map(aside),
+          notes(notesForPage(methodNotes(result.notes, result.verdict))),
+          system !== undefined && assumptionsTable(system),
         ),
-        boundsOf(result).map(aside),
-      ),
-      section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
-      section('Traffic', trafficFigures(traffic)),
-    ],
-  })
+      ],
+    },
+  )
 }

@@ -11,7 +11,7 @@ import { articleOf, nameOf, type PageEntry, type PageResult } from './articles.j
 export interface Assets {
   readonly style: string
   readonly script: string
-  /** The script of web workers; null in a light report. */
+  /** The script of web workers, deflated and in base 64; null in a light report. */
   readonly simulator: string | null
   /** Licences of the libraries in the scripts. */
   readonly licences: string

@@ -1,6 +1,6 @@
 import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { ServiceResult, StepOwner, StepResult } from '../../index.js'
-import { figure, grid, htmlFigure, named } from '../document/html-elements.js'
+import { grid, htmlFigure, named, table } from '../document/html-elements.js'
 import { cellBar, type Stack, stackedBars } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { phaseWords } from '../format/durations.js'
@@ -13,22 +13,21 @@ import { riskFigure } from './risks.js'
 import { type RunSubjects, serviceLabel, tag, wordsOf } from './run-subjects.js'
 
 /** Causes of one service, and of each of several. */
-const MOST_CAUSES = { alone: 6, several: 3 }
+const MOST_CAUSES = { alone: 5, several: 3 }
 /** A cause has no confidence interval. It is rounded as if it had that of its service, or at least this one. */
 const LEAST_UNCERTAINTY = 0.1
 
 /** What outages wait for, and the steps of failovers. Each chart has all services. */
 export const phaseFigures = (subjects: RunSubjects): Content => grid(waitChart(subjects), failoverChart(subjects))
 
-/** The table of risks of the first service if it has partial outages, and the causes of all others. */
-export function causeFigures(subjects: RunSubjects): Content {
-  const [first, ...others] = subjects.charted
-  const risks = first && riskTableOf(first.id, first, first.unavailability.value, subjects.result)
-  return risks ? [riskFigure(first.id, risks), causeTable({ ...subjects, charted: others })] : causeTable(subjects)
+/** The table of risks of the first service, if it has partial outages. */
+export function riskTable({ charted: [first], result }: RunSubjects): Content {
+  const risks = first === undefined ? null : riskTableOf(first.id, first, first.unavailability.value, result)
+  return risks !== null && riskFigure(first.id, risks)
 }
 
 /** Bars have one scale of downtime, so that they compare across services. */
-function causeTable({ charted, designs, period }: RunSubjects): Content {
+export function causeTable({ period }: RunSubjects, charted: readonly ServiceResult[]): Content {
   const isAlone = charted.length === 1
   const all = charted.flatMap(service =>
     mainCauses(service, MOST_CAUSES[isAlone ? 'alone' : 'several']).map((cause, i) => ({
@@ -38,8 +37,7 @@ function causeTable({ charted, designs, period }: RunSubjects): Content {
   )
   if (all.length === 0) return null
   const most = Math.max(...all.map(({ downtime }) => downtime))
-  // With one cause each, the bars would be those of the designs side by side.
-  const hasBars = all.length > (designs.length > 0 ? charted.length : 1)
+  const hasBars = all.length > 1
   const rows = all.map(({ service, cause, downtime, isFirst }) => {
     const whole = downtimeIn(service, period)
     const open = downtime * Math.max(LEAST_UNCERTAINTY, 1 - whole.low / whole.value)
@@ -54,10 +52,12 @@ function causeTable({ charted, designs, period }: RunSubjects): Content {
       hasBars ? cellBar(text, downtime, most) : text,
     ]
   })
-  const [{ service, cause }] = all
-  const finding = html`The main cause of downtime of ${named(service.id)}: ${wordsOf(cause.words)}`
-  return figure({ finding, titles: ['service', 'caused by', 'share', `downtime ${period.text}`], rows }, null)
+  return table({ titles: ['service', causesTitle(charted), 'share', `downtime ${period.text}`], rows })
 }
+
+/** The causes of several services have a column with their names. */
+export const causesTitle = (services: readonly { readonly id: string }[]): string =>
+  services.length === 1 ? `${services[0].id} is down because` : 'caused by'
 
 const WAITS = {
   detect: 'detection',

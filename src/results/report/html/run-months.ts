@@ -1,20 +1,13 @@
 import { sum } from '../../../base/numerics/index.js'
-import {
-  type Calendar,
-  formatAvailability,
-  inPercent,
-  monthLength,
-  printAvailability,
-} from '../../../base/units/index.js'
+import { type Calendar, formatAvailability, inPercent, monthLength } from '../../../base/units/index.js'
 import type { MonthlyDowntime, RunResult, ServiceResult, SlaResult } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { figure, grid, named } from '../document/html-elements.js'
 import { histogram } from '../drawing/histogram.js'
 import { type Content, html } from '../drawing/markup.js'
 import { columns } from '../drawing/plots.js'
-import { hundred } from '../drawing/row-charts.js'
 import { durations, linear, type Scale } from '../drawing/scales.js'
-import { counted, duration, grouped, percent, shareInterval, shareText } from '../format/numbers.js'
+import { counted, duration, grouped, percent, shareText } from '../format/numbers.js'
 import { badWhen } from '../run/sla-facts.js'
 import type { RunSubjects } from './run-subjects.js'
 
@@ -27,8 +20,6 @@ interface Counted {
   readonly name: string
   /** The name of the share that is left. */
   readonly rest: string
-  /** After the target: `99.9% good minutes`. */
-  readonly unit: string
   /** A sentence for the key of a chart, after a space; or empty. */
   readonly meaning: string
   readonly isShare: boolean
@@ -41,7 +32,6 @@ interface Counted {
 const DOWNTIME: Counted = {
   name: 'downtime',
   rest: 'availability',
-  unit: '',
   meaning: '',
   isShare: false,
   text: duration,
@@ -65,7 +55,6 @@ const badMinutes = (errorShare: number): Counted => ({
   ...DOWNTIME,
   name: 'bad minutes',
   rest: 'good minutes',
-  unit: ' good minutes',
   meaning: ` A minute is bad if ${badWhen(errorShare)}.`,
   has: amount => `has ${amount} of bad minutes`,
 })
@@ -116,7 +105,7 @@ export function monthFigures(subjects: RunSubjects): Content {
   const services = charted.filter((one, i) => i === 0 || isLike(one)).slice(0, MOST_SERVICES)
   const shown = [...slaMonthsOf(subjects), ...services.map(downtimeMonths)]
   return grid(
-    shown.map(one => [distributionChart(one), hasBadMonths(one) && badMonthsChart(one)]),
+    shown.map(distributionChart),
     shown.map(one => overTimeChart(one, result)),
   )
 }
@@ -126,7 +115,7 @@ type Bin = MonthlyDowntime['bins'][number]
 const binText = ({ from, to }: Bin, { text }: Counted): string =>
   to === 0 ? 'none' : from === 0 ? `up to ${text(to)}` : `${text(from)} to ${text(to)}`
 
-function distributionChart({ id, monthly, of }: Months): Content {
+function distributionChart({ id, monthly, years, of }: Months): Content {
   if (monthly === undefined || monthly.months < FEWEST) return null
   const { months, budget, bins } = monthly
   if (bins[0].months === months) return null
@@ -136,7 +125,7 @@ function distributionChart({ id, monthly, of }: Months): Content {
   const without = bins[0].months > 0 && `has no ${of.name} in ${percent(bins[0].months, months)} of months, and `
   const finding =
     over > 0
-      ? html`${named(id)} exceeds its error budget${of !== DOWNTIME && ` of ${of.name}`} in ${percent(over, months)} of months`
+      ? html`${named(id)} exceeds its error budget${of !== DOWNTIME && ` of ${of.name}`} in ${percent(over, months)} of months${years?.total !== undefined && years.total >= FEWEST && ` and ${percent(years.broken, years.total)} of years`}`
       : html`${named(id)} ${without}${of.has(`at most ${of.text(worst.to)}`)} in the worst month`
   const limit = budget !== null && {
     after: bins.findIndex(({ to }) => to === budget),
@@ -154,26 +143,6 @@ function distributionChart({ id, monthly, of }: Months): Content {
       bins.map(bin => ({ value: bin.months, text: percent(bin.months, months), edge: of.text(bin.to) })),
       limit || null,
     ),
-  )
-}
-
-function badMonthsChart({ id, months, years, of }: Months): Content {
-  if (months === null) return null
-  const periods = Object.entries({ months, ...(years && { years }) })
-  const shares = periods.map(([name, { broken, total }]) => `${percent(broken, total)} of ${name}`).join(' and ')
-  const objective = printAvailability(months.objective)
-  return figure(
-    {
-      finding: html`${named(id)} is below ${objective}${of.unit} in ${shares}`,
-      key: 'Of 100 months, the hatched ones exceed the error budget.',
-      titles: ['period', `below ${objective}`, 'share'],
-      rows: periods.map(([name, { broken, total, share }]) => [
-        name,
-        `${grouped(broken)} of ${grouped(total)}`,
-        shareInterval(share),
-      ]),
-    },
-    hundred(months.broken / months.total),
   )
 }
 

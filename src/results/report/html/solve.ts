@@ -1,43 +1,36 @@
-import {
-  type FaultTreeResult,
-  isAbout,
-  type MetricName,
-  type SolvedService,
-  type SolveResult,
-  type SystemView,
-  withMetric,
-} from '../../index.js'
-import { capitalized } from '../document/blocks.js'
-import { aside, figure, keyFigures, named, notes, section } from '../document/html-elements.js'
+import { printAvailability } from '../../../base/units/index.js'
+import { type FaultTreeResult, isAbout, type SolvedService, type SolveResult, type SystemView } from '../../index.js'
+import { aside, named, notes, section, table } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { money } from '../format/money.js'
 import { duration, percent } from '../format/numbers.js'
+import { MOST_ROWS } from '../run/advice.js'
 import { targetsText } from '../run/brief.js'
 import { causeGroups } from '../run/causes.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
-import { qualifierOf, shownTargets } from '../run/maintenance.js'
+import { qualifierOf } from '../run/maintenance.js'
 import { mainCauses } from '../run/ranking.js'
 import { riskTableOf } from '../run/risks.js'
-import { budgetText, figureRow, mainServices, periodOf, targetsOf } from '../solve/answer.js'
+import { figureRow, mainServices, periodOf, targetsOf } from '../solve/answer.js'
 import { asCausesOfRun } from '../solve/causes.js'
 import { distinctChanges } from '../solve/changes.js'
-import { downtimeText, instructionOf, often, type Period, shortAvailability, solvedText } from '../solve/facts.js'
+import { instructionOf, type Period, shortAvailability, solvedText } from '../solve/facts.js'
 import { faultTreeReports } from '../solve/fault-tree.js'
 import { lossFacts } from '../solve/losses.js'
-import { solvedMaintenanceFacts, withLeadingSolutions } from '../solve/maintenance.js'
+import { withLeadingSolutions } from '../solve/maintenance.js'
 import { changeRemarks, solveReport } from '../solve/report.js'
 import { solvedShares, systemFigure } from '../system/index.js'
-import { adviceFigure, changesFigure, lossAdviceFigure } from './advice.js'
+import { adviceFigure, changesFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
 import { durabilitySection } from './durability.js'
 import { riskFigure } from './risks.js'
+import { causesTitle } from './run-causes.js'
 import { assumptionsFigure } from './run-certainty.js'
-import { mainCauseFigure, withTarget } from './run-figures.js'
 import { tag, wordsOf } from './run-subjects.js'
 
 /** Causes of one service, and of each of several. */
-const MOST_CAUSES = { alone: 6, several: 3 }
+const MOST_CAUSES = { alone: 5, several: 3 }
 /** Causes with a smaller share are added up. */
 const NOTABLE = 0.005
 const MOST_CHANGES = 6
@@ -55,37 +48,33 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
   const report = solveReport(result, 'html')
   const risks = first === undefined ? null : riskTableOf(first.id, asCausesOfRun(first), first.total, result)
   const urgent = report.brief?.notes ?? []
-  const verdict = result.expectations.length > 0 && `${targetsText(result.expectations)}. `
+  const durability = durabilitySection(solvedDurabilitySections(result.services, 'html'))
+  const isAboutLoss = isAbout(targetsOf(result)[0]?.metric, 'durability')
+  const changed = advised.length > 0 ? advised : down.slice(0, 1).filter(({ leftOut }) => leftOut.length === 0)
+  const changes = (count: number, most?: number): Content =>
+    changed
+      .slice(0, count)
+      .map(service => [
+        advised.length > 1 && html`<h3>${named(service.id)}</h3>`,
+        service.advice === undefined
+          ? singleChanges(service, period, most)
+          : adviceFigure(service.advice, period, most),
+      ])
+  const verdict = result.expectations.length > 1 && `${targetsText(result.expectations)}. `
   return toHtml(
     { ...report, notes: urgent },
     {
       answer: [verdict, first === undefined ? 'The scenario has no service' : sentenceOf(first, result), '.'],
-      figures: first !== undefined && !first.withoutRepair && figuresOf(first, result),
       system: system !== undefined && systemFigure(system, first && solvedShares(first)),
-      besideSystem: section(
-        'What takes it down',
-        risks === null
-          ? causeTable(down, period)
-          : [
-              riskFigure(first.id, risks),
-              causeTable(
-                down.filter(one => one !== first),
-                period,
-              ),
-            ],
-      ),
+      overview: [
+        isAboutLoss ? durability : section('What takes it down', causeTable(down.slice(0, 1), period)),
+        section('What to change', changes(1, MOST_ROWS), services.map(lossAdviceFigure)),
+      ],
       charts: [
-        durabilitySection(solvedDurabilitySections(result.services, 'html')),
-        section(
-          'What to change',
-          services.map(lossAdviceFigure),
-          (advised.length > 0 ? advised : down.slice(0, 1).filter(({ leftOut }) => leftOut.length === 0)).map(
-            service => [
-              advised.length > 1 && html`<h3>${named(service.id)}</h3>`,
-              service.advice === undefined ? singleChanges(service, period) : adviceFigure(service.advice, period),
-            ],
-          ),
-        ),
+        section('More changes', (advised.length === 0 || hasMoreChanges(advised)) && changes(MOST_SERVICES)),
+        !isAboutLoss && durability,
+        section('Risks and the error budget', risks !== null && riskFigure(first.id, risks)),
+        section('Further downtime', causeTable(down.slice(isAboutLoss ? 0 : 1), period)),
         section(
           'How sure that is',
           services.map(
@@ -95,7 +84,6 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
           assumptionsFigure(system),
         ),
       ],
-      isFolded: true,
     },
   )
 }
@@ -105,80 +93,19 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
   const [lost] = service.losses?.time.value ? lossFacts(service) : []
   const [target] = targetsOf(result)
   if (isAbout(target?.metric, 'durability') && target.observed !== null)
-    return html`The durability of ${named(target.subject)} is ${solvedText(target)}`
-  if (service.withoutRepair) {
+    return html`The durability of ${named(target.subject)} is <b>${solvedText(target)}</b>`
+  if (service.withoutRepair || (target?.observed && target.metric !== 'availability')) {
     const { text, value } = target?.observed
       ? { text: target.text.replace(/\).*/s, ')'), value: solvedText(target) }
       : figureRow(service)
-    return html`${named(text)} is ${value}`
+    return html`${named(text)} is <b>${value}</b>`
   }
+  const slo =
+    target?.metric === 'availability' &&
+    target.subject === id &&
+    `, against an SLO of ${printAvailability(target.threshold)}`
   if (leftOut.length > 0 && total === 0) return html`Formulas cover no cause of downtime of ${named(id)}`
-  return html`The availability of ${named(id)} is ${shortAvailability(service)}${qualifierOf(service)}${lost !== undefined && `; lost writes: ${lost.value}`}`
-}
-
-function figuresOf(service: SolvedService, result: SolveResult): Content {
-  const { id, total, unavailability, leftOut, outages, failover } = service
-  const period = periodOf(result)
-  const targetOn = (metric: MetricName) => {
-    const found = withMetric(shownTargets(targetsOf(result), [service]), metric, id).at(0)
-    return found?.verdict === 'not-solved' ? undefined : found && { ...found, verdict: found.verdict }
-  }
-  const exactness =
-    service.wideBounds !== undefined
-      ? 'a range by formulas; nines run gives a figure'
-      : leftOut.length > 0
-        ? 'without causes that have no formula'
-        : service.range !== undefined
-          ? service.readsOf === undefined
-            ? 'waits or dormancy are estimated'
-            : 'an estimate'
-          : total > unavailability
-            ? 'failovers are estimated'
-            : 'exact in the long run'
-  const [cause] = causeGroups(asCausesOfRun(service))
-  const failovers = failover !== null && failover.perYear > 0 && failover
-  const durable = targetOn('durability')
-  const [durability, nines = ''] = durable === undefined ? [] : solvedText(durable).split(/ \(|\)/)
-  return keyFigures([
-    durable !== undefined &&
-      withTarget({
-        label: html`Durability of ${named(id)}`,
-        value: capitalized(durability!),
-        details: [nines],
-        target: durable,
-      }),
-    withTarget({
-      label: html`Availability of ${named(id)}${qualifierOf(service)}`,
-      value: capitalized(shortAvailability(service).replace('about ', '')),
-      details: [exactness],
-      target: targetOn('availability'),
-    }),
-    total > 0 &&
-      withTarget({
-        label: `Downtime ${period.text}`,
-        value: capitalized(downtimeText(service, { ...period, text: '' }).replace('about ', '')),
-        details: [
-          budgetText(service, result),
-          ...solvedMaintenanceFacts(service, period).map(fact => `Maintenance: ${fact.value}`),
-        ],
-        target: targetOn('downtime'),
-      }),
-    failovers && failovers.unavailability > unavailability
-      ? { label: 'Failover time', value: duration(failovers.length), details: [often(failovers.perYear, 'failover')] }
-      : outages !== null && {
-          label: 'Mean outage (MTTR)',
-          value: duration(outages.meanOutage),
-          details: [
-            often(outages.perYear, 'outage'),
-            failovers
-              ? `and ${often(failovers.perYear, 'failover')}`
-              : total > unavailability && 'not counting failovers',
-          ],
-        },
-    cause !== undefined &&
-      durable === undefined &&
-      mainCauseFigure(cause, `${percent(cause.downtime, 1)} of the downtime`),
-  ])
+  return html`The availability of ${named(id)} is <b>${shortAvailability(service)}</b>${qualifierOf(service)}${slo}${lost !== undefined && `; lost writes: ${lost.value}`}`
 }
 
 /** Bars have one scale of downtime, so that they compare across services. */
@@ -204,13 +131,12 @@ function causeTable(services: readonly SolvedService[], period: Period): Content
     percent(cause.downtime, 1),
     all.length > 1 ? cellBar(duration(downtime), downtime, most) : duration(downtime),
   ])
-  const finding = html`The main cause of downtime of ${named(all[0].id)}: ${wordsOf(all[0].cause.words)}`
-  return figure({ finding, titles: ['service', 'caused by', 'share', `downtime ${period.text}`], rows }, null)
+  return table({ titles: ['service', causesTitle(services), 'share', `downtime ${period.text}`], rows })
 }
 
-function singleChanges(service: SolvedService, period: Period): Content {
+function singleChanges(service: SolvedService, period: Period, most = MOST_CHANGES): Content {
   const rows = distinctChanges(service)
-    .slice(0, MOST_CHANGES)
+    .slice(0, most)
     .map(({ cost, ...change }) => ({
       ...change,
       instruction: instructionOf(change),

@@ -13,6 +13,26 @@ import { extremes } from './traffic-words.js'
 
 const MOST_CAUSES = 6
 
+/** What each of several workloads gets, and what fails the requests of the first. */
+export function requestOverview(workloads: readonly WorkloadResult[]): Content {
+  const figures = workloads
+    .slice(0, MOST_CAUSES)
+    .map(({ id, unavailability, latency }) => [
+      named(id),
+      shareText(unavailability.value),
+      ...(latency === null ? ['', ''] : [duration(latency.p50), duration(latency.p99)]),
+    ])
+  const [{ id, failed }] = workloads
+  const causes = requestCauseGroups(workloads[0])
+    .slice(0, MOST_CAUSES)
+    .map(({ words, requests }) => [wordsOf(words), percent(requests, failed)])
+  return [
+    (workloads.length > 1 || causes.length === 0) &&
+      table({ titles: ['workload', 'failed', 'p50', 'p99'], rows: figures }),
+    table({ titles: [`requests of ${id} fail because`, 'share'], rows: causes }),
+  ]
+}
+
 /** The requests of a run: the figures and causes of all trials, then the charts of one. */
 export function requestFigures(result: RunResult, traffic: TrafficOverTime | undefined): Content {
   const all = [...result.workloads, ...(result.calls ?? [])].filter(({ requests }) => requests > 0)

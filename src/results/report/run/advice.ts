@@ -1,10 +1,10 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { formatAvailability } from '../../../base/units/index.js'
+import { formatAvailability, formatNines } from '../../../base/units/index.js'
 import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
 import { type Block, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
 import { availabilityAfter } from '../format/exact.js'
-import { counted, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped, percent } from '../format/numbers.js'
 
 const TITLE = 'would help'
 export const MOST_ROWS = 3
@@ -102,12 +102,18 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
  * @param details whether text has all rows instead of three
  * @param measured the unavailability that stands above the advice
  */
-export function adviceBlock(advice: Advice, format: ReportFormat, details = false, measured = advice.before): Block {
+export function adviceBlock(
+  advice: Advice,
+  format: ReportFormat,
+  details = false,
+  measured = advice.before,
+  inMetric?: InMetric,
+): Block {
   const { before, target, why } = advice
   const rows = adviceRows(advice, format === 'text' && !details ? MOST_ROWS : Infinity)
   if (rows.length === 0 || before === null)
     return factsBlock([{ label: TITLE, value: `no advice: ${why || 'no single change gains much'}` }])
-  if (format === 'text') return sentences(rows, before, adviceRemark(advice, rows, measured), target)
+  if (format === 'text') return sentences(rows, before, adviceRemark(advice, rows, measured), target, inMetric)
   return {
     kind: 'ranking',
     titles: [TITLE, 'availability', 'effect'],
@@ -117,14 +123,36 @@ export function adviceBlock(advice: Advice, format: ReportFormat, details = fals
 }
 
 /** `99.99986% ✓` */
-export const outcomeText = ({ unavailability, meets, isEstimate }: AdviceRow, target?: number): string =>
-  availabilityAfter(unavailability, target).replace(/^(?=\d)/, isEstimate ? 'about ' : '') + (meets ? ' ✓' : '')
+export const outcomeText = (
+  { unavailability, meets, isEstimate }: AdviceRow,
+  target?: number,
+  inMetric?: InMetric,
+): string =>
+  (inMetric?.(unavailability) ?? availabilityAfter(unavailability, target)).replace(
+    /(?=\d)/,
+    isEstimate ? 'about ' : '',
+  ) + (meets ? ' ✓' : '')
+
+/** An unavailability in the words of a target. */
+type InMetric = (unavailability: number) => string
+
+/** Undefined under a target on availability. Under one on another metric, a bare percentage would be taken for that. */
+export function inMetricOf(target: { readonly metric: string } | undefined, year: number): InMetric | undefined {
+  if (target === undefined || target.metric === 'availability') return undefined
+  return u => (target.metric === 'nines' ? `${formatNines(u)} nines` : `down ${duration(u * year)} a year`)
+}
 
 /** `Add a seventh web node: 99.988%, a third of the downtime`. The effect is left out where it needs a further line. */
-export function sentences(rows: readonly AdviceRow[], before: number, remark?: string, target?: number): Block {
+export function sentences(
+  rows: readonly AdviceRow[],
+  before: number,
+  remark?: string,
+  target?: number,
+  inMetric?: InMetric,
+): Block {
   return factsBlock(
     rows.map((row, i) => {
-      const short = `${row.text}: ${outcomeText(row, target)}`
+      const short = `${row.text}: ${outcomeText(row, target, inMetric)}`
       const long = `${short}, ${effectText(before, row.unavailability)}`
       const value = !row.meets && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
       return { label: i === 0 ? TITLE : '', value, aside: i === rows.length - 1 ? remark : undefined }

@@ -28,6 +28,7 @@ import { type Explained, type Explanation, explainService, explainWorkload } fro
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
+import { reactionFacts } from './reaction-facts.js'
 import { explainRestores } from './restore-facts.js'
 import { slaLines } from './sla-facts.js'
 
@@ -45,8 +46,7 @@ const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' i
 /** The first screen of a run: each target, the causes of those that are missed, and what would help. */
 export function answerOf(result: RunResult, format: ReportFormat, details: boolean): { blocks: Blocks; brief: Brief } {
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
-  const plain = format === 'html' ? entries.map(({ row }) => row) : explained(entries, { result, format, details })
-  const rows = plain.map((row, i) => {
+  const rows = explained(entries, { result, format, details }).map((row, i) => {
     const { target } = entries[i]
     const isChecked = details || i === 0 || target?.verdict !== 'pass'
     const lines = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
@@ -62,13 +62,14 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   const others = format === 'text' && !details ? firstOf(othersOf(result, timed), LIST_COLUMNS) : ''
   return {
     blocks: [
-      (format !== 'html' || result.expectations.length > 0) && {
+      {
         kind: 'expectations',
         valueTitle: 'observed',
         rows: format === 'text' && !details ? withFewPasses(rows) : rows,
       },
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
+      factsBlock(reactionFacts(result)),
       others !== '' && factsBlock([{ label: 'no target', value: others }]),
       format === 'text' && factsBlock(decidingCommand(result)),
     ],
@@ -210,7 +211,7 @@ function othersOf(result: RunResult, shown: ReadonlySet<Subject>): string[] {
 }
 
 /** Notes on what the intervals may lack. The verdicts allow for all of it, and an open target names its own reason. */
-const DOUBTS = ['R401', 'R402', 'R403', 'R413', 'R441']
+const DOUBTS = ['R401', 'R403', 'R413']
 /** Why the trials or side runs may be unable to decide a target. */
 const OF_OPEN_TARGETS = ['R415', 'R504']
 
@@ -219,6 +220,8 @@ function isUrgent({ code, severity, services }: Note, shown: ReadonlySet<Subject
   if (expectations.length > 0 && DOUBTS.includes(code)) return false
   if (expectations.length > 0 && OF_OPEN_TARGETS.includes(code) && expectations.every(one => one.verdict !== 'unknown'))
     return false
+  // Few outages of a service say nothing about the requests that a question is about.
+  if (code === 'R403' && [...shown].every(isWorkload)) return false
   if (severity === 'note' && !QUALIFYING.includes(code)) return false
   if (severity === 'warning' && restsOnOthers(shown, result)) return true
   const ids = [...shown].map(subject => (isWorkload(subject) ? subject.service : subject.id))

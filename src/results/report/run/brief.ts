@@ -14,17 +14,15 @@ export const MOST_UNTARGETED = 6
 /** Two lines beside a label. */
 export const LIST_COLUMNS = 110
 /**
- * Notes that qualify a verdict: a bound's assumptions, no requests, infinite means, uncertain inputs, targets on
- * differences, rough bounds, retries that formulas do not check, estimates of waits, assumed outages of
- * providers, and requests that were left out.
+ * Notes that qualify a verdict: no requests, infinite means, uncertain inputs, targets on differences, retries that
+ * formulas do not check, estimates of waits, assumed outages of providers, requests that were left out, and side runs.
+ * Others explain the method, and wait for `--details`.
  */
 export const QUALIFYING = [
-  'R402',
   'R409',
   'R424',
   'R430',
   'R431',
-  'R441',
   'R452',
   'R461',
   'R462',

@@ -32,6 +32,8 @@ interface Row {
 /** The last row adds up the causes that have none, so that the shares sum to 100%. */
 function rankingOf(all: readonly Row[], most: number, countTitle: string): Ranking {
   const sum = (rows: readonly Row[], key: 'amount' | 'count'): number => rows.reduce((n, row) => n + row[key], 0)
+  // A last row that is larger than the first would hide the answer, so a few more causes get their own.
+  if (most > 1 && sum(all.slice(most - 1), 'amount') > all[0]?.amount) most += 2
   const rest = all.length > most ? all.slice(most - 1) : []
   const others = { label: `${grouped(rest.length)} others`, amount: sum(rest, 'amount'), count: sum(rest, 'count') }
   const rows = rest.length === 0 ? all : [...all.slice(0, most - 1), { ...others, singlePoint: false }]

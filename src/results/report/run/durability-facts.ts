@@ -88,7 +88,7 @@ export function explainDurability(result: DurabilityResult, isBrief: boolean): E
   const { loss, sideRuns, years, yearsWithLoss, losses, shards, shardsPerLoss, causes, solved } = result
   const chance = loss === null || sideRuns === undefined ? [] : [chanceLine(loss)]
   const seen = `${grouped(yearsWithLoss)} of ${counted(years, 'year')} had a loss`
-  const size = shards > 1 ? `; one took ${chanceText(shardsPerLoss)} of the shards on average` : ''
+  const size = shards > 1 ? `; a loss takes ${chanceText(shardsPerLoss)} of the shards on average` : ''
   return {
     lines: [lossRule(result), ...chance, ...(losses === 0 || years === 0 ? [] : [seen + size])],
     blocks: [causesBlock(causes, isBrief), adviceBlock(solved?.advice, isBrief)],

@@ -16,12 +16,13 @@ import { phasesText } from '../format/durations.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, durationValue, grouped, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
-import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
+import { adviceBlock, adviceRows, inMetricOf, MOST_ROWS, shortensWaits } from './advice.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
 import { queueLines } from './queue-facts.js'
+import { survivalFacts } from './reaction-facts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
@@ -40,6 +41,7 @@ export interface Explained {
 }
 
 const MOST_CAUSES = 3
+const FEW_OUTAGES = 5
 /** Another balancer has little to gain unless the busiest member works this many times the mean. */
 const UNEVEN = 1.1
 
@@ -48,7 +50,8 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   if (target?.metric === 'two-at-once' && service.dual > 0)
     return { lines: [], blocks: [factsBlock([dualFact(service, result.scenario)])] }
   const maintenance = maintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact]))
-  if (service.downtime === 0) return { lines: [], blocks: maintenance }
+  const survives = survivalFacts(service).map(fact => factsBlock([fact]))
+  if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
   // Its figures for a year or a month would depend on the horizon.
   if (service.withoutRepair)
     return {
@@ -77,9 +80,12 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     ],
     blocks: [
       { kind: 'ranking', ...(risks === null ? causeRanking(service, MOST_CAUSES) : riskRanking(risks)) },
+      // Under a missed target, one screen needs the room for what would help.
+      ...(isBrief && target?.verdict !== 'pass' ? [] : survives),
       ...maintenance,
       waits !== '' && factsBlock([{ label: 'waiting to', value: waits }, ...queues]),
-      advice !== undefined && adviceBlock(advice, format, details, service.unavailability.value),
+      advice !== undefined &&
+        adviceBlock(advice, format, details, service.unavailability.value, inMetricOf(target, periodOf(result).year)),
       target?.verdict === 'fail' &&
         (!advice?.steps.length || ignoresWaits(service, advice)) &&
         remedyOf(service, target),
@@ -105,10 +111,13 @@ function outagesLine({ outages, measured, months, forcing }: ServiceResult, resu
   const count = forcing === undefined ? outages.count : (forcing.outagesPerYear.value * measured) / year
   const rate = (count * (isTrial ? result.scenario.horizon : year)) / measured
   const rounded = (x: number): number => (x >= 10 && forcing === undefined ? Math.round(x) : Number(x.toPrecision(2)))
+  // The causes and lengths of so few outages may be chance, so the reader needs their number.
   const often =
-    rate < 0.95
-      ? `an outage in ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
-      : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`
+    forcing === undefined && count < FEW_OUTAGES && count < measured / year && !isTrial
+      ? `only ${counted(count, 'outage')} in ${counted(Math.round(measured / year), 'simulated year')}`
+      : rate < 0.95
+        ? `an outage in ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
+        : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`
   if (forcing !== undefined) return `${often}, mean ${duration(forcing.meanOutage)}`
   const length = outages.lengths === null ? '' : `, median ${duration(outages.lengths.p50)}`
   if (!months?.broken) return often + length

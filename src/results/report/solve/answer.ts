@@ -2,6 +2,7 @@ import { type Calendar, monthLength, yearLength } from '../../../base/units/inde
 import {
   isAbout,
   limitsLosses,
+  type Note,
   promisesAvailability,
   type SolvedExpectation,
   type SolvedService,
@@ -13,7 +14,7 @@ import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
-import { adviceBlock } from '../run/advice.js'
+import { adviceBlock, inMetricOf } from '../run/advice.js'
 import {
   byUrgency,
   firstOf,
@@ -25,6 +26,7 @@ import {
 } from '../run/brief.js'
 import { explainSolvedDurability, untargetedDurability } from '../run/durability-facts.js'
 import { shownTargets } from '../run/maintenance.js'
+import { survivalFacts } from '../run/reaction-facts.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { changesBlock } from './changes.js'
@@ -125,17 +127,16 @@ export function answerOf(
       return { ...row, ...explainSolvedDurability(durability, format === 'text' && !details) }
     // Formulas leave many targets undecided, and explaining each would fill the screen.
     const isWanted = row.verdict === 'fail' || done.size + advised.size === 0
-    if (
-      service === undefined ||
-      service.total === 0 ||
-      service.withoutRepair ||
-      done.has(service) ||
-      !isWanted ||
-      format === 'html'
-    )
+    if (service === undefined || service.total === 0 || service.withoutRepair || done.has(service) || !isWanted)
       return row
     done.add(service)
-    const { lines = [], blocks } = explanationOf(service, result, format, details)
+    const { lines = [], blocks } = explanationOf(
+      service,
+      result,
+      format,
+      details,
+      'metric' in row ? (row as SolvedExpectation & ExpectationRow) : undefined,
+    )
     return { ...row, lines: [...(row.lines ?? []), ...lines], blocks }
   })
   const others = result.services
@@ -152,7 +153,7 @@ export function answerOf(
       : 'no target'
   return {
     blocks: [
-      (format !== 'html' || targets.length > 0) && {
+      {
         kind: 'expectations',
         valueTitle: 'by formulas',
         rows: format === 'text' && !details ? withFewUnsolved(withFewPasses(rows)) : rows,
@@ -161,10 +162,22 @@ export function answerOf(
       format !== 'html' && list !== '' && factsBlock([{ label, value: list }]),
     ],
     brief: {
-      notes: result.notes.filter(({ severity, code }) => severity === 'warning' || QUALIFYING.includes(code)),
+      notes: [
+        ...result.notes.filter(
+          ({ severity, code }) => code !== ESTIMATE.code && (severity === 'warning' || QUALIFYING.includes(code)),
+        ),
+        ...(result.notes.some(({ code }) => code === ESTIMATE.code) ? [ESTIMATE] : []),
+      ],
       closing: targetsText(targets),
     },
   }
+}
+
+/** Stands for all notes of this code, whose reasons are in the words of the method. */
+const ESTIMATE: Note = {
+  code: 'R475',
+  severity: 'note',
+  message: 'this is an estimate, because formulas simplify waits and idle standbys; `nines run` simulates them',
 }
 
 function withFewUnsolved(rows: readonly ExpectationRow[]): ExpectationRow[] {
@@ -199,6 +212,7 @@ function explanationOf(
   result: SolveResult,
   format: ReportFormat,
   details: boolean,
+  target?: SolvedExpectation,
 ): Pick<ExpectationRow, 'lines' | 'blocks'> {
   const { advice, leftOut } = service
   const down = `down ${downtimeText(service, periodOf(result))}`
@@ -222,6 +236,7 @@ function explanationOf(
     ].filter(Boolean),
     blocks: [
       risks === null ? causesBlock(service, MOST_CAUSES) : { kind: 'ranking', ...riskRanking(risks) },
+      (!isBrief || target?.verdict === 'pass') && factsBlock(survivalFacts(service)),
       ...solvedMaintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact])),
       !details &&
         !result.expectations.some(one => one.subject === service.id && limitsLosses(one)) &&
@@ -229,7 +244,13 @@ function explanationOf(
       // The section of the service has all changes. Their figures would mislead where causes are left out.
       advice === undefined
         ? !details && leftOut.length === 0 && changesBlock(service)
-        : adviceBlock(advice, format, details),
+        : adviceBlock(
+            advice,
+            format,
+            details,
+            advice.before,
+            inMetricOf(target, yearLength(result.scenario.calendar as Calendar)),
+          ),
       leftOut.length > 0 && factsBlock([{ label: 'left out', value: omitted }]),
     ],
   }

@@ -101,7 +101,9 @@ function aligned(
   const blocks: { cards: number[]; rows: number[] }[] = []
   for (const c of cards.keys()) {
     const first = [...rows.keys()].filter(r => Math.min(...rows[r].cards) === c)
-    if (first.length > 0 || c === 0) blocks.push({ cards: [c], rows: first })
+    // A service without nodes must not seem to run on those of the one above it.
+    if (first.length > 0 || c === 0 || rows.every(row => !row.cards.includes(c)))
+      blocks.push({ cards: [c], rows: first })
     else blocks.at(-1)!.cards.push(c)
   }
   for (const [r, row] of rows.entries()) if (row.cards.length === 0) blocks.push({ cards: [], rows: [r] })

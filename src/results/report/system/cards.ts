@@ -2,8 +2,8 @@ import { byText } from '../../../base/numerics/index.js'
 import { printAvailability } from '../../../base/units/index.js'
 import type { SystemLink, SystemService, SystemView } from '../../index.js'
 import { counted, grouped } from '../format/numbers.js'
-import { groupedBy, shortened, stemOf } from './geometry.js'
-import type { Marks } from './marks.js'
+import { groupedBy, shortened, stemOf, sum } from './geometry.js'
+import { LEAST_SHARE, type Marks } from './marks.js'
 
 /** A service, or several equal ones. */
 export interface Card {
@@ -13,7 +13,7 @@ export interface Card {
   readonly lines: readonly string[]
   /** Whether it is the main service, of which the picture says more than of the others. */
   readonly isSubject: boolean
-  /** What its nodes are marked with, where no line leads to them. */
+  /** The share of its own causes, and what its nodes are marked with where no line leads to them. */
   readonly finding?: { readonly share: number; readonly isSinglePoint: boolean }
   /** Indices of cards. */
   readonly links: readonly SystemLink[]
@@ -46,8 +46,10 @@ export function cardsOf(system: SystemView, marks: Marks): Card[] {
     const services = sets[i].map(s => system.services[s])
     const [{ id, rule, details, target }] = services
     const workloads = system.workloads.filter(({ service }) => setOf.get(service) === i)
+    const share = sum(services.map(one => marks.ofService.get(one.id) ?? 0))
     return {
       services,
+      ...(share >= LEAST_SHARE && { finding: { share, isSinglePoint: false } }),
       title: services.length === 1 ? shortened(id) : `${shortened(id, 14)} … ${shortened(services.at(-1)!.id, 14)}`,
       lines: [
         services.length === 1 ? rule : `${grouped(services.length)} × ${rule}`,

@@ -13,7 +13,7 @@ export interface Diagram extends Size, Matrix {
 }
 
 export interface Line {
-  readonly kind: SystemLink['kind'] | 'requests' | 'runs on'
+  readonly kind: SystemLink['kind'] | 'requests' | 'runs on' | 'replication'
   readonly points: readonly Point[]
   /** The largest radius of its bends. */
   readonly radius: number

@@ -3,7 +3,7 @@ import type { SystemNode, SystemView } from '../../index.js'
 import { besideLayout } from './beside.js'
 import { type Card, cardsOf, LONGEST_LINE } from './cards.js'
 import { columnsOf, leavesOf } from './columns.js'
-import type { Diagram } from './diagram.js'
+import type { Diagram, Line } from './diagram.js'
 import { groupedBy, shortened, sum } from './geometry.js'
 import { layeredLayout } from './layered.js'
 import { withFewerLinks } from './links.js'
@@ -11,8 +11,10 @@ import { LEAST_SHARE, type Marks } from './marks.js'
 import { MatrixLayout } from './matrix.js'
 import { rowsOf } from './rows.js'
 
+const SHORTEST_ARROW = 14
+
 /** A small system has each service beside its nodes. A large one has the services in layers above the nodes. */
-export function diagramOf(system: SystemView, marks: Marks): Diagram {
+export function diagramOf(system: SystemView, marks: Marks, isNarrow = false): Diagram {
   const cards = cardsOf(system, marks)
   const columns = columnsOf(system, marks)
   const rows = rowsOf(system, cards, leavesOf(columns), marks)
@@ -20,10 +22,23 @@ export function diagramOf(system: SystemView, marks: Marks): Diagram {
   const nodesInRows = (c: number): number =>
     sum(rows.filter(row => row.cards.includes(c)).flatMap(({ cells }) => cells.flat().map(({ nodes }) => nodes.length)))
   const told = cards.map((card, c) => (nodesOf(card, system).length < nodesInRows(c) ? withHosts(card, system) : card))
-  const beside = besideLayout(told, rows, matrix)
-  if (beside !== null) return beside
+  const beside = isNarrow ? null : besideLayout(told, rows, matrix)
+  if (beside !== null) return withCopies(beside, system)
   const apart = withFewerLinks(cards.map(card => withNodes(card, system, marks)))
-  return { ...layeredLayout(apart.cards, matrix), notDrawn: apart.notDrawn }
+  return withCopies({ ...layeredLayout(apart.cards, matrix), notDrawn: apart.notDrawn }, system)
+}
+
+/** Adds an arrow from a primary to its replica, where the two are neighbours in a row. */
+function withCopies(diagram: Diagram, { services, nodes }: SystemView): Diagram {
+  const lines = services.flatMap(({ copies }): Line[] => {
+    const [from, to] = (copies ?? []).map(n => diagram.nodes.find(({ parts }) => parts.includes(nodes[n])))
+    if (from === undefined || to === undefined || from.y !== to.y) return []
+    const ends = from.x < to.x ? [from.x + from.width, to.x] : [from.x, to.x + to.width]
+    const isBlocked = diagram.nodes.some(({ x, y }) => y === from.y && (x - from.x) * (x - to.x) < 0)
+    if (isBlocked || Math.abs(ends[1] - ends[0]) < SHORTEST_ARROW || from === to) return []
+    return [{ kind: 'replication', points: ends.map(x => ({ x, y: from.y + from.height / 2 })), radius: 0 }]
+  })
+  return { ...diagram, lines: [...diagram.lines, ...lines] }
 }
 
 const nodesOf = ({ services }: Card, { nodes }: SystemView): SystemNode[] =>
@@ -47,7 +62,8 @@ function withHosts(card: Card, system: SystemView): Card {
 function withNodes(card: Card, system: SystemView, marks: Marks): Card {
   const own = nodesOf(card, system)
   const isNamed = own.every(({ group }) => card.services.some(({ id }) => id === group))
-  const { share, isSinglePoint } = marks.of(own)
+  const { share: ofNodes, isSinglePoint } = marks.of(own)
+  const share = ofNodes + (card.finding?.share ?? 0)
   return {
     ...card,
     lines: (isNamed ? card : withHosts(card, system)).lines.map((line, i) =>

@@ -21,6 +21,7 @@ const LINKS: Partial<Record<Line['kind'], string>> = {
   member: 'member service',
   hard: 'depends on',
   soft: 'soft dependency',
+  replication: 'replication',
   call: 'calls',
   'optional call': 'optional call',
 }
@@ -56,13 +57,14 @@ export function legendOf(
 }
 
 function entriesOf(system: SystemView, diagram: Diagram, marks: Marks, colour: Palette): Entry[] {
-  const boxes = [...diagram.domains, ...diagram.nodes, ...diagram.pods]
+  const boxes = [...diagram.domains, ...diagram.nodes]
   const name = shortened(marks.subject)
   const swatch = ({ x, y }: Point, share: number): Content => {
     const { fill, opacity, stroke } = shadeOf(share, colour)!
     return html`<rect x="${x + 0.5}" y="${y - 5}" width="10" height="10" rx="2" fill="${fill}" fill-opacity="${opacity}" stroke="${stroke}"/>`
   }
-  const shades = SHADES.filter((least, i) => boxes.some(({ heat }) => heat >= least && heat < (SHADES[i + 1] ?? 2)))
+  const heats = [...boxes.map(({ heat }) => heat), ...diagram.cards.map(({ finding }) => finding?.share ?? 0)]
+  const shades = SHADES.filter((least, i) => heats.some(heat => heat >= least && heat < (SHADES[i + 1] ?? 2)))
   const hidden = system.services.length - sum(diagram.cards.map(({ services }) => services.length))
   const plain = (text: string): Entry => ({ text, room: 0, symbol: () => null })
   const all: (Entry | false)[] = [
@@ -89,10 +91,10 @@ function entriesOf(system: SystemView, diagram: Diagram, marks: Marks, colour: P
             lineOf({ kind: kind as Line['kind'], points: [x, x + 24].map(x => ({ x, y })), radius: 0 }, colour),
         },
     ),
-    diagram.pods.length > 0 && {
-      ...{ text: 'pod, at the start', room: 26 },
+    diagram.cards.some(({ services }) => services[0].isProvider) && {
+      ...{ text: 'provider', room: 26 },
       symbol: ({ x, y }) =>
-        html`<rect x="${x}" y="${y - 5}" width="20" height="11" rx="5.5" fill="${colour('accent-wash')}"/>`,
+        html`<rect x="${x}" y="${y - 5}" width="20" height="11" rx="3" fill="none" stroke="${colour('faint')}" stroke-dasharray="4 3"/>`,
     },
     ...marks.elsewhere
       .slice(0, MOST_ELSEWHERE)

@@ -49,6 +49,7 @@ function reducedTo(system: SystemView, ids: ReadonlySet<string>): SystemView {
     nodes: [...nodes.keys()].map(n => ({
       ...system.nodes[n],
       domain: domains.get(system.nodes[n].domain) ?? -1,
+      note: undefined,
       pods: [],
     })),
     services: [...services.keys()].map(s => {

@@ -22,22 +22,27 @@ export const LEAST_SHARE = 0.005
 /** The name by which causes and timelines know a domain. */
 export const domainName = ({ kind, id }: SystemDomain): string => `${kind} ${id}`
 
+function serviceOfCause({ services, faults }: SystemView, id: string): string | undefined {
+  const fault = faults.find(one => one.id === id)
+  return fault?.service ?? fault?.leaderOf ?? services.find(one => id.startsWith(`${one.id}/failover`))?.id
+}
+
 /** The marks of all parts of a system, for one service. */
 export class Marks {
   /** Id of that service. */
   readonly subject: string
-  /** Causes that belong to no part, such as failovers and faults of links; the largest first. */
+  /** Causes that belong to no part, such as faults of links; the largest first. */
   readonly elsewhere: readonly { readonly label: string; readonly share: number }[]
   /** Whether a part has a share, or is a single point of failure. */
   readonly hasFindings: boolean
+  /** The shares of failovers, of providers and of faults that fail requests, by the id of their service. */
+  readonly ofService = new Map<string, number>()
   readonly #ofPart = new Map<SystemPart, { share: number; isSinglePoint: boolean; faults: string[] }>()
 
   constructor(system: SystemView, shares?: SystemShares) {
     this.subject = shares?.service ?? system.subject
     const singlePoints = new Set(system.services.find(({ id }) => id === this.subject)?.singlePoints)
-    const nodes = new Map<string, SystemPart>(
-      system.nodes.flatMap(node => [node, ...node.pods]).map(part => [part.id, part]),
-    )
+    const nodes = new Map<string, SystemPart>(system.nodes.map(node => [node.id, node]))
     const domains = new Map<string, SystemPart>(system.domains.map(domain => [domain.id, domain]))
     const partsOfCause = new Map<string, SystemPart[]>()
     const add = (part: SystemPart, name: string): void => {
@@ -56,7 +61,10 @@ export class Marks {
     for (const cause of shares?.causes ?? []) {
       const parts = cause.ids.flatMap(id => partsOfCause.get(id) ?? [])
       for (const part of parts) this.#ofPart.get(part)!.share += cause.share / parts.length
-      if (parts.length === 0 && cause.share >= LEAST_SHARE) elsewhere.push(cause)
+      if (parts.length > 0) continue
+      const service = serviceOfCause(system, cause.ids[0])
+      if (service !== undefined) this.ofService.set(service, (this.ofService.get(service) ?? 0) + cause.share)
+      else if (cause.share >= LEAST_SHARE) elsewhere.push(cause)
     }
     this.hasFindings = singlePoints.size > 0 || (shares?.causes.length ?? 0) > 0
     this.elsewhere = elsewhere.sort((a, b) => b.share - a.share)

@@ -1,7 +1,7 @@
 import type { SystemPart } from '../../index.js'
 import { percent } from '../format/numbers.js'
 import { type Column, depthOf, leavesOf, nameOfColumn } from './columns.js'
-import { type Box, codeWidth, largest, NAME, NOTE, type Size, STACK, sum, textWidth } from './geometry.js'
+import { type Box, codeWidth, largest, NAME, type Size, STACK, sum, textWidth } from './geometry.js'
 import { LEAST_SHARE, type Mark, type Marks } from './marks.js'
 import type { Chip, Row } from './rows.js'
 
@@ -21,7 +21,6 @@ export interface PartBox extends Box, Omit<Mark, 'share'> {
 export interface Matrix {
   readonly domains: readonly PartBox[]
   readonly nodes: readonly PartBox[]
-  readonly pods: readonly PartBox[]
   /** One for each row, with the share that its nodes have together. */
   readonly bands: readonly (Box & { readonly figure: string })[]
 }
@@ -31,8 +30,9 @@ export const HEADER = 26
 /** The room for one symbol before a name. */
 export const SYMBOL = 16
 export const INSET = 8
-const POD = 18
 const GAP = 6
+/** The gap between a primary and its replica. */
+const ARROW = 22
 const PADDING = 10
 const BAND_PADDING = 7
 /** The width up to which the nodes of a row stand in one line. */
@@ -98,7 +98,6 @@ export class MatrixLayout {
     }
     place(this.#columns, left + this.#margin, this.#widthOfAll(this.#columns), 0)
     const nodes: PartBox[] = []
-    const pods: PartBox[] = []
     for (const [r, row] of this.#rows.entries()) {
       const y = spans[r][0] + (spans[r][1] - row.height) / 2 + BAND_PADDING
       for (const [c, chips] of row.cells.entries())
@@ -109,10 +108,7 @@ export class MatrixLayout {
             x: cells[c].x + start + (i % row.perLine) * (width + row.gap),
             y: y + Math.floor(i / row.perLine) * (height + row.gap),
           }
-          nodes.push({ ...chip.label, ...at, width, height })
-          const first = at.y + headHeight(chip.label)
-          for (const [p, pod] of chip.pods.entries())
-            pods.push({ ...pod, x: at.x + 5, y: first + p * (POD + 3), width: width - 10, height: POD })
+          nodes.push({ ...chip, ...at, width, height })
         }
     }
     const bands = spans.map(([y, height], r) => ({
@@ -122,7 +118,7 @@ export class MatrixLayout {
       height,
       figure: this.#rows[r].figure,
     }))
-    return { domains, nodes, pods, bands }
+    return { domains, nodes, bands }
   }
 
   #labelOf(column: Column): Label {
@@ -157,7 +153,7 @@ export class MatrixLayout {
 }
 
 interface MeasuredRow {
-  readonly cells: readonly (readonly { readonly label: Label; readonly pods: readonly Label[] }[])[]
+  readonly cells: readonly (readonly Label[])[]
   /** All chips of a row have one size. */
   readonly chip: Size
   readonly gap: number
@@ -176,27 +172,25 @@ function measuredRow({ cells }: Row, marks: Marks, usualWidth: number): Measured
   const eachOf = (chip: Chip): number => marks.of(chip.nodes).share / chip.nodes.length
   // Equal nodes are one cause, so their share is written once.
   const isOneCause = chips.length > 1 && chips.every(chip => Math.abs(eachOf(chip) - eachOf(chips[0])) < 1e-9)
-  const labelOf = (parts: readonly SystemPart[], title: string, note = '', isInRow = false): Label => {
+  const labelOf = ({ nodes: parts, title, note }: Chip): Label => {
     const { share, ...mark } = marks.of(parts)
-    return { ...mark, parts, title, note, figure: isInRow ? '' : figureOf(share), heat: isInRow ? together : share }
+    return {
+      ...mark,
+      parts,
+      title,
+      note,
+      figure: isOneCause ? '' : figureOf(share),
+      heat: isOneCause ? together : share,
+    }
   }
-  const labelled = cells.map(cell =>
-    cell.map(chip => ({
-      label: labelOf(chip.nodes, chip.title, chip.note, isOneCause),
-      pods: chip.pods.map(({ pods, title }) => labelOf(pods, title)),
-    })),
-  )
-  const widthOf = (label: Label, size: number): number =>
-    Math.max(symbolsWidth(label) + codeWidth(label.title, size) + figureWidth(label.figure), textWidth(label.note)) +
+  const labelled = cells.map(cell => cell.map(labelOf))
+  const widthOf = (label: Label): number =>
+    Math.max(symbolsWidth(label) + codeWidth(label.title, NAME) + figureWidth(label.figure), textWidth(label.note)) +
     2 * INSET
   const all = labelled.flat()
-  const chip = {
-    width: largest(
-      all.flatMap(({ label, pods }) => [widthOf(label, NAME), ...pods.map(pod => widthOf(pod, NOTE) + 10)]),
-    ),
-    height: largest(all.map(({ label, pods }) => headHeight(label) + (pods.length && pods.length * (POD + 3) + 2))),
-  }
-  const gap = GAP + (chips.some(one => one.nodes.length > 1) ? STACK : 0)
+  const chip = { width: largest(all.map(widthOf)), height: largest(all.map(headHeight)) }
+  const hasArrow = chips.length === 2 && chips.some(({ note }) => note === 'replica')
+  const gap = hasArrow ? ARROW : GAP + (chips.some(one => one.nodes.length > 1) ? STACK : 0)
   const most = largest(cells.map(cell => cell.length))
   const lines = Math.ceil(most / Math.max(1, Math.floor((usualWidth + gap) / (chip.width + gap))))
   const perLine = Math.ceil(most / lines)

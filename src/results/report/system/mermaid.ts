@@ -7,6 +7,7 @@ import { summaryOf } from './description.js'
 import { withFewerLinks } from './links.js'
 import { LEAST_SHARE, Marks, type SystemShares } from './marks.js'
 import { figureOf } from './matrix.js'
+import { withPodsAsNodes } from './pod-rows.js'
 import { type Chip, rowsOf } from './rows.js'
 
 /** More services get no lines to their nodes, which would hide their dependencies. */
@@ -33,7 +34,8 @@ const labelOf = (lines: readonly string[]): string =>
     .join('<br>')}"`
 
 /** The system as a flowchart of Mermaid, with the same boxes as the picture. Ids are numbered, so any name is safe. */
-export function renderSystemMermaid(system: SystemView, shares?: SystemShares): string {
+export function renderSystemMermaid(given: SystemView, shares?: SystemShares): string {
+  const system = withPodsAsNodes(given)
   const marks = new Marks(system, shares)
   const all = cardsOf(system, marks)
   const { cards, notDrawn } = all.length > MOST_JOINED ? withFewerLinks(all) : { cards: all, notDrawn: [] }
@@ -55,10 +57,7 @@ export function renderSystemMermaid(system: SystemView, shares?: SystemShares): 
     const own = rows.flatMap(({ cells }) => cells[leaves.indexOf(column)] ?? [])
     const inside = [
       ...column.children.flatMap(linesOf),
-      ...own.map(chip => {
-        const pods = chip.pods.map(({ title }) => `pod ${title}`)
-        return `${idOf(chip)}[${labelOf([titleOf(idOf(chip), chip.title, chip.nodes), chip.note, ...pods])}]`
-      }),
+      ...own.map(chip => `${idOf(chip)}[${labelOf([titleOf(idOf(chip), chip.title, chip.nodes), chip.note])}]`),
     ]
     if (column.domains.length === 0) return inside
     const id = `d${++boxes}`

@@ -6,6 +6,7 @@ import { NOTE } from './geometry.js'
 import { diagramOf } from './layout.js'
 import { legendOf } from './legend.js'
 import { Marks, type SystemShares } from './marks.js'
+import { withPodsAsNodes } from './pod-rows.js'
 import { shapesOf } from './shapes.js'
 
 const FONT = '-apple-system, Segoe UI, Roboto, Helvetica, Arial, sans-serif'
@@ -16,6 +17,8 @@ const ENLARGED = 1.15
 const PHONE = 345
 const FITTED = 0.68
 const LEGIBLE = 0.8
+/** The widest picture that is legible in half of a page. */
+const BESIDE = 760
 
 export interface PictureOptions {
   readonly colour?: Palette
@@ -24,6 +27,8 @@ export interface PictureOptions {
   readonly scale?: number
   /** What lies behind the shapes. */
   readonly backdrop?: Content
+  /** Whether the services stand above the nodes even if there are few. */
+  readonly isNarrow?: boolean
 }
 
 /** An SVG element, and its width at a scale of 1. */
@@ -36,15 +41,23 @@ interface Picture {
 export function systemPicture(
   system: SystemView,
   shares?: SystemShares,
-  { colour = inPage, hasLegend = true, margin = 4, scale = ENLARGED, backdrop = null }: PictureOptions = {},
+  {
+    colour = inPage,
+    hasLegend = true,
+    margin = 4,
+    scale = ENLARGED,
+    backdrop = null,
+    isNarrow = false,
+  }: PictureOptions = {},
 ): Picture {
-  const marks = new Marks(system, shares)
-  const diagram = diagramOf(system, marks)
-  const legend = hasLegend ? legendOf(system, diagram, marks, colour) : { width: 0, height: 0, shapes: null }
+  const drawn = withPodsAsNodes(system)
+  const marks = new Marks(drawn, shares)
+  const diagram = diagramOf(drawn, marks, isNarrow)
+  const legend = hasLegend ? legendOf(drawn, diagram, marks, colour) : { width: 0, height: 0, shapes: null }
   const width = Math.ceil(Math.max(diagram.width, legend.width)) + 2 * margin
   const height = Math.ceil(diagram.height + legend.height) + 2 * margin
   const svg = html`<svg xmlns="http://www.w3.org/2000/svg" class="system-picture" role="img" width="${Math.round(width * scale)}" height="${Math.round(height * scale)}" viewBox="0 0 ${width} ${height}" font-family="${FONT}" font-size="${NOTE}">
-    <title>${system.name}: ${summaryOf(system)}</title><desc>${descriptionOf(system, marks)}</desc>${backdrop}
+    <title>${system.name}: ${summaryOf(system)}</title><desc>${descriptionOf(drawn, marks)}</desc>${backdrop}
     <g transform="translate(${margin} ${margin})" fill="${colour('ink')}">${shapesOf(diagram, colour)}${legend.shapes}</g></svg>`
   return { svg, width }
 }
@@ -56,8 +69,16 @@ export function scrolling({ svg, width }: Picture): Markup {
 }
 
 /** The picture with its caption, for a page. `shares` colour it. */
-export const systemFigure = (system: SystemView, shares?: SystemShares): Markup =>
-  html`<figure class="system"><figcaption>${summaryOf(system)}</figcaption>${scrolling(systemPicture(system, shares))}</figure>`
+export function systemFigure(system: SystemView, shares?: SystemShares): Markup {
+  const wide = systemPicture(system, shares)
+  const narrow = wide.width * FITTED > PHONE ? systemPicture(system, shares, { isNarrow: true }) : wide
+  const pictures =
+    narrow.width < wide.width
+      ? html`<div class="if-wide">${wide.svg}</div><div class="if-narrow">${narrow.svg}</div>`
+      : wide.svg
+  // A picture that would be illegible beside the causes takes the whole width.
+  return html`<figure class="system${wide.width > BESIDE && ' broad'}"><figcaption>${summaryOf(system)}</figcaption>${pictures}</figure>`
+}
 
 /** The picture without caption and legend. It shrinks to the size of its container. */
 export const systemThumbnail = (system: SystemView): Markup =>

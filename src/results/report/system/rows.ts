@@ -1,4 +1,4 @@
-import type { SystemNode, SystemPod, SystemView } from '../../index.js'
+import type { SystemNode, SystemView } from '../../index.js'
 import { counted, grouped } from '../format/numbers.js'
 import type { Card } from './cards.js'
 import { type Column, kindOf } from './columns.js'
@@ -9,9 +9,8 @@ import { LEAST_SHARE, type Marks } from './marks.js'
 export interface Chip {
   readonly nodes: readonly SystemNode[]
   readonly title: string
-  /** Their number of groups, and their spread over the domains of a merged column; empty if neither applies. */
+  /** The role of a single node. Of several, their number of groups and their spread over a merged column. */
   readonly note: string
-  readonly pods: readonly { readonly title: string; readonly pods: readonly SystemPod[] }[]
 }
 
 /** The nodes that serve the same services, or a group that serves none. */
@@ -26,7 +25,6 @@ const MOST_ROWS = 14
 /** The most nodes of a row, and of one of several cells, that are drawn one by one. */
 const MOST_IN_ROW = 12
 const MOST_IN_CELL = 4
-const MOST_POD_SETS = 4
 /** A node with this share of the downtime is not drawn together with nodes that have less. */
 const LARGE_SHARE = 0.1
 
@@ -44,7 +42,7 @@ export function rowsOf(system: SystemView, cards: readonly Card[], leaves: reado
   const lastCard = (set: readonly number[]): number => largest([...cardsOf[set[0]]])
   sets.sort((a, b) => firstCard(a) - firstCard(b) || lastCard(a) - lastCard(b))
   if (sets.length > MOST_ROWS) {
-    const markOf = (set: readonly number[]) => marks.of(set.flatMap(n => [nodes[n], ...nodes[n].pods]))
+    const markOf = (set: readonly number[]) => marks.of(set.map(n => nodes[n]))
     const weightOf = (set: readonly number[]): number => {
       const { share, isSinglePoint, faults } = markOf(set)
       return (share < LEAST_SHARE ? 0 : share) + Number(isSinglePoint) + Number(faults.length > 0)
@@ -94,27 +92,16 @@ function withSharedJoined(sets: readonly number[][], cardsOf: readonly ReadonlyS
   return rows
 }
 
-function chipOf(nodes: readonly SystemNode[], column?: Column): Chip {
-  const sets = groupedBy(
-    nodes.flatMap(node => node.pods),
-    pod => pod.group,
-  )
-  const shown = sets.length > MOST_POD_SETS ? sets.slice(0, MOST_POD_SETS - 1) : sets
-  const rest = sets.slice(shown.length).flat()
-  const pods = shown.map(some => ({ title: titleOf(some), pods: some }))
-  return {
-    nodes,
-    title: titleOf(nodes),
-    note: column === undefined || nodes.length === 1 ? '' : noteOf(nodes, column),
-    pods: rest.length === 0 ? pods : [...pods, { title: `+ ${counted(rest.length, 'pod')}`, pods: rest }],
-  }
-}
+const chipOf = (nodes: readonly SystemNode[], column?: Column): Chip => ({
+  nodes,
+  title: titleOf(nodes),
+  note: column === undefined || nodes.length === 1 ? (nodes[0].note ?? '') : noteOf(nodes, column),
+})
 
-const stemsOf = (parts: readonly (SystemNode | SystemPod)[]): number =>
-  new Set(parts.map(({ group }) => stemOf(group))).size
+const stemsOf = (parts: readonly SystemNode[]): number => new Set(parts.map(({ group }) => stemOf(group))).size
 
 /** `web-1`, `web × 40`, `shard-* × 36`, `250 nodes`. */
-function titleOf(parts: readonly (SystemNode | SystemPod)[]): string {
+function titleOf(parts: readonly SystemNode[]): string {
   const [{ id, group }] = parts
   if (parts.length === 1) return shortened(id)
   if (stemsOf(parts) > 1) return counted(parts.length, 'node')

@@ -2,7 +2,7 @@ import type { SystemDomain } from '../../index.js'
 import { type Content, html, type Markup } from '../drawing/markup.js'
 import type { Palette } from '../drawing/palette.js'
 import { CARD_PADDING, type Diagram, LINE_HEIGHT } from './diagram.js'
-import { type Box, codeWidth, NAME, NOTE, STACK, TITLE } from './geometry.js'
+import { type Box, codeWidth, NAME, STACK, TITLE } from './geometry.js'
 import { domainName } from './marks.js'
 import { CHIP, figureOf, HEADER, INSET, type PartBox, SYMBOL, symbolsWidth } from './matrix.js'
 import { CODE, lightning, lineOf, person, shadeOf, singlePoint } from './symbols.js'
@@ -25,7 +25,6 @@ export function shapesOf(diagram: Diagram, colour: Palette): Content {
     ),
     dashedFirst.map(line => lineOf(line, colour)),
     diagram.nodes.map(box => nodeShape(box, colour)),
-    diagram.pods.map(box => podShape(box, colour)),
     diagram.cards.map(card => cardShape(card, colour)),
     diagram.clients.map(
       box => html`${rect(box, box.height / 2, html`fill="${colour('paper')}" stroke="${colour('rule')}"`)}
@@ -83,13 +82,6 @@ function nodeShape(box: PartBox, colour: Palette): Markup {
     ${box.note !== '' && html`<text x="${box.x + INSET}" y="${box.y + CHIP + 6}" fill="${colour('faint')}">${box.note}</text>`}</g>`
 }
 
-function podShape(box: PartBox, colour: Palette): Markup {
-  const shade = shadeOf(box.heat, colour)
-  const paint = html`fill="${shade?.fill ?? colour('accent-wash')}" stroke="${shade?.stroke ?? 'none'}"`
-  return html`<g>${tooltip(box.parts.map(({ id }) => id))}${rect(box, box.height / 2, paint)}
-    ${label(box, box.y + box.height / 2, NOTE, colour)}</g>`
-}
-
 /** A name is centred, unless a share or a note is aligned with an edge. */
 function label(box: PartBox, middle: number, size: number, colour: Palette): Markup {
   const spare = box.width - symbolsWidth(box) - codeWidth(box.title, size)
@@ -104,7 +96,7 @@ function cardShape(card: Diagram['cards'][number], colour: Palette): Markup {
   const { share = 0, isSinglePoint = false } = card.finding ?? {}
   const usual = { fill: colour('accent-wash'), opacity: card.isSubject ? 1 : 0.4, stroke: colour('accent') }
   const shade = shadeOf(share, colour) ?? usual
-  const stroke = html`stroke="${shade.stroke}" stroke-width="${card.isSubject ? 1.8 : 1}"`
+  const stroke = html`stroke="${shade.stroke}" stroke-width="${card.isSubject ? 1.8 : 1}"${card.services[0].isProvider === true && html` stroke-dasharray="4 3"`}`
   const x = card.x + CARD_PADDING
   const lines = card.lines.map(
     (line, i) => html`<text x="${x}" y="${card.y + 35 + i * LINE_HEIGHT}" fill="${colour('faint')}">${line}</text>`,

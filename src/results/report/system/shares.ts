@@ -12,9 +12,9 @@ export function measuredShares(service: ServiceResult): SystemShares {
   }
 }
 
-/** The shares by formula. There are none if the formulas leave out a cause. */
+/** The shares by formula. As in the table of causes, they are those of the causes that have a formula. */
 export function solvedShares(service: SolvedCauses): SystemShares {
-  const causes = service.leftOut.length > 0 ? [] : causeGroups(asCausesOfRun(service))
+  const causes = causeGroups(asCausesOfRun(service))
   // The boots after a failure are components of their own.
   const ofFailure = (id: string): string => id.replace(/\/boot-\d+$/, '')
   return {

@@ -9,6 +9,8 @@ export const TOP = 22
 export const BAND = 18
 /** The height of the band of data, which lies above it. */
 export const DATA_BAND = 14
+/** The height of a lane that has only its band. */
+const QUIET = BAND + 4
 /** How far a name is indented under its service, and the deepest level that is indented further. */
 const INDENT = { step: 9, levels: 4 }
 /** Mean width of a character of a label, in pixels. Text cannot be measured when a file is written. */
@@ -28,6 +30,7 @@ export class Frame {
   readonly scale: ScaleLinear<number, number>
   /** The room for the band of data. */
   readonly #data: number
+  readonly #tops = [TOP]
 
   constructor(axis: Axis, view: Stretch, width: number) {
     const { lanes } = axis.layout.timeline
@@ -36,7 +39,8 @@ export class Frame {
     this.width = width
     this.#data = axis.layout.data.length > 0 ? DATA_BAND + 1 : 0
     this.lane = (axis.layout.arrows.length > 0 && lanes.length <= 8 ? 56 : 40) + this.#data
-    this.height = TOP + lanes.length * this.lane + 4
+    for (const lane of lanes.keys()) this.#tops.push(this.#tops[lane] + (axis.layout.isQuiet(lane) ? QUIET : this.lane))
+    this.height = this.#tops[lanes.length] + 4
     const names = lanes.map(({ name }, lane) => this.indent(lane) + 7.5 * displayWidth(name))
     this.left = Math.round(Math.min(0.3 * width, 12 + Math.max(...names)))
     this.scale = scaleLinear(view, [this.left, width - 1])
@@ -55,7 +59,7 @@ export class Frame {
 
   /** The line on which the events of a lane lie. Its role is above it, and its faults are below. */
   y(lane: number): number {
-    return TOP + lane * this.lane + this.#data + BAND + 4
+    return this.#tops[lane] + (this.axis.layout.isQuiet(lane) ? 0 : this.#data) + BAND + 4
   }
 
   clamp(x: number): number {

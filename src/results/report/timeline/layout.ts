@@ -46,6 +46,7 @@ export class TimelineLayout {
   readonly arrows: readonly Arrow[]
   readonly showsRoutine: boolean
   readonly #states: (LaneState & { readonly event: number })[][]
+  readonly #quiet: boolean[]
 
   constructor(timeline: Timeline, showsRoutine = false) {
     this.showsRoutine = showsRoutine
@@ -72,6 +73,16 @@ export class TimelineLayout {
       if (cause === undefined || kind === 'held' || fate === 'cut') return []
       return [{ from: cause, to: i, lane: peer, peer: lane, text, lost: kind === 'dropped' }]
     })
+    const [from, to] = timeline.focus
+    const isSeen = ({ from: a, to: b }: Band): boolean => this.timeOf(a) <= to && this.timeOf(b) >= from
+    this.#quiet = this.conditions.map((bands, lane) => !bands.some(isSeen) && !this.data[lane]?.length)
+    for (const { at, lane } of this.events) if (at >= from && at <= to) this.#quiet[lane] = false
+    for (const { lane, peer } of this.arrows) this.#quiet[lane] = this.#quiet[peer] = false
+  }
+
+  /** Whether nothing happens in a lane in the stretch that is shown first, and it has no messages or data. */
+  isQuiet(lane: number): boolean {
+    return this.#quiet[lane]
   }
 
   /** Routine events are hidden unless they are asked for. Explanations use them in either case. */

@@ -42,6 +42,11 @@ export function autoscale(world: World, set: SetState): void {
     : set.replicas
   const replicas = Math.max(min, Math.min(max, wanted))
   if (replicas === set.replicas) return
+  const { up, down, fewest, most } = set.scaling!
+  set.scaling = {
+    ...(replicas > set.replicas ? { up: up + 1, down } : { up, down: down + 1 }),
+    ...{ fewest: Math.min(fewest, replicas), most: Math.max(most, replicas) },
+  }
   if (world.trace.story) world.trace.record(now, 'story', id, 'managed', { said: `is scaled to ${replicas}` })
   changeSet(set, plan.firstCause.kubernetes + clusterOf(world).orders.length + set.index, { replicas })
 }

@@ -1,4 +1,5 @@
 import { isAutoscaled, type Kubernetes, type PodSet } from '../../../scenario/index.js'
+import type { ScalingTally } from '../../tallies/index.js'
 import { startUp } from '../services/charges.js'
 import type { Alarm } from '../world/alarm.js'
 import { RECONCILE } from '../world/events.js'
@@ -110,6 +111,8 @@ export interface SetState {
   decideAt: number
   busy: number[]
   advice: { readonly at: number; readonly replicas: number }[]
+  /** Its steps so far; absent without an autoscaler. */
+  scaling?: ScalingTally
 }
 
 interface OrderState {
@@ -160,6 +163,7 @@ export function firstKube(plan: Plan): KubeState | null {
       decideAt: isAutoscaled(plan.scenario, index) ? plan.from : -1,
       busy: slots.map(() => 0),
       advice: [{ at: plan.from, replicas }],
+      ...(isAutoscaled(plan.scenario, index) && { scaling: { up: 0, down: 0, fewest: replicas, most: replicas } }),
     })),
     orders: kubernetes.orders.map(() => ({ next: 0, waiting: [], drains: [] })),
     evictions: Object.fromEntries(

@@ -30,7 +30,7 @@ import { noteBusy } from './load-meter.js'
 import { answerClient, onAsk } from './log-clients.js'
 import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed } from './members.js'
 import { channelsOf, trafficOf } from './plan.js'
-import { startBalancers } from './policy-host.js'
+import { countEjections, startBalancers } from './policy-host.js'
 import { onProbeAnswer, onProbed } from './probes.js'
 import { closeCounts, countLostStretch } from './replicated/counts.js'
 import { noteChange, replicatedEvents, settleRounds } from './replicated/events.js'
@@ -96,10 +96,14 @@ export const traffic: Part = {
     },
     measure(world) {
       noteOpenRequests(world, 'openBefore')
+      countEjections(world)
       for (const [s, { health }] of world.state.pools.entries())
         for (const m of health?.members.keys() ?? []) noteHealth(world, s, m)
     },
-    close: closeTallies,
+    close(world) {
+      closeTallies(world)
+      countEjections(world)
+    },
     nodeHalting: resetRequests,
     nodeStopped: loseRequests,
     nodeStarted(world, n) {

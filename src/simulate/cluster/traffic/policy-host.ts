@@ -89,6 +89,17 @@ export function startBalancers(world: World): void {
   }
 }
 
+/** Called when measuring begins and when it ends, so that the second call leaves the ejections between them. */
+export function countEjections(world: World): void {
+  for (const [s, service] of world.plan.scenario.services.entries()) {
+    if (service.balancer === null) continue
+    const { policy, config } = policyOf(service)
+    const { balancer, balancing } = world.state.pools[s]
+    const all = policy.ejections?.(config, balancer as object) ?? null
+    if (all !== null) balancing.ejections = all - (balancing.ejections ?? 0)
+  }
+}
+
 /** Asks the policy for a server. Its answer depends only on what it was notified of. */
 export function choose(world: World, host: PolicyHost, request: RequestState): Choice {
   const choice = host.policy.pick(host.config, host.state, askOf(world, request), host.picks)

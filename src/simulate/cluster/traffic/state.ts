@@ -35,6 +35,8 @@ export interface PoolState {
 
 /** State that the host of a policy keeps. */
 export interface Balancing {
+  /** The ejections of the warm-up, and once measuring ends those of the measured time. Absent without outlier detection. */
+  ejections?: number
   /** Requests that wait at the balancer, by the number that the policy uses for them. */
   readonly waiting: { [id: number]: number }
   /** Standing event of the next call that the policy asked for, and its time. */

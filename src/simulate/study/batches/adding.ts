@@ -172,6 +172,8 @@ const service = withLedger<ServiceOrBatch>({
   ...ledger,
   failovers: empty,
   failoverSteps: null,
+  ejections: plus,
+  scaling: fields({ up: plus, down: plus, fewest: (sum, more) => Math.min(sum ?? more, more), most }),
   failoverData: fields({ staleWrites: plus, fencedWrites: plus, stalePromotions: plus, lost: plus }),
   replication: fields({
     counted: first,

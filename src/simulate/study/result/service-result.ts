@@ -13,6 +13,7 @@ import {
   withMetric,
 } from '../../../results/index.js'
 import { hasUnrepairedParts, kindOf } from '../../../scenario/index.js'
+import { toleranceFields } from '../../../solve/model/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
 import { addWindows, byPeriod } from '../estimates/by-period.js'
@@ -32,6 +33,7 @@ import { forcingField } from './forcing-result.js'
 import { healthOf } from './health-result.js'
 import { monthlyDowntimeOf } from './monthly-downtime.js'
 import { causesOfOutage, phasesOf, phasesOfOutage } from './outage.js'
+import { reactionsOf } from './reactions.js'
 import { replicationFields } from './replication-result.js'
 import { slasOf } from './sla-results.js'
 import { trafficOf } from './traffic-result.js'
@@ -81,6 +83,8 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     ...slasOf(study, { subject: scenario.services[s].id }, level),
     failover: tableOf(pooled(summaries.map(failoversOf))),
     ...failoverFields(study.plan, s, summaries),
+    ...reactionsOf(summaries),
+    ...toleranceFields(scenario, s),
     ...replicationFields(study, s, level),
     decision: tableOf(pooled(summaries.map(decisionsOf))),
     dual: total(summaries, t => t.dual),

@@ -83,7 +83,9 @@ export function notesOnGroups(model: Model): Note[] {
     const low = `${inPercent(range.low, 2)} %`
     const share = range.high === null ? `at least ${low}` : `${low} to ${inPercent(range.high, 2)} %`
     const names = alike.map(one => one.id).join(', ')
-    const message = `${names}: an estimate, because ${why}; ${id} is down for ${share} of the time${hasFailovers ? ', not counting failovers' : ''}; use \`nines run\``
+    // The range leaves out failovers, and would seem to contradict the figure that has them.
+    const bounds = hasFailovers ? '' : `; ${id} is down for ${share} of the time`
+    const message = `${names}: an estimate, because ${why}${bounds}; use \`nines run\``
     return { code, severity: 'note', message }
   })
 }

@@ -89,7 +89,7 @@ function ownSinglePoints({ nodes }: Scenario, { domainsOfNode }: Layout, service
 }
 
 /** Returns whether the service stays down without these members, given by their places in it. */
-function outageRule(service: Service, placed: readonly number[]): (lost: ReadonlySet<number>) => boolean {
+export function outageRule(service: Service, placed: readonly number[]): (lost: ReadonlySet<number>) => boolean {
   const shape = shapeOf(service)
   switch (shape.kind) {
     case 'shards': {

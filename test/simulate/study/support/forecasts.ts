@@ -1,11 +1,11 @@
 import { expect } from 'vitest'
 import { forecast } from '../../../../src/simulate/study/index.js'
-import { loadShipped, reportOf } from '../../../support/shipped.js'
+import { loadPinned, reportOf } from '../../../support/pinned.js'
 
 /** Expects the forecast of a shipped scenario to be within a factor of its committed report. */
 export function holdAgainstReport(name: string, { width = true } = {}): void {
   const factor = 1.5
-  const { scenario } = loadShipped(name)
+  const { scenario } = loadPinned(name)
   if (scenario === null) throw new Error(`scenario ${name} does not load`)
   const { trials, events, services } = reportOf(name)
   const told = forecast(scenario, {})

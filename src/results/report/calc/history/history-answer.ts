@@ -1,5 +1,5 @@
 import { displayWidth } from '../../../../base/diagnostics/index.js'
-import { formatDuration, formatRounded, grouped, printAvailability } from '../../../../base/units/index.js'
+import { DAY, formatDuration, formatRounded, grouped, printAvailability } from '../../../../base/units/index.js'
 import type { RecordedMonth } from '../../../index.js'
 import type { Fact, Table } from '../../document/blocks.js'
 import { forTerminal } from '../../format/escape.js'
@@ -32,10 +32,24 @@ export function historyAnswer(facts: HistoryFacts): Answer {
   const tables = [monthsTable(facts), groupsTable(facts), largestTable(facts), readingTable(facts)]
   return {
     facts: [...availabilityFacts(facts), ...incidentFacts(facts), ...budgetFacts(facts)],
+    page: pageOf(facts),
     tables: tables.filter(({ rows }) => rows.length > 0),
     notes,
     yaml: yamlOf(facts),
     document: historyDocument(facts, notes),
+  }
+}
+
+function pageOf({ history, allowed }: HistoryFacts): Answer['page'] {
+  const { months } = history
+  const worst = months.reduce((a, b) => (b.downtime > a.downtime ? b : a))
+  const slo = allowed === null ? '' : `, against an SLO of ${printAvailability(allowed)}`
+  const finding = `The worst month is ${worst.name}, with ${formatRounded(worst.downtime)} of downtime`
+  const budget = allowed === null ? undefined : allowed * 30 * DAY
+  return {
+    name: 'Availability from incidents',
+    answer: `The availability was ${percentOf(unavailabilityOf(history))}${slo}.`,
+    charts: months.length > 1 && worst.downtime > 0 ? [{ finding, months, budget }] : [],
   }
 }
 

@@ -1,0 +1,17 @@
+import type { ServiceResult } from '../../../results/index.js'
+import type { ServiceOrBatch } from '../estimates/batch.js'
+
+/** What outlier detection and the autoscaler of a service did in all trials. */
+export function reactionsOf(summaries: readonly ServiceOrBatch[]): Pick<ServiceResult, 'ejections' | 'scaling'> {
+  const ejections = summaries.flatMap(one => one.ejections ?? [])
+  const scalings = summaries.flatMap(one => one.scaling ?? [])
+  return {
+    ...(ejections.length > 0 && { ejections: ejections.reduce((a, b) => a + b) }),
+    ...(scalings.length > 0 && {
+      scaling: scalings.reduce((a, b) => ({
+        ...{ up: a.up + b.up, down: a.down + b.down },
+        ...{ fewest: Math.min(a.fewest, b.fewest), most: Math.max(a.most, b.most) },
+      })),
+    }),
+  }
+}

@@ -1,0 +1,102 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { compareFiles } from '../../src/index.js'
+import { loadScenario } from '../../src/scenario/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
+import { everyNth } from '../support/effort.js'
+import { exampleNames, exampleText } from '../support/pinned.js'
+import { ROOT } from '../support/sources.js'
+
+const nines = (line: string) =>
+  execFileSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], { cwd: ROOT, encoding: 'utf8' })
+const json = (line: string) => JSON.parse(nines(`${line} --format json`))
+
+/** The variant that the answer of each comparison names first. */
+const ANSWERS = {
+  'active-standby': 'after-10s',
+  balancers: 'least-connections',
+  'careful-rollout': 'probe-and-pre-stop',
+  'cassandra-ring': '12-in-fixed-groups',
+  'cheapest-way': 'spare-and-standby',
+  'consistent-hashing': 'maglev',
+  'detect-or-repair': 'faster-repair',
+  'disaster-recovery': 'pilot-light',
+  'false-alarms': 'careful',
+  'fell-back': 'refuses-stale',
+  fencing: 'fenced',
+  'flexible-paxos': 'elect-4-commit-3',
+  'haproxy-or-nginx': 'haproxy-queue',
+  'hot-warm-or-cold': 'hot',
+  'kafka-unclean-election': 'clean',
+  'one-region-or-two': 'active-active',
+  'one-replica-or-a-majority': 'majority',
+  'one-technician-or-two': 'one-on-call',
+  'rack-power': 'three-racks',
+  'raft-broken-links': 'both-options',
+  'raft-election-timeouts': '150-200ms',
+  'raft-three-or-five': 'five',
+  releases: 'hourly-with-canary',
+  'replaced-member': 'removed',
+  'retry-storm': 'no-retries',
+  'sentinel-stale-replica': 'min-replicas',
+  'slow-node': 'ejection',
+  'synchronous-or-not': 'any-of-two',
+  'third-zone-cost': 'three-zones',
+  'three-continents': 'three-regions',
+  'three-copies-or-17-of-20': 'coded-with-ups',
+  'two-primaries': 'both-acknowledge',
+  'two-zones-or-three': 'three-zones',
+  'vsr-without-disks': 'three-on-disk',
+  'which-alert-pages': 'burn-rate',
+  'zonal-volume': 'three-pods',
+  'zookeeper-sync-limit': 'short-ticks',
+}
+
+const rows = [...readFileSync(join(ROOT, 'scenarios/README.md'), 'utf8').matchAll(/^\| \[([\w-]+)\].*\[`(\w+)`\]/gm)]
+const examples = rows.map(([, name, command]) => ({ name, command }))
+
+function firstVariantIn(answer: string, name: string): string | undefined {
+  const variants = [
+    ...exampleText(name)
+      .split(/^variants:$/m)[1]
+      .matchAll(/^ {2}(\w[\w-]*):/gm),
+  ].map(([, id]) => id)
+  return answer.split(/[\s,:;]+/).find(word => variants.includes(word))
+}
+
+it('every example is listed, with the command that answers it', () => {
+  expect(examples.map(({ name }) => name).sort()).toEqual(exampleNames)
+  expect(examples.flatMap(({ name, command }) => (command === 'compare' ? name : [])).sort()).toEqual(
+    Object.keys(ANSWERS),
+  )
+})
+
+// At full size, `-u` writes the reports again.
+it.each(everyNth(3, examples))('$name has its report', async ({ name, command }) => {
+  await expect(nines(`${command} ${name} --format markdown`)).toMatchFileSnapshot(`../../reports/${name}.md`)
+})
+
+it.each(everyNth(4, Object.entries(ANSWERS)))('the answer of %s is %s with another seed too', (name, variant) => {
+  expect(firstVariantIn(nines(`compare ${name} --seed 1 -q`), name)).toBe(variant)
+})
+
+it.each(everyNth(5, Object.keys(ANSWERS)))('%s meets its targets as it is written, and names its comparison', name => {
+  expect(nines(`run ${name}`)).toMatch(new RegExp(`^PASS[^]*\\nTo compare its \\d variants: nines compare ${name}\\n$`))
+})
+
+it('one zone is the cheapest where downtime is cheap', () => {
+  expect(json('compare third-zone-cost --by cost --vary costs.per-outage-hour=500').best).toMatch(/^one-zone/)
+})
+
+it('separate runs cannot decide between detection and repair', async () => {
+  const file = 'scenarios/detect-or-repair.yaml'
+  const result = await compareFiles([file], { workers: 1 })
+  expect(result).toEqual(json(`compare ${file}`))
+  const runs = await Promise.all(
+    result.variants.map(({ text }) => runStudy(loadScenario(text, file).scenario!, { workers: 1, file })),
+  )
+  const [best, next] = runs.map(({ services }) => services[0].unavailability)
+  expect(best.high).toBeGreaterThan(next.low)
+})
