@@ -14,7 +14,7 @@ const INPUTS = ['src', 'package.json', 'package-lock.json', 'tsconfig.json', 'sc
 
 /** Each folder, with the files of scripts/build that write it. They all run at once. */
 const OUTPUTS = [
-  { folder: 'dist', steps: ['declarations', 'package', 'studio'] },
+  { folder: 'dist', steps: ['declarations', 'package', 'simulated-node', 'studio'] },
   ...(process.argv.includes('--modules') ? [{ folder: MODULES, steps: ['modules'] }] : []),
 ]
 

@@ -52,6 +52,7 @@ const bundle = await rolldown({
     // A pool looks for its worker beside its own file.
     'chunks/worker': 'src/simulate/study/run/worker.ts',
     'chunks/search-worker': 'src/check/protocols/search-worker.ts',
+    'chunks/hooks': 'src/base/modules/hooks.ts',
   },
   platform: 'node',
   // The first starts its threads from a file of its own. The other is loaded for a few scenarios and files only.

@@ -31,7 +31,10 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 
 describe('below cli', () => {
   it('nothing is called that could differ between machines, moments or places', () => {
-    const sources = sourcesUnder('src').filter(file => !/^src\/app\/(cli|studio)\//.test(file.path))
+    // The globals of simulated-node are those of the simulation.
+    const sources = sourcesUnder('src').filter(
+      file => !/^src\/app\/(cli|studio|testing\/simulated-node)\//.test(file.path),
+    )
     const used = new Set<string>()
     const breaches: string[] = []
     for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.text])))) {

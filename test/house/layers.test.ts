@@ -5,7 +5,7 @@ import { packageExports } from './package-exports.js'
 
 /** A folder imports only folders before it. docs/ARCHITECTURE.md has the same list. */
 const LAYERS = Object.entries({
-  base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv', 'incidents'],
+  base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv', 'incidents', 'modules'],
   algorithms: ['quorum', 'detectors', 'balancers', 'protocols', 'alerts'],
   results: ['', 'report'],
   scenario: ['', 'import'],
@@ -51,6 +51,7 @@ const FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
 /** 'node:*' stands for all of Node's own modules. Folders without an entry import no package. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'base/random': ['seedrandom'],
+  'base/modules': ['sucrase', 'node:*'],
   'base/csv': ['papaparse', 'node:module'],
   'algorithms/alerts': ['@prometheus-io/lezer-promql', 'node:module'],
   results: ['zod'],
@@ -61,7 +62,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'simulate/study': ['tinypool', 'node:*'],
   'check/protocols': ['tinypool', 'node:*'],
   'app/library': ['node:*'],
-  'app/testing': ['node:*'],
+  'app/testing': ['http-parser-js', 'resolve.exports', 'node:*'],
   'app/cli': ['chalk', 'commander', 'node:*'],
   'app/studio': [
     ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map(

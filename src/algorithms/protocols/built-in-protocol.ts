@@ -1,9 +1,10 @@
 import type { Phrase } from '../../base/diagnostics/index.js'
-import type { Protocol, Traits } from './contract.js'
+import type { Protocol } from './contract.js'
 import type { Owners } from './failover.js'
 import type { Preset } from './preset.js'
 import type { BuiltInSettings, ValuesOf } from './settings.js'
 import type { TraceTexts } from './trace-texts.js'
+import type { Traits } from './traits.js'
 
 /**
  * A protocol that comes with the program, as its folder describes it: what a user's module exports, `protocol` and

@@ -1,7 +1,6 @@
 export { type BuiltInConfig, type BuiltInKind, builtIn, type WatchedKind } from './built-in.js'
 export type { AnyBuiltInProtocol, BuiltInProtocol, ConfigWarning, Group } from './built-in-protocol.js'
 export type {
-  Decisions,
   Effects,
   FaultBudget,
   HeldOutput,
@@ -9,8 +8,6 @@ export type {
   Invariant,
   Listening,
   MemberView,
-  Orders,
-  PhaseQuorums,
   Plain,
   Protocol,
   Quiet,
@@ -19,7 +16,6 @@ export type {
   Status,
   Stored,
   Symmetry,
-  Traits,
   Write,
 } from './contract.js'
 export {
@@ -104,6 +100,7 @@ export { LocalAppendThread, LocalApplyThread, RawNode } from './raft/raw-node/in
 export type { Progress, RaftState } from './raft/state.js'
 export { isSince, type KeyValues, type ReleaseChange, type Releases, releaseSetting } from './releases.js'
 export type { BuiltInSetting, BuiltInSettings, ChosenQuorums, ValuesOf } from './settings.js'
+export type { Decisions, Orders, PhaseQuorums, Traits } from './traits.js'
 export type { VsrConfig } from './vsr/config.js'
 export type { VsrMessage } from './vsr/messages.js'
 export type { VsrState } from './vsr/state.js'

@@ -1,6 +1,7 @@
 import { suggest } from '../../base/diagnostics/index.js'
-import type { Invariant, Plain, Protocol, Traits } from './contract.js'
+import type { Invariant, Plain, Protocol } from './contract.js'
 import { completeTraits, ownTraits, wrongTrait } from './own-traits.js'
+import type { Traits } from './traits.js'
 import { type ClientWorkload, type Condition, wrongWorkload } from './workload.js'
 
 /**
@@ -112,6 +113,10 @@ export function wrongForChecking(own: OwnProtocol): string | null {
     if (!isRecord(conditions) || Object.values(conditions).some(condition => typeof condition !== 'function'))
       return `\`${name}\` must be an object of functions`
   }
+  const { whileDown = [] } = traits ?? {}
+  if (!Array.isArray(whileDown)) return '`traits.whileDown` must be a list of names from `eventually`'
+  const stray = whileDown.find(name => !Object.hasOwn(eventually, name))
+  if (stray !== undefined) return `\`traits.whileDown\` names \`${stray}\`, which is not a condition of \`eventually\``
   const isProtocol = (one: unknown): boolean => isRecord(one) && duties.every(duty => typeof one[duty] === 'function')
   return isRecord(mutants) && Object.values(mutants).every(isProtocol)
     ? wrongWorkload(workload)

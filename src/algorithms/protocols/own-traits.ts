@@ -1,6 +1,6 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import type { Law } from '../../base/laws/index.js'
-import type { Traits } from './contract.js'
+import type { Traits } from './traits.js'
 import { usualTraits } from './traits.js'
 
 /** Of a user's protocol whose module exports no `traits`. */
@@ -35,6 +35,7 @@ const kinds: { readonly [name in Exclude<keyof Traits<unknown>, 'invariants'>]: 
   abstractState: 'function',
   unclaimed: 'object',
   claims: 'object',
+  whileDown: 'object',
 }
 
 /** What is wrong with the `traits` of a module, in a sentence; null when they can be used. */

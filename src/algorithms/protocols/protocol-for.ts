@@ -1,8 +1,9 @@
 import { builtIn } from './built-in.js'
 import type { AnyBuiltInProtocol } from './built-in-protocol.js'
-import type { Protocol, Traits } from './contract.js'
+import type { Protocol } from './contract.js'
 import { ownProtocol, traitsOfOwn } from './own-protocol.js'
 import { type NoteTexts, type TraceTexts, usualNotes } from './trace-texts.js'
+import type { Traits } from './traits.js'
 
 /** What a service runs, as a scenario states it. `name` is that of a user's protocol. */
 interface Redundancy {

@@ -1,3 +1,4 @@
+import { escapeControls } from '../../base/diagnostics/index.js'
 import type { Execution } from '../../simulate/compare/index.js'
 import type { Environment } from './environment.js'
 import { listenForInterrupt } from './interrupt.js'
@@ -14,7 +15,7 @@ export const workersOf = (environment: Environment, asked = environment.cpus): n
 export async function execute<T>(
   environment: Environment,
   { workers, quiet }: { readonly workers?: number; readonly quiet?: boolean },
-  work: (execution: Required<Omit<Execution, 'store' | 'versions'>>) => Promise<T>,
+  work: (execution: Required<Omit<Execution, 'store' | 'versions'>>, say: (text: string) => void) => Promise<T>,
 ): Promise<T> {
   const line = progressOn(environment, '')
   const { stop, release } = listenForInterrupt(environment, line.clear)
@@ -23,8 +24,12 @@ export async function execute<T>(
     onTurn()
     if (!quiet) line.say(describe)
   }
+  const say = (text: string): void => {
+    line.clear()
+    if (!quiet) environment.stderr.write(`${escapeControls(text)}\n`)
+  }
   try {
-    return await work({ workers: workersOf(environment, workers), stop, onTurn, onProgress })
+    return await work({ workers: workersOf(environment, workers), stop, onTurn, onProgress }, say)
   } finally {
     line.clear()
     release()

@@ -1,8 +1,8 @@
 import { availableParallelism, totalmem } from 'node:os'
+import { importModule, packageRoot } from '../../base/modules/index.js'
 import { version } from '../../results/index.js'
 import type { Environment } from './environment.js'
 import { realFiles } from './files.js'
-import { packageRoot } from './package-root.js'
 
 /** The real machine. */
 export function machine(): Environment {
@@ -29,7 +29,7 @@ export function machine(): Environment {
       return () => process.off('SIGINT', handler)
     },
     abort: code => process.exit(code),
-    module: url => import(url),
+    module: importModule,
     experiments: () => import('../../simulate/study/index.js'),
   }
 }

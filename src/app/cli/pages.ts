@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { packageRoot } from '../../base/modules/index.js'
 import {
   type Assets,
   calculationPage,
@@ -14,7 +15,6 @@ import type { ComparedFile } from '../../simulate/compare/index.js'
 import { systemOf } from '../library/system/index.js'
 import type { Environment } from './environment.js'
 import type { UnusableFile } from './load.js'
-import { packageRoot } from './package-root.js'
 
 /** The bundles that `npm run build` made of `app/studio`. */
 export async function assetsOf(withSimulator: boolean): Promise<Assets> {

@@ -4,11 +4,12 @@ import { audit, DETERMINISM } from './host/audit.js'
 import { guarded } from './host/guard.js'
 import { CONTRACT, type Violation } from './host/step.js'
 import { prepare } from './prepare.js'
+import { whyUnfelt } from './properties/exercise.js'
 import { execute, type Recipe } from './search/run.js'
 import { Search, type SearchOptions } from './search/search.js'
-import { type Case, type Finding, shrink } from './story/counterexample.js'
+import { type Case, type Finding, failingFile, shrink } from './story/counterexample.js'
 import type { Story } from './story/player.js'
-import { faultKinds, losesMessages, type Subject } from './subject.js'
+import { type FaultKind, faultKinds, losesMessages, type Subject } from './subject.js'
 import type { Resumption, Work } from './work.js'
 
 /** Searches runs with random faults. */
@@ -18,7 +19,10 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
   let end: Resumption['end'] = null
   while (!search.isOver && end === null) end = yield* advance(of, subject, search, search.runs === 0)
   const { runs, steps, visits, lastNew, overlaps, events } = search
-  const faults = Object.fromEntries([...subject.faults].map(kind => [kind, search.faults[faultKinds.indexOf(kind)]]))
+  const unfelt = (kind: FaultKind): string | null => whyUnfelt(kind, events, subject)
+  const faults = Object.fromEntries(
+    [...subject.faults].map(kind => [kind, unfelt(kind) === null ? search.faults[faultKinds.indexOf(kind)] : 0]),
+  )
   return {
     subject,
     explored: { runs, steps, states: visits.size, lastNew, faults },
@@ -31,6 +35,9 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
         subject.model === null &&
         `two members served at once in ${overlaps} of the runs; if that is a bug, check the property one-at-a-time`,
       ...[...subject.spared].map(([kind, reason]) => `no ${kind} was injected: ${reason}`),
+      ...[...subject.faults].map(
+        kind => of.faults !== undefined && unfelt(kind) !== null && `no ${kind} was injected: ${unfelt(kind)}`,
+      ),
     ],
   }
 }
@@ -63,26 +70,27 @@ const TRIES_OF_MODEL = 6
  * faults are tried, and the one that fails soonest is shortened too.
  */
 export function* findingOf(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
-  let best = yield* shrinkRun(of, subject, recipe)
+  let best = yield* shrinkRun(of, subject, recipe, true)
   const { length } = best.played.story.steps
   const [long, tries] = subject.model === null ? [LONG, 1] : [LONG_OF_MODEL, TRIES_OF_MODEL]
+  const similarRuns = SIMILAR / (subject.protocol.opaque ? 8 : 1)
   const failing: { readonly recipe: Recipe; readonly told: number }[] = []
-  for (let n = 1; n <= SIMILAR && length > long; n++) {
-    if ((yield { describe: () => `looking for a counterexample of fewer than ${length} steps` }).end === 'interrupt')
+  for (let n = 1; n <= similarRuns && length > long; n++) {
+    if ((yield { describe: () => `looking for a counterexample of fewer than ${length} steps` }).end !== null)
       return best
     const similar: Recipe = { ...recipe, streams: [recipe.streams[0], [0, -n]] }
     const { told, violation } = guarded(() => execute(subject, similar))
     if (violation !== null && violation.property !== CONTRACT) failing.push({ recipe: similar, told })
   }
   for (const soon of failing.sort((a, b) => a.told - b.told).slice(0, tries)) {
-    const other = yield* shrinkRun(of, subject, soon.recipe)
+    const other = yield* shrinkRun(of, subject, soon.recipe, false)
     if (other.played.story.steps.length < best.played.story.steps.length) best = other
   }
   return best
 }
 
 /** Repeats a failing run, and shortens it. A protocol that breaks the contract can break anything, so it is audited first. */
-function* shrinkRun(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
+function* shrinkRun(of: Case, subject: Subject, recipe: Recipe, isFirst: boolean): Work<Finding> {
   const audited = guarded(() => audit(subject, one => execute(one, recipe))).violation
   const { host, told, violation } = guarded(() => execute(subject, recipe))
   if (audited === null)
@@ -98,19 +106,37 @@ function* shrinkRun(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
     loses: losesMessages(subject),
     steps: host.steps.slice(0, told),
   }
-  return yield* shrinkStory(of, subject, story, violation)
+  return yield* shrinkStory(of, subject, story, violation, isFirst ? recipe.seed : null)
 }
 
-/** A time limit does not end this, because the story would then depend on the machine. */
-export function* shrinkStory(of: Case, subject: Subject, story: Story, violation: Violation): Work<Finding> {
+/**
+ * Seconds for shortening a run of adapted code, whose steps can take a thousand times as long as others. Those have no
+ * limit but `--time`, so that their stories do not depend on the machine.
+ */
+const SHORTENING = 15
+
+/** `seed` is that of the search, or null if an earlier run of it has been shortened. */
+export function* shrinkStory(
+  of: Case,
+  subject: Subject,
+  story: Story,
+  violation: Violation,
+  seed: string | null = of.scenario.seed,
+): Work<Finding> {
   const work = shrink({ ...of, also: violation.property }, subject, story, violation)
   let pause = work.next()
-  while (!pause.done) {
-    const steps = pause.value
+  for (let isFirst = true; !pause.done; isFirst = false) {
+    const finding = pause.value
+    const steps = finding.played.story.steps.length
+    const { opaque } = subject.protocol
     const { end } = yield {
       describe: () => `${violation.property} is broken; shortening the counterexample: ${steps} steps`,
+      ...(isFirst && seed !== null && { begins: true }),
+      ...(isFirst &&
+        seed !== null &&
+        opaque && { limit: SHORTENING, found: { violation, steps, file: () => failingFile(finding, seed) } }),
     }
-    pause = work.next(end === 'interrupt')
+    pause = work.next(end !== null)
   }
   return pause.value
 }

@@ -1,5 +1,6 @@
 import { workerData } from 'node:worker_threads'
 import { adoptProtocol, type OwnProtocol, readOwnProtocol } from '../../algorithms/protocols/index.js'
+import { importModule } from '../../base/modules/index.js'
 import { CheckError } from './check-error.js'
 import { watched, watchThisThread } from './host/guard.js'
 import { prepare, type Target } from './prepare.js'
@@ -23,7 +24,9 @@ if (boards.length > 0) watchThisThread(boards[workerId - 1])
 /** The main thread has accepted these modules. */
 async function loadModules(): Promise<void> {
   for (const source of modules) {
-    const exported = await watched(`${source.file}: loading the module in a worker thread`, () => import(source.url))
+    const exported = await watched(`${source.file}: loading the module in a worker thread`, () =>
+      importModule(source.url),
+    )
     adoptProtocol(readOwnProtocol(exported, source) as OwnProtocol)
   }
 }

@@ -52,7 +52,9 @@ function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): S
   }
   const pace = Math.ceil(host.steps.length * Math.min(1, subject.patience / (host.now + 1)))
   const term = Math.max(...host.members.map(({ status }) => status?.term ?? 0))
-  const waits = host.members.flatMap(({ timers }) => timers.map(({ law }) => quantile(law, 0.5)))
+  const waits = host.members.flatMap(({ timers }) =>
+    timers.filter(({ name }) => !subject.protocol.runtimeTimers?.includes(name)).map(({ law }) => quantile(law, 0.5)),
+  )
   return { liveness, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
 }
 

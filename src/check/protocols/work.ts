@@ -1,3 +1,5 @@
+import { seconds } from './host/guard.js'
+import type { Violation } from './host/step.js'
 import type { Target } from './prepare.js'
 import { type Outcome, outcomesOf, type Recipe } from './search/run.js'
 import type { Subject } from './subject.js'
@@ -9,12 +11,23 @@ export interface Batch {
   readonly chunks: readonly (readonly Recipe[])[]
 }
 
+export interface Found {
+  readonly violation: Violation
+  readonly steps: number
+  /** The text of its story. */
+  file(): string
+}
+
 /** A point at which a check gives control to its caller. */
 export interface Pause {
   /** The progress in words, given the seconds since this search began. */
   describe(seconds: number): string
-  /** True at the first pause of a search. Its time limit counts from here. */
+  /** True at the first pause of a search, and of the shortening of its failure. The time limit counts from here. */
   readonly begins?: boolean
+  /** With `begins`: seconds, if the caller allows more. */
+  readonly limit?: number
+  /** A failure whose shortening may take long. */
+  readonly found?: Found
   readonly batch?: Batch
 }
 
@@ -33,12 +46,14 @@ export const hasFailure = (outcomes: readonly Outcome[]): boolean =>
 /** Does the work on this thread. */
 export function finish<T>(work: Work<T>): T {
   let pause = work.next()
+  let deadline = Infinity
   while (!pause.done) {
-    const { batch } = pause.value
+    const { batch, begins, limit = Infinity } = pause.value
+    if (begins) deadline = seconds() + limit
     const outcomes: Outcome[][] = []
     for (const chunk of batch?.chunks ?? [])
       if (!outcomes.some(hasFailure)) outcomes.push(outcomesOf(batch!.subject, chunk))
-    pause = work.next({ outcomes, end: null })
+    pause = work.next({ outcomes, end: seconds() < deadline ? null : 'time' })
   }
   return pause.value
 }

@@ -4,7 +4,7 @@ import { CheckError } from './check-error.js'
 import { watchWorkers } from './host/guard.js'
 import { type Outcome, outcomesOf } from './search/run.js'
 import type { Task, WorkerData } from './search-worker.js'
-import { type Batch, hasFailure, type Resumption, type Work } from './work.js'
+import { type Batch, type Found, hasFailure, type Resumption, type Work } from './work.js'
 
 export interface SearchPoolOptions {
   readonly workers: number
@@ -27,17 +27,19 @@ export class SearchPool {
   #isReady = false
   #batches = 0
   #began = 0
+  #limit = Infinity
 
   constructor(options: SearchPoolOptions) {
     this.#options = options
   }
 
-  async finish<T>(work: Work<T>): Promise<T> {
+  async finish<T>(work: Work<T>, onFound?: (found: Found) => Promise<void>): Promise<T> {
     const { now, onProgress } = this.#options
     let pause = work.next()
     while (!pause.done) {
-      const { batch, begins, describe } = pause.value
-      if (begins) this.#began = now()
+      const { batch, begins, limit = Infinity, found, describe } = pause.value
+      if (begins) [this.#began, this.#limit] = [now(), limit]
+      if (found) await onFound?.(found)
       onProgress(() => describe(now() - this.#began))
       await turn()
       const outcomes = batch === undefined ? [] : await this.#run(batch)
@@ -53,7 +55,7 @@ export class SearchPool {
 
   #end(): Resumption['end'] {
     const { stop, now, time = Infinity } = this.#options
-    return stop.requested ? 'interrupt' : now() - this.#began >= time ? 'time' : null
+    return stop.requested ? 'interrupt' : now() - this.#began >= Math.min(time, this.#limit) ? 'time' : null
   }
 
   async #run({ target, subject, chunks }: Batch): Promise<Outcome[][]> {

@@ -30,7 +30,9 @@ kubernetes: { deployments: { web: { on: worker, replicas: 1, autoscaler: { max-r
 services: { shop: { on: web } }
 workload: { users: { to: shop, arrivals: 9/s, service: 100ms, timeout: 10s } }
 `
-  expect(await output(yaml)).toMatch(/autoscaler +shop scales up once and down 0 times a trial, between 1 and\s+2 pods/)
+  expect(await output(yaml)).toMatch(
+    /autoscaler +shop scales up once and down 0 times a trial, between 1 and\s+2\s+pods/,
+  )
 })
 
 it.each(['run', 'solve'])('%s advises in the metric of the target', async command => {

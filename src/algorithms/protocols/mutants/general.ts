@@ -1,5 +1,5 @@
-import type { Traits } from '../contract.js'
 import type { AnyProtocol } from '../protocol-for.js'
+import type { Traits } from '../traits.js'
 import { syncingEarly } from './early-sync.js'
 import { type Mutant, mutate, type Needs } from './mutant.js'
 import { ignoringSessions, notRestoring, readingLocally, writing } from './wrappers.js'

@@ -1,6 +1,7 @@
 import { apart, majority, type Quorum, withWitnesses } from '../../quorum/index.js'
-import type { PhaseQuorums, Status } from '../contract.js'
+import type { Status } from '../contract.js'
 import type { ChosenQuorums } from '../settings.js'
+import type { PhaseQuorums } from '../traits.js'
 
 /**
  * The quorums of the two phases. Agreement needs one property: every quorum of phase 1 shares a member with every

@@ -1,6 +1,6 @@
-import type { Traits } from '../contract.js'
 import type { Mutant } from '../mutants/mutant.js'
 import type { AnyProtocol } from '../protocol-for.js'
+import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import type { LeaderlessConfig, PrimaryConfig } from './config.js'
 import { type Gaps, gapsWithoutPrimary, gapsWithPrimary } from './guarantees.js'

@@ -1,7 +1,7 @@
 import { constant } from '../../../base/laws/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
-import type { Traits } from '../contract.js'
 import type { Owner } from '../failover.js'
+import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import { hasWeight, quorumOf, type ZabConfig } from './config.js'
 import { brokenInvariant } from './invariants.js'

@@ -20,6 +20,7 @@ import {
 } from '../../../check/protocols/index.js'
 import { type CheckResult, exitCode, worst } from '../../../results/index.js'
 import { type CheckOutcome, renderChecks } from '../../../results/report/check/index.js'
+import { counted } from '../../../results/report/index.js'
 import { checksReplication } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { execute } from '../executing.js'
@@ -67,7 +68,7 @@ export async function checkScenarios(
   const results: CheckOutcome[] = []
   const refused: UnusableFile[] = [...files.refused]
   const errors: (() => void)[] = []
-  const interrupted = await execute(environment, options, async execution => {
+  const interrupted = await execute(environment, options, async (execution, say) => {
     const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
     try {
       for (const loaded of files.scenarios) {
@@ -76,7 +77,9 @@ export async function checkScenarios(
           refused.push({ file: loaded.file, why: error.message })
           errors.push(() => showError(environment, loaded, error, options))
         }
-        await checkFile(loaded, { environment, pool, options, results, refuse, stop: execution.stop }).catch(refuse)
+        await checkFile(loaded, { environment, pool, options, results, refuse, stop: execution.stop, say }).catch(
+          refuse,
+        )
       }
     } finally {
       await pool.close()
@@ -106,6 +109,7 @@ interface Session {
   readonly results: CheckOutcome[]
   readonly stop: { readonly requested: boolean }
   refuse(error: unknown): void
+  say(text: string): void
 }
 
 async function checkFile(loaded: RunnableFile, session: Session): Promise<void> {
@@ -145,13 +149,23 @@ async function checkFile(loaded: RunnableFile, session: Session): Promise<void> 
 async function checkCase(
   of: Case,
   file: string,
-  { environment, pool, options, results, stop }: Session,
+  { environment, pool, options, results, stop, say }: Session,
 ): Promise<CheckResult> {
-  const result = await pool.finish(check(of, { ...options, file }))
   const isFirst = results.every(one => !('replay' in one))
+  let saved: string | null = null
+  /** The shortened story replaces the one that was saved at once. */
+  const save = (text: string): Promise<string | null> =>
+    saveStory(environment, file, text, saved ?? options.story, saved !== null || isFirst)
+  const result = await pool.finish(check(of, { ...options, file }), async ({ violation, steps, file: text }) => {
+    if (of.scenario.schedule !== undefined) return
+    saved = await save(text())
+    const where = saved === null ? '' : `, saved as ${saved}`
+    say(`${violation.property} is broken: ${violation.message}`)
+    say(`The run has ${counted(steps, 'step')}${where}. Shortening it; Ctrl-C stops that.`)
+  })
   if (result.strategy === 'replay') {
     const isNew = result.counterexample !== null && result.explored.runs > 1
-    const story = isNew ? await saveStory(environment, result, options.story, isFirst) : null
+    const story = isNew ? await save(result.counterexample!.scenario) : null
     return story === null ? result : { ...result, replay: replayCommand(story, of, options.modules) }
   }
   const reproduce = searchCommand(
@@ -165,7 +179,7 @@ async function checkCase(
     const risks = result.risks?.map(risk => ({ ...risk, command: propertyCommand(file, of, risk.property) }))
     return { ...result, ...(risks && { risks }), reproduce }
   }
-  const story = await saveStory(environment, result, options.story, isFirst)
+  const story = await save(result.counterexample.scenario)
   const isPriced =
     options.cost &&
     !options.quiet &&

@@ -1,6 +1,5 @@
 import { basename } from 'node:path'
 import { type Case, CheckError, impossibleSteps } from '../../../check/protocols/index.js'
-import type { CheckResult } from '../../../results/index.js'
 import { loadScenario, mostBytes } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { fileError } from '../failure.js'
@@ -11,11 +10,11 @@ import { fileError } from '../failure.js'
  */
 export async function saveStory(
   environment: Environment,
-  { file, counterexample }: CheckResult,
+  file: string,
+  text: string,
   named: string | undefined,
   isFirst: boolean,
 ): Promise<string | null> {
-  const text = counterexample!.scenario
   const stem = (named ?? (file === '-' ? 'scenario' : basename(file))).replace(
     /(\.story)?\.(ya?ml|json|[cm]?[jt]s)$/i,
     '',

@@ -1,4 +1,5 @@
 import type { Effects, FaultBudget, Input, Protocol, Status, Stored } from '../../../algorithms/protocols/index.js'
+import { distance } from '../../../base/diagnostics/index.js'
 
 /** What both adapters need to know about foreign code. */
 export interface Binding<C, M> {
@@ -37,10 +38,9 @@ const STARTING: Status = {
 }
 
 export function adapt<C, M>(
-  binding: Binding<C, M>,
+  binding: Omit<Binding<C, M>, 'describe'>,
   init: (config: C, self: number, stored: Stored) => Running<M>,
-): AdaptedProtocol<C, M> {
-  requireFunctions(binding, 'the binding', ['describe'])
+): Omit<AdaptedProtocol<C, M>, 'describe'> {
   return {
     name: binding.name,
     opaque: true,
@@ -55,7 +55,6 @@ export function adapt<C, M>(
     advance() {
       throw new Error('adapted code cannot skip quiet time; run it with `--fidelity full`')
     },
-    describe: message => binding.describe(message),
     ...(binding.budget && { budget: binding.budget.bind(binding) }),
     ...(binding.leaders && { leaders: binding.leaders }),
     ...(!binding.answersAlone && { aloneUntil: () => 0 }),
@@ -65,6 +64,25 @@ export function adapt<C, M>(
 /** The value after a trip through JSON, as a network or a disk would return it. */
 export function copyOf<T>(value: T): T {
   return JSON.parse(JSON.stringify(value) ?? 'null')
+}
+
+const COMMON_FIELDS = ['name', 'describe', 'budget', 'leaders', 'answersAlone']
+
+/** The exports of a module, which would check nothing in a binding. */
+const EXPORTS = ['invariants', 'eventually', 'traits', 'settings', 'workload']
+
+/** The fields of a binding decide what is checked, so none is ignored. */
+export function requireFields(binding: object, own: readonly string[]): void {
+  const known = [...COMMON_FIELDS, ...own]
+  const unknown = Object.keys(binding ?? {}).find(name => !known.includes(name))
+  if (unknown === undefined) return
+  const near = known.find(name => distance(name.toLowerCase(), unknown.toLowerCase()) <= 2)
+  const advice = EXPORTS.includes(unknown)
+    ? 'export it from the module'
+    : near === undefined
+      ? `its fields are ${known.join(', ')}`
+      : `did you mean \`${near}\`?`
+  throw new TypeError(`the binding has no field \`${unknown}\`; ${advice}`)
 }
 
 export function requireFunctions(object: unknown, what: string, names: readonly string[]): void {

@@ -1,26 +1,29 @@
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Effects, Input, Plain, Reply, Stored, Write } from '../../../algorithms/protocols/index.js'
-import { SeedTree, type Stream } from '../../../base/random/index.js'
-import { unsupported } from '../../../check/protocols/index.js'
+import type { Effects, Plain, Reply, Stored, Write } from '../../../algorithms/protocols/index.js'
+import type { Kernel } from '../simulated-node/system.js'
 import {
   type AdaptedProtocol,
   adapt,
   type Binding,
-  copyOf,
-  drawBelow,
   type MemberStatus,
-  type Running,
+  requireFields,
   requireFunctions,
 } from './binding.js'
+import { CallbackProcess, type Program, SOCKET_TIMER } from './callback-process.js'
+import { decode, MAIN_REALM } from './encoding.js'
 import { EventLoop, type LoopOwner } from './event-loop.js'
 import { type Evaluated, Modules } from './modules.js'
-import { type TimerFacts, Timers } from './timers.js'
+import { describePacket, isPacket } from './packets.js'
+import type { TimerFacts } from './timers.js'
 
 /** The network, disk and state machine of one process. It stays valid until the process crashes. */
 export interface CallbackHost<C, M>
   extends Pick<Effects<M>, 'send' | 'apply' | 'read' | 'capture' | 'restore' | 'note'> {
   readonly config: C
   readonly self: number
+  /** The host names of all members, for sockets: `member-0`, `member-1` and so on. */
+  readonly names: readonly string[]
   /** The disk at the start. */
   readonly stored: Stored
   /** Resolves when the writes are synced. */
@@ -30,9 +33,10 @@ export interface CallbackHost<C, M>
 
 /** What `start` of the entry file returns. All functions except `status` may be asynchronous. */
 export interface CallbackMember<M> {
-  receive(message: M, from: number): void
-  /** Called at the end of every step. */
-  status(): MemberStatus
+  /** Takes what another member gave to `host.send`. */
+  receive?(message: M, from: number): void
+  /** Called at the end of every step. It may be left out with `leaders: 'several'`. */
+  status?(): MemberStatus
   request?(command: Plain, request: number): void
   read?(query: Plain, request: number): void
   operate?(operation: Plain, request: number): void
@@ -40,10 +44,12 @@ export interface CallbackMember<M> {
   rejected?(reason: unknown): void
 }
 
-export interface CallbackBinding<C, M> extends Binding<C, M> {
-  /** A CommonJS file that exports `start(host)`. It runs under the virtual clock, with all that it requires. */
+export interface CallbackBinding<C, M>
+  extends Omit<Binding<C, M>, 'describe'>,
+    Partial<Pick<Binding<C, M>, 'describe'>> {
+  /** A file of JavaScript or TypeScript that exports `start(host)`. It runs in the simulation, with all that it imports. */
   readonly entry: URL
-  /** Substitutes by the name given to `require`: the URL of a file to load, or the exports themselves. */
+  /** Substitutes by the name that is imported: the URL of a file to load, or the exports themselves. */
   readonly replace?: Readonly<Record<string, unknown>>
   /** True if no module keeps state outside the objects of a member. Modules are then evaluated only once. */
   readonly shareModules?: boolean
@@ -51,19 +57,13 @@ export interface CallbackBinding<C, M> extends Binding<C, M> {
   timer?(config: C, delay: number, callback: string): TimerFacts | undefined
 }
 
-interface Program<C, M> {
-  readonly binding: CallbackBinding<C, M>
-  readonly loop: EventLoop
-  load(): { start(host: CallbackHost<C, M>): CallbackMember<M> }
-}
-
-type Place<C> = Pick<CallbackHost<C, unknown>, 'config' | 'self' | 'stored'>
-
-/** Turns code with timers, callbacks and promises into a protocol. */
+/** Turns code with timers, promises, sockets and files into a protocol. */
 export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedProtocol<C, M> {
+  requireFields(binding, ['entry', 'replace', 'shareModules', 'timer'])
   if (!(binding?.entry instanceof URL)) {
-    throw new TypeError("`entry` must be a URL, such as new URL('member.cjs', import.meta.url)")
+    throw new TypeError("`entry` must be a URL, such as new URL('member.ts', import.meta.url)")
   }
+  if (binding.describe !== undefined) requireFunctions(binding, 'the binding', ['describe'])
   const loop = new EventLoop()
   const modules = new Modules(loop, binding.replace ?? {})
   const file = fileURLToPath(binding.entry)
@@ -75,124 +75,28 @@ export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedP
   }
   // Shared modules belong to no process. Otherwise the first run would differ from its replay.
   if (binding.shareModules) loop.turn(LOADING, load)
-  return adapt(
-    binding,
-    (config, self, stored) => new CallbackProcess({ binding, loop, load }, { config, self, stored }),
-  )
+  const program = { binding, loop, load, folders: ['/app', '/tmp', ...foldersAbove(file)] }
+  const describe = (message: M): string => {
+    if (isPacket(message)) return describePacket(message)
+    return binding.describe ? binding.describe(decode(message, MAIN_REALM)) : JSON.stringify(message).slice(0, 60)
+  }
+  const init = (config: C, self: number, stored: Stored) => new CallbackProcess(program, config, self, stored)
+  return { ...adapt(binding, init), describe, runtimeTimers: [SOCKET_TIMER] }
 }
 
+/** Programs keep their data beside their code, so these folders exist, though empty. */
+const foldersAbove = (path: string): string[] =>
+  dirname(path) === path ? [] : [dirname(path), ...foldersAbove(dirname(path))]
+
 function refuseWhileLoading(): never {
-  throw new Error('a module uses a timer or a random number while it loads; remove `shareModules`')
+  throw new Error('a module uses a timer, a socket, a file or a random number while it loads; remove `shareModules`')
 }
 
 const LOADING: LoopOwner = {
-  timers: new Timers(refuseWhileLoading, refuseWhileLoading),
-  now: () => 0,
-  random: refuseWhileLoading,
+  kernel: new Proxy({} as Kernel, {
+    get: (_, name) => (name === 'now' || name === 'date' ? () => 0 : refuseWhileLoading()),
+  }),
   rejected(reason) {
     throw reason
   },
-}
-
-const SEEDS = 1_000_000
-
-class CallbackProcess<C, M> implements Running<M>, LoopOwner {
-  readonly timers: Timers
-  readonly #program: Program<C, M>
-  readonly #place: Place<C>
-  readonly #syncing = new Map<number, () => void>()
-  member!: CallbackMember<M>
-  #out!: Effects<M>
-  #status: MemberStatus | null = null
-  #stream: Stream | null = null
-  #token = 0
-
-  constructor(program: Program<C, M>, place: Place<C>) {
-    this.#program = program
-    this.#place = place
-    this.timers = new Timers(
-      () => this.#out,
-      (delay, name) => program.binding.timer?.(place.config, delay, name),
-    )
-  }
-
-  status(): MemberStatus | null {
-    return this.#status
-  }
-
-  step(input: Input<M>, out: Effects<M>): void {
-    const { loop } = this.#program
-    this.#out = out
-    // The status of a lease depends on the clock, which can be read only during a step.
-    loop.turn(
-      this,
-      () => this.#take(input),
-      () => {
-        this.#status = this.member.status()
-      },
-    )
-  }
-
-  now(): number {
-    return this.#out.clock() / 1000
-  }
-
-  /** A story records every draw, and one UUID takes thirty numbers. So the host draws only a seed. */
-  random(): number {
-    this.#stream ??= new SeedTree(String(drawBelow(this.#out, 'seed', SEEDS))).stream(String(this.#place.self))
-    return this.#stream.unit()
-  }
-
-  rejected(reason: unknown): void {
-    if (!this.member.rejected) throw reason
-    this.member.rejected(reason)
-  }
-
-  #take(input: Input<M>): void {
-    if (input.kind === 'start') {
-      this.member = this.#program.load().start(this.#host())
-      requireFunctions(this.member, 'the result of `start`', ['receive', 'status'])
-    } else if (input.kind === 'message') this.member.receive(this.#inward(input.message), input.from)
-    else if (input.kind === 'timer') this.timers.fire(input.name)
-    else if (input.kind === 'stored') this.#synced(input.token)
-    else if (input.kind === 'request') this.#ask('request', input.command, input.id)
-    else if (input.kind === 'read') this.#ask('read', input.query, input.id)
-    else if (input.kind === 'operate') this.#ask('operate', input.operation, input.id)
-  }
-
-  #synced(last: number): void {
-    for (const [token, resolve] of this.#syncing) {
-      if (token > last) return
-      this.#syncing.delete(token)
-      resolve()
-    }
-  }
-
-  #ask(kind: 'request' | 'read' | 'operate', content: Plain, id: number): void {
-    if (this.member[kind]) this.member[kind](this.#inward(content), id)
-    else this.#out.reply(id, unsupported(kind))
-  }
-
-  /** A copy that belongs to the context, so that `instanceof Array` holds there. */
-  #inward<T>(value: T): T {
-    return this.#program.loop.inside.parse(JSON.stringify(value) ?? 'null') as T
-  }
-
-  #host(): CallbackHost<C, M> {
-    return {
-      ...this.#inward(this.#place),
-      send: (to, message) => this.#out.send(to, copyOf(message)),
-      persist: writes => {
-        const token = ++this.#token
-        this.#out.persist(token, copyOf(writes))
-        return this.#program.loop.inside.promise(resolve => this.#syncing.set(token, resolve))
-      },
-      apply: (index, command) => this.#inward(this.#out.apply(index, copyOf(command))),
-      read: query => this.#inward(this.#out.read(copyOf(query))),
-      capture: () => this.#inward(this.#out.capture()),
-      restore: (index, captured) => this.#out.restore(index, copyOf(captured)),
-      reply: (request, reply) => this.#out.reply(request, copyOf(reply)),
-      note: (what, value) => this.#out.note(what, copyOf(value)),
-    }
-  }
 }

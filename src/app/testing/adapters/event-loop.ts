@@ -1,17 +1,25 @@
-import { Buffer } from 'node:buffer'
-import { type Context, createContext, runInContext, Script } from 'node:vm'
-import { BIND, type ContextValues, type GlobalHooks, INSTALL } from './globals.js'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { type Context, compileFunction, createContext, runInContext, Script } from 'node:vm'
+import { packageRoot } from '../../../base/modules/index.js'
+import type { Inside } from '../simulated-node/main.js'
+import type { Kernel, Loop } from '../simulated-node/system.js'
 import { PromiseWatch } from './promise-watch.js'
-import type { Timers } from './timers.js'
 
 /** The process on whose behalf the loop turns. */
-export interface LoopOwner extends Pick<GlobalHooks, 'now' | 'random'> {
-  readonly timers: Timers
+export interface LoopOwner {
+  readonly kernel: Kernel
   /** A promise was rejected and has no handler at the end of the turn. */
   rejected(reason: unknown): void
 }
 
 const MOST_CALLBACKS = 20_000
+
+const real = createRequire(import.meta.url)
+
+/** Node intercepts every read of a context's global object, which is slow. Lexical bindings are read directly. */
+const BIND = 'let { Array, Date, Error, JSON, Map, Math, Number, Object, Promise, Set, String, Symbol } = globalThis'
 
 /**
  * A `node:vm` context with its own promise queue, so that a turn runs all consequences of a callback synchronously.
@@ -19,7 +27,7 @@ const MOST_CALLBACKS = 20_000
  */
 export class EventLoop {
   readonly context: Context = createContext({}, { microtaskMode: 'afterEvaluate' })
-  readonly inside: ContextValues
+  readonly inside: Inside
   /** Node empties the promise queue of the context after every script. */
   readonly #emptyScript = new Script('')
   readonly #ticks: (() => void)[] = []
@@ -28,30 +36,53 @@ export class EventLoop {
   readonly #rejected: { readonly promise: object; readonly reason: unknown }[] = []
   #owner: LoopOwner | null = null
   #callbacks = 0
+  #failure: { readonly error: unknown } | null = null
 
   constructor() {
-    const ambient: GlobalHooks = {
-      now: () => this.#current().now(),
-      random: () => this.#current().random(),
-      setTimer: (...given) => this.#current().timers.set(...given),
-      clearTimer: handle => this.#current().timers.clear(handle),
+    const loop: Loop = {
+      kernel: () => this.#current().kernel,
       setImmediate: run => {
-        const handle = { ref: () => handle, unref: () => handle }
+        const handle = { ref: () => handle, unref: () => handle, hasRef: () => true }
         this.#immediates.set(handle, run)
         return handle
       },
       clearImmediate: handle => void this.#immediates.delete(handle),
       trackPromise: promise => this.#promises.trackPromise(promise),
       nextTick: run => void this.#ticks.push(run),
+      fail: error => this.fail(error),
+      async: this.#promises,
+      globals: globalThis,
+      real: name => real(name.startsWith('node:') ? name : `node:${name}`),
     }
-    this.inside = runInContext(INSTALL, this.context)(ambient, {
-      Buffer,
-      TextDecoder,
-      TextEncoder,
-      URL,
-      structuredClone,
-    })
     runInContext(BIND, this.context)
+    const filename = join(packageRoot(), 'dist/chunks/simulated-node.cjs')
+    const exported: { inside?: Inside } = {}
+    const options = { filename, parsingContext: this.context }
+    compileFunction(readFileSync(filename, 'utf8'), ['exports', 'require', 'eventLoop'], options)(
+      exported,
+      loop.real,
+      loop,
+    )
+    this.inside = exported.inside!
+    runInContext('Date = globalThis.Date', this.context)
+  }
+
+  /** The turn will throw this, whatever the program catches. */
+  fail(error: unknown): void {
+    this.#failure ??= { error }
+  }
+
+  /** Runs promise jobs. Returns whether that fulfils the promise, and throws if it rejects it. */
+  finish(promise: object): boolean {
+    let outcome = null as { readonly error?: unknown } | null
+    this.inside.settled(
+      promise,
+      () => (outcome = {}),
+      error => (outcome = { error }),
+    )
+    this.#runJobs()
+    if (outcome !== null && 'error' in outcome) throw outcome.error
+    return outcome !== null
   }
 
   /** Runs `act`, then ticks, promise jobs and immediates in Node's order, until none is left. `observe` runs last. */
@@ -63,15 +94,17 @@ export class EventLoop {
     try {
       this.#settle(act, reason => owner.rejected(reason))
       observe?.()
+      if (this.#failure !== null) throw this.#failure.error
       if (this.#promises.escaped) {
         throw new Error(
-          'a promise was made outside the virtual event loop, for example by `util.promisify`, `events.once` or a ' +
-            'value in `replace`; make it in a file that the adapter loads',
+          'a promise was made outside the virtual event loop, for example by a value in `replace`; make it in a file ' +
+            'that the adapter loads',
         )
       }
     } catch (error) {
+      const first = this.#failure?.error ?? error
       this.#abandon()
-      throw ownError(error)
+      throw ownError(first)
     } finally {
       this.#reset()
     }
@@ -115,7 +148,7 @@ export class EventLoop {
     promises.probe(promise => {
       if (!promises.isUnhandled(promise)) return
       probed = true
-      this.inside.onRejection(promise, reason => this.#rejected.push({ promise, reason }))
+      this.inside.settled(promise, undefined, reason => this.#rejected.push({ promise, reason }))
     })
     if (probed) this.#runJobs()
     return this.#rejected.splice(0).flatMap(({ promise, reason }) => (promises.isUnhandled(promise) ? [reason] : []))
@@ -124,7 +157,7 @@ export class EventLoop {
   /** Jobs that stay queued would run in the turn of another process. */
   #abandon(): void {
     this.#runJobs()
-    this.#promises.probe(promise => this.inside.onRejection(promise, () => {}))
+    this.#promises.probe(promise => this.inside.settled(promise, undefined, () => {}))
     this.#runJobs()
     this.#reset()
   }
@@ -133,7 +166,7 @@ export class EventLoop {
     this.#promises.stop()
     this.#ticks.length = this.#rejected.length = this.#callbacks = 0
     this.#immediates.clear()
-    this.#owner = null
+    this.#owner = this.#failure = null
   }
 
   #current(): LoopOwner {

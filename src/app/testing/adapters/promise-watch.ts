@@ -4,6 +4,7 @@ interface Facts {
   /** Kept only for the promises that `await` makes for its own use. */
   parent: Facts | undefined
   handlers: number
+  readonly frame: PromiseWatch['frame']
 }
 
 const FACTS = Symbol('facts')
@@ -18,13 +19,30 @@ type Watched = object & { [FACTS]?: Facts }
 export class PromiseWatch {
   /** True if a promise of the main context was made since `start`. Its jobs would run after the step. */
   escaped = false
+  /** The stores of `AsyncLocalStorage`. Following them through promises takes time, and waits for their first use. */
+  frame: ReadonlyMap<object, unknown> | undefined
+  #follows = false
   #fresh: Watched[] = []
   #probing = false
   #stop: (() => void) | null = null
 
   start(): void {
     this.escaped = false
-    this.#stop = promiseHooks.onInit(this.#made) as () => void
+    this.frame = undefined
+    this.#listen()
+  }
+
+  #listen(): void {
+    const before = (promise: Watched): void => void (this.frame = promise[FACTS]?.frame)
+    const after = (): void => void (this.frame = undefined)
+    this.#stop = promiseHooks.createHook({ init: this.#made, ...(this.#follows && { before, after }) }) as () => void
+  }
+
+  followPromises(): void {
+    if (this.#follows) return
+    this.#follows = true
+    this.stop()
+    this.#listen()
   }
 
   stop(): void {
@@ -54,7 +72,7 @@ export class PromiseWatch {
     // A time limit within `start` can leave the hook installed twice.
     if (this.#stop === null || this.#probing || promise[FACTS]) return
     const parent = from?.[FACTS]
-    promise[FACTS] = { parent, handlers: 0 }
+    promise[FACTS] = { parent, handlers: 0, frame: this.frame }
     if (promise instanceof Promise) this.escaped = true
     else this.#fresh.push(promise)
     if (!parent) return

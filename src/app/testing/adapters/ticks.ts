@@ -8,6 +8,7 @@ import {
   drawBelow,
   type MemberStatus,
   type Running,
+  requireFields,
   requireFunctions,
 } from './binding.js'
 
@@ -58,8 +59,11 @@ export interface TickBinding<C, M> extends Binding<C, M> {
 
 /** Turns a core in the style of etcd's `RawNode` (tick, step, ready, advance) into a protocol. */
 export function tickProtocol<C, M>(binding: TickBinding<C, M>): AdaptedProtocol<C, M> {
-  requireFunctions(binding, 'the binding', ['period', 'start'])
-  return adapt(binding, (config, self, stored) => new ReadyLoop(binding, { config, self, stored: copyOf(stored) }))
+  requireFields(binding, ['period', 'start'])
+  requireFunctions(binding, 'the binding', ['period', 'start', 'describe'])
+  const init = (config: C, self: number, stored: Stored) =>
+    new ReadyLoop(binding, { config, self, stored: copyOf(stored) })
+  return { ...adapt(binding, init), describe: message => binding.describe(message) }
 }
 
 const MOST_BATCHES = 10_000

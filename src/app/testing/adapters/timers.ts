@@ -7,6 +7,8 @@ export type Callback = (...values: unknown[]) => void
 export interface Timeout {
   ref(): Timeout
   unref(): Timeout
+  hasRef(): boolean
+  close(): void
   refresh(): Timeout
   [Symbol.toPrimitive](): number
 }
@@ -42,16 +44,17 @@ export class Timers {
     this.#factsOf = factsOf
   }
 
-  set(repeats: boolean, callback: Callback, asked: unknown, values: readonly unknown[]): Timeout {
-    if (typeof callback !== 'function') throw new TypeError('the callback of a timer must be a function')
+  set(repeats: boolean, callback: Callback, asked: unknown, values: readonly unknown[], called = ''): Timeout {
     // Node treats every delay outside this range as 1 ms.
     const delay = Number(asked) >= 1 && Number(asked) <= LONGEST_DELAY ? Math.trunc(Number(asked)) : 1
-    const { name, law } = this.#factsOf(delay, callback.name) ?? {}
-    const stem = name || callback.name || (repeats ? 'interval' : 'timeout')
+    const { name, law } = this.#factsOf(delay, called) ?? {}
+    const stem = name || called || (repeats ? 'interval' : 'timeout')
     const timer: Timer = { id: ++this.#count, repeats, run: () => callback.call(handle, ...values), cleared: false }
     const handle: Timeout = {
       ref: () => handle,
       unref: () => handle,
+      hasRef: () => true,
+      close: () => this.clear(handle),
       refresh: () => {
         if (!timer.cleared) this.#arm(timer, this.#nameOfPending(timer.id) ?? this.#freeName(stem), delay * 1000, law)
         return handle

@@ -1,5 +1,8 @@
+import { dirname, join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import type { Status, Write } from '../../../algorithms/protocols/index.js'
 import { type Law, mean } from '../../../base/laws/index.js'
+import { packageRoot } from '../../../base/modules/index.js'
 import { CheckError } from '../check-error.js'
 
 /** A value of a protocol in a message to its author. */
@@ -69,11 +72,23 @@ function wrongField(status: Status | undefined, members: number): readonly [keyo
   return Number.isFinite(status.commitIndex) ? null : ['commitIndex', 'a number']
 }
 
-/** What was thrown, with its place if that is in the user's module. */
+/** What was thrown, with its place if that is in the user's code. */
 export function thrown(error: unknown, module: { readonly file: string; readonly url: string } | null): string {
   // An error from another realm is not an instance of this realm's `Error`.
   const { name, message, stack = '' } = (error ?? {}) as Partial<Error>
   if (typeof message !== 'string') return shown(error)
-  const place = module === null || module.url === '' ? null : /^\d+:\d+/.exec(stack.split(`${module.url}:`, 2)[1] ?? '')
-  return `${name}: ${message.slice(0, 300)}${place === null ? '' : ` (${module!.file}:${place[0]})`}`
+  const place = module === null ? null : placeIn(String(stack), module)
+  return `${name}: ${message.slice(0, 300)}${place === null ? '' : ` (${place})`}`
+}
+
+/** The innermost call in the user's own files, or else in the user's packages. */
+function placeIn(stack: string, { file, url }: { readonly file: string; readonly url: string }): string | null {
+  const own = packageRoot()
+  const calls = [...stack.matchAll(/^\s+at (?:.*? \()?((?:file:|\/|[A-Z]:\\).*?):(\d+:\d+)\)?$/gm)]
+    .map(([, path, line]) => ({ path: path.startsWith('file:') ? fileURLToPath(path) : path, line }))
+    .filter(({ path }) => !/^(dist|src|\.cache)[\\/]/.test(relative(own, path)))
+  const call = calls.find(({ path }) => !path.includes('node_modules')) ?? calls[0]
+  if (call === undefined) return null
+  const path = url === '' ? call.path : join(dirname(file), relative(dirname(fileURLToPath(url)), call.path))
+  return `${url !== '' && call.path === fileURLToPath(url) ? file : path}:${call.line}`
 }

@@ -22,7 +22,9 @@ export interface EffectsHost {
   hold(member: number, output: HeldOutput): boolean
   observe(observation: Observation): void
   draw(law: Law): number
-  readsClock(wall: boolean): void
+  /** `input`: the wall clock, whose reading follows as an input. */
+  readsClock(which: 'monotonic' | 'wall' | 'input'): void
+  readonly scheduler: { noted?(what: string, value: Plain): void }
 }
 
 /** The effects of member `m`. They are closures, so that a protocol that wraps another one can spread them. */
@@ -113,16 +115,21 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> {
     reply(id, reply) {
       if (!host.hold(m, { id, reply })) host.observe({ kind: 'replied', member: m, id, reply })
     },
-    note() {},
+    note: (what, value) => host.scheduler.noted?.(what, value),
     draw(_purpose, law) {
       requireLaw('draw', law)
       return host.draw(law)
     },
-    readClock: () => host.readsClock(true),
+    readClock: () => host.readsClock('input'),
     clock() {
-      host.readsClock(false)
+      host.readsClock('monotonic')
       return host.now * member.rate
     },
+    wallClock() {
+      host.readsClock('wall')
+      return host.now * member.rate + member.offset
+    },
+    starts: () => member.starts,
   }
 }
 

@@ -9,6 +9,8 @@ const TOO_SLOW = Symbol('too slow')
 /** Code that catches the errors of a protocol must pass this one on. */
 export const isTooSlow = (error: unknown): boolean => error === TOO_SLOW
 
+export const seconds = (): number => performance.now() / 1000
+
 const PROTOCOL = ': the protocol'
 
 /** The last call of a protocol. It is kept here, because code that is terminated cannot report anything. */

@@ -17,6 +17,7 @@ export interface Scheduler {
   timerSet?(member: number, timer: Timer): void
   persisted?(member: number): void
   observed?(observation: Observation): void
+  noted?(what: string, value: Plain): void
   /** `before` is the status of the member before the step. */
   stepped?(step: Step, before: Status | null): void
 }
@@ -61,6 +62,8 @@ export class Host implements EffectsHost {
   readonly values = new Map<number, Step>()
   reconfigured = false
   usesClock = false
+  usesWallClock = false
+  usesDisk = false
   forgetsTimers = false
   scheduler: Scheduler
   readonly judge: Judge
@@ -184,6 +187,7 @@ export class Host implements EffectsHost {
   #boot(m: number): void {
     const member = this.members[m]
     member.started = member.resumed = this.now
+    member.starts += 1
     member.suspects = this.members.map(() => false)
     this.tell(m, { kind: 'start' })
   }
@@ -305,6 +309,7 @@ export class Host implements EffectsHost {
 
   persisted(member: number): void {
     this.#count()
+    this.usesDisk = true
     this.scheduler.persisted?.(member)
   }
 
@@ -346,9 +351,10 @@ export class Host implements EffectsHost {
     return value
   }
 
-  readsClock(wall: boolean): void {
+  readsClock(which: 'monotonic' | 'wall' | 'input'): void {
     this.usesClock = true
-    if (!wall) return
+    this.usesWallClock ||= which !== 'monotonic'
+    if (which !== 'input') return
     this.#count()
     this.#clockReads += 1
   }

@@ -36,6 +36,7 @@ export interface Member {
   /** True time of its last start, and of its last start or resume. */
   started: number
   resumed: number
+  starts: number
   storage: MemoryStorage
   timers: Timer[]
   machine: Machine
@@ -57,6 +58,7 @@ export function newMember(ppm: number): Member {
     paused: false,
     started: 0,
     resumed: 0,
+    starts: 0,
     storage: new MemoryStorage(),
     timers: [],
     machine: emptyMachine(),

@@ -15,6 +15,8 @@ const MOST_TEXT = 200
 
 /** Milliseconds between two looks. The watchdog counts its looks, so the time of a suspended process does not count. */
 const PERIOD = 250
+/** A process that computes for more milliseconds of a period is not blocked. On a busy machine only these count. */
+const IDLE = 5
 
 const HELP = 'look for a call that waits, such as a read from a pipe or a socket, or for another process'
 
@@ -31,11 +33,12 @@ function end(code) {
     process.kill(process.pid, 'SIGKILL')
   }
 }
-function look(board) {
+let used = 0
+function look(board, passed) {
   const { memory, words } = board
   const beat = Atomics.load(words, ${BEAT})
   const limit = Atomics.load(words, ${LIMIT})
-  board.waited = limit > 0 && beat === board.beat ? board.waited + ${PERIOD} : 0
+  board.waited = limit > 0 && beat === board.beat ? board.waited + passed : 0
   board.beat = beat
   if (board.waited <= limit) return
   const bytes = Buffer.from(memory)
@@ -51,7 +54,12 @@ parentPort.on('message', ({ name, boards, code }) => {
   if (code !== undefined) end(code)
   watched.set(name, boards.map(memory => ({ memory, words: new Int32Array(memory, 0, ${TEXTS + PARTS}), waited: 0 })))
 })
-setInterval(() => [...watched.values()].flat().forEach(look), ${PERIOD})
+setInterval(() => {
+  const { user, system } = process.cpuUsage()
+  const busy = (user + system) / 1000 - used
+  used += busy
+  for (const board of [...watched.values()].flat()) look(board, busy > ${IDLE} ? Math.min(busy, ${PERIOD}) : ${PERIOD})
+}, ${PERIOD})
 `
 
 export const newBoard = (): SharedArrayBuffer => new SharedArrayBuffer(BOARD_BYTES)

@@ -1,5 +1,5 @@
 import { hasReads } from '../host/workload.js'
-import { isOwnCondition, type Subject } from '../subject.js'
+import { type FaultKind, isOwnCondition, type Subject } from '../subject.js'
 
 /** The events without which a property holds trivially. They are bits, so that those of many runs can be merged. */
 export const SERVED = 1
@@ -20,6 +20,24 @@ export const COMPARED = 512
 export const UNDECIDED = 1024
 /** A run ended before the group could be required to work. */
 export const CUT_SHORT = 2048
+/** A member of a module served, and would have answered without a quorum. */
+export const ALONE = 4096
+/** The conditions of `whileDown` were tested while a member was down. */
+export const AWAITED_DOWN = 8192
+/** What some faults need to reach a protocol. */
+export const SENT = 16_384
+export const PERSISTED = 32_768
+export const READ_WALL_CLOCK = 65_536
+
+/** Why a kind of fault cannot have reached a module in runs with these events; null if it can. */
+export function whyUnfelt(kind: FaultKind, events: number, { module }: Subject): string | null {
+  const unless = (event: number, reason: string): string | null =>
+    module !== null && !(events & event) ? reason : null
+  if (kind === 'clock-step') return unless(READ_WALL_CLOCK, 'the protocol reads no wall clock')
+  if (kind === 'slow-disk' || kind === 'disk-stall') return unless(PERSISTED, 'the protocol writes nothing to its disk')
+  const isOfNetwork = ['loss', 'duplicate', 'delay', 'reorder', 'partition'].includes(kind)
+  return isOfNetwork ? unless(SENT, 'the members send each other nothing') : null
+}
 
 const DRIFTED = 'clocks drifted by more than 1% in every run'
 
@@ -32,12 +50,26 @@ export function whyUnexercised(property: string, events: number, subject: Subjec
     behaviour.applies.includes(true) ? 'no command was applied' : 'the protocol applies no commands',
   )
   const cut = (events & CUT_SHORT) === 0 ? null : 'a wait of the protocol takes more steps than a run has'
-  if (isOwnCondition(subject, property))
-    return eventually.some(([name]) => name === property) ? (cut ?? unless(AWAITED, DRIFTED)) : null
+  if (isOwnCondition(subject, property)) {
+    if (!eventually.some(([name]) => name === property)) return null
+    const allUp =
+      subject.budget.down === 0 ? 'the `budget` lets no member stay down' : 'no run ended with a member down'
+    return (
+      cut ?? unless(AWAITED, DRIFTED) ?? (traits.whileDown?.includes(property) ? unless(AWAITED_DOWN, allUp) : null)
+    )
+  }
   switch (property) {
     case 'one-leader':
-    case 'one-at-a-time':
       return unless(SERVED, 'no member served')
+    case 'one-at-a-time': {
+      const { module, protocol } = subject
+      const alone = protocol.opaque
+        ? 'members are taken to ask a quorum before every answer; if they do not, set `answersAlone`'
+        : 'by `aloneUntil`, no member ever answered without a quorum'
+      return (
+        unless(SERVED, 'no member served') ?? (module !== null && protocol.aloneUntil ? unless(ALONE, alone) : null)
+      )
+    }
     case 'agreement':
       return logless
     case 'validity':

@@ -8,7 +8,7 @@ import { CONTRACT, KEY, type Observation, type Violation } from '../host/step.js
 import { decidesOnce, type NamedConditions, type Subject } from '../subject.js'
 import { askedIn, mayTakeEffect } from './calls.js'
 import { Copies } from './copies.js'
-import { ACKNOWLEDGED, APPLIED, READ_BACK, SERVED } from './exercise.js'
+import { ACKNOWLEDGED, ALONE, APPLIED, READ_BACK, SERVED } from './exercise.js'
 import { conflictOf, type Ledger, newLedger } from './ledger.js'
 import { HistoryRecorder } from './recorder.js'
 
@@ -217,6 +217,7 @@ export class Monitor implements Judge {
 
   #serves(members: readonly Member[], m: number, now: number): void {
     const { names } = this.#subject
+    if (this.#subject.module !== null && !(this.events & ALONE) && this.#alone(members[m], m, now)) this.events |= ALONE
     const { term } = members[m].status!
     this.servesIn(term, m)
     for (let other = 0; other < members.length; other++) {

@@ -6,9 +6,9 @@ import type { Host } from '../host/host.js'
 import { KEY, stepOf } from '../host/step.js'
 import { hasReads, operationOn } from '../host/workload.js'
 import { missingFrom, writesTo } from '../properties/calls.js'
-import { AWAITED, COMPARED, CUT_SHORT, READ_FINALLY } from '../properties/exercise.js'
+import { AWAITED, AWAITED_DOWN, COMPARED, CUT_SHORT, READ_FINALLY } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
-import { checksBuiltIn, type Subject } from '../subject.js'
+import { checksBuiltIn, type NamedConditions, type Subject } from '../subject.js'
 import { type LivenessPhase, RECOVERY } from './liveness-phase.js'
 
 /** A property that does not hold yet, with the reason. */
@@ -21,21 +21,27 @@ const UNANSWERED_ROUNDS = 8
 const readsForLosses = ({ workload, properties }: Subject): boolean =>
   workload !== null && hasReads(workload) && workload.model !== 'lock' && properties.has('durability')
 
-/** Requires what must come to hold once all members are up and no client writes. Returns whether a step of this time broke another property. */
+/** Requires what must come to hold once no client writes, with all members up or by `whileDown`. Returns whether a step of this time broke another property. */
 export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase): boolean {
   const { subject, members } = host
   const reads = checksBuiltIn(subject, 'convergence') || readsForLosses(subject)
   if (!reads && subject.eventually.length === 0) return false
-  let lacks: readonly Lack[] = []
-  for (const [m, { status }] of members.entries()) if (status === null) liveness.line.attempt(stepOf('restart', m))
-  // The conditions come first, because reads may repair what they find.
-  if (subject.eventually.length > 0) {
-    lacks = awaitRounds(host, liveness, () => () => {
-      monitor.events |= AWAITED
+  const awaitConditions = (conditions: NamedConditions, event: number, when = ''): readonly Lack[] => {
+    if (conditions.length === 0) return []
+    return awaitRounds(host, liveness, () => () => {
+      monitor.events |= event
       return monitor
-        .unmet(subject.eventually, members, host.now)
-        .map(([name, text]) => [name, text || 'the condition is false'])
+        .unmet(conditions, members, host.now)
+        .map(([name, text]) => [name, when + (text || 'the condition is false')])
     })
+  }
+  const down = [...members.keys()].filter(m => members[m].status === null)
+  const whileDown = subject.eventually.filter(([name]) => down.length > 0 && subject.traits.whileDown?.includes(name))
+  let lacks = awaitConditions(whileDown, AWAITED_DOWN, `with ${down.map(m => subject.names[m]).join(' and ')} down, `)
+  if (lacks.length === 0) {
+    for (const m of down) liveness.line.attempt(stepOf('restart', m))
+    // The conditions come first, because reads may repair what they find.
+    lacks = awaitConditions(subject.eventually, AWAITED)
   }
   if (reads && lacks.length === 0)
     lacks = awaitRounds(host, liveness, round => readEverywhere(host, monitor, liveness, round))

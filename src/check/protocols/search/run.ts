@@ -3,7 +3,8 @@ import { SeedTree } from '../../../base/random/index.js'
 import { audit } from '../host/audit.js'
 import { guarded } from '../host/guard.js'
 import { Host } from '../host/host.js'
-import { receiving, type Violation } from '../host/step.js'
+import { receiving, stepOf, type Violation } from '../host/step.js'
+import { PERSISTED, READ_WALL_CLOCK, SENT } from '../properties/exercise.js'
 import { Monitor } from '../properties/monitor.js'
 import { decidesOnce, losesMessages, type Subject } from '../subject.js'
 import { Aim } from './aim.js'
@@ -103,10 +104,16 @@ export function execute(given: Subject, recipe: Recipe): Run {
         : () => priorities.step(starves && line.actions.next <= until ? passTime : null) || passTime()
     while (monitor.violation === null && host.steps.length < last && advance());
   }
+  // Few runs would end with a member down by themselves.
+  if (subject.traits.whileDown?.length && subject.faults.has('crash') && random.chance(0.5))
+    if (line.attempt(stepOf('crash', random.below(size)))) swarm.count('crash')
   // A replay does not know the scale of this run.
   host.subject = given
   const told = settle(host, monitor, losesMessages(subject))
-  const { violation, overlapped, events } = monitor
+  const { violation, overlapped } = monitor
+  const sent = host.envelopes.some(({ from, to }) => from !== to)
+  const events =
+    monitor.events | (sent ? SENT : 0) | (host.usesDisk ? PERSISTED : 0) | (host.usesWallClock ? READ_WALL_CLOCK : 0)
   return { host, told, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
 }
 

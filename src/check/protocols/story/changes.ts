@@ -1,3 +1,4 @@
+import { types } from 'node:util'
 import type { Plain } from '../../../algorithms/protocols/index.js'
 
 /** A longer value is shown by its parts that changed, and by at most so many of them. */
@@ -13,13 +14,44 @@ export function valueText(value: unknown, most = MOST_CHARACTERS): string {
   return [...characters.slice(0, most >> 2), '…', ...characters.slice((most >> 2) + 1 - most)].join('')
 }
 
+/** Lists and objects that one step changes and the next changes back, such as an outbox. */
+export const undoneFields = (before: Fields, between: Fields, after: Fields): string[] =>
+  keysOf(before, between).filter(
+    key =>
+      typeof before[key] === 'object' &&
+      before[key] !== null &&
+      !isSame(before[key], between[key]) &&
+      isSame(before[key], after[key]),
+  )
+
 /** How the fields of a state have changed, such as `term=2` or `log[7].value=3`. */
-export function changedFields(before: Fields, after: Fields): string[] {
-  return keysOf(before, after).flatMap(key => {
+export function changedFields(before: Fields, after: Fields, only = keysOf(before, after)): string[] {
+  return only.flatMap(key => {
     const parts = changesAt(key, before[key], after[key])
     if (parts.length <= MOST_PARTS) return parts
     return [...parts.slice(0, MOST_PARTS - 1), `${parts.length - MOST_PARTS + 1} more changes in ${key}`]
   })
+}
+
+const MOST_DEPTH = 4
+
+/** A copy of the data in an object of adapted code. Getters and instances of its classes are left out. */
+export function dataOf(value: unknown, depth = 0): Plain | undefined {
+  if (typeof value === 'bigint') return String(value)
+  if (typeof value !== 'object' || value === null) return typeof value === 'function' ? undefined : (value as Plain)
+  if (depth > MOST_DEPTH) return undefined
+  const inner = (part: unknown): Plain | undefined => dataOf(part, depth + 1)
+  if (Array.isArray(value) || types.isSet(value)) return Array.from(value, part => inner(part) ?? null)
+  const isPlain = depth === 0 || Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null
+  if (!isPlain && !types.isMap(value)) return undefined
+  const parts = types.isMap(value)
+    ? [...value]
+    : Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, { value: part }]) => [key, part])
+  return Object.fromEntries(
+    parts
+      .map(([key, part]) => [key, inner(part)])
+      .filter(([key, part]) => typeof key !== 'object' && part !== undefined),
+  )
 }
 
 const keysOf = (before: Fields, after: Fields): string[] => Object.keys({ ...after, ...before })

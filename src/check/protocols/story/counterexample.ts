@@ -34,13 +34,13 @@ export interface Finding {
 /** Smaller groups tolerate no fault, and have other bugs. */
 const FEWEST = 3
 
-/** Shortens a failing run. It yields the length so far, and ends early when it is resumed with true. */
+/** Shortens a failing run. It yields the shortest so far, and ends early when it is resumed with true. */
 export function* shrink(
   given: Case,
   subject: Subject,
   story: Story,
   violation: Violation,
-): Generator<number, Finding, boolean> {
+): Generator<Finding, Finding, boolean> {
   const within = (faults: Subject['faults']): Shrinker =>
     guarded(() => new Shrinker({ ...subject, faults }, story, violation.property))
   let shrinker = within(subject.faults)
@@ -64,12 +64,18 @@ export function* shrink(
     }
     yield* shrinker.tidy()
   }
+  const shortest = (): Finding => ({
+    of,
+    subject: shrinker.subject,
+    played: shrinker.best,
+    foundSteps: story.steps.length,
+    searchedMembers: given.scenario.schedule?.searchedMembers ?? (of === given ? undefined : subject.names.length),
+  })
   for (const attempt of attempts()) {
-    if (yield shrinker.best.story.steps.length) break
+    if (yield shortest()) break
     attempt()
   }
-  const searchedMembers = given.scenario.schedule?.searchedMembers ?? (of === given ? undefined : subject.names.length)
-  return { of, subject: shrinker.subject, played: shrinker.best, foundSteps: story.steps.length, searchedMembers }
+  return shortest()
 }
 
 /** The same service with another number of members; null if its settings name members that would be missing. */
@@ -98,21 +104,10 @@ function choices({ story, host }: Played, size: number): number[][] {
 
 /** `seed` is that of the search, which the file repeats after a repair. */
 export function counterexampleOf(finding: Finding, seed: string): Counterexample {
-  const { of, subject, played, foundSteps, searchedMembers } = finding
+  const { subject, played, foundSteps } = finding
   const { property, message, help = '' } = played.violation!
   const told = guarded(() => tell(subject, played))
   const nearest = nearestPassing(subject, played, told.story)
-  // A run that passes names no broken property, or its file would search for the bug.
-  const fileOf = (run: Played): string =>
-    storyFile(of, seed, {
-      ...run.story,
-      service: of.service,
-      breaks: run === played ? property : '',
-      properties: of.properties ?? [],
-      faults: run === played ? of.faults : undefined,
-      searchedMembers: run === played ? searchedMembers : undefined,
-      steps: guarded(() => recorded(run)),
-    })
   return {
     property,
     message,
@@ -127,10 +122,25 @@ export function counterexampleOf(finding: Finding, seed: string): Counterexample
       change: nearest.change,
       step: nearest.step,
       text: nearest.text,
-      scenario: fileOf(nearest.played),
+      scenario: fileOf(finding, nearest.played, seed),
     },
-    scenario: fileOf(played),
+    scenario: failingFile(finding, seed),
   }
+}
+
+export const failingFile = (finding: Finding, seed: string): string => fileOf(finding, finding.played, seed)
+
+/** A run that passes names no broken property, or its file would search for the bug. */
+function fileOf({ of, played, searchedMembers }: Finding, run: Played, seed: string): string {
+  return storyFile(of, seed, {
+    ...run.story,
+    service: of.service,
+    breaks: run === played ? played.violation!.property : '',
+    properties: of.properties ?? [],
+    faults: run === played ? of.faults : undefined,
+    searchedMembers: run === played ? searchedMembers : undefined,
+    steps: guarded(() => recorded(run)),
+  })
 }
 
 function storyFile({ original: { tree }, scenario, service }: Case, seed: string, schedule: Schedule): string {

@@ -1,11 +1,10 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { Sibling, StoryRow } from '../../../results/index.js'
 import { guarded } from '../host/guard.js'
-import { receiving, type Step, stepOf } from '../host/step.js'
+import { type Step, stepOf } from '../host/step.js'
 import type { Subject } from '../subject.js'
 import { type Played, playLoosely } from './loose-play.js'
 import type { Story } from './player.js'
-import { eventText } from './wording.js'
 
 interface Candidate extends Omit<Sibling, 'scenario'> {
   readonly differs: Partial<Story>
@@ -25,7 +24,7 @@ const ENOUGH = 12
 
 /**
  * The passing run that is nearest to a failing one. Every step of a shortened story is needed, so nearly every change
- * makes it pass. Only changes that point to a remedy are tried, those that say most first.
+ * makes it pass. Only changes that name a remedy are tried, those that say most first.
  */
 export function nearestPassing(
   subject: Subject,
@@ -37,10 +36,10 @@ export function nearestPassing(
   const play = ({ differs }: Candidate, settles: boolean): Played => {
     const work = (): Played => playLoosely(subject, { ...failing.story, ...differs }, settles)
     const played = subject.module === null ? work() : guarded(work)
-    effort -= Math.min(played.host.steps.length, EFFORT / 30) + 20
+    effort -= (Math.min(played.host.steps.length, EFFORT / 30) + 20) * (subject.protocol.opaque ? 20 : 1)
     return played
   }
-  for (const kind of [earlierSyncs, repeats, exactClocks, laterRestarts, oldMessages, faults, races, requests]) {
+  for (const kind of [earlierSyncs, repeats, exactClocks, laterRestarts, oldMessages]) {
     const safe: { readonly candidate: Candidate; readonly skips: number }[] = []
     for (const candidate of guarded(() => lastSteps(failing).flatMap(i => kind(failing, i, rows)))) {
       if (effort < EFFORT / 2 || safe.filter(({ skips }) => skips === 0).length === ENOUGH) break
@@ -64,10 +63,10 @@ const lastSteps = ({ story }: Played): number[] => [...story.steps.keys()].slice
 
 const nameAt = ({ story, host }: Played, i: number): string => host.subject.names[story.steps[i].member]
 
-const without = ({ story: { steps } }: Played, i: number, text: string, also = -1): Candidate => ({
+const without = ({ story: { steps } }: Played, i: number, text: string): Candidate => ({
   change: 'removed',
   step: i + 1,
-  differs: { steps: steps.filter((_, other) => other !== i && other !== also) },
+  differs: { steps: steps.filter((_, other) => other !== i) },
   text: `${text} (step ${i + 1})`,
 })
 
@@ -133,60 +132,4 @@ function oldMessages(failing: Played, i: number, rows: readonly StoryRow[]): Can
   if (!isOvertaken && !since.some(other => other.kind === 'restart' && other.member === member)) return []
   const why = isOvertaken ? `which a later message has overtaken` : 'which was sent before its restart'
   return [{ ...without(failing, i, `${ignores}, ${why}`), mostSkipped: 0 }]
-}
-
-/** The remedy lies in what the member does after the fault. */
-function faults(failing: Played, i: number): Candidate[] {
-  const { steps } = failing.story
-  const { kind, member, peer } = steps[i]
-  const texts: { readonly [kind in Step['kind']]?: string } = {
-    crash: 'does not crash',
-    pause: 'does not pause',
-    suspect: `does not suspect ${failing.host.subject.names[peer]}`,
-    'clock-step': 'has no step of its wall clock',
-  }
-  if (texts[kind] === undefined) return []
-  const ends = kind === 'crash' ? 'restart' : kind === 'pause' ? 'resume' : null
-  const end = steps.findIndex((other, later) => later > i && other.member === member && other.kind === ends)
-  return [without(failing, i, `${nameAt(failing, i)} ${texts[kind]}`, end)]
-}
-
-/** The member acts without knowing of a message that is lost or still on its way. */
-function races(failing: Played, i: number): Candidate[] {
-  const { story, host } = failing
-  const { steps } = story
-  const { member, at, kind } = steps[i]
-  if (kind === 'sync') return []
-  const waiting = host.envelopes.filter(
-    one => one.to === member && one.origin < i && !steps.some((step, other) => other <= i && step.envelope === one),
-  )
-  return waiting
-    .slice(-8)
-    .reverse()
-    .map(envelope => {
-      const later = steps.findIndex(step => step.envelope === envelope)
-      const placed = { ...(steps[later] ?? receiving(envelope)), at }
-      const what = later < 0 ? 'the lost ' : ''
-      const message = `${what}\`${host.describe(envelope)}\` from ${host.subject.names[envelope.from]}`
-      return {
-        change: later < 0 ? 'added' : 'moved',
-        step: i + 1,
-        differs: { steps: (later < 0 ? steps : steps.toSpliced(later, 1)).toSpliced(i, 0, placed) },
-        placed,
-        text: `${nameAt(failing, i)} receives ${message}${later < 0 ? '' : ` (step ${later + 1})`} before step ${i + 1}`,
-      }
-    })
-}
-
-/** A request or a time-out that the failure needs, although the rest of the run does not. */
-function requests(failing: Played, i: number): Candidate[] {
-  const { story, host } = failing
-  const step = story.steps[i]
-  // That nothing breaks without any write says nothing.
-  if (step.kind === 'write' && story.steps.filter(({ kind }) => kind === 'write').length === 1) return []
-  const isFailing = i === host.steps.length - 1
-  if (isFailing || ['sync', 'receive', 'read', 'restart', 'resume'].includes(step.kind)) return []
-  const removed = without(failing, i, '')
-  const text = `step ${i + 1} does not happen (${nameAt(failing, i)} ${eventText(host, step)})`
-  return [{ ...removed, text, mostSkipped: FEW_SKIPPED }]
 }

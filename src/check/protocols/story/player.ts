@@ -32,7 +32,7 @@ export class Player {
   #draws: readonly number[]
   #drawn = 0
 
-  constructor(subject: Subject, setting: Setting, watcher: Pick<Scheduler, 'observed' | 'stepped'> = {}) {
+  constructor(subject: Subject, setting: Setting, watcher: Pick<Scheduler, 'observed' | 'stepped' | 'noted'> = {}) {
     const { faults, names } = subject
     const lateMessages = faults.has('delay') || losesMessages(subject)
     const lateSyncs = faults.has('slow-disk') || faults.has('disk-stall')

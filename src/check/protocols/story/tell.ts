@@ -8,15 +8,17 @@ import { type Envelope, type Observation, type Step, stepOf } from '../host/step
 import { hasResult } from '../properties/calls.js'
 import { commandText } from '../properties/monitor.js'
 import type { Subject } from '../subject.js'
-import { changedFields, valueText } from './changes.js'
+import { changedFields, dataOf, undoneFields, valueText } from './changes.js'
 import { type Played, withoutNumbers } from './loose-play.js'
 import { Player } from './player.js'
-import { arrivalText, eventText, lossTexts, statusChanges, writesText } from './wording.js'
+import { arrivalText, eventText, lossTexts, statusChanges, syncText, writesText } from './wording.js'
 
 /** Of the steps after the faults, so many are looked at, and so many are told. */
 const MOST_READ = 2000
 const MOST_TOLD = 40
 const MOST_ALIKE = 2
+/** Effects such as `log 7` and `log[3].term=2`. An entry that is overwritten is often the bug. */
+const CHANGES_LOG = /^\w*(log|entries)(\[|=| \d| cut)/i
 /** The most fields of a member's state that the ending shows. */
 const MOST_FIELDS = 4
 
@@ -57,7 +59,8 @@ function withoutRepeats(rows: readonly StoryRow[]): StoryRow[] {
     const alike = seen.get(shape) ?? new Set()
     // Messages must not crowd out the clients.
     const isOfClient = kind === 'write' || kind === 'read' || /^(acknowledges|answers) /.test(effects.at(-1) ?? '')
-    isTold[member] = count < (isOfClient ? MOST_TOLD : MOST_TOLD / 2) && alike.size < MOST_ALIKE && !alike.has(text)
+    const isNew = effects.some(effect => CHANGES_LOG.test(effect)) || (alike.size < MOST_ALIKE && !alike.has(text))
+    isTold[member] = count < (isOfClient ? MOST_TOLD : MOST_TOLD / 2) && isNew
     if (!isTold[member]) return false
     seen.set(shape, alike.add(text))
     count += 1
@@ -93,12 +96,22 @@ class Narrator {
   readonly #written: number[][]
   readonly #requests = new Map<number, { readonly request: Request; readonly place: number }>()
   readonly #lateTimers = new Set<string>()
+  /** By member: its fields before its last step, and the effects that were told of that step. */
+  readonly #last: { readonly fields: Fields; readonly effects: string[] }[] = []
   #observed: Observation[] = []
+  #notes: string[] = []
 
   constructor(subject: Subject, played: Played) {
     const { story, host: original } = played
     this.#played = played
-    this.#player = new Player(subject, story, { observed: observation => this.#observed.push(observation) })
+    this.#player = new Player(subject, story, {
+      observed: observation => this.#observed.push(observation),
+      // The state of adapted code is mostly hidden, so its notes stand in.
+      noted: (what, value) => {
+        if (subject.protocol.opaque && what !== 'role')
+          this.#notes.push(what === '' ? String(value) : `${what}: ${valueText(value)}`)
+      },
+    })
     this.#places = new Map(original.envelopes.map((envelope, place) => [envelope, place]))
     this.#arriving = new Set(
       original.steps
@@ -124,10 +137,11 @@ class Narrator {
     const isSlow = waited > subject.patience / 2
     const event =
       kind === 'sync'
-        ? `syncs ${writesText(unsynced.slice(0, 1))}${isSlow ? `, written ${formatDuration(waited)} before` : ''}`
+        ? `${syncText(unsynced[0])}${isSlow ? `, written ${formatDuration(waited)} before` : ''}`
         : eventText(host, step) + (envelope === null ? '' : arrivalText(host, envelope, at))
     const late = this.#noteLateTimers(m, at)
     this.#observed = []
+    this.#notes = []
     this.#player.perform(step, at, given.draws)
     const { status } = member
     this.#written[m] = member.storage.unsynced.map((_, i) => this.#written[m][i] ?? at)
@@ -137,18 +151,34 @@ class Narrator {
     const effects = [
       ...late,
       ...(status === null ? [] : statusChanges(subject, before, status, this.#statuses[m])),
+      ...this.#notes,
       ...changedFields(known, this.#fields[m]),
       ...(kind === 'crash' && unsynced.length > 0 ? [`loses what is not synced: ${writesText(unsynced)}`] : []),
       ...this.#observed.flatMap(observation => this.#note(observation)),
       ...(monitor.violation === null ? lossTexts(host, lost) : []),
     ]
+    if (monitor.violation === null) this.#hideUndone(m, known, effects)
     this.#statuses[m] = status ?? before
     const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
-    const isSeen = status?.serving !== before?.serving || this.#observed.some(({ kind }) => kind === 'replied')
+    const isCall =
+      kind === 'sync' && (event.startsWith('completes') || effects.length > 0) && subject.protocol.opaque === true
+    const isSeen =
+      isCall || status?.serving !== before?.serving || this.#observed.some(({ kind }) => kind === 'replied')
     const isRoutine = kind === 'sync' && !isSlow && !isSeen && broken.length === 0
     const sender = envelope === null ? { from: -1 } : { from: step.peer, sentIn: envelope.origin + 1 }
     const row = { at, member: m, kind, ...sender, ...statusField(status), event, effects, broken }
     return isRoutine ? { ...row, routine: true } : row
+  }
+
+  #hideUndone(m: number, between: Fields, effects: string[]): void {
+    const [last, after] = [this.#last[m], this.#fields[m]]
+    this.#last[m] = { fields: between, effects }
+    if (last === undefined) return
+    const undone = undoneFields(last.fields, between, after)
+    const hide = (told: string[], changes: readonly string[]): unknown =>
+      told.splice(0, told.length, ...told.filter(effect => !changes.includes(effect)))
+    hide(last.effects, changedFields(last.fields, between, undone))
+    hide(effects, changedFields(between, after, undone))
   }
 
   /** A late timer is a fault only for a protocol whose safety depends on clocks. Each is told once. */
@@ -206,9 +236,10 @@ function statusField(status: Status | null): Pick<StoryRow, 'status'> {
 
 /** A copy of the fields of a user's state that the status does not show. Those of built-in protocols would only distract. */
 function fieldsOf({ module, protocol }: Subject, state: unknown): Fields {
-  if (module === null || protocol.opaque) return {}
+  if (module === null) return {}
   try {
-    return JSON.parse(JSON.stringify({ ...(state as object), role: undefined, term: undefined }))
+    const fields = protocol.opaque ? dataOf((state as { member?: unknown } | null)?.member) : state
+    return JSON.parse(JSON.stringify({ ...(fields as object), role: undefined, term: undefined }))
   } catch {
     // The audit reports a state that is not plain data.
     return {}

@@ -52,11 +52,15 @@ const MOST_KEYS = 3
 
 /** What some writes to a disk are about, such as "`vote` and its log". */
 export function writesText(unsynced: readonly Unsynced[]): string {
-  const nameOf = (write: Write): string => (write.kind === 'put' ? `\`${write.key}\`` : 'its log')
+  const nameOf = (write: Write): string => (write.kind === 'put' ? (write.label ?? `\`${write.key}\``) : 'its log')
   const names = [...new Set(unsynced.flatMap(({ writes }) => writes.map(nameOf)))]
   const listed = names.length > MOST_KEYS ? [...names.slice(0, MOST_KEYS - 1), 'more'] : names
   return inWords(listed) || 'an empty write'
 }
+
+/** A write with a label is a call of a program, such as a `rename`. Its end need not make anything durable. */
+export const syncText = (unsynced: Unsynced): string =>
+  `${unsynced.writes.some(write => 'label' in write) ? 'completes' : 'syncs'} ${writesText([unsynced])}`
 
 const inWords = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`

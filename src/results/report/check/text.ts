@@ -122,8 +122,10 @@ export function exploredFacts(result: CheckResult): Fact[] {
   const facts: Fact[] = []
   const { counterexample, strategy, properties, reproduction } = result
   const { faults, scope, symmetric = 0, lastNew } = result.explored
+  // What is judged only after the faults may never have been judged in the failing run.
   const holding = properties
-    .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress')
+    .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress' && name !== 'convergence')
+    .filter(({ text }) => !text.startsWith('an eventual condition'))
     .map(({ name }) => name)
   if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })

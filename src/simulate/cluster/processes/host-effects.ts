@@ -226,6 +226,10 @@ export class HostEffects implements Effects<Plain> {
     return monotonic(this.world, this.node, this.world.now)
   }
 
+  wallClock(): number {
+    return wallClock(this.world, this.node)
+  }
+
   takesOver(isChosen: boolean): boolean {
     return takesOver(this.world, this.process.service, this.process.member, isChosen)
   }

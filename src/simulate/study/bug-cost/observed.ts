@@ -26,6 +26,7 @@ export function observed(protocol: ObservedProtocol, book: () => WriteBook): Obs
     draw: (purpose, law) => host.draw(purpose, law),
     readClock: () => host.readClock(),
     clock: () => host.clock(),
+    wallClock: () => host.wallClock!(),
     read: query => host.read(query),
     capture: () => book().capture(member()),
     restore: (_, captured) => book().restore(member(), captured),

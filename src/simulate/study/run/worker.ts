@@ -1,5 +1,6 @@
 import { workerData } from 'node:worker_threads'
 import { adoptProtocol, readOwnProtocol } from '../../../algorithms/protocols/index.js'
+import { importModule } from '../../../base/modules/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
@@ -18,7 +19,7 @@ const { scenarios, modules } = (workerData as [unknown, StudyWorkerData])[1]
 
 async function loadModules(): Promise<void> {
   for (const source of modules) {
-    const own = readOwnProtocol(await import(source.url), source)
+    const own = readOwnProtocol(await importModule(source.url), source)
     if (typeof own === 'string') throw new Error(`${source.file}: ${own}`)
     adoptProtocol(own)
   }

@@ -1,7 +1,7 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
 import type { BuiltInProtocol, ConfigWarning, Group } from '../../built-in-protocol.js'
-import type { Traits } from '../../contract.js'
 import { many, positive, type ValuesOf } from '../../settings.js'
+import type { Traits } from '../../traits.js'
 import { usualTraits } from '../../traits.js'
 import { inBothPhases, quorumOptions } from '../quorums.js'
 import { isWitness, quorumsOf, type SinglePaxosConfig } from './config.js'

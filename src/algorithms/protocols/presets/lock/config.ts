@@ -1,9 +1,10 @@
 import { constant, type Law, mean, quantile } from '../../../../base/laws/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Quorum } from '../../../quorum/index.js'
-import type { PhaseQuorums, Quiet } from '../../contract.js'
+import type { Quiet } from '../../contract.js'
 import type { Silence } from '../../failover.js'
 import type { RaftConfig } from '../../raft/config.js'
+import type { PhaseQuorums } from '../../traits.js'
 import { RETRANSMISSION } from '../tcp.js'
 
 /** The time between two probes of a Consul agent (`ProbeInterval` in `DefaultLANConfig` of hashicorp/memberlist). */

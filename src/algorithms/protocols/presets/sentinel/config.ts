@@ -1,8 +1,8 @@
 import { constant, type Law } from '../../../../base/laws/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Quorum } from '../../../quorum/index.js'
-import type { PhaseQuorums } from '../../contract.js'
 import type { Silence } from '../../failover.js'
+import type { PhaseQuorums } from '../../traits.js'
 import { RETRANSMISSION } from '../tcp.js'
 
 export interface SentinelConfig {

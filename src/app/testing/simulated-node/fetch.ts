@@ -1,0 +1,189 @@
+import { Buffer } from 'node:buffer'
+import { Readable } from 'node:stream'
+import { type Abortable, whenAborted } from './abort.js'
+import { ClientRequest } from './http.js'
+import type { IncomingMessage } from './http-messages.js'
+import { loop, notSimulated } from './system.js'
+
+// Node's `Headers` only computes, and is used as it is. Its bodies are web streams, which need the real event loop.
+
+type Headers = InstanceType<typeof globalThis.Headers>
+
+interface Init extends Abortable {
+  readonly method?: string
+  readonly headers?: ConstructorParameters<typeof globalThis.Headers>[0]
+  readonly body?: unknown
+  readonly redirect?: string
+  readonly status?: number
+  readonly statusText?: string
+}
+
+const MOST_REDIRECTS = 20
+
+/** The bytes of a body. It sets the content type that belongs to them. */
+function bytesOf(body: unknown, headers: Headers): Buffer | null {
+  if (body === undefined || body === null) return null
+  if (ArrayBuffer.isView(body)) return Buffer.from(new Uint8Array(body.buffer, body.byteOffset, body.byteLength))
+  if (body instanceof ArrayBuffer) return Buffer.from(body.slice(0))
+  if (Symbol.asyncIterator in Object(body)) notSimulated('A stream as the body of `fetch`')
+  const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'text/plain'
+  if (!headers.has('content-type')) headers.set('content-type', `${type};charset=UTF-8`)
+  return Buffer.from(String(body))
+}
+
+class Body {
+  readonly headers: Headers
+  bodyUsed = false
+  /** The whole body, or the stream on which it arrives. */
+  content: Buffer | Readable | null
+
+  constructor(body: unknown, headers: Init['headers']) {
+    this.headers = new loop.globals.Headers(headers)
+    this.content = bytesOf(body, this.headers)
+  }
+
+  /** As much of a web stream as reading and cancelling need. */
+  get body(): object | null {
+    if (this.content === null) return null
+    const cancel = async (): Promise<void> => void (this.content instanceof Readable && this.content.destroy())
+    const getReader = (): object => {
+      const chunks = this.#chunks()
+      return { read: () => chunks.next(), cancel, releaseLock() {} }
+    }
+    return { [Symbol.asyncIterator]: () => this.#chunks(), getReader, cancel }
+  }
+
+  async *#chunks(): AsyncGenerator<Uint8Array> {
+    if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read')
+    this.bodyUsed = this.content !== null
+    if (this.content instanceof Readable) yield* this.content
+    else if (this.content !== null) yield this.content
+  }
+
+  async bytes(): Promise<Uint8Array> {
+    const chunks: Uint8Array[] = []
+    for await (const chunk of this.#chunks()) chunks.push(chunk)
+    return new Uint8Array(Buffer.concat(chunks))
+  }
+
+  async arrayBuffer(): Promise<ArrayBufferLike> {
+    return (await this.bytes()).buffer
+  }
+
+  async text(): Promise<string> {
+    return new TextDecoder().decode(await this.bytes())
+  }
+
+  async json(): Promise<unknown> {
+    return JSON.parse(await this.text())
+  }
+
+  blob(): never {
+    return notSimulated('`Blob`')
+  }
+
+  clone(): this {
+    const copy = Object.assign(
+      new (this.constructor as new (first: unknown) => this)(this instanceof Request ? this : null),
+      this,
+    )
+    const { content } = this
+    if (content instanceof Readable) {
+      const copies = [passage(), passage()]
+      for (const one of copies) content.on('error', error => one.destroy(error)).on('data', bytes => one.push(bytes))
+      content.on('end', () => copies.map(one => one.push(null)))
+      ;[this.content, copy.content] = copies
+    }
+    return copy
+  }
+}
+
+/** A body that nobody reads may fail unheard. */
+const passage = (): Readable => new Readable({ read() {} }).on('error', () => {})
+
+export class Request extends Body {
+  readonly url: string
+  readonly method: string
+  readonly signal: Init['signal']
+  readonly redirect: string
+
+  constructor(input: string | URL | Request, init: Init = {}) {
+    const base = input instanceof Request ? input : null
+    super(init.body ?? base?.content, init.headers ?? base?.headers)
+    this.url = base?.url ?? new URL(String(input)).href
+    this.method = (init.method ?? base?.method ?? 'GET').toUpperCase()
+    this.signal = init.signal ?? base?.signal
+    this.redirect = init.redirect ?? base?.redirect ?? 'follow'
+    if (this.content !== null && ['GET', 'HEAD'].includes(this.method))
+      throw new TypeError('Request with GET/HEAD method cannot have body.')
+  }
+}
+
+export class Response extends Body {
+  readonly status: number
+  readonly statusText: string
+  url = ''
+  redirected = false
+
+  constructor(body?: unknown, { status = 200, statusText = '', headers }: Init = {}) {
+    super(body, headers)
+    this.status = status
+    this.statusText = statusText
+  }
+
+  static json(value: unknown, init?: Init): Response {
+    const response = new Response(Buffer.from(JSON.stringify(value)), init)
+    if (!response.headers.has('content-type')) response.headers.set('content-type', 'application/json')
+    return response
+  }
+
+  get ok(): boolean {
+    return this.status >= 200 && this.status < 300
+  }
+}
+
+export async function fetch(input: string | URL | Request, init?: Init): Promise<Response> {
+  let request = new Request(input, init)
+  for (let redirects = 0; ; redirects++) {
+    request.signal?.throwIfAborted()
+    const response = await exchange(request)
+    const { status } = response
+    const location = [301, 302, 303, 307, 308].includes(status) ? response.headers.get('location') : null
+    if (location === null || request.redirect === 'manual')
+      return Object.assign(response, { redirected: redirects > 0 })
+    if (request.redirect === 'error' || redirects === MOST_REDIRECTS)
+      throw new TypeError('fetch failed', { cause: new Error('unexpected redirect') })
+    const { method, headers, content: body, signal } = request
+    const becomesGet = status === 303 || (status < 303 && method === 'POST')
+    request = new Request(new URL(location, request.url), { headers, signal, ...(!becomesGet && { method, body }) })
+  }
+}
+
+function exchange({ url, method, headers, content, signal }: Request): Promise<Response> {
+  return new Promise((resolve, reject) => {
+    const body = passage()
+    const request = new ClientRequest(url, { method, headers: Object.fromEntries(headers) })
+    const fail = (before: unknown, during: unknown): void => {
+      reject(before)
+      body.destroy(during as Error)
+    }
+    const broken = (cause: Error): void =>
+      fail(new TypeError('fetch failed', { cause }), new TypeError('terminated', { cause }))
+    const forget = whenAborted(signal, () => fail(signal!.reason, signal!.reason))
+    body.on('close', () => {
+      forget()
+      request.destroy()
+    })
+    request.on('error', broken)
+    request.on('response', (message: IncomingMessage) => {
+      message.on('data', bytes => body.push(bytes))
+      message.on('end', () => body.push(null))
+      message.on('error', broken)
+      const response = new Response(null, { status: message.statusCode!, statusText: message.statusMessage! })
+      const { rawHeaders } = message
+      for (let i = 0; i < rawHeaders.length; i += 2) response.headers.append(rawHeaders[i], rawHeaders[i + 1])
+      resolve(Object.assign(response, { url, content: body }))
+    })
+    request.end(content)
+  })
+}

@@ -1,0 +1,3 @@
+export { importModule } from './import-module.js'
+export { packageRoot } from './package-root.js'
+export { fileFor, isTypeScript, transformed } from './typescript.js'
