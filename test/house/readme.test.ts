@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { pinnedNames } from '../support/pinned.js'
+import { exampleNames } from '../support/pinned.js'
 
 const README = new URL('../../README.md', import.meta.url)
 const SCENARIOS = new URL('../../scenarios/README.md', import.meta.url)
@@ -14,7 +14,7 @@ describe('README.md', () => {
 })
 
 it('scenarios/README.md has a row for every scenario', () => {
-  const row = /^(\| \[([\w-]+)\]\(\2\.yaml\) \| ).*( \| \[report\]\(\.\.\/reports\/\2\.md\) \|)$/gm
+  const row = /^(\| \[([\w-]+)\]\(\2\.yaml\) \| ).*( \| \[`[\w -]+`\]\(\.\.\/reports\/\2\.md\) \|)$/gm
   const page = readFileSync(SCENARIOS, 'utf8')
-  expect([...page.matchAll(row)].map(([, , name]) => name).sort()).toEqual(pinnedNames)
+  expect([...page.matchAll(row)].map(([, , name]) => name).sort()).toEqual(exampleNames)
 })

@@ -7,7 +7,10 @@ import { everyNth, sized } from '../support/effort.js'
 import { loadPinned, pinnedNames, shippedFolder } from '../support/pinned.js'
 
 describe('advice, carried out in the text of the file, does what it promised', () => {
-  const readFile = (path: string) => ({ file: path, text: readFileSync(new URL(path, shippedFolder), 'utf8') })
+  const readFile = (path: string) => ({
+    file: path,
+    text: readFileSync(new URL(path.replace('../../scenarios/', ''), shippedFolder), 'utf8'),
+  })
 
   const solved = pinnedNames.filter(name => controllersOf(loadPinned(name).scenario!).length === 0)
 

@@ -149,6 +149,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   it.skipIf(!installed('firefox-esr'))('Firefox draws a report and gets the same fingerprint', async () => {
     // Playwright cannot drive Debian's Firefox. A script before the policy reports through the console instead.
     const spy = `<script>onerror = error => dump('seen: ' + error + '\\n'); onsecuritypolicyviolation = event => onerror(event.violatedDirective)
+      addEventListener('load', () => { for (const fold of document.querySelectorAll('details')) fold.open = true })
       setInterval(() => { const proof = document.querySelector('[data-name=proof]')?.textContent ?? ''
         if (/^[✓✗]/.test(proof) && document.querySelector('.stage svg')) onerror(proof) }, 200)</script>`
     writeFileSync(

@@ -21,17 +21,18 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
 
   it('a report repeats its study, fits a phone and has no barriers', async () => {
     const page = await open('store.html', { viewport: { width: 360, height: 740 }, colorScheme: 'dark' })
-    await page.getByText('got the same fingerprint').waitFor()
     await unfold(page)
+    await page.getByText('got the same fingerprint').waitFor()
     expect(await layoutFaults(page)).toEqual([])
     expect(await barriersIn(page)).toEqual([])
   })
 
   it('a report is readable without scripts', async () => {
     const page = await open('store.html', { javaScriptEnabled: false })
+    for (const summary of await page.locator('summary:has(h2)').all()) await summary.click()
     expect(await page.getByRole('img', { name: /store is down for/ }).isVisible()).toBe(true)
     expect(await page.locator('main').innerText()).toMatch(
-      /The target is met.*wins term.*nines trace store\.yaml.*nines run/s,
+      /Pass.*against an SLO of 99%.*wins term.*nines trace store\.yaml.*nines run/s,
     )
     expect(await page.getByRole('button').count()).toBe(0)
   })
@@ -47,6 +48,8 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
       }
       throw new Error(`${selector} cannot be reached`)
     }
+    await tabTo('summary:has(+ * .stage), summary:has(~ * .stage)')
+    await keyboard.press('Enter')
     await tabTo('.stage')
     expect(await textOf(page, 'why')).toMatch(/^store is not available.*is down \(loss\)/s)
     await keyboard.press('ArrowLeft')
@@ -79,7 +82,7 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
     nines('run hostile.yaml --format html -o hostile.html')
     const page = await open('hostile.html')
     expect([await page.title(), await page.locator('h1').innerText()]).toEqual([MARKUP, MARKUP])
-    await page.getByText('got the same fingerprint').waitFor()
+    await page.getByText('got the same fingerprint').waitFor({ state: 'attached' })
     expect([await page.locator('img').count(), noise]).toEqual([0, []])
     await page.evaluate(() =>
       document.body.append(Object.assign(document.createElement('script'), { text: 'document.title = 1' })),

@@ -1,7 +1,7 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { barriersIn, browsing, chromiumPath, downloaded, layoutFaults, named } from '../app/studio/support/browser.js'
-import { pinnedNames } from '../support/pinned.js'
+import { exampleNames } from '../support/pinned.js'
 
 const click = (page, name) => page.getByRole('button', { name }).first().click()
 const lineWith = (page, text) => page.locator('.cm-line', { hasText: text })
@@ -21,7 +21,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     expect(await named(page, 'change').innerText()).toContain('target met')
     expect(await barriersIn(page)).toEqual([])
     await page.keyboard.press('Control+s')
-    await expect.poll(() => contentOf('first.yaml')).toBe(written.replace('manual: 45m', '$&\n      fails: 0%'))
+    await expect.poll(() => contentOf('first.yaml')).toBe(written.replace('      manual: 45m\n', ''))
     await page.keyboard.press('Control+z')
     await click(page, /^Save$/)
     await expect.poll(() => contentOf('first.yaml')).toBe(written)
@@ -68,7 +68,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     const page = await open(await studio())
     await page.locator('.cards > li').last().locator('svg').waitFor()
     expect(await page.locator('.cards code').allInnerTexts()).toEqual(
-      expect.arrayContaining(pinnedNames.filter(name => name !== 'mutants')),
+      expect.arrayContaining(exampleNames.filter(name => name !== 'mutants')),
     )
     expect(await barriersIn(page)).toEqual([])
     await click(page, /cheapest way/)

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { browsing, chromiumPath, drawn, layoutFaults } from '../app/studio/support/browser.js'
+import { browsing, chromiumPath, drawn, layoutFaults, unfold } from '../app/studio/support/browser.js'
 import { WATCHED } from '../app/studio/support/watched.js'
 
 const SHOP = `version: 1
@@ -37,6 +37,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     writeFileSync(path('store.yaml'), WATCHED)
     nines('run store.yaml --light -o store.html')
     const page = await open('store.html')
+    await unfold(page)
     await page.getByRole('button', { name: 'store is available' }).first().click()
     expect((await stateOf(page)).sort()).toEqual(['down', '★ leader'])
   })
@@ -45,7 +46,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     nines('solve web-shop --light -o solved.html')
     const page = await open('solved.html', { viewport: { width: 375, height: 740 } })
     expect(await layoutFaults(page)).toEqual([])
-    const { outside, heights } = await page.locator('.system-picture').evaluate(picture => {
+    const { outside, heights } = await page.locator('.system-picture:visible').evaluate(picture => {
       const texts = [...picture.querySelectorAll('g:has(> title) text')]
       const rightOf = element => element.getBoundingClientRect().right
       return {

@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { barriersIn, browsing, chromiumPath, named, textOf } from '../app/studio/support/browser.js'
+import { barriersIn, browsing, chromiumPath, named, textOf, unfold } from '../app/studio/support/browser.js'
+import { pinnedText } from '../support/pinned.js'
 
 describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   const { open, nines, path } = browsing()
@@ -8,6 +9,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   it('a link draws one of the longest outages, and the address keeps its view', async () => {
     nines('run web-shop --trials 20 -o links.html')
     const page = await open('links.html')
+    await unfold(page)
     const link = page.getByRole('link', { name: /^trial \d+, after/ }).nth(2)
     const name = `in ${(await link.innerText()).split(',')[0]}`
     await link.click()
@@ -30,7 +32,8 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   }, 180_000)
 
   it('a switch shows routine messages, and the address keeps it', async () => {
-    nines('trace sentinel-stale-replica --trial 1 --light -o sentinel.html')
+    writeFileSync(path('sentinel.yaml'), pinnedText('sentinel-stale-replica'))
+    nines('trace sentinel.yaml --trial 1 --light -o sentinel.html')
     const page = await open('sentinel.html')
     const [, all] = /^\d+ of (\d+)$/.exec(await textOf(page, 'found'))
     await page.getByLabel('Show routine messages').check()

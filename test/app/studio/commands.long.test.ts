@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { version } from '../../../src/results/index.js'
 import { folder, server } from '../../support/comparing.js'
-import { pinnedNames } from '../../support/pinned.js'
+import { exampleNames } from '../../support/pinned.js'
 import { WATCHED } from './support/watched.js'
 
 const home = join(import.meta.dirname, '../../..')
@@ -55,6 +55,7 @@ describe('--format html', () => {
       'The system',
       'What takes it down',
       'What to change',
+      'More changes',
       'Month by month',
       'The worst outage',
       'How sure that is',
@@ -62,10 +63,10 @@ describe('--format html', () => {
       'Method',
     ])
     const charts = out.match(/<figure>.*?<\/figure>/g).filter(figure => figure.includes('<title>'))
-    expect(charts).toHaveLength(2)
+    expect(charts).toHaveLength(1)
     for (const chart of charts)
       expect(chart.replace(/<\/?code>/g, '')).toMatch(/<figcaption>(.+?)<.*<title>\1<.*<table/)
-    expect(out).toContain('The target is missed.')
+    expect(out).toContain('>✗ Fail<')
   })
 
   it('shows no chart for a run without an outage', async () => {
@@ -169,9 +170,7 @@ it('the studio serves its page at a secret path and nothing else, until Ctrl-C',
     (await once(request(url, { agent: false, ...options }).end(), 'response'))[0].resume().statusCode
   const secret = new URL(url).pathname
   const { examples } = JSON.parse(/data-name="studio">([^<]*)/.exec(await (await fetch(url)).text())[1])
-  expect(examples.map(({ scenario }) => scenario.file)).toEqual(
-    expect.arrayContaining([...pinnedNames, 'cheapest-way']),
-  )
+  expect(examples.map(({ scenario }) => scenario.file)).toEqual(expect.arrayContaining([...exampleNames]))
   for (const path of ['/', '/package.json', `${secret}/../package.json`, `/${'0'.repeat(32)}`])
     expect(await status({ path })).toBe(404)
   expect(await status({ headers: { host: 'example.test' } })).toBe(403)

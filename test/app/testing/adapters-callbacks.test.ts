@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -162,19 +162,67 @@ describe('a process of callbackProtocol', () => {
     expect(said(one.hear(1, null))).toEqual([[1, 2, 3]])
   })
 
+  it('keeps bytes, maps and sets in messages, and objects that look like their encoding', () => {
+    const value = `({ a: [Buffer.from('x'), new Float64Array([1.5])], b: new Map([[1n, new Set([new Uint8Array(1)])]]),
+      c: { $type: 'Map', value: 1 }, $socket: 'TCP' })`
+    const one = running(`message ? say(require('util').isDeepStrictEqual(message, ${value})) : host.send(0, ${value})`)
+    expect(said(one.hear(0, one.hear(1, null).sent[0].message))).toEqual([true])
+  })
+
+  it('loads TypeScript and ES modules as Node would', () => {
+    mkdirSync(join(folder, 'node_modules/dual'), { recursive: true })
+    const exports = { '.': { import: './a.mjs', require: './a.cjs' } }
+    file(JSON.stringify({ name: 'dual', exports }), 'node_modules/dual/package.json')
+    file('export default await Promise.resolve("imported")', 'node_modules/dual/a.mjs')
+    file('module.exports = "required"', 'node_modules/dual/a.cjs')
+    file('exports.__esModule = true; exports.default = 1; exports.named = 2', 'compiled.cjs')
+    file(
+      'import { early } from "./entry.mjs"\nexport enum Kind { A = 3 }\nexport const seen: number = early()',
+      'kinds.ts',
+    )
+    const entry = file(
+      `import { createRequire } from 'node:module'
+import dual from 'dual'
+import compiled, { named } from './compiled.cjs'
+import { Kind, seen } from './kinds.js'
+const require = createRequire(import.meta.url)
+export function early() { return 4 }
+export async function start(host: { note(what: string, value: unknown): void }) {
+  const { basename } = await import('node:path')
+  const all = [dual, require('dual'), compiled.default, named, Kind.A, seen, basename(import.meta.url), 'exports']
+  return { receive: () => host.note('said', all) }
+}`,
+      'entry.mts',
+    )
+    expect(said(running('', { entry, leaders: 'several' }).hear(1, null))).toEqual([
+      ['imported', 'required', 1, 2, 3, 4, 'entry.mts', 'exports'],
+    ])
+  })
+
   it('refuses requests without a handler', () => {
     expect(running('').request(4, 1).replies).toMatchObject([{ request: 4, result: { kind: 'refused' } }])
   })
 
   it.each([
-    ['require("node:fs")', {}, /requires `node:fs`.*`replace`/],
+    [
+      'try { require("node:child_process").spawn("x") } catch {}',
+      {},
+      /`child_process.spawn` is not simulated.*`replace`/,
+    ],
+    ['require("node:fs").watch(".")', {}, /`fs.watch` is not simulated/],
+    ['fetch("https://member-0").catch(() => {})', {}, /HTTPS is not simulated/],
+    ['', { answerAlone: true } as never, /no field `answerAlone`; did you mean `answersAlone`/],
+    ['', { invariants: {} } as never, /no field `invariants`; export it/],
+    ['', { entry: file('await new Promise(() => {})', 'waits.mjs') }, /waits at its top level/],
+    ['', { entry: file('\n\nconst a: = 1', 'broken.ts') }, /broken.ts:3: /],
+    ['', { entry: file('exports.start = async () => { throw new Error("late") }') }, /late/],
     ['const poll = () => setImmediate(poll); poll()', {}, /poll with `setTimeout`/],
-    ['require("util").promisify(setImmediate)()', {}, /outside the virtual event loop/],
+    ['require("x")()', { replace: { x: async () => {} } }, /outside the virtual event loop/],
     ['process.exit(3)', {}, /process.exit\(3\)/],
     ['', { entry: 'a.cjs' as never }, /`entry` must be a URL/],
     ['', { entry: file('\nexport const a = 1') }, /cjs:2: .*CommonJS/],
     ['', { entry: file('') }, /function `start`/],
-    ['', { entry: file('exports.start = () => {}') }, /function `receive`/],
+    ['', { entry: file('exports.start = () => {}') }, /function `status`/],
     ['', { entry: file('Math.random()'), shareModules: true }, /remove `shareModules`/],
   ])('names mistake %#', (body, binding, text) => {
     expect(() => running(body, binding).hear(1, null)).toThrow(text)

@@ -47,7 +47,7 @@ describe('a page', () => {
   it('leads with the target, labels its line, and escapes names', async () => {
     const page = html`${compareSections(await json('compare a.yaml'))}`.text
     const hostile = html`${compareSections(await json('compare a.yaml --vary name=<b>x,y'))}`.text
-    expect(page).toMatch(/Variants that meet 99.9%.*?1 of 2/)
+    expect(page).toMatch(/class="answer"><code>two<\/code> is the cheapest way to 99.9%/)
     expect(page).toContain('>target 99.9%</text>')
     expect([hostile.includes('<b>x'), hostile.includes('name=&lt;b&gt;x</code>')]).toEqual([false, true])
   })
@@ -86,6 +86,6 @@ describe('the chart of availability against data loss', () => {
   })
 
   it('takes the RPO where writes have no rate', async () => {
-    expect(await pageOf('none.yaml')).toContain('Across: the largest RPO')
+    expect(await pageOf('none.yaml')).toContain('largest RPO (logarithmic)')
   })
 })

@@ -21,7 +21,7 @@ const quiet = async (line: string) => (await nines(`compare ${line} -q`)).out
 describe('the targets of the file', () => {
   it.each([
     ['1h,2h', 'DONE  none meets 99.9%; mttr=1h is best'],
-    ['30m,2h', 'DONE  only mttr=30m meets 99.9%;'],
+    ['30m,2h', 'DONE  only mttr=30m meets 99.9%:'],
     ['20m,30m', 'DONE  both meet 99.9%;'],
     ['20m,30m,2h', 'DONE  2 of 3 meet 99.9%;'],
     ['43m,2h --trials 20', 'DONE  none is known to meet 99.9%;'],
@@ -111,13 +111,13 @@ describe('the targets of the file', () => {
 it.each([
   [
     'plain.yaml --vary mttr=60m,59.9m',
-    /negligible difference between mttr=59.9m and mttr=60m: 6.0s a month, 0.2% of the downtime/,
+    /negligible difference between mttr=59.9m and mttr=60m: .* 99.862%, against 99.861%/,
   ],
-  ['one.yaml --vary mttr=1s,2s', /negligible difference .* 0.04% of the error budget/],
+  ['one.yaml --vary mttr=1s,2s', /both meet 99.9%; negligible difference/],
   ['plain.yaml --vary mttr=60m,58m', /mttr=58m is best/],
   ['plain.yaml --vary mttr=60m,58m --matters 5m/month', /negligible/],
   // One meets the target and the other does not.
-  ['one.yaml --vary mttr=43.2m,43.3m', /mttr=43.2m is best/],
+  ['one.yaml --vary mttr=43.2m,43.3m', /^DONE {2}only mttr=43.2m meets 99.9%: /],
 ])('the difference of %s is called negligible only if it is', async (line, answer) => {
   expect(await quiet(line)).toMatch(answer)
 })

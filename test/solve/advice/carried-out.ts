@@ -163,7 +163,7 @@ function scaled(law: Value, factor: number): Value {
 
 /** A column of a file beside the shipped scenarios, whose cells are plain numbers. */
 function measured({ csv, column }: Body): string[] {
-  const [head, ...rows] = readFileSync(new URL(csv as string, shippedFolder), 'utf8')
+  const [head, ...rows] = readFileSync(new URL((csv as string).replace('../../scenarios/', ''), shippedFolder), 'utf8')
     .trim()
     .split('\n')
     .filter(line => !line.startsWith('#'))

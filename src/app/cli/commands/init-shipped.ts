@@ -92,8 +92,11 @@ export async function copyOfShipped(environment: Environment, name: string, file
     throw usageError(environment, `no scenario \`${name}\` comes with nines`, help)
   }
   const text = textOf(environment, found.path)
-  const modules = modulesOf(found, text)
-  const beside = [...filesOf(environment, found, text), ...modules].map(path => ({
+  const modules = await modulesOf(environment, found, text)
+  const entries = modules.flatMap(
+    module => /\bentry: new URL\('(.*?)'/.exec(textOf(environment, join(dirname(found.path), module)))?.[1] ?? [],
+  )
+  const beside = [...filesOf(environment, found, text), ...modules, ...entries].map(path => ({
     path: join(dirname(file), path),
     text: textOf(environment, join(dirname(found.path), path)),
   }))
@@ -118,9 +121,15 @@ function filesOf(environment: Environment, { path }: ShippedScenario, text: stri
 }
 
 /** A scenario names its own protocol by name alone. The module of that name lies beside the scenario. */
-function modulesOf({ ownProtocol }: ShippedScenario, text: string): string[] {
+async function modulesOf(
+  environment: Environment,
+  { ownProtocol, path }: ShippedScenario,
+  text: string,
+): Promise<string[]> {
   if (!ownProtocol) return []
-  return [...new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => `${name}.mjs`))]
+  const files = await environment.files.list(dirname(path))
+  const names = new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => name))
+  return [...names].map(name => (files.includes(`${name}.ts`) ? `${name}.ts` : `${name}.mjs`))
 }
 
 /** The text of a file that comes with the package. */

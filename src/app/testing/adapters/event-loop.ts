@@ -28,6 +28,8 @@ const BIND = 'let { Array, Date, Error, JSON, Map, Math, Number, Object, Promise
 export class EventLoop {
   readonly context: Context = createContext({}, { microtaskMode: 'afterEvaluate' })
   readonly inside: Inside
+  /** The modules that are being evaluated. They try features, and may catch the error of a missing one. */
+  loading = 0
   /** Node empties the promise queue of the context after every script. */
   readonly #emptyScript = new Script('')
   readonly #ticks: (() => void)[] = []
@@ -49,10 +51,16 @@ export class EventLoop {
       clearImmediate: handle => void this.#immediates.delete(handle),
       trackPromise: promise => this.#promises.trackPromise(promise),
       nextTick: run => void this.#ticks.push(run),
-      fail: error => this.fail(error),
+      fail: error => void (this.loading === 0 && this.fail(error)),
       async: this.#promises,
       globals: globalThis,
-      real: name => real(name.startsWith('node:') ? name : `node:${name}`),
+      real: name => {
+        // Node may make promises of its own while it loads a module.
+        const { escaped } = this.#promises
+        const module = real(name.startsWith('node:') ? name : `node:${name}`)
+        this.#promises.escaped = escaped
+        return module
+      },
     }
     runInContext(BIND, this.context)
     const filename = join(packageRoot(), 'dist/chunks/simulated-node.cjs')
@@ -164,7 +172,7 @@ export class EventLoop {
 
   #reset(): void {
     this.#promises.stop()
-    this.#ticks.length = this.#rejected.length = this.#callbacks = 0
+    this.#ticks.length = this.#rejected.length = this.#callbacks = this.loading = 0
     this.#immediates.clear()
     this.#owner = this.#failure = null
   }

@@ -37,6 +37,7 @@ export class Modules {
     const imports = (name: string): unknown => this.#import(name, file, evaluated)
     const { exports } = module
     evaluated.set(file, module)
+    this.#loop.loading += 1
     try {
       const done = body.call(
         exports,
@@ -57,6 +58,8 @@ export class Modules {
     } catch (error) {
       evaluated.delete(file)
       throw error
+    } finally {
+      this.#loop.loading -= 1
     }
     return module.exports
   }

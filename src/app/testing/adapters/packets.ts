@@ -22,5 +22,6 @@ function dataText(latin1: string): string {
     return `${bytes.length} bytes ${bytes.toString('hex', 0, 8)}${bytes.length > 8 ? '…' : ''}`
   const line = text.replace(/\r\n0\r\n\r\n$/, '').replace(/^(\d{3} [\w ]+|[A-Z]+ \S+) [\da-f]+\r\n/, '$1 ')
   const shown = line.replaceAll('\r', '\\r').replaceAll('\n', '\\n').replaceAll('`', "'").trimEnd()
-  return `"${shown.length > MOST_CHARACTERS ? `${shown.slice(0, MOST_CHARACTERS - 1)}…` : shown}"`
+  const cut = shown.length > MOST_CHARACTERS ? `${shown.slice(0, MOST_CHARACTERS - 1)}…` : shown
+  return cut.includes('"') ? cut : `"${cut}"`
 }

@@ -1,17 +1,14 @@
 import { Buffer } from 'node:buffer'
 import { Readable } from 'node:stream'
 import { type Abortable, whenAborted } from './abort.js'
+import { Headers, type HeadersInit } from './headers.js'
 import { ClientRequest } from './http.js'
 import type { IncomingMessage } from './http-messages.js'
-import { loop, notSimulated } from './system.js'
-
-// Node's `Headers` only computes, and is used as it is. Its bodies are web streams, which need the real event loop.
-
-type Headers = InstanceType<typeof globalThis.Headers>
+import { notSimulated } from './system.js'
 
 interface Init extends Abortable {
   readonly method?: string
-  readonly headers?: ConstructorParameters<typeof globalThis.Headers>[0]
+  readonly headers?: HeadersInit
   readonly body?: unknown
   readonly redirect?: string
   readonly status?: number
@@ -38,7 +35,7 @@ class Body {
   content: Buffer | Readable | null
 
   constructor(body: unknown, headers: Init['headers']) {
-    this.headers = new loop.globals.Headers(headers)
+    this.headers = new Headers(headers)
     this.content = bytesOf(body, this.headers)
   }
 

@@ -3,6 +3,7 @@ import { performance } from './builtins.js'
 import { structuredClone } from './clone.js'
 import { webcrypto } from './crypto.js'
 import { fetch, Request, Response } from './fetch.js'
+import { Headers } from './headers.js'
 import { process } from './process.js'
 import { EPOCH, kernel, loop, missing } from './system.js'
 import { timers } from './timers.js'
@@ -10,10 +11,7 @@ import { timers } from './timers.js'
 /** Node's own. The classes of bytes are among them, so that a `Buffer` is a `Uint8Array`. */
 const SHARED =
   'Buffer ArrayBuffer DataView Int8Array Uint8Array Uint8ClampedArray Int16Array Uint16Array Int32Array Uint32Array ' +
-  'Float32Array Float64Array BigInt64Array BigUint64Array TextDecoder TextEncoder URL URLSearchParams atob btoa'
-
-/** Node loads these at their first use, which takes long. */
-const LAZY = ['DOMException', 'Headers']
+  'Float32Array Float64Array BigInt64Array BigUint64Array TextDecoder TextEncoder URL URLSearchParams atob btoa DOMException'
 
 const ABSENT =
   'Blob File FormData WebSocket ReadableStream WritableStream TransformStream MessageChannel BroadcastChannel'
@@ -30,7 +28,7 @@ export function installGlobals(): void {
   Object.assign(globalThis, timers, {
     ...Object.fromEntries(SHARED.split(' ').map(name => [name, real[name]])),
     ...Object.fromEntries(ABSENT.split(' ').map(name => [name, missing(name)])),
-    ...{ AbortController, AbortSignal, CustomEvent, Event, EventTarget, fetch, Request, Response },
+    ...{ AbortController, AbortSignal, CustomEvent, Event, EventTarget, fetch, Headers, Request, Response },
     ...{ global: globalThis, process, performance, structuredClone, crypto: webcrypto },
     queueMicrotask: (callback: () => void) => void Promise.resolve().then(() => void callback()),
     Date: new Proxy(Date, {
@@ -38,10 +36,6 @@ export function installGlobals(): void {
       apply: Real => new Real(now()).toString(),
     }),
   })
-  for (const name of LAZY) {
-    const set = (value: unknown): unknown => Object.defineProperty(globalThis, name, { value, writable: true })
-    Object.defineProperty(globalThis, name, { get: () => real[name], set, configurable: true })
-  }
   // Node's own functions throw errors of the main context.
   Object.defineProperty(Error, Symbol.hasInstance, {
     value(this: ErrorConstructor, value: unknown): boolean {

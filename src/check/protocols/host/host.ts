@@ -42,6 +42,7 @@ interface ClientSession {
 /** More effects in one step mean an endless loop, which would fill the memory before a time limit ends it. */
 const MOST_EFFECTS = 100_000
 
+const UNCAUGHT = 'an error that nothing catches would end the process'
 const OWN_BUG = 'this is a bug in the built-in protocol, and not in the scenario'
 
 /** Runs the members of a protocol step by step. It has no queue of events: every strategy and replay brings its own order. */
@@ -254,7 +255,11 @@ export class Host implements EffectsHost {
       if (isTooSlow(error)) throw error
       const known = error instanceof CheckError
       const what = known ? error.message : `the protocol threw ${thrown(error, subject.module)}`
-      const help = known ? error.help : 'any input can arrive in any state: handle it or ignore it'
+      const help = known
+        ? error.help
+        : protocol.opaque
+          ? UNCAUGHT
+          : 'any input can arrive in any state: handle it or ignore it'
       this.judge.violation ??= { property: CONTRACT, message: `${activity.place()}: ${what}`, help }
     }
   }

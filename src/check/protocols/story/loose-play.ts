@@ -64,8 +64,11 @@ export function playLoosely(subject: Subject, story: Story, settles: boolean): P
 
 export const withoutNumbers = (text: string): string => text.replace(/-?\d+/g, '')
 
+/** The bytes of adapted code hold random ids, which change too. */
+const withoutIds = (text: string): string => text.replace(/[\w-]*\d[\w-]*/g, '')
+
 export const shapeOf = (host: Host, envelope: Envelope): string =>
-  (envelope.shape ??= withoutNumbers(host.describe(envelope)))
+  (envelope.shape ??= (host.subject.protocol.opaque ? withoutIds : withoutNumbers)(host.describe(envelope)))
 
 /** The like message from the same step, or else the latest like message that has not arrived. */
 function replacementOf(player: Player, old: Envelope, origin = Infinity): Envelope | null {

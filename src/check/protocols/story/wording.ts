@@ -66,7 +66,9 @@ const inWords = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
 
 /** Messages that never arrive, by the first word of their descriptions. */
-export function lossTexts(host: Host, lost: readonly Envelope[]): string[] {
+export function lossTexts(host: Host, all: readonly Envelope[]): string[] {
+  // A segment without data is no loss that a program could notice.
+  const lost = all.filter(one => !/^TCP \S+ (ack|open|probe)$/.test(host.describe(one)))
   const wordOf = (one: Envelope): string => /\p{L}[\p{L}_-]{0,29}/u.exec(host.describe(one))?.[0] ?? 'message'
   const receivers = [...new Set(lost.map(({ to }) => to))]
   const wordsTo = (m: number): string[] => [...new Set(lost.filter(({ to }) => to === m).map(wordOf))]

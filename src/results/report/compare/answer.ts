@@ -75,21 +75,21 @@ function butLoses(result: CompareResult, variant: ComparedVariant, isFurther = f
 const MANY_FAILED = 0.001
 
 /** The deciding figure with the digits of the table, and the words around it where it is the first of a sentence. */
-function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = true): Sentence {
+function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = true, against: Sentence = []): Sentence {
   const { by } = result
   const { estimate, failed, requests, cost, data } = variant
   if (by.metric === 'request-availability' && requests?.failed)
-    return [shareText(requests.failed.value) + (isFirst ? ' of the requests fail' : '')]
+    return [shareText(requests.failed.value) + (isFirst ? ' of the requests fail' : ''), ...against]
   if (by.metric === 'lost-writes' && data?.lostWrites) {
     const { text, years } = lossPeriodOf(result)
-    return [amountText(data.lostWrites.value * years) + (isFirst ? ` writes lost ${text}` : '')]
+    return [amountText(data.lostWrites.value * years) + (isFirst ? ` writes lost ${text}` : ''), ...against]
   }
   if (!isFirst) return [pointText(estimate, by)]
   const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
   const period = estimate === null ? '' : currency + periodOfValue(by)
   const share = (isAbout(by.metric, 'balance') ? requests?.failed : failed)?.value ?? 0
   const but = share > MANY_FAILED ? `, but ${shareText(share)} of its requests fail` : ''
-  return sentence`${nameIn(by.text)} ${pointText(estimate, by)}${period}${but}`
+  return sentence`${nameIn(by.text)} ${pointText(estimate, by)}${period}${against}${but}`
 }
 
 /** The figure of a variant beside that of the next one that differs, or that meets the targets if it does not. */
@@ -98,10 +98,8 @@ function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
   const other = variants.find(one =>
     bestMissesTarget(result) ? standingOf(result, one) === 'pass' : one !== variant && !tied.includes(one.name),
   )
-  const own = figureOf(result, variant)
-  return other === undefined
-    ? own
-    : sentence`${own}, against ${figureOf(result, other, false)} for ${nameIn(other.name)}`
+  const against = other && sentence`, against ${figureOf(result, other, false)} for ${nameIn(other.name)}`
+  return figureOf(result, variant, true, against)
 }
 
 function rankingOf(result: CompareResult): Answer {

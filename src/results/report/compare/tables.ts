@@ -126,7 +126,7 @@ export function differenceTable(result: CompareResult): VariantTable {
   const { variants, question, by } = result
   if (question === 'curve' || question === 'target' || variants.every(({ difference }) => difference === null))
     return valueTable(result)
-  // Writes that a script loses in minutes are no figure of a year. The columns of data have them.
+  // Writes that a script loses in minutes cannot be scaled to a year. The columns of data have them.
   const isPerTrial = by.metric === 'lost-writes' && lossPeriodOf(result).years !== 1
   const columns = [
     ...(isPerTrial ? [] : [valueColumn(result)]),

@@ -85,6 +85,7 @@ export async function textOf(page: Page, name: string) {
 }
 
 export async function downloaded(page: Page, button: string) {
+  await unfold(page)
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: button }).click(),

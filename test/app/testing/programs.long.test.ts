@@ -1,0 +1,168 @@
+import { spawnSync } from 'node:child_process'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+
+const root = join(import.meta.dirname, '../../..')
+
+/** Any real socket or lookup ends the process. */
+const NO_SOCKETS = `const refuse = () => process.exit(99)
+const { TCP } = process.binding('tcp_wrap'), { UDP } = process.binding('udp_wrap')
+for (const name of ['bind', 'bind6', 'listen', 'connect', 'connect6']) TCP.prototype[name] = refuse
+for (const name of ['bind', 'bind6', 'connect', 'send', 'send6']) UDP.prototype[name] = refuse
+require('node:dns').lookup = refuse`
+
+function project(files = {}) {
+  const cwd = mkdtempSync(join(tmpdir(), 'nines-programs-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  mkdirSync(join(cwd, 'node_modules'))
+  symlinkSync(root, join(cwd, 'node_modules/nines'))
+  const write = (name, text) => writeFileSync(join(cwd, name), text)
+  for (const [name, text] of Object.entries({ ...files, 'guard.cjs': NO_SOCKETS })) write(name, text)
+  const nines = line =>
+    spawnSync(process.execPath, ['-r', './guard.cjs', join(root, 'dist/cli/main.js'), ...line.split(' ')], {
+      cwd,
+      encoding: 'utf8',
+    })
+  return { cwd, nines, write, read: name => readFileSync(join(cwd, name), 'utf8') }
+}
+
+/** Checks a member, with further fields of the binding and exports of the module. */
+function checked(member, { binding = "leaders: 'several'", exported = '', flags = '--runs 60' }) {
+  const { nines } = project({
+    'member.ts': member,
+    'p.ts': `import { callbackProtocol } from 'nines/testing'
+      export const protocol = callbackProtocol({ name: 'p', entry: new URL('member.ts', import.meta.url), ${binding} })
+      const all = (members, holds) => members.every(({ state }) => !state?.member || holds(state.member))
+      ${exported}`,
+  })
+  const { stdout, stderr, status } = nines(`check p.ts --no-cost --workers 1 --format json ${flags}`)
+  const result = JSON.parse(stdout || '{}')
+  return { ...result, stderr, status, of: name => result.properties.find(one => one.name === name) }
+}
+
+const PEERS = 'export const traits = { hasLeader: false, keepsLog: false }\n'
+const SOUND = `${PEERS}export const invariants = { sound: members => all(members, one => !one.wrong) }`
+
+describe('the example with HTTP and a file', () => {
+  it('fails, is saved at once, replays, and passes once it is repaired as the manual says', () => {
+    const { cwd, nines, read, write } = project()
+    nines('init --from tickets')
+    const found = nines('check tickets.yaml --protocol tickets.ts --no-cost')
+    expect(found.stderr).toMatch(/no-ticket-twice is broken: .*\nThe run has \d+ steps, saved as tickets.story.yaml/)
+    expect(found.stdout).toMatch(/POST \/tickets.*server crashes.*`last-ticket`/s)
+    expect([found.status, nines('check tickets.story.yaml --protocol tickets.ts').status]).toEqual([1, 1])
+    const page = readFileSync(join(root, 'docs/protocols/node-code.md'), 'utf8')
+    const repair = /^function save\(.*?^}/ms
+    const source = read('tickets-service.ts').replace(repair, repair.exec(page)[0])
+    write(
+      'tickets-service.ts',
+      source.replace('{ existsSync,', '{ closeSync, existsSync, fsyncSync, openSync, renameSync,'),
+    )
+    expect(nines('check tickets.yaml --protocol tickets.ts --runs 400 --workers 2').status).toBe(0)
+    expect(existsSync(join(cwd, 'last-ticket'))).toBe(false)
+    expect(readdirSync(cwd).filter(name => name.includes('story'))).toHaveLength(1)
+  })
+})
+
+describe('under all faults', () => {
+  it('a connection delivers a prefix of its bytes, once and in order, and all of them before its end', () => {
+    const member = `import net from 'node:net'
+      const ALL = 'abcdefghij'
+      export function start({ self, names }) {
+        const member = { wrong: false, whole: 0 }
+        const talk = socket => {
+          let [heard, sent] = ['', 0]
+          const timer = setInterval(() => sent < 10 ? socket.write(ALL.slice(sent, (sent += 2))) : socket.end(), 50)
+          socket.on('data', bytes => (member.wrong ||= !ALL.startsWith((heard += bytes))))
+          socket.on('end', () => (heard === ALL ? member.whole++ : (member.wrong = true)))
+          return socket.on('error', () => {}).on('close', () => clearInterval(timer))
+        }
+        net.createServer({ allowHalfOpen: true }, talk).listen(1)
+        const call = () => talk(net.connect({ port: 1, host: names.at(self - 1), allowHalfOpen: true }))
+          .on('close', () => member.whole < 4 && setTimeout(call, 300))
+        call()
+        return member
+      }`
+    const exported = `${SOUND}\nexport const eventually = { whole: members => all(members, one => one.whole > 0) }`
+    const { verdict, explored } = checked(member, { exported, flags: '--runs 150' })
+    expect([verdict, explored.faults.crash > 100, explored.faults.duplicate > 100]).toEqual(['pass', true, true])
+  })
+
+  it.each([
+    ['{ flush: true }', 'pass'],
+    ['{}', 'fail'],
+  ])('a log that is appended to with %s keeps what it has announced: %s', (options, verdict) => {
+    const member = `import fs from 'node:fs'
+      export function start(host) {
+        fs.appendFileSync('log', '')
+        fs.fsyncSync(fs.openSync('.'))
+        const length = () => fs.readFileSync('log').length
+        const member = { wrong: false, receive: (known, from) => known < 0 ? host.send(from, -known) : (member.wrong ||= known > length()) }
+        setInterval(() => { fs.appendFileSync('log', 'entry', ${options}); host.send((host.self + 1) % 3, -length()) }, 100)
+        return member
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+  })
+
+  it('a write that is not synced can be torn', () => {
+    const member = `import fs from 'node:fs'
+      export function start() {
+        fs.appendFileSync('log', '')
+        fs.fsyncSync(fs.openSync('.'))
+        setInterval(() => fs.appendFileSync('log', 'entry'), 100)
+        return { wrong: fs.statSync('log').size % 5 !== 0 }
+      }`
+    expect(JSON.stringify(checked(member, { exported: SOUND }).counterexample.story)).toContain(
+      'in `log`: it was not synced',
+    )
+  })
+})
+
+describe('no tick and no count without a chance to fail', () => {
+  const TICKING = 'export const start = () => (setInterval(() => {}, 100), {})'
+
+  it('one-at-a-time needs a member that answers alone', () => {
+    const member = `export const start = ({ self }) => ({ status: () => ({ role: 'a', term: 1, leader: 0, serving: self === 0 }) })`
+    const outcome = binding => checked(member, { binding, flags: '--runs 3' }).of('one-at-a-time').outcome
+    expect([outcome(''), outcome('answersAlone: true')]).toEqual(['skipped', 'holds'])
+  })
+
+  it('steps of the wall clock reach Date.now, or are not counted', () => {
+    const reading = `export function start() {
+      const member = { wrong: false, last: -Infinity }
+      setInterval(() => { member.wrong ||= Date.now() < member.last; member.last = Date.now() }, 100)
+      return member
+    }`
+    const how = { exported: SOUND, flags: '--runs 60 --faults clock-step' }
+    expect(checked(reading, how).verdict).toBe('fail')
+    expect(checked(TICKING, how)).toMatchObject({ verdict: 'unknown', explored: { faults: { 'clock-step': 0 } } })
+  })
+
+  it.each([
+    [1, 'members.every(one => one.state)', 'broken'],
+    [1, 'true', 'holds'],
+    [0, 'true', 'skipped'],
+  ])('with %i down, whileDown judges `%s` as %s', (down, condition, outcome) => {
+    const binding = `leaders: 'several', budget: () => ({ down: ${down}, keeps: 'disk', drift: null })`
+    const exported = `export const traits = { hasLeader: false, whileDown: ['a'] }
+      export const invariants = { b: () => true }
+      export const eventually = { a: members => ${condition} }`
+    expect(checked(TICKING, { binding, exported, flags: '--runs 10' }).of('a').outcome).toBe(outcome)
+  })
+
+  it('an error names the line of the TypeScript', () => {
+    const member = 'interface A {\n  a: 1\n}\nexport function start(): A {\n  throw new Error("no")\n}'
+    expect(checked(member, {})).toMatchObject({ status: 2, stderr: expect.stringContaining('no (member.ts:5:') })
+  })
+})
