@@ -45,8 +45,8 @@ describe('a failure after the faults', () => {
       expect(report).toMatch(/no faults from here on.*#0 restarts.*acknowledges x=1.*breaks/s)
   })
 
-  it('passes without the crash, and not by a moved sync', () => {
-    expect(found.sibling.text).toBe('db-1 does not crash (step 2)')
+  it('has no `passes if` where no change names a remedy', () => {
+    expect(found.sibling).toBeNull()
   })
 
   it('keeps the keys of a disk as text', () => {

@@ -14,7 +14,7 @@ export interface Realm {
 
 export const MAIN_REALM: Realm = { parse: JSON.parse, Map, Set, Object }
 
-const VIEWS = {
+export const VIEWS = {
   ...{ DataView, Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array },
   ...{ Float32Array, Float64Array, BigInt64Array, BigUint64Array },
 }

@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { type Context, compileFunction, createContext, runInContext, Script } from 'node:vm'
 import { packageRoot } from '../../../base/modules/index.js'
 import type { Inside } from '../simulated-node/main.js'
 import type { Kernel, Loop } from '../simulated-node/system.js'
+import { VIEWS } from './encoding.js'
 import { PromiseWatch } from './promise-watch.js'
 
 /** The process on whose behalf the loop turns. */
@@ -15,6 +16,15 @@ export interface LoopOwner {
 }
 
 const MOST_CALLBACKS = 20_000
+
+/**
+ * With Node's classes of bytes, a `Buffer` is a `Uint8Array` in the context. They are read here, because Node 22 aborts
+ * if code of another context reads a global that it loads lazily.
+ */
+const SHARED = {
+  ...{ Buffer, ArrayBuffer, ...VIEWS, TextDecoder, TextEncoder },
+  ...{ URL, URLSearchParams, DOMException, atob, btoa },
+}
 
 const real = createRequire(import.meta.url)
 
@@ -52,8 +62,10 @@ export class EventLoop {
       trackPromise: promise => this.#promises.trackPromise(promise),
       nextTick: run => void this.#ticks.push(run),
       fail: error => void (this.loading === 0 && this.fail(error)),
+      code: path => (this.loading > 0 && path.endsWith('.wasm') && existsSync(path) ? readFileSync(path) : null),
       async: this.#promises,
-      globals: globalThis,
+      shared: SHARED,
+      globals: { ...{ Error, TypeError, RangeError, SyntaxError, URIError }, Object, structuredClone },
       real: name => {
         // Node may make promises of its own while it loads a module.
         const { escaped } = this.#promises

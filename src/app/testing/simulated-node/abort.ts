@@ -1,4 +1,4 @@
-import { after, coded, loop } from './system.js'
+import { after, coded } from './system.js'
 
 // Node's own classes report the errors of listeners, and time out, on the real event loop.
 
@@ -65,7 +65,7 @@ export class EventTarget {
   }
 }
 
-const exception = (message: string, name: string): Error => new loop.globals.DOMException(message, name)
+const exception = (message: string, name: string): Error => new DOMException(message, name)
 
 export class AbortSignal extends EventTarget {
   aborted = false

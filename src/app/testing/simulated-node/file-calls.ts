@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer'
 import { posix } from 'node:path'
 import { disk, type File, FOLDER } from './disk.js'
 import { HOME } from './process.js'
-import { coded, EPOCH, kernel, perProcess } from './system.js'
+import { coded, EPOCH, kernel, loop, perProcess } from './system.js'
 
 // The calls of `node:fs`, each in its synchronous form.
 
@@ -64,7 +64,12 @@ interface Opened {
   position: number
 }
 
-const state = perProcess(() => ({ opened: new Map<number, Opened>(), hasSynced: false }))
+/** The times of folders, by path, last only until a crash. */
+const state = perProcess(() => ({
+  opened: new Map<number, Opened>(),
+  times: new Map<string, number>(),
+  hasSynced: false,
+}))
 
 const fdOf = (target: Target): number | undefined =>
   typeof target === 'number' ? target : (target as { fd?: number }).fd
@@ -181,10 +186,13 @@ function read(fd: number, buffer: ArrayBufferView, ...rest: unknown[]): number {
 
 function readFile(target: Target, given?: Given): string | Buffer {
   const { encoding, flag = 'r' } = optionsOf(given)
-  const bytes = using(target, flag, fd => {
-    const all = Buffer.alloc(descriptor(fd, 'read').file?.data.length ?? 0)
-    return all.subarray(0, read(fd, all))
-  })
+  const code = fdOf(target) === undefined ? loop.code(absolute(target as Path)) : null
+  const bytes =
+    code ??
+    using(target, flag, fd => {
+      const all = Buffer.alloc(descriptor(fd, 'read').file?.data.length ?? 0)
+      return all.subarray(0, read(fd, all))
+    })
   return encoding ? bytes.toString(encoding) : bytes
 }
 
@@ -210,8 +218,8 @@ const kindOf = (isFolder: boolean): object => ({
   isSymbolicLink: () => false,
 })
 
-function statsOf(file: File | null): object {
-  const time = EPOCH + Math.floor(file?.modified ?? 0)
+function statsOf(file: File | null, path: Path): object {
+  const time = EPOCH + Math.floor(file?.modified ?? state().times.get(absolute(path)) ?? 0)
   const times = ['atime', 'mtime', 'ctime', 'birthtime'].flatMap(name => [
     [name, new Date(time)],
     [`${name}Ms`, time],
@@ -222,7 +230,7 @@ function statsOf(file: File | null): object {
 
 function stat(path: Path, { throwIfNoEntry = true }: FileOptions = {}): object | undefined {
   if (!throwIfNoEntry && !exists(path)) return undefined
-  return statsOf(disk().file(existing(path, 'stat')) ?? null)
+  return statsOf(disk().file(existing(path, 'stat')) ?? null, path)
 }
 
 export const exists = (path: Path): boolean => disk().at(absolute(path)) !== undefined
@@ -232,6 +240,7 @@ function mkdir(path: Path, options?: FileOptions): void {
   if (options?.recursive) mkdir(posix.dirname(absolute(path)), options)
   if (exists(path)) fail('EEXIST', 'mkdir', path)
   disk().rename({ [placed(path, 'mkdir')]: FOLDER }, `the creation of \`${path}\``)
+  state().times.set(absolute(path), kernel().date())
 }
 
 function readdir(path: Path, given?: Given): unknown[] {
@@ -265,7 +274,14 @@ function rename(from: Path, to: Path): void {
   disk().rename(Object.fromEntries(moved), `the renaming of \`${from}\` to \`${to}\``)
 }
 
-/** Owners, modes and times are not kept. */
+function utimes(path: Path, _accessed: unknown, modified: Date | number): void {
+  const id = existing(path, 'utime')
+  const time = (typeof modified === 'object' ? modified.getTime() : 1000 * modified) - EPOCH
+  if (id === FOLDER) state().times.set(absolute(path), time)
+  else disk().file(id).modified = time
+}
+
+/** Owners and modes are not kept. */
 const ignored = (syscall: string) => (path: Path) => void existing(path, syscall)
 
 export const calls = {
@@ -278,7 +294,7 @@ export const calls = {
   fsync,
   fdatasync: fsync,
   ftruncate,
-  fstat: (fd: number) => statsOf(descriptor(fd, 'fstat').file),
+  fstat: (fd: number) => statsOf(descriptor(fd, 'fstat').file, nameOf(fd)),
   readFile,
   writeFile: writing('w'),
   appendFile: writing('a'),
@@ -287,6 +303,7 @@ export const calls = {
     writing(mode & constants.COPYFILE_EXCL ? 'wx' : 'w')(to, readFile(from)),
   stat,
   lstat: stat,
+  utimes,
   access: ignored('access'),
   chmod: ignored('chmod'),
   chown: ignored('chown'),

@@ -70,9 +70,13 @@ export interface Loop {
   fail(error: Error): void
   /** The stores of `AsyncLocalStorage`. They follow promises once `followPromises` was called. */
   readonly async: { frame: ReadonlyMap<object, unknown> | undefined; followPromises(): void }
-  /** Node's own global object and modules. */
-  readonly globals: typeof globalThis
+  /** Globals of the main context: those that the program gets too, and some others. */
+  readonly shared: object
+  readonly globals: Pick<typeof globalThis, 'Error' | 'Object' | 'structuredClone'>
+  /** Node's own module. */
   real(module: string): object
+  /** The bytes of a WebAssembly file that a module reads while it loads; otherwise null. */
+  code(path: string): Buffer | null
 }
 
 /** The date at the first start. */
