@@ -43,7 +43,7 @@ function timeline(text: string): string {
 }
 
 export function leapPage(page: string): Promise<string> {
-  const text = timeline(/```yaml\n([\s\S]*?)```/.exec(page)![1])
+  const text = timeline(/```yaml\n([\s\S]*?)```/.exec(page.slice(page.indexOf('## Skipping')))![1])
   assert.match(text, /starts an election/)
   return withBlocks(page, { timeline: () => fenced('text', text) })
 }

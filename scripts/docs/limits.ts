@@ -40,7 +40,7 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   '`fails` and `manual` of a standby': { service: 'standby: { fails: 10%, manual: 30m }' },
   '`elect` of a standby': { service: 'standby: { elect: oldest }' },
   '`warning` and `hand-over`': {
-    node: 'warning: { share: 70%, lead: 10s, false-every: 1d }',
+    node: 'warning: { share: 70%, lead: 100ms, false-every: 1d }',
     service: 'standby: { promotion: 30s, hand-over: 2s }',
   },
   'services of services: `of` with `needs`': { of: 'needs: any', on: 'n-2' },

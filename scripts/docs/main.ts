@@ -11,18 +11,18 @@ import { leapPage } from './leap.js'
 import { limitsPage } from './limits.js'
 import { ownProtocolPage } from './own-protocol.js'
 import { protocolPage } from './protocols.js'
-import { resultsPage } from './results.js'
+import { resultsSchema } from './results-schema.js'
 import { scenarioPages } from './scenario-reference.js'
 
 const PAGES: Readonly<Record<string, PageGenerator>> = {
   'scenario.schema.json': () => `${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`,
+  'results.schema.json': resultsSchema,
   'scenarios/README.md': scenariosPage,
   ...scenarioPages,
   'docs/reference/cli.md': commandsPage,
-  'docs/reference/results.md': resultsPage,
   'docs/glossary.md': glossaryPage,
   'docs/limits.md': limitsPage,
-  'docs/method/skipping.md': leapPage,
+  'docs/method/simulation.md': leapPage,
   'docs/protocols/raft.md': page => protocolPage(page, 'raft'),
   'docs/protocols/paxos.md': page => protocolPage(page, 'paxos'),
   'docs/protocols/zab.md': page => protocolPage(page, 'zab'),

@@ -121,12 +121,14 @@ function completed(piece: string): string {
 const faultTree =
   '<opsa-mef><define-fault-tree name="t"><define-gate name="top"><or><basic-event name="a"/><basic-event name="b"/></or></define-gate><define-basic-event name="a"><float value="0.1"/></define-basic-event><define-basic-event name="b"><float value="0.2"/></define-basic-event></define-fault-tree></opsa-mef>'
 
+const fileIn = (page: string, name: string): string => blocks(read(page).split(`<!-- file: ${name} -->`)[1], '\\w+')[0]
+
 /** Files that commands and programs of pages name as a reader's own. */
 const own: Readonly<Record<string, string>> = {
   'shop.yaml': templateFor('shop.yaml'),
-  'year.yaml': blocks(read('docs/model/sampled-traffic.md'), 'yaml')[0],
-  'incidents.csv': blocks(read('docs/model/failure-data.md'), 'csv')[0],
-  'alerts.yaml': blocks(read('docs/model/pager.md'), 'yaml')[0],
+  'year.yaml': fileIn('docs/model/requests.md', 'year.yaml'),
+  'incidents.csv': fileIn('docs/model/nodes.md', 'incidents.csv'),
+  'alerts.yaml': fileIn('docs/model/on-call.md', 'alerts.yaml'),
   'tree.xml': faultTree,
   'plant.xml': faultTree,
   'data.xml': '<opsa-mef><model-data/></opsa-mef>',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
-const PAGE = 'docs/guides/read-a-report.md'
+const PAGE = 'docs/reference/report-lines.md'
 const SOURCES = [
   'answer',
   'data-facts',
@@ -22,7 +22,7 @@ const SOURCES = [
 
 describe(PAGE, () => {
   it('explains every line of a report', () => {
-    const page = read(PAGE)
+    const page = read(PAGE) + read('docs/guides/read-a-report.md')
     const labels = SOURCES.flatMap(file =>
       [...read(`src/results/report/run/${file}.ts`).matchAll(/label(?:: |\s=\s)'([^']+)'/g)].map(([, label]) => label),
     )

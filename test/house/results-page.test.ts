@@ -1,17 +1,45 @@
-import { readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Ajv2020 } from 'ajv/dist/2020.js'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import type { TraceRecord } from '../../src/simulate/kernel/index.js'
 import { traceTrial } from '../../src/simulate/study/index.js'
+import { pinnedNames } from '../support/pinned.js'
+import { ROOT } from '../support/sources.js'
 
 const page = readFileSync(new URL('../../docs/reference/results.md', import.meta.url), 'utf8')
 
 describe('docs/reference/results.md', () => {
-  it('leads every link to a heading', () => {
-    const headings = [...page.matchAll(/^##+ (.+)$/gm)].map(([, title]) => title.toLowerCase().replaceAll(' ', '-'))
-    const links = [...page.matchAll(/\]\(#([^)]+)\)/g)].map(([, target]) => target)
-    expect(links.filter(target => !headings.includes(target))).toEqual([])
-    expect(new Set(headings).size).toBe(headings.length)
+  const isValid = new Ajv2020({ strict: false }).compile(
+    JSON.parse(readFileSync(join(ROOT, 'results.schema.json'), 'utf8')),
+  )
+
+  it('has a schema that the pinned results fit, and a damaged one does not', () => {
+    const results = pinnedNames.map(name => JSON.parse(readFileSync(join(ROOT, `test/pinned/${name}.json`), 'utf8')))
+    expect(results.filter(result => !isValid(result)).map(({ name }) => name)).toEqual([])
+    expect(isValid({ ...results[0], verdict: 'maybe' })).toBe(false)
+  })
+
+  it.each([
+    'run single-server --dry-run',
+    'solve web-shop --cut-sets 2',
+    'compare releases',
+    'compare single-server --what-matters',
+    'check mutants --mutant raft-fig8-old-term-commit --no-cost --story story.yaml',
+    'trace raft-three-or-five --trial 147',
+    'trace raft-three-or-five --from 1s --to 2s',
+  ])('has a schema that `nines %s` fits', line => {
+    const cwd = mkdtempSync(join(tmpdir(), 'nines-results-'))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    const args = [join(ROOT, 'dist/cli/main.js'), ...line.split(' '), '--format', 'json']
+    const { stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 })
+    expect(
+      isValid(JSON.parse(stdout)),
+      JSON.stringify(isValid.errors?.filter(({ instancePath }) => instancePath !== '')),
+    ).toBe(true)
   })
 
   it('lists the records of a trace with their fields', () => {

@@ -9,7 +9,7 @@ import { chosen } from './support/sizes.js'
 
 const page = measuredPage(
   'Sampled traffic',
-  `Made by ${commandOf('sampled-traffic')}. It compares [sampled traffic](../../docs/model/sampled-traffic.md) with the
+  `Made by ${commandOf('sampled-traffic')}. It compares [sampled traffic](../../docs/model/requests.md#years-of-requests) with the
 simulation of every request, where that is affordable, and with a closed form.`,
 )
 

@@ -11,7 +11,7 @@ import { chosen } from './support/sizes.js'
 
 const page = measuredPage(
   'Sampled traffic in windows',
-  `Made by ${commandOf('sampled-windows')}. It compares [windows of requests](../../docs/method/sampling.md#windows) with the
+  `Made by ${commandOf('sampled-windows')}. It compares [windows of requests](../../docs/method/simulation.md#sampled-traffic) with the
 simulation of every request, and with sums by hand.`,
 )
 

@@ -311,14 +311,14 @@ function addScenarioCommands(program: Command, environment: Environment, report:
     })
   program
     .command('explain')
-    .summary('explain the code of an error, a key or a term')
+    .summary('explain a code, a key or a term, or search the manual')
     .argument(
       '[code...]',
       'a code such as S101, a key such as mtbf, or a term such as error budget (default: list all codes)',
     )
     .action(async (words: string[]) => {
       const { explain } = await import('./commands/explain.js')
-      report(explain(words, environment))
+      report(await explain(words, environment))
     })
   program
     .command('init')

@@ -17,7 +17,7 @@ export const markovPages: readonly CodePage[] = [
   notePage(
     'R475',
     'waits or dormancy without an exact formula',
-    "Parts that share a crew, spares or a standby with dormancy are solved as a Markov chain. That is exact for exponential times, for Erlang repairs, and where a theorem says that only means matter. Other distributions and a crew's `hours` change how often parts are down together. The figure is then an estimate, and targets are checked against the bounds in the note. `nines run` simulates every case.",
+    "Parts that share a crew, spares or a standby with dormancy are solved as a Markov chain. That is exact for exponential times, for Erlang repairs, and where a theorem says that only means matter. Other distributions and a crew's `hours` change how often parts are down together. The figure is then an estimate, and targets are checked against its bounds. These are wider than those in the note if failovers or other causes are estimated too. `nines run` simulates every case.",
     pair('repair: { repair: 8h }'),
     pair('mttr: 8h'),
   ),

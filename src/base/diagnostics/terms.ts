@@ -35,7 +35,7 @@ export const terms: readonly Term[] = [
   ),
   term(
     'crew, spares',
-    'The people and the spare parts that a repair waits for. A crew does a limited number of jobs at a time, within its hours. Each failure takes a spare from the stock, and orders another.',
+    'The people that a repair waits for. A crew does a limited number of jobs at a time, within its hours. Spares belong to a group of nodes: each failure takes one from the stock, and orders another.',
   ),
   term(
     'coverage, manual failover',

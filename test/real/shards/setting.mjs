@@ -17,7 +17,7 @@ expect: [availability(shop) >= 99.99%]
 
 /** The first block of code below a heading of the page on shards. */
 export function example(heading) {
-  const page = readFileSync(join(root, 'docs/guides/shards.md'), 'utf8')
+  const page = readFileSync(join(root, 'docs/guides/ci.md'), 'utf8')
   return /```\w+\n(.*?)```/s.exec(page.slice(page.indexOf(`## ${heading}\n`)))[1]
 }
 

@@ -5,7 +5,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { everyNth } from '../../support/effort.js'
 
-const page = readFileSync(new URL('../../../docs/model/health-checks.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../docs/model/balancers.md', import.meta.url), 'utf8')
 const rows = [...page.matchAll(/^\| `([\w-]+)` \| `(\{.*\})` \| ([\d.]+) s \| ([\d.]+) s \|$/gm)]
 const table = rows.map(([, product, options, least, most]) => ({ product, options, least: +least, most: +most }))
 

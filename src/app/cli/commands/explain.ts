@@ -3,12 +3,14 @@ import { keyUses, metrics } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
+import { searchManual } from './explain-search.js'
 
 /** A key such as `timeout` has dozens of meanings. The shortest paths are the usual ones. */
 const MOST_MEANINGS = 6
+const MOST_PAGES = 3
 
-/** Prints the meaning of a code, a key, a metric or a term. Without words, lists all codes. */
-export function explain(words: readonly string[], environment: Environment): number {
+/** Prints the meaning of a code, a key, a metric or a term, and where the manual speaks of it. Without words, lists all codes. */
+export async function explain(words: readonly string[], environment: Environment): Promise<number> {
   if (words.length === 0) {
     environment.stdout.write(pages.map(page => `${page.code}  ${page.severity.padEnd(7)}  ${page.title}\n`).join(''))
     return EXIT.ok
@@ -16,6 +18,9 @@ export function explain(words: readonly string[], environment: Environment): num
   const asked = words.join(' ')
   const page = pageOf(asked)
   const parts = page === null ? meaningsOf(asked) : [renderPage(page)]
+  const found = page === null && !/^[a-z]\d+$/i.test(asked) ? await searchManual(environment, asked) : []
+  for (const { title, excerpt, path } of found.slice(0, parts.length === 0 ? MOST_PAGES : 1))
+    parts.push(`${entry(`manual: ${title}`, excerpt)}    ${path}\n`)
   if (parts.length === 0) throw unknown(asked, environment)
   environment.stdout.write(parts.join('\n'))
   return EXIT.ok

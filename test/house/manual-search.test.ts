@@ -1,0 +1,28 @@
+import { spawnSync } from 'node:child_process'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { ROOT } from '../support/sources.js'
+
+const explain = (word: string) =>
+  spawnSync(process.execPath, [join(ROOT, 'dist/cli/main.js'), 'explain', word], { encoding: 'utf8' })
+
+it.each([
+  ['sla', 'model/providers.md'],
+  ['on-call', 'model/on-call.md'],
+  ['night', 'model/on-call.md'],
+  ['deploy', 'model/releases.md'],
+  ['postgres', 'systems/postgresql.md'],
+  ['redis', 'systems/redis.md'],
+  ['backup', 'model/durability.md'],
+  ['raid', 'model/durability.md'],
+  ['hedge', 'model/calls.md'],
+  ['witness', 'protocols/paxos.md'],
+  ['N+1', 'limits.md'],
+  ['circuit breaker', 'limits.md'],
+])('`nines explain %s` leads to %s', (word, page) => {
+  expect(explain(word)).toMatchObject({ status: 0, stdout: expect.stringContaining(join(ROOT, 'docs', page)) })
+})
+
+it.each(['horizn', '(.*[', '\\-é"'])('`nines explain %s` finds nothing', word => {
+  expect(explain(word).status).toBe(2)
+})
