@@ -95,7 +95,7 @@ class Body {
   }
 }
 
-/** A body that nobody reads may fail unheard. */
+/** A body that is never read may fail unheard. */
 const passage = (): Readable => new Readable({ read() {} }).on('error', () => {})
 
 export class Request extends Body {

@@ -31,7 +31,7 @@ function callSync(name: Name, values: readonly unknown[]): unknown {
     return perform(name, values)
   } finally {
     disk().called(label)
-    // A step cannot wait for the disk. Nobody can tell the difference if all later output waits instead.
+    // A step cannot wait for the disk. No peer can tell the difference if all later output waits instead.
     if (takeSync()) {
       flushConnections()
       disk().store(label, true)

@@ -57,7 +57,7 @@ export class IncomingMessage extends Readable {
 interface Reader {
   /** The head of a message has arrived. Returns true if it has no body, whatever its headers say. */
   head(message: IncomingMessage, keepsAlive: boolean): boolean
-  /** Returns false if nobody takes the connection over. */
+  /** Returns false if no listener takes the connection over. */
   upgrade(message: IncomingMessage, rest: Buffer): boolean
   malformed(error: Error): void
 }

@@ -98,7 +98,7 @@ export class Socket extends Duplex {
       }),
       ended: bound(() => {
         this.push(null)
-        // As in Node, a socket without unread data ends even if nobody reads.
+        // As in Node, a socket without unread data ends even if it is not read.
         this.read(0)
       }),
       failed: bound(code => {

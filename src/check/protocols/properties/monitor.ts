@@ -217,7 +217,8 @@ export class Monitor implements Judge {
 
   #serves(members: readonly Member[], m: number, now: number): void {
     const { names } = this.#subject
-    if (this.#subject.module !== null && !(this.events & ALONE) && this.#alone(members[m], m, now)) this.events |= ALONE
+    if (this.#subject.module !== null && !(this.events & ALONE) && this.#alone(members[m], m, now, false))
+      this.events |= ALONE
     const { term } = members[m].status!
     this.servesIn(term, m)
     for (let other = 0; other < members.length; other++) {
@@ -243,8 +244,8 @@ export class Monitor implements Judge {
     return !member.paused && member.timers.every(timer => timer.since < 0 || latest(member, timer) > now)
   }
 
-  /** Whether a member answers clients without asking a quorum. */
-  #alone({ state, rate }: Member, m: number, now: number): boolean {
+  /** Whether a member answers clients without asking a quorum. A wrong `aloneUntil` fails the run if it `isNeeded`. */
+  #alone({ state, rate }: Member, m: number, now: number, isNeeded = true): boolean {
     const { protocol, config, names, module } = this.#subject
     if (protocol.aloneUntil === undefined) return true
     let problem: string
@@ -256,7 +257,8 @@ export class Monitor implements Judge {
     } catch (error) {
       problem = `threw ${thrown(error, module)}`
     }
-    this.fail(CONTRACT, `${names[m]}: \`aloneUntil\` ${problem}`, 'return a reading of `out.clock()`, or 0')
+    if (isNeeded)
+      this.fail(CONTRACT, `${names[m]}: \`aloneUntil\` ${problem}`, 'return a reading of `out.clock()`, or 0')
     return false
   }
 

@@ -67,7 +67,7 @@ const inWords = (items: readonly string[]): string =>
 
 /** Messages that never arrive, by the first word of their descriptions. */
 export function lossTexts(host: Host, all: readonly Envelope[]): string[] {
-  // A segment without data is no loss that a program could notice.
+  // A program cannot notice the loss of a segment without data.
   const lost = all.filter(one => !/^TCP \S+ (ack|open|probe)$/.test(host.describe(one)))
   const wordOf = (one: Envelope): string => /\p{L}[\p{L}_-]{0,29}/u.exec(host.describe(one))?.[0] ?? 'message'
   const receivers = [...new Set(lost.map(({ to }) => to))]
