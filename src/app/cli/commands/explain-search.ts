@@ -47,7 +47,8 @@ async function pagesOf({ files, home }: Environment): Promise<string[]> {
         .map(file => join(folder, file))
         .sort()
     })
-    return [...(await Promise.all(lists)).flat(), join(home, 'docs', 'limits.md')]
+    const limits = join(home, 'docs', 'limits.md')
+    return [...(await Promise.all(lists)).flat(), ...((await files.exists(limits)) ? [limits] : [])]
   } catch (error) {
     // An installation may lack its manual.
     if (reasonOf(error) === null) throw error
@@ -87,7 +88,8 @@ const rowText = (row: string): string =>
 function judged({ page, heading, sentences }: Section, pattern: RegExp, path: string): Found {
   const has = (text: string): boolean => text.search(pattern) >= 0
   const mentions = sentences.filter(has)
-  const score = TITLE * Number(has(heading)) * (heading.search(pattern) === 0 ? 2 : 1) + Math.min(MOST_MENTIONS, mentions.length)
+  const score =
+    TITLE * Number(has(heading)) * (heading.search(pattern) === 0 ? 2 : 1) + Math.min(MOST_MENTIONS, mentions.length)
   const excerpt = (has(heading) ? sentences[0] : undefined) ?? mentions[0] ?? ''
   return { title: heading === page ? page : `${page}: ${heading}`, path, excerpt, score }
 }
