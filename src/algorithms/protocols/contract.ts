@@ -284,6 +284,10 @@ export interface Protocol<C, S, M> {
   readonly opaque?: boolean
   /** Timers that belong to a runtime, such as those of TCP. They say nothing of the protocol's time scale. */
   readonly runtimeTimers?: readonly string[]
+  /** True while conditions cannot see the state of a process, because its `async` start has not ended. */
+  isStarting?(state: S): boolean
+  /** What a process has tried and the simulation could not do. `nines check` reports those of a run without faults. */
+  omissions?(state: S): readonly string[]
   /**
    * Whether a process that received `stop` is ready to exit. It runs on until then, or until its grace period ends.
    * Without this function it receives no `stop`.

@@ -11,6 +11,7 @@ import { searchRandomly } from './sampling.js'
 import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
 import { replaySchedule } from './story/regression.js'
+import { isOwnCondition } from './subject.js'
 import type { Work } from './work.js'
 
 export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
@@ -76,6 +77,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
       finding === null
         ? [
             ...caveats,
+            ...subject.omissions,
             ...notes.filter(note => note !== false),
             ...((answer.events & UNDECIDED) === 0 ? [] : [TOO_HARD]),
             ...leftOutOf(of),
@@ -120,13 +122,16 @@ function gapIn(properties: readonly CheckedProperty[], of: Case, { subject, expl
   const named = [...(of.properties ?? schedule?.properties ?? []), schedule?.breaks]
   const idle = properties.find(({ name, exercised }) => exercised === false && named.includes(name))
   const more = explored.scope === undefined ? '' : ', or widen --scope'
-  if (idle !== undefined)
-    return new CheckError(
-      `\`${idle.name}\` was never exercised: ${idle.text}`,
-      `docs/protocols/properties.md says what each property needs; check all properties to find the cause${more}`,
+  const neverExercised = ({ name, text }: CheckedProperty, advice = ''): CheckError =>
+    new CheckError(
+      `\`${name}\` was never exercised: ${text}`,
+      `docs/protocols/properties.md says what each property needs${advice}${more}`,
     )
+  if (idle !== undefined) return neverExercised(idle, '; check all properties to find the cause')
   if (explored.scope !== undefined && explored.steps === 0)
     return new CheckError('no step is possible within the scope', 'widen --scope')
   if (properties.some(({ outcome }) => outcome === 'holds')) return null
+  const own = properties.find(({ name, exercised }) => exercised === false && isOwnCondition(subject, name))
+  if (own !== undefined) return neverExercised(own)
   return new CheckError(`no property of ${subject.name} was exercised`, `export \`invariants\` from its module${more}`)
 }

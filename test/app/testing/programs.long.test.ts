@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 
 const root = join(import.meta.dirname, '../../..')
@@ -27,7 +27,10 @@ function project(files = {}) {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   mkdirSync(join(cwd, 'node_modules'))
   symlinkSync(root, join(cwd, 'node_modules/nines'))
-  const write = (name, text) => writeFileSync(join(cwd, name), text)
+  const write = (name, text) => {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true })
+    writeFileSync(join(cwd, name), text)
+  }
   for (const [name, text] of Object.entries({ ...files, 'guard.cjs': NO_SOCKETS })) write(name, text)
   const nines = line =>
     spawnSync(process.execPath, ['-r', './guard.cjs', join(root, 'dist/cli/main.js'), ...line.split(' ')], {
@@ -38,8 +41,9 @@ function project(files = {}) {
 }
 
 /** Checks a member, with further fields of the binding and exports of the module. */
-function checked(member, { binding = "leaders: 'several'", exported = '', flags = '--runs 60' }) {
+function checked(member, { binding = "leaders: 'several'", exported = '', flags = '--runs 60', files = {} }) {
   const { nines } = project({
+    ...files,
     'member.ts': member,
     'p.ts': `import { callbackProtocol } from 'nines/testing'
       export const protocol = callbackProtocol({ name: 'p', entry: new URL('member.ts', import.meta.url), ${binding} })
@@ -115,6 +119,71 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
   })
 
+  it.each([
+    ['in place, with fsync', "fs.writeFileSync('a', 'entry', { flush: true })", 'fail'],
+    ['in place, with promises', "await fs.promises.writeFile('a', 'entry', { flush: true })", 'fail'],
+    ['by renaming', "fs.writeFileSync('b', 'entry', { flush: true }); fs.renameSync('b', 'a')", 'pass'],
+  ])('a file that is replaced %s', (_, replace, verdict) => {
+    const member = `import fs from 'node:fs'
+      export function start() {
+        if (!fs.existsSync('a')) fs.writeFileSync('b', 'entry', { flush: true }), fs.renameSync('b', 'a')
+        fs.fsyncSync(fs.openSync('.'))
+        setInterval(async () => { ${replace} }, 100)
+        return { wrong: fs.readFileSync('a', 'utf8') !== 'entry' }
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+  })
+
+  it.each([3, 300])('a crash can lose all of %i writes that are not synced', count => {
+    const member = `import fs from 'node:fs'
+      export function start() {
+        setInterval(() => {}, 100)
+        if (fs.existsSync('log')) return { wrong: fs.statSync('log').size === 0 }
+        for (let i = 0; i < ${count}; i++) fs.appendFileSync('log', 'entry')
+        fs.fsyncSync(fs.openSync('.'))
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+  })
+
+  it('a crash can lose all of 300 new names that are not synced', () => {
+    const member = `import fs from 'node:fs'
+      export function start(host) {
+        setInterval(() => {}, 100)
+        if (host.stored.values.done) return { wrong: !fs.existsSync('0') }
+        for (let i = 0; i < 300; i++) fs.mkdirSync(String(i))
+        setTimeout(() => host.persist([{ kind: 'put', key: 'done', value: true }]), 50)
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+  })
+
+  it.each([
+    ["await Promise.all([file.write('a'), file.write('b'), file.close()])", 'fail'],
+    ["await file.write('a'); await Promise.all([file.write('b'), file.close()])", 'pass'],
+  ])('calls that are under way together end in any order: %s', (calls, verdict) => {
+    const member = `import fs from 'node:fs/promises'
+      export async function start() {
+        setInterval(() => {}, 100)
+        const file = await fs.open('log', 'w')
+        ${calls}
+        return { wrong: (await fs.readFile('log', 'utf8')) !== 'ab' }
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+  })
+
+  it('a message can arrive while the thread pool computes', () => {
+    const member = `import { pbkdf2 } from 'node:crypto'
+      export function start(host) {
+        const member = { busy: false, receive() {
+          member.wrong ||= member.busy
+          member.busy = true
+          pbkdf2('a', 'b', 1, 8, 'sha1', () => (member.busy = false))
+        } }
+        setInterval(() => host.send(0, 1), 100)
+        return member
+      }`
+    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+  })
+
   it('a write that is not synced can be torn', () => {
     const member = `import fs from 'node:fs'
       export function start() {
@@ -126,6 +195,34 @@ describe('under all faults', () => {
     expect(JSON.stringify(checked(member, { exported: SOUND }).counterexample.story)).toContain(
       'in `log`: it was not synced',
     )
+  })
+})
+
+describe('a counterexample', () => {
+  it('hides a change that the next step undoes', () => {
+    const member = `export function start() {
+      const member = { outbox: [], wrong: false }
+      let seen = false
+      setTimeout(() => (seen = member.outbox.push('a') > 0), 100)
+      setTimeout(() => setTimeout(() => (member.wrong = seen), 100) && member.outbox.pop(), 200)
+      return member
+    }`
+    const story = JSON.stringify(checked(member, { exported: SOUND }).counterexample.story)
+    expect([story.includes('wrong=true'), story.includes('outbox')]).toEqual([true, false])
+  })
+
+  it('keeps every step after the faults that changes a log, and few of the others', () => {
+    const member = `export function start() {
+      const member = { log: [], beats: 0 }
+      setInterval(function beat() { member.beats++ }, 100)
+      let left = 6
+      setInterval(function append() { if (left-- > 0) member.log.push(left) }, 100)
+      return member
+    }`
+    const exported = `${PEERS}export const eventually = { never: () => false }`
+    const { story } = checked(member, { exported, flags: '--faults none' }).counterexample.afterFaults
+    const count = timer => story.filter(row => row.event.includes(timer)).length
+    expect([count('append') > 12, count('beat')]).toEqual([true, 6])
   })
 })
 
@@ -159,6 +256,46 @@ describe('no tick and no count without a chance to fail', () => {
       export const invariants = { b: () => true }
       export const eventually = { a: members => ${condition} }`
     expect(checked(TICKING, { binding, exported, flags: '--runs 10' }).of('a').outcome).toBe(outcome)
+  })
+
+  it('invariants need members whose start has ended', () => {
+    const member = 'export const start = ({ self }) => (setInterval(() => {}, 100), self ? {} : new Promise(() => {}))'
+    expect(checked(member, { exported: SOUND })).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('the `start` of a member never'),
+    })
+  })
+
+  it('a start that hangs after a crash breaks the conditions of eventually', () => {
+    const member = `export async function start(host) {
+      setInterval(() => {}, 100)
+      await (host.stored.values.ran ? new Promise(() => {}) : host.persist([{ kind: 'put', key: 'ran', value: 1 }]))
+    }`
+    const exported = `${PEERS}export const eventually = { well: members => all(members, () => true) }`
+    expect(checked(member, { exported }).counterexample.message).toMatch(/`start` of m-. has not resolved/)
+  })
+
+  it.each([
+    ["try { require('child_process').execSync('true') } catch {}", '`child_process.execSync` is not simulated'],
+    ['try { process.exit(1) } catch {}', 'process.exit(1)'],
+  ])('a program cannot hide `%s`', (code, text) => {
+    const { status, stderr } = checked(`${code}\n${TICKING}`, { exported: SOUND })
+    expect([status, stderr.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(text)])
+  })
+
+  it('names the feature that a package probes, and the server that never answers', () => {
+    const member = `import 'probing'
+      import net from 'node:net'
+      export function start({ names }) {
+        net.createServer(socket => socket.on('error', () => {})).listen(1)
+        for (const [host, port] of [['redis', 6379], [names[0], 2], [names[0], 1]])
+          net.connect(port, host).on('error', () => {})
+      }`
+    const files = { 'node_modules/probing/index.js': 'try { new MessageChannel() } catch {}' }
+    expect(checked(member, { exported: SOUND, files, flags: '--runs 2' }).notes.slice(0, 2)).toEqual([
+      expect.stringContaining('probing was checked without `MessageChannel`'),
+      expect.stringMatching(/^`redis:6379`, `member-0:2` never answered/),
+    ])
   })
 
   it('an error names the line of the TypeScript', () => {

@@ -59,6 +59,14 @@ export class CallbackProcess<C, M> implements Running<M>, LoopOwner {
     return this.#status
   }
 
+  /** A loop that retries for ever breaks no invariant, so the user must hear of it. */
+  unreached(): string[] {
+    const places = [...this.kernel.reached].flatMap(([place, isReached]) => (isReached ? [] : [`\`${place}\``]))
+    if (places.length === 0) return []
+    const named = places.slice(0, 3).join(', ') + (places.length > 3 ? ' and others' : '')
+    return [`${named} never answered, even without faults; only members exist, so let one stand in for a server`]
+  }
+
   step(input: Input<M>, out: Effects<M>): void {
     const { loop } = this.#program
     this.#out = out as Effects<Plain>
@@ -172,6 +180,7 @@ export class CallbackProcess<C, M> implements Running<M>, LoopOwner {
       names: Array.from({ length: Math.max(members, self + 1) }, (_, m) => `member-${m}`),
       folders: this.#program.folders,
       records,
+      reached: new Map(),
       life: () => (life ??= this.#out.starts?.() ?? Math.round(this.#out.clock())),
       now: () => this.#out.clock() / 1000,
       date: () => (this.#out.wallClock?.() ?? this.#out.clock()) / 1000,

@@ -34,7 +34,13 @@ export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedP
     return binding.describe ? binding.describe(decode(message, MAIN_REALM)) : JSON.stringify(message).slice(0, 60)
   }
   const init = (config: C, self: number, stored: Stored) => new CallbackProcess(program, config, self, stored)
-  return { ...adapt(binding, init), describe, runtimeTimers: [SOCKET_TIMER] }
+  return {
+    ...adapt(binding, init),
+    describe,
+    runtimeTimers: [SOCKET_TIMER],
+    isStarting: ({ member }) => member === undefined,
+    omissions: running => [...loop.probes, ...(running as CallbackProcess<C, M>).unreached()],
+  }
 }
 
 /** Programs keep their data beside their code, so these folders exist, though empty. */

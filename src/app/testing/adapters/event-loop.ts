@@ -38,8 +38,10 @@ const BIND = 'let { Array, Date, Error, JSON, Map, Math, Number, Object, Promise
 export class EventLoop {
   readonly context: Context = createContext({}, { microtaskMode: 'afterEvaluate' })
   readonly inside: Inside
-  /** The modules that are being evaluated. They try features, and may catch the error of a missing one. */
-  loading = 0
+  /** The files that are being evaluated, the innermost last. */
+  readonly loading: string[] = []
+  /** Sentences on the missing features that packages have tried while they loaded. */
+  readonly probes = new Set<string>()
   /** Node empties the promise queue of the context after every script. */
   readonly #emptyScript = new Script('')
   readonly #ticks: (() => void)[] = []
@@ -61,8 +63,12 @@ export class EventLoop {
       clearImmediate: handle => void this.#immediates.delete(handle),
       trackPromise: promise => this.#promises.trackPromise(promise),
       nextTick: run => void this.#ticks.push(run),
-      fail: error => void (this.loading === 0 && this.fail(error)),
-      code: path => (this.loading > 0 && path.endsWith('.wasm') && existsSync(path) ? readFileSync(path) : null),
+      fail: error => {
+        this.fail(error)
+        throw error
+      },
+      lacks: what => this.lacks(what),
+      code: path => (this.loading.length > 0 && path.endsWith('.wasm') && existsSync(path) ? readFileSync(path) : null),
       async: this.#promises,
       shared: SHARED,
       globals: { ...{ Error, TypeError, RangeError, SyntaxError, URIError }, Object, structuredClone },
@@ -90,6 +96,18 @@ export class EventLoop {
   /** The turn will throw this, whatever the program catches. */
   fail(error: unknown): void {
     this.#failure ??= { error }
+  }
+
+  /**
+   * Retry loops catch every error, and would hide that the program never ran. So the step fails all the same. Only a
+   * package may catch it while it loads, because that is how packages choose between a feature and its substitute.
+   */
+  lacks(what: string): never {
+    const error = new Error(`${what} is not simulated; give a substitute in \`replace\`, or leave it out`)
+    const name = /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(this.loading.at(-1) ?? '')?.[1]
+    if (name === undefined) this.fail(error)
+    else this.probes.add(`the package ${name} was checked without ${what}, which it tried while it loaded`)
+    throw error
   }
 
   /** Runs promise jobs. Returns whether that fulfils the promise, and throws if it rejects it. */
@@ -184,7 +202,7 @@ export class EventLoop {
 
   #reset(): void {
     this.#promises.stop()
-    this.#ticks.length = this.#rejected.length = this.#callbacks = this.loading = 0
+    this.#ticks.length = this.#rejected.length = this.#callbacks = this.loading.length = 0
     this.#immediates.clear()
     this.#owner = this.#failure = null
   }

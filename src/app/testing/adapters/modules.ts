@@ -1,5 +1,5 @@
 import { isBuiltin } from 'node:module'
-import { dirname, extname } from 'node:path'
+import { basename, dirname, extname } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isTypeScript } from '../../../base/modules/index.js'
 import { type Compiled, compile } from './compile.js'
@@ -37,7 +37,7 @@ export class Modules {
     const imports = (name: string): unknown => this.#import(name, file, evaluated)
     const { exports } = module
     evaluated.set(file, module)
-    this.#loop.loading += 1
+    this.#loop.loading.push(file)
     try {
       const done = body.call(
         exports,
@@ -59,7 +59,7 @@ export class Modules {
       evaluated.delete(file)
       throw error
     } finally {
-      this.#loop.loading -= 1
+      this.#loop.loading.pop()
     }
     return module.exports
   }
@@ -97,8 +97,7 @@ export class Modules {
     const key = `${isImport} ${from} ${name}`
     if (!this.#resolved.has(key)) this.#resolved.set(key, resolveFile(name, from, isImport))
     const file = this.#resolved.get(key)!
-    if (extname(file) !== '.node') return file
-    throw new Error(`${from} requires the addon \`${name}\`, which is not simulated; give a substitute in \`replace\``)
+    return extname(file) === '.node' ? this.#loop.lacks(`the addon \`${name}\` of ${basename(from)}`) : file
   }
 
   #provided(name: string, evaluated: Evaluated): unknown {

@@ -1,4 +1,4 @@
-import { coded, completed, kernel, nextTick, perProcess } from './system.js'
+import { coded, completed, inThreadPool, kernel, perProcess } from './system.js'
 
 export const addressOf = (member: number): string => `10.0.0.${member + 1}`
 
@@ -24,6 +24,12 @@ export function resolved(host: string): string | null {
 
 /** The address under which a process sees a member. */
 export const seenAs = (member: number): string => (member === kernel().self ? '127.0.0.1' : addressOf(member))
+
+/** Notes an attempt to reach a place, or its success. */
+export function noteAttempt(host: string, port: unknown, hasSucceeded = false): void {
+  const { reached } = kernel()
+  reached.set(`${host}:${port}`, hasSucceeded || reached.get(`${host}:${port}`) === true)
+}
 
 export const notFound = (hostname: string): Error =>
   coded('ENOTFOUND', `getaddrinfo ENOTFOUND ${hostname}`, { syscall: 'getaddrinfo', hostname })
@@ -54,12 +60,17 @@ function find(host: string, options: LookupOptions): Found | Found[] {
 
 function lookup(host: string, ...rest: unknown[]): void {
   const done = rest.pop() as (...values: unknown[]) => void
-  if (resolved(host) === null) return nextTick(() => done(notFound(host)))
-  const found = find(host, rest[0] as LookupOptions)
-  nextTick(() => (Array.isArray(found) ? done(null, found) : done(null, found.address, found.family)))
+  inThreadPool(`the lookup of \`${host}\``, () => {
+    if (resolved(host) === null) return done(notFound(host))
+    const found = find(host, rest[0] as LookupOptions)
+    return Array.isArray(found) ? done(null, found) : done(null, found.address, found.family)
+  })
 }
 
 export const dnsPromises = (): object =>
-  completed('dns/promises', { lookup: async (host: string, options: LookupOptions) => find(host, options) })
+  completed('dns/promises', {
+    lookup: (host: string, options: LookupOptions) =>
+      new Promise<void>(resolve => inThreadPool(`the lookup of \`${host}\``, resolve)).then(() => find(host, options)),
+  })
 
 export const dns = (): object => completed('dns', { lookup, promises: dnsPromises() })

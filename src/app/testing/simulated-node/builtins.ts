@@ -90,7 +90,7 @@ function zlib(): object {
   const real = pure('zlib', `constants crc32 ${names.map(name => `${name}Sync`).join(' ')}`) as Record<string, Work>
   return completed('zlib', {
     ...real,
-    ...Object.fromEntries(names.map(name => [name, withCallback(real[`${name}Sync`])])),
+    ...Object.fromEntries(names.map(name => [name, withCallback(name, real[`${name}Sync`])])),
   })
 }
 

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
-import { completed, kernel, loop, missing, pure } from './system.js'
+import { completed, inThreadPool, kernel, loop, missing, pure } from './system.js'
 
-type Done = (error: null, result: unknown) => void
+type Done = (error: Error | null, result?: unknown) => void
 
 /** Functions without randomness. Signatures are not among them, because ECDSA and PSS draw. */
 const PURE =
@@ -29,11 +29,18 @@ function randomInt(first: number, second?: number): number {
 }
 
 /** A function that also takes a callback as its last argument. */
-export function withCallback<A extends unknown[]>(compute: (...values: A) => unknown) {
+export function withCallback<A extends unknown[]>(name: string, compute: (...values: A) => unknown) {
   return (...values: unknown[]): unknown => {
     if (typeof values.at(-1) !== 'function') return compute(...(values as A))
     const done = values.pop() as Done
-    return void setImmediate(done, null, compute(...(values as A)))
+    try {
+      const result = compute(...(values as A))
+      return inThreadPool(name, () => done(null, result))
+    } catch (error) {
+      // Node throws wrong arguments, and gives bad data to the callback.
+      if (/^ERR_/.test((error as { code?: string }).code ?? '')) throw error
+      return inThreadPool(name, () => done(error as Error))
+    }
   }
 }
 
@@ -42,7 +49,9 @@ const real = (): typeof import('node:crypto') => loop.real('crypto') as never
 const subtle = {
   async digest(algorithm: string | { name: string }, data: ArrayBuffer | Uint8Array): Promise<ArrayBuffer> {
     const hash = real().createHash(typeof algorithm === 'string' ? algorithm : algorithm.name)
-    return new Uint8Array(hash.update(ArrayBuffer.isView(data) ? data : Buffer.from(data)).digest()).buffer
+    hash.update(ArrayBuffer.isView(data) ? data : Buffer.from(data))
+    await new Promise<void>(resolve => inThreadPool('digest', resolve))
+    return new Uint8Array(hash.digest()).buffer
   },
   ...Object.fromEntries(
     'encrypt decrypt sign verify generateKey importKey exportKey deriveKey deriveBits'
@@ -58,10 +67,10 @@ export const crypto = (): object =>
     ...pure('crypto', PURE),
     ...webcrypto,
     webcrypto,
-    randomBytes: withCallback((size: number) => fill(Buffer.alloc(size))),
-    randomInt: withCallback(randomInt),
+    randomBytes: withCallback('randomBytes', (size: number) => fill(Buffer.alloc(size))),
+    randomInt: withCallback('randomInt', randomInt),
     randomFillSync: fill,
-    randomFill: withCallback(fill),
-    pbkdf2: withCallback(real().pbkdf2Sync),
-    scrypt: withCallback(real().scryptSync),
+    randomFill: withCallback('randomFill', fill),
+    pbkdf2: withCallback('pbkdf2', real().pbkdf2Sync),
+    scrypt: withCallback('scrypt', real().scryptSync),
   })

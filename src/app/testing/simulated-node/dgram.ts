@@ -1,7 +1,17 @@
 import { Buffer } from 'node:buffer'
 import { EventEmitter } from 'node:events'
 import { type Abortable, whenAborted } from './abort.js'
-import { bindError, freePort, isLoopback, memberAt, notFound, resolved, seenAs, socketError } from './addresses.js'
+import {
+  bindError,
+  freePort,
+  isLoopback,
+  memberAt,
+  noteAttempt,
+  notFound,
+  resolved,
+  seenAs,
+  socketError,
+} from './addresses.js'
 import { coded, completed, type Datagram, ignoring, kernel, nextTick, perProcess } from './system.js'
 
 type Bytes = string | Uint8Array
@@ -82,6 +92,7 @@ class Socket extends EventEmitter {
     if (!(port > 0 && port < 65_536))
       throw coded('ERR_SOCKET_BAD_PORT', `Port should be > 0 and < 65536. Received ${port}.`)
     if (this.#port === 0) this.bind()
+    if (memberAt(host) < 0 && !isMulticast(host) && !isBroadcast(host)) noteAttempt(host, port)
     if (resolved(host) === null)
       return nextTick(() => (done ? done(notFound(host)) : this.emit('error', notFound(host))))
     if (bytes.length > LARGEST) return nextTick(() => done?.(socketError('send', 'EMSGSIZE', host, port)))

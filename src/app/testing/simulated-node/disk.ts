@@ -6,8 +6,8 @@ import { type Kernel, kernel, perProcess } from './system.js'
 // Names change in order, as under a journal. Pillai et al., "All file systems are not created equal" (OSDI 2014), list
 // what real file systems do with the rest.
 
-/** A change to a file: bytes as Latin-1 text at a place, or a new length. */
-type Edit = { readonly at: number; readonly data: string } | { readonly length: number }
+/** A change to a file: bytes as Latin-1 text at a place, a new length, or the result of several changes. */
+type Edit = { readonly at: number; readonly data: string } | { readonly length: number } | { readonly whole: string }
 
 /** By path: the number of a file, or `FOLDER`. In a change, null removes the name. */
 type Names = { readonly [path: string]: number | null }
@@ -20,10 +20,11 @@ type History<Value, Change> = { synced: Value; since: Change[] }
 
 export type File = History<string, Edit> & { readonly id: number; data: string; modified: number; opened: number }
 
-/** Older changes count as written back, so that a program that never syncs does not fill the memory. */
+/** Older changes are merged, so that a program that never syncs does not fill the memory. A crash can still lose them. */
 const MOST_UNSYNCED = 256
 
 function edited(data: string, edit: Edit): string {
+  if ('whole' in edit) return edit.whole
   if ('length' in edit) return data.slice(0, edit.length).padEnd(edit.length, '\0')
   return data.slice(0, edit.at).padEnd(edit.at, '\0') + edit.data + data.slice(edit.at + edit.data.length)
 }
@@ -45,7 +46,7 @@ export class Disk {
   constructor(kernel: Kernel) {
     this.#kernel = kernel
     const { synced = {}, since = [] } = (kernel.records[FOLDER] ?? {}) as Partial<History<Names, Renaming>>
-    const kept = since.length === 0 ? 0 : kernel.choose('names', since.length + 1)
+    const kept = since.length === 0 ? 0 : this.#keptOf('names', since.length)
     if (kept < since.length) kernel.tell(`has lost ${since[kept].text}: its folder was not synced`)
     this.names = since.slice(0, kept).reduce(renamed, synced)
     this.#folders = { synced: this.names, since: [] }
@@ -66,14 +67,20 @@ export class Disk {
     if (since.length > 0) this.#changed.add(id)
   }
 
+  /** How many changes a crash keeps. It loses all of them in a fifth of the draws or more, however many they are. */
+  #keptOf(purpose: string, count: number): number {
+    const extra = count >> 2
+    return Math.max(0, this.#kernel.choose(purpose, count + 1 + extra) - extra)
+  }
+
   /** The first edits; perhaps also a part of the next, or all after it. */
   #surviving(edits: readonly Edit[]): Edit[] {
     const { choose } = this.#kernel
-    const count = choose('writes', edits.length + 1)
+    const count = this.#keptOf('writes', edits.length)
     const [kept, next] = [edits.slice(0, count), edits[count]]
-    const way = next === undefined || 'length' in next ? 0 : choose('damage', 4)
+    const way = next !== undefined && 'at' in next ? choose('damage', 4) : 0
     if (way === 3) return edits.toSpliced(count, 1)
-    if (way < 2 || 'length' in next) return kept
+    if (way < 2 || !('at' in next)) return kept
     return [...kept, { at: next.at, data: next.data.slice(0, choose('tear', next.data.length)) }]
   }
 
@@ -100,30 +107,37 @@ export class Disk {
   /** Changes some names at once. `text` is what a counterexample calls that. */
   rename(names: Names, text: string): void {
     this.names = renamed(this.names, { names, text })
-    if (this.#folders.since.push({ names, text }) > MOST_UNSYNCED) this.#syncNames(1)
+    const { since } = this.#folders
+    if (since.push({ names, text }) > MOST_UNSYNCED)
+      since.splice(0, 2, { names: { ...since[0].names, ...since[1].names }, text: since[0].text })
     this.#changed.add(FOLDER)
   }
 
   edit(file: File, edit: Edit): void {
     file.data = edited(file.data, edit)
     file.modified = this.#kernel.date()
-    if (file.since.push(edit) > MOST_UNSYNCED) file.synced = edited(file.synced, file.since.shift()!)
+    const { since, synced } = file
+    if (since.push(edit) > MOST_UNSYNCED) since.splice(0, 2, { whole: since.slice(0, 2).reduce(edited, synced) })
     this.#changed.add(file.id)
   }
 
   syncFile(file: File): void {
+    this.#storeUnsynced()
     Object.assign(file, { synced: file.data, since: [] })
     this.#changed.add(file.id)
   }
 
   syncFolder(folder: string): void {
     const isInside = ({ names }: Renaming): boolean => Object.keys(names).some(path => posix.dirname(path) === folder)
-    this.#syncNames(this.#folders.since.findLastIndex(isInside) + 1)
+    this.#storeUnsynced()
+    const { since, synced } = this.#folders
+    this.#folders.synced = since.splice(0, since.findLastIndex(isInside) + 1).reduce(renamed, synced)
     this.#changed.add(FOLDER)
   }
 
-  #syncNames(count: number): void {
-    this.#folders.synced = this.#folders.since.splice(0, count).reduce(renamed, this.#folders.synced)
+  /** A crash can strike during an `fsync`. If only its result were stored, writing a file in place would be atomic. */
+  #storeUnsynced(): void {
+    if (this.#changed.size > 0) this.store('the writes before an fsync', false)
   }
 
   /** Notes a synchronous call, whose changes are stored at the end of the step. */

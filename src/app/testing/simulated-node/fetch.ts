@@ -22,7 +22,7 @@ function bytesOf(body: unknown, headers: Headers): Buffer | null {
   if (body === undefined || body === null) return null
   if (ArrayBuffer.isView(body)) return Buffer.from(new Uint8Array(body.buffer, body.byteOffset, body.byteLength))
   if (body instanceof ArrayBuffer) return Buffer.from(body.slice(0))
-  if (Symbol.asyncIterator in Object(body)) notSimulated('A stream as the body of `fetch`')
+  if (Symbol.asyncIterator in Object(body)) notSimulated('a stream as the body of `fetch`')
   const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'text/plain'
   if (!headers.has('content-type')) headers.set('content-type', `${type};charset=UTF-8`)
   return Buffer.from(String(body))

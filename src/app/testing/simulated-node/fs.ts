@@ -12,7 +12,7 @@ import {
   type Target,
   takeSync,
 } from './file-calls.js'
-import { bound, completed } from './system.js'
+import { bound, completed, perProcess } from './system.js'
 import { flushConnections } from './tcp.js'
 
 type Name = keyof typeof calls
@@ -39,24 +39,34 @@ function callSync(name: Name, values: readonly unknown[]): unknown {
   }
 }
 
-/** The call takes effect at once, and ends in a later step. */
+/** The asynchronous calls of this step. */
+const queued = perProcess(({ choose }) => ({ choose, waiting: [] as (readonly [Name, readonly unknown[], Done])[] }))
+
+/** The call takes effect at the end of this step, and ends in a later one. */
 function callLater(name: Name, values: readonly unknown[], done: Done): void {
+  queued().waiting.push([name, values, bound(done)])
+}
+
+/** Calls that are under way together run on different threads, so any of them may overtake the others. */
+export function flushCalls(): void {
+  const { choose, waiting } = queued()
+  const first = waiting.length < 2 ? 0 : choose('calls', 3 * waiting.length) - 2 * waiting.length
+  // A `FileHandle` closes only after its other calls.
+  if (first > 0 && waiting[first][0] !== 'close') waiting.unshift(...waiting.splice(first, 1))
+  for (const call of waiting.splice(0)) performLater(...call)
+}
+
+function performLater(name: Name, values: readonly unknown[], done: Done): void {
   const label = labelOf(name, values)
   let outcome: Parameters<Done>
   try {
     const result = perform(name, values)
     outcome = ['read', 'write', 'writev'].includes(name) ? [null, result, values[1]] : [null, result]
   } catch (error) {
-    // As in Node, wrong arguments are thrown.
-    if ((error as { code?: string }).code === undefined) throw error
     outcome = [error as Error]
   }
   takeSync()
-  disk().store(
-    label,
-    false,
-    bound(() => done(...outcome)),
-  )
+  disk().store(label, false, () => done(...outcome))
 }
 
 const promised = <T>(name: Name, ...values: unknown[]): Promise<T> =>
@@ -191,7 +201,11 @@ function withCallback(name: Name) {
   return (...values: unknown[]): void => {
     const done = typeof values.at(-1) === 'function' ? (values.pop() as Done) : null
     if (done === null && name !== 'close') throw new TypeError('The "cb" argument must be of type function')
-    callLater(name, values, done ?? (() => {}))
+    callLater(name, values, (...outcome) => {
+      // Node throws wrong arguments.
+      if (outcome[0] !== null && !('code' in outcome[0])) throw outcome[0]
+      done?.(...outcome)
+    })
   }
 }
 

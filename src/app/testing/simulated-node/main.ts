@@ -2,6 +2,7 @@
 import { builtin } from './builtins.js'
 import { deliverDatagram } from './dgram.js'
 import { flushDisk } from './disk.js'
+import { flushCalls } from './fs.js'
 import { installGlobals } from './globals.js'
 import { reportRejection } from './process.js'
 import type { Packet } from './system.js'
@@ -20,6 +21,7 @@ export const inside = {
   /** The step ends. */
   flush(): void {
     flushDisk()
+    flushCalls()
     flushConnections()
   },
   promise: (executor: (resolve: () => void) => void): Promise<void> => new Promise(executor),

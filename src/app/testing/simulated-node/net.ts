@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events'
 import { Duplex } from 'node:stream'
 import type { Timeout } from '../adapters/timers.js'
 import { type Abortable, abortError, whenAborted } from './abort.js'
-import { bindError, freePort, memberAt, notFound, resolved, seenAs, socketError } from './addresses.js'
+import { bindError, freePort, memberAt, noteAttempt, notFound, resolved, seenAs, socketError } from './addresses.js'
 import { after, bound, coded, completed, ignoring, kernel, nextTick, pure } from './system.js'
 import { Connection, listeners } from './tcp.js'
 
@@ -69,15 +69,17 @@ export class Socket extends Duplex {
     if (connected) this.once('connect', connected)
     if (timeout) this.setTimeout(timeout)
     this.connecting = true
+    const place = path === undefined ? ([host, port] as const) : (['unix', path] as const)
+    noteAttempt(...place)
     if (memberAt(host) >= 0) {
       const connection = new Connection(memberAt(host), path ?? Number(port))
-      this.#attach(connection, connection.clientPort, connection.port)
+      this.#attach(connection, connection.clientPort, connection.port, () => noteAttempt(...place, true))
     } else
       nextTick(() => this.destroy(resolved(host) ? socketError('connect', 'EHOSTUNREACH', host, port) : notFound(host)))
     return this
   }
 
-  #attach(connection: Connection, localPort: number | string, remotePort: number | string): void {
+  #attach(connection: Connection, localPort: number | string, remotePort: number | string, opened = () => {}): void {
     const { self } = kernel()
     const remoteAddress = seenAs(connection.peer)
     const localAddress = connection.peer === self ? remoteAddress : resolved(kernel().names[self])
@@ -85,6 +87,7 @@ export class Socket extends Duplex {
     this.#connection = connection
     connection.receiver = {
       opened: bound(() => {
+        opened()
         this.connecting = false
         this.#timer?.refresh()
         this.#waiting?.()

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events'
-import { kernel, missing, perProcess, nextTick as queue } from './system.js'
+import { kernel, loop, missing, perProcess, nextTick as queue } from './system.js'
 
 /** The working folder of every member. */
 export const HOME = '/app'
@@ -46,9 +46,7 @@ export const process = {
   uptime: () => kernel().now() / 1000,
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
   emitWarning() {},
-  exit(code = 0) {
-    throw new Error(`the code called process.exit(${code})`)
-  },
+  exit: (code = 0) => loop.fail(new Error(`the code called process.exit(${code})`)),
   ...Object.fromEntries(['chdir', 'kill', 'abort', 'dlopen'].map(name => [name, missing(`process.${name}`)])),
 }
 

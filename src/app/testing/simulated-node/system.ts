@@ -37,6 +37,8 @@ export interface Kernel {
   readonly folders: readonly string[]
   /** The records of the file system at the start. */
   readonly records: { readonly [key: string]: Plain }
+  /** By `host:port`: whether any attempt to reach it has succeeded. */
+  readonly reached: Map<string, boolean>
   /** Differs between the starts of a member. */
   life(): number
   now(): number
@@ -67,7 +69,9 @@ export interface Loop {
   /** Told of every result of `then`. */
   trackPromise(promise: object): void
   /** Fails the step, even if the program catches the error. */
-  fail(error: Error): void
+  fail(error: Error): never
+  /** The same for a part of Node that is not simulated, unless a package only probes it. */
+  lacks(what: string): never
   /** The stores of `AsyncLocalStorage`. They follow promises once `followPromises` was called. */
   readonly async: { frame: ReadonlyMap<object, unknown> | undefined; followPromises(): void }
   /** Globals of the main context: those that the program gets too, and some others. */
@@ -118,15 +122,13 @@ export const nextTick = (run: () => void): void => loop.nextTick(bound(run))
 export const after = (name: string, delay: unknown, run: () => void): Timeout =>
   kernel().setTimer(false, bound(run), delay, [], name)
 
+/** Work for Node's thread pool ends in a later step, like a call of the disk, so that other events can come between. */
+export const inThreadPool = (label: string, done: () => void): void => kernel().store({}, label, false, bound(done))
+
 export const coded = (code: string, message: string, more: object = {}): Error =>
   Object.assign(new Error(message), { code }, more)
 
-/** Retry loops catch every error, and would hide that the program never ran. So the step fails all the same. */
-export function notSimulated(what: string): never {
-  const error = new Error(`${what} is not simulated; give a substitute in \`replace\`, or leave it out`)
-  loop.fail(error)
-  throw error
-}
+export const notSimulated = (what: string): never => loop.lacks(what)
 
 /** A function or class that fails when it is used. */
 export const missing = (name: string): (() => never) =>

@@ -28,6 +28,8 @@ export const AWAITED_DOWN = 8192
 export const SENT = 16_384
 export const PERSISTED = 32_768
 export const READ_WALL_CLOCK = 65_536
+/** The invariants saw all members after their start, at the same time. */
+export const STARTED = 131_072
 
 /** Why a kind of fault cannot have reached a module in runs with these events; null if it can. */
 export function whyUnfelt(kind: FaultKind, events: number, { module }: Subject): string | null {
@@ -41,7 +43,7 @@ export function whyUnfelt(kind: FaultKind, events: number, { module }: Subject):
 
 const DRIFTED = 'clocks drifted by more than 1% in every run'
 
-/** Why runs with these events could not have broken a property; null if they could. Invariants are called in every run. */
+/** Why runs with these events could not have broken a property; null if they could. */
 export function whyUnexercised(property: string, events: number, subject: Subject): string | null {
   const { behaviour, traits, model, workload, eventually } = subject
   const unless = (event: number, reason: string): string | null => ((events & event) === 0 ? reason : null)
@@ -51,7 +53,8 @@ export function whyUnexercised(property: string, events: number, subject: Subjec
   )
   const cut = (events & CUT_SHORT) === 0 ? null : 'a wait of the protocol takes more steps than a run has'
   if (isOwnCondition(subject, property)) {
-    if (!eventually.some(([name]) => name === property)) return null
+    if (!eventually.some(([name]) => name === property))
+      return subject.protocol.isStarting ? unless(STARTED, 'the `start` of a member never returns or resolves') : null
     const allUp =
       subject.budget.down === 0 ? 'the `budget` lets no member stay down' : 'no run ended with a member down'
     return (

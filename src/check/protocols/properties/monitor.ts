@@ -8,7 +8,7 @@ import { CONTRACT, KEY, type Observation, type Violation } from '../host/step.js
 import { decidesOnce, type NamedConditions, type Subject } from '../subject.js'
 import { askedIn, mayTakeEffect } from './calls.js'
 import { Copies } from './copies.js'
-import { ACKNOWLEDGED, ALONE, APPLIED, READ_BACK, SERVED } from './exercise.js'
+import { ACKNOWLEDGED, ALONE, APPLIED, READ_BACK, SERVED, STARTED } from './exercise.js'
 import { conflictOf, type Ledger, newLedger } from './ledger.js'
 import { HistoryRecorder } from './recorder.js'
 
@@ -80,6 +80,8 @@ export class Monitor implements Judge {
     this.#answered = -1
     const loss = this.#copies !== null && properties.has('durability') ? this.#copies.lossAfter(members, moved) : null
     if (loss !== null) this.fail('durability', loss)
+    if (protocol.isStarting && members.every(({ state }) => state !== null && !protocol.isStarting!(state)))
+      this.events |= STARTED
     if (invariants.length > 0)
       for (const [name, text] of this.unmet(invariants, members, now)) this.fail(name, text || 'the invariant is false')
   }

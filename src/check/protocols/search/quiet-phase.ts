@@ -30,6 +30,10 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
     if (conditions.length === 0) return []
     return awaitRounds(host, liveness, () => () => {
       monitor.events |= event
+      // Conditions skip a member that they cannot see. While others are down, it may rightly wait for them.
+      const starting = members.findIndex(({ state }) => state !== null && subject.protocol.isStarting?.(state))
+      if (starting >= 0 && event === AWAITED)
+        return conditions.map(([name]) => [name, `the \`start\` of ${subject.names[starting]} has not resolved`])
       return monitor
         .unmet(conditions, members, host.now)
         .map(([name, text]) => [name, when + (text || 'the condition is false')])

@@ -1,12 +1,13 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { addHeadline } from '../document/headline.js'
-import { LABEL, Page, type TextOptions } from '../document/page.js'
+import { COLUMNS, LABEL, Page, type TextOptions } from '../document/page.js'
 import { addTable } from '../document/text-table.js'
 import { addFacts } from '../document/to-text.js'
 import { counted, grouped } from '../format/numbers.js'
 import { kindText } from '../format/service-kind.js'
-import { padEnd } from '../format/width.js'
+import { padEnd, wrap } from '../format/width.js'
 import { bugCostFacts } from './bug-cost.js'
 import { addLanes } from './lanes.js'
 import { reproductionFacts } from './reproduction.js'
@@ -85,18 +86,20 @@ function addProperties(page: Page, { properties, counterexample, risks = [] }: C
   }
   const width = Math.max(LABEL - 1, ...properties.map(({ name }) => name.length).filter(length => length <= 20))
   for (const { name, outcome, text, exercised } of properties) {
+    const addRow = (mark: string, words: string, style = (line: string): string => line): void => {
+      const head = page.safe(`  ${mark} ${padEnd(name, width)} `)
+      const indent = displayWidth(head)
+      if (indent > COLUMNS / 2) return page.addText(`${mark} ${name} ${words}`, 2, style)
+      for (const [i, line] of wrap(page.safe(words), COLUMNS - indent).entries())
+        page.addLine(i === 0 ? `  ${style(head.trimStart() + line)}` : ' '.repeat(indent) + style(line))
+    }
     const risk = risks.find(({ property }) => property === name)
     if (risk !== undefined) {
-      page.addText(`! ${padEnd(name, width)} ${risk.text}`, 2, paint.warn)
+      addRow('!', risk.text, paint.warn)
       page.addText(risk.why, 6)
       if (risk.command !== undefined) page.addCommand('    see how', risk.command)
-    } else if (outcome === 'holds') page.addText(`${glyphs.verdict.pass} ${padEnd(name, width)} ${text}`)
-    else
-      page.addText(
-        `- ${padEnd(name, width)} not ${exercised === false ? 'exercised' : 'checked'}: ${text}`,
-        2,
-        paint.faint,
-      )
+    } else if (outcome === 'holds') addRow(glyphs.verdict.pass, text)
+    else addRow('-', `not ${exercised === false ? 'exercised' : 'checked'}: ${text}`, paint.faint)
   }
 }
 
