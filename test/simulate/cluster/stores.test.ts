@@ -127,6 +127,10 @@ describe('MongoDB', () => {
     expect([downtime, lost]).toEqual([between(9, 12.6), expect.closeTo(100)])
   })
 
+  it('refuses an arbiter that is named in `on` too', () => {
+    expect(() => mongodb('arbiters: db-1', [])).toThrow(/S260/)
+  })
+
   it.each(['db-1', 'db-2'])('with an arbiter takes writes without %s only with w: 1', node => {
     const away = [`at: 1m, for: 5m, kill-process: ${node}`]
     expect(mongodb('arbiters: arbiter, w: majority', away, 2).downtime).toEqual(between(299, 303))

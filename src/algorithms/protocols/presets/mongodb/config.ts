@@ -6,6 +6,8 @@ import type { RaftConfig } from '../../raft/config.js'
 export interface MongoConfig extends RaftConfig {
   /** The first so many members hold data, and the others are arbiters. */
   readonly holders: number
+  /** Present if an arbiter is among the holders, which is an error. */
+  readonly hasArbiterWithData?: true
   /** The copies that the write concern waits for. */
   readonly acks: number
   /** `electionTimeoutMillis`, `heartbeatTimeoutSecs` and `catchUpTimeoutMillis`. The last is absent without a limit. */

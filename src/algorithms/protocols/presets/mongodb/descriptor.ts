@@ -61,18 +61,20 @@ function acksOf({ w, release }: ValuesOf<typeof settings>, members: number, hold
 function configure(parsed: ValuesOf<typeof settings>, members: number, holders: number): MongoConfig {
   const { electionTimeoutMillis: patience, heartbeatIntervalMillis: heartbeat, catchUpTimeoutMillis, arbiters } = parsed
   return {
-    ...{
-      members,
-      holders: Math.min(holders, members - (arbiters?.length ?? 0)),
-      acks: acksOf(parsed, members, holders),
-    },
+    ...{ members, holders, acks: acksOf(parsed, members, holders) },
+    ...(arbiters?.some(member => member < holders) && { hasArbiterWithData: true }),
     ...{ heartbeat, patience, heartbeatTimeout: parsed.heartbeatTimeoutSecs, promotion: parsed.promotion },
     ...{ electionTimeout: electionTimer(patience, heartbeat), preVote: true, checkQuorum: true },
     ...(catchUpTimeoutMillis !== null && { catchUpTimeout: catchUpTimeoutMillis }),
   }
 }
 
-function conflicts({ members, holders, acks, heartbeat, patience }: MongoConfig): ConfigWarning[] {
+function conflicts(config: MongoConfig): ConfigWarning[] {
+  const { members, holders, acks, heartbeat, patience } = config
+  if (config.hasArbiterWithData) {
+    const help = [words('`on` has the members with data; name arbiters only in `arbiters`')]
+    return [{ code: 'S260', at: 'arbiters', message: words('an arbiter is also named in `on`'), help }]
+  }
   if (members > MOST_VOTERS) {
     const help = [words('leave the members without a vote out of `on`')]
     return [
@@ -80,7 +82,7 @@ function conflicts({ members, holders, acks, heartbeat, patience }: MongoConfig)
     ]
   }
   if (acks > holders) {
-    const help = [words('lower `w`, and name arbiters only in `arbiters`, not in `on`')]
+    const help = [words('lower `w`')]
     return [{ code: 'S260', at: 'w', message: say`a write waits for ${acks} members, but ${holders} hold data`, help }]
   }
   if (heartbeat < patience) return []
