@@ -154,6 +154,7 @@ export {
   longestRequest,
   measuresRetries,
   refillTime,
+  stormOf,
   waitBefore,
 } from './traffic/retries.js'
 export {

@@ -61,7 +61,7 @@ export const measuresRetries = ({ retries, backOff, retryBudget }: Workload, { e
   backOff !== undefined || retryBudget !== undefined || (retries > 0 && (errors ?? of) !== undefined)
 
 /** The first service that can stay in a retry storm, among this one and all that its requests reach. */
-function stormOf(scenario: Scenario, first: number): Service | undefined {
+export function stormOf(scenario: Scenario, first: number): Service | undefined {
   const { services, workloads } = scenario
   const reached = new Set([first])
   for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)

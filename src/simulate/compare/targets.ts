@@ -20,7 +20,7 @@ import {
 } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import { guaranteeOf, presetDoubt } from '../../solve/model/index.js'
-import { shareOfRareLags } from '../study/index.js'
+import { retryStormDoubt, shareOfRareLags } from '../study/index.js'
 import { type Evidence, trialsToSee } from './evidence.js'
 import { boundsOf, LatencyEvidence } from './failed-requests.js'
 import { textOf } from './measures.js'
@@ -47,8 +47,10 @@ export function judgeTarget(run: VariantRun, target: Expectation, rules: Rules):
     found !== null && unfinishedOf(run, target) > 0
       ? [{ low: found.low, high: Infinity, kind: 'unfinished-requests', why }]
       : []
-  const ofPresets = found && presetDoubt(run.scenario, target, doubts[0] ?? found)
-  if (ofPresets !== null) doubts.push(ofPresets)
+  for (const find of [presetDoubt, retryStormDoubt]) {
+    const doubt = found && find(run.simulated, target, doubts.at(-1) ?? found)
+    if (doubt !== null) doubts.push(doubt)
+  }
   return judge(target, found, { unit, trials, why: 'the trials show too little', moreTrials: null, doubts })
 }
 

@@ -8,6 +8,7 @@ import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import { retryStormDoubt } from './retry-storm.js'
 import type { RunDoubt } from './run-doubt.js'
 import { tailDoubt, waitsOfOperationsDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
@@ -29,7 +30,8 @@ const DOUBTS: readonly DoubtFinder[] = [
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),
   unfinishedDoubt,
-  limitsOfPresets,
+  ofScenario(presetDoubt),
+  ofScenario(retryStormDoubt),
 ]
 
 export function evidenceOn(study: StudyTrials, target: Expectation): RunEvidence {
@@ -83,9 +85,12 @@ function rareFaults(study: StudyTrials, target: Expectation): RunDoubt {
   return { ...widened, why: `${cause.label} is too rare for these trials`, cause }
 }
 
-function limitsOfPresets({ plan }: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
-  const doubt = presetDoubt(plan.scenario, target, before)
-  return doubt && { ...before, ...doubt }
+/** A doubt that follows from the scenario, whatever the trials have seen. */
+function ofScenario(find: typeof presetDoubt): DoubtFinder {
+  return ({ plan }, target, before) => {
+    const doubt = find(plan.scenario, target, before)
+    return doubt && { ...before, ...doubt }
+  }
 }
 
 function faultsCutOff(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {

@@ -61,7 +61,7 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
     ...((decision.by === 'formula' || byFormula.isContradicted) && { formula: byFormula.formula!.value }),
   }
   const found = { result, open: doubt?.cause ?? null }
-  return isForced || decision.by === 'formula' || doubt?.kind === 'preset-limit'
+  return isForced || decision.by === 'formula' || doubt?.kind === 'preset-limit' || doubt?.kind === 'retry-storm'
     ? found
     : withReasonOfMetric(study, target, found)
 }

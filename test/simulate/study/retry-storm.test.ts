@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { runStudy } from '../../../src/simulate/study/index.js'
+import { written } from '../../support/stories.js'
+
+// If every request is simulated, a storm begins within hours at 47 a second, and never ends.
+it.each([
+  [100, 4, 'unknown'],
+  [100, 0, 'pass'],
+  [5, 4, 'pass'],
+])('a sample with a queue of %i and %i retries is judged %s', async (queue, retries, expected) => {
+  const text = `nodes: { web: {} }
+services: { shop: { on: web, queue: ${queue} } }
+workload: { users: { to: shop, arrivals: 47/s, service: { exponential: 10ms }, timeout: 200ms, retries: ${retries} } }
+traffic: sampled
+expect: ["request-availability(users) >= 95%"]`
+  const { expectations } = await runStudy(written(text, '1d'), { trials: 2, workers: 1, file: '' })
+  expect(expectations[0].verdict).toBe(expected)
+  if (expected === 'unknown') expect(expectations[0].why).toContain('retries can keep shop overloaded')
+})
