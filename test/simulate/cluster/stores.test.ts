@@ -128,7 +128,7 @@ describe('MongoDB', () => {
   })
 
   it('refuses an arbiter that is named in `on` too', () => {
-    expect(() => mongodb('arbiters: db-1', [])).toThrow(/S260/)
+    expect(() => mongodb('arbiters: db-1', [])).toThrow('arbiter is also named')
   })
 
   it.each(['db-1', 'db-2'])('with an arbiter takes writes without %s only with w: 1', node => {
