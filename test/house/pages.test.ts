@@ -58,7 +58,8 @@ describe.each(pages)('$path', ({ path, text }) => {
       const [file, id] = target.split('#')
       const to = file === '' ? path : join(dirname(path), file)
       expect(existsSync(join(ROOT, to)), `${target} of ${path}`).toBe(true)
-      if (id !== undefined) expect(anchorsOf(to), `${target} of ${path}`).toContain(id)
+      if (id === undefined) expect(to, 'a page links to itself').not.toBe(path)
+      else expect(anchorsOf(to), `${target} of ${path}`).toContain(id)
     }
   })
 

@@ -124,9 +124,14 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign, selection:
   const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => countsFailed(metric))
   for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
     const sides = [...runs, ...(earlier ?? [])]
-    const names = sides.flatMap(({ name, evidence }) =>
-      boundsOf(evidence(measure), LEVEL)?.high === INFINITE_LATENCY ? [name] : [],
-    )
+    const infiniteAt = (end: 'low' | 'high'): string[] => [
+      ...new Set(
+        sides.flatMap(({ name, evidence }) =>
+          boundsOf(evidence(measure), LEVEL)?.[end] === INFINITE_LATENCY ? [name] : [],
+        ),
+      ),
+    ]
+    const [names, certain] = [infiniteAt('high'), infiniteAt('low')]
     const limit =
       measure.quantile === 1
         ? 'a request fails'
@@ -138,7 +143,9 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign, selection:
     else if (names.length > 0)
       yield note(
         'R438',
-        `${some([...new Set(names)])} may have no ${textOf(measure)}, which needs ${measure.quantile === 1 ? 'every request' : `${Number((100 * measure.quantile).toPrecision(9))}% of the requests`} to be answered`,
+        certain.length === names.length
+          ? `${textOf(measure)} is infinite for ${some(names)}, because ${limit}`
+          : `${textOf(measure)} may be infinite for ${some(names)}; it is where ${limit}`,
       )
     if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
       yield warning(

@@ -369,3 +369,16 @@ services: { s: { on: u } }`)
     expect(high).toBeGreaterThan(0.001)
   })
 })
+
+it('an overlap of faults counts as unseen also where it takes more than three', async () => {
+  // Each node is slow for 5% of the time. The trials see three at once some 30 times, and four about twice.
+  const result = await study(`horizon: 10m
+trials: 10
+start: steady
+nodes: { web: { count: 8, failures: { noisy: { mtbf: 95s, mttr: 5s, effect: slow, factor: 2 } } } }
+services: { web: { on: web } }
+workload: { u: { to: web, arrivals: 50/s, service: 1ms } }
+expect: [request-availability(u) >= 99.99%]`)
+  expect(result.workloads[0].failed).toBe(0)
+  expect(result.expectations[0]).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('4 faults at once') })
+})

@@ -19,7 +19,7 @@ import {
 type Report = (code: number) => void
 
 const EXAMPLES = `Examples:
-  $ nines compare two-zones.yaml three-zones.yaml
+  $ nines compare two-zones-or-three         the variants of a file
   $ nines compare shop.yaml --balancers round-robin,least-connections,power-of-two
   $ nines compare shop.yaml --vary nodes.db.count=3,5 --by 'downtime(shop)'
   $ nines compare shop.yaml --vary nodes.web.mttr=5m..2h -o curve.csv
@@ -60,7 +60,7 @@ export function addCompare(program: Command, environment: Environment, report: R
     .option('--service <id>', 'the service to report on, and the one whose balancer varies')
     .option('--reference <name>', 'the variant that is subtracted (default: the best)')
     .option('--matters <amount>', 'the smallest difference that matters, such as 1m/month or 5ms')
-    .option('--expect <promise>', "such as 'difference(downtime(shop)) <= 5m'; may be given several times", listed)
+    .option('--expect <target>', "such as 'difference(downtime(shop)) <= 5m'; may be given several times", listed)
     .option('--target <value>', 'find the cheapest variant that meets this value')
     .option('--what-matters', 'rank the inputs by their influence on the metric')
     .option(

@@ -246,16 +246,24 @@ function causeOf(plan: Plan, { timed, harm, sources }: Pool): OutageCause {
   }
 }
 
+/** No affordable number of trials sees ten of a cause that begins less often in each. */
+const ALWAYS_RARE = 1e-7
+
 /** Faults that are each seen often may meet too seldom, and overload what is left only then. */
 function overlaps({ scenario }: Plan, pools: readonly Pool[]): MissedCause[] {
   const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
   if (atLeast(1, groups).share > 0.5) return []
-  return ['two', 'three'].flatMap((word, i) => {
-    const trials = atLeast(i + 2, groups)
+  const causes: MissedCause[] = []
+  // Each number includes all higher ones, so the list may end with one that always counts as missed.
+  for (let count = 2, begun = Infinity; count <= 3 || begun > ALWAYS_RARE; count++) {
+    const trials = atLeast(count, groups)
+    begun = trials.rate * scenario.horizon
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
-    const figures = { trials, longRun: trials, begun: trials.rate * scenario.horizon, ended: 0, longest }
-    return missedOf({ label: `${word} faults at once`, events: 1, exact: false, parts: [], assumed: 0, ...figures })
-  })
+    const label = `${['two', 'three'][count - 2] ?? count} faults at once`
+    const figures = { trials, longRun: trials, begun, ended: 0, longest }
+    causes.push(...missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }))
+  }
+  return causes
 }
 
 const lists = remembered<readonly MissedCause[]>()
