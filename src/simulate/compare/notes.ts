@@ -145,7 +145,7 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign, selection:
         'R438',
         certain.length === names.length
           ? `${textOf(measure)} is infinite for ${some(names)}, because ${limit}`
-          : `${textOf(measure)} may be infinite for ${some(names)}; it is where ${limit}`,
+          : `${textOf(measure)} may be infinite for ${some(names)}, if ${limit}`,
       )
     if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
       yield warning(
