@@ -11,7 +11,7 @@ import { searchRandomly } from './sampling.js'
 import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
 import { replaySchedule } from './story/regression.js'
-import { isOwnCondition } from './subject.js'
+import type { NamedConditions } from './subject.js'
 import type { Work } from './work.js'
 
 export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
@@ -130,8 +130,13 @@ function gapIn(properties: readonly CheckedProperty[], of: Case, { subject, expl
   if (idle !== undefined) return neverExercised(idle, '; check all properties to find the cause')
   if (explored.scope !== undefined && explored.steps === 0)
     return new CheckError('no step is possible within the scope', 'widen --scope')
+  const unexercised = (conditions: NamedConditions): CheckedProperty | undefined =>
+    properties.find(({ name, exercised }) => exercised === false && conditions.some(([own]) => own === name))
+  // An invariant that never saw its members is a broken set-up, whatever else holds.
+  const invariant = unexercised(subject.invariants)
+  if (invariant !== undefined) return neverExercised(invariant)
   if (properties.some(({ outcome }) => outcome === 'holds')) return null
-  const own = properties.find(({ name, exercised }) => exercised === false && isOwnCondition(subject, name))
+  const own = unexercised(subject.eventually)
   if (own !== undefined) return neverExercised(own)
   return new CheckError(`no property of ${subject.name} was exercised`, `export \`invariants\` from its module${more}`)
 }

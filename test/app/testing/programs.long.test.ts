@@ -259,8 +259,11 @@ describe('no tick and no count without a chance to fail', () => {
   })
 
   it('invariants need members whose start has ended', () => {
-    const member = 'export const start = ({ self }) => (setInterval(() => {}, 100), self ? {} : new Promise(() => {}))'
-    expect(checked(member, { exported: SOUND })).toMatchObject({
+    const member = `export const start = ({ self }) => (setInterval(() => {}, 100), self === 0
+      ? new Promise(() => {})
+      : { status: () => ({ role: 'a', term: 1, leader: 1, serving: self === 1 }) })`
+    const exported = 'export const invariants = { sound: members => all(members, one => !one.wrong) }'
+    expect(checked(member, { binding: '', exported, flags: '--runs 5' })).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('the `start` of a member never'),
     })
