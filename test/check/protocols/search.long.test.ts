@@ -112,13 +112,15 @@ describe('a story', () => {
     'raft-joint-one-majority',
   ]
   it.each(sized(mutants.slice(1, 2), mutants.slice(0, 5)))(
-    'of %s is short, fails when played, and has a sibling that passes',
+    'of %s is short, fails when played, and has a sibling that passes if there is a remedy',
     mutant => {
       const { counterexample: found } = checked({ ...all, mutant }, { runs: 20_000 })
       expect(found.story.length).toBeLessThan(Math.min(90, found.foundSteps))
       const again = checked(caseOf(found.scenario, { mutant })).counterexample
       expect([again.message, again.story]).toEqual([found.message, found.story])
-      expect(checked(caseOf(found.sibling.scenario, { mutant })).verdict).toBe('pass')
+      // Only a repeated request points to a remedy here. The other bugs are in the rules themselves.
+      if (mutant !== 'raft-retry-applied-twice') expect(found.sibling).toBeNull()
+      else expect(checked(caseOf(found.sibling.scenario, { mutant })).verdict).toBe('pass')
     },
   )
 

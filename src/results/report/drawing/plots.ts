@@ -5,7 +5,7 @@ import { type Content, html } from './markup.js'
 import { type Drawing, tickLabels } from './row-charts.js'
 import { durations, type Scale, thinned } from './scales.js'
 
-const TOP = 10
+export const TOP = 10
 const TITLE = 18
 
 /** A plot with a vertical scale. `draw` gets the function from a value to its height in the drawing. */

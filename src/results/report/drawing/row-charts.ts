@@ -86,7 +86,7 @@ export function intervals(
     const { low, value, high, limit, isBad, hasPoint = true } = row
     const ends = (hasPoint ? [low, high] : [low, high].filter(end => end !== value)).map(at)
     const caps = low !== high && ends.map(x => html`<line x1="${x}%" x2="${x}%" y1="${y - 4}" y2="${y + 4}"/>`)
-    const isNamed = limit !== undefined && limit !== rows[rows.indexOf(row) - 1]?.limit
+    const isNamed = limitName !== '' && limit !== undefined && limit !== rows[rows.indexOf(row) - 1]?.limit
     // The line of its row ties a mark to the label above it, and not to the one below.
     return html`<line class="rule" x2="100%" y1="${y + 9}" y2="${y + 9}"/>${limit !== undefined && limitMark(at(limit), y)}
       ${isNamed && nameOfLimit(limitName, at(limit), at(low), at(high), y)}

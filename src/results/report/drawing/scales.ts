@@ -16,7 +16,9 @@ export const thinned = <T>(all: readonly T[], most: number): T[] =>
 
 export function linear(values: readonly number[], label: (value: number) => string, reversed = false): Scale {
   const at = scaleLinear([Math.min(...values), Math.max(...values)], reversed ? [100, 0] : [0, 100]).nice(4)
-  return { at, ticks: thinned(at.ticks(4), 5).map(value => ({ at: at(value), label: label(value) })) }
+  const ticks = at.ticks(4).map(value => ({ at: at(value), label: label(value) }))
+  // On a phone, five labels of more than nine characters cover each other.
+  return { at, ticks: thinned(ticks, ticks.some(tick => tick.label.length > 9) ? 3 : 5) }
 }
 
 /** Durations, with zero on the axis. */
