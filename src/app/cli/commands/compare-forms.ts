@@ -60,7 +60,7 @@ export function addCompare(program: Command, environment: Environment, report: R
     .option('--service <id>', 'the service to report on, and the one whose balancer varies')
     .option('--reference <name>', 'the variant that is subtracted (default: the best)')
     .option('--matters <amount>', 'the smallest difference that matters, such as 1m/month or 5ms')
-    .option('--expect <target>', "such as 'difference(downtime(shop)) <= 5m'; may be given several times", listed)
+    .option('--expect <promise>', "such as 'difference(downtime(shop)) <= 5m'; may be given several times", listed)
     .option('--target <value>', 'find the cheapest variant that meets this value')
     .option('--what-matters', 'rank the inputs by their influence on the metric')
     .option(
