@@ -286,8 +286,10 @@ export interface Protocol<C, S, M> {
   readonly runtimeTimers?: readonly string[]
   /** True while conditions cannot see the state of a process, because its `async` start has not ended. */
   isStarting?(state: S): boolean
-  /** What a process has tried and the simulation could not do. `nines check` reports those of a run without faults. */
-  omissions?(state: S): readonly string[]
+  /** Notes on what the code was checked without. */
+  omissions?(): readonly string[]
+  /** The addresses that a process has called, and that never answered. */
+  unreached?(state: S): readonly string[]
   /**
    * Whether a process that received `stop` is ready to exit. It runs on until then, or until its grace period ends.
    * Without this function it receives no `stop`.

@@ -11,7 +11,7 @@ import { searchRandomly } from './sampling.js'
 import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
 import { replaySchedule } from './story/regression.js'
-import type { NamedConditions } from './subject.js'
+import type { NamedConditions, Subject } from './subject.js'
 import type { Work } from './work.js'
 
 export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
@@ -51,7 +51,11 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   // The settings allow it, so a search that does not find it has been too short.
   const isFree = of.faults === undefined && schedule?.breaks !== ''
   const unfound = risks.filter(({ property }) => isFree && subject.properties.has(property))
+  // A loop that retries for ever breaks no invariant. Only a property of liveness shows that the code gets past it.
+  const isLive = properties.some(({ name, outcome }) => outcome === 'holds' && isLiveness(subject, name))
+  const silence = silenceOf(subject.unreached, isLive)
   const caveats = [
+    ...(isLive ? [] : silence),
     ...unfound.map(({ text }) => `${text} with these settings, but no run showed it; raise --runs`),
     ...(gap === null ? [] : [gap.message]),
     ...(isFaultless ? ['none of the selected faults occurred in any run; select others too, or raise --runs'] : []),
@@ -77,13 +81,30 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
       finding === null
         ? [
             ...caveats,
-            ...subject.omissions,
+            ...(isLive ? silence : []),
+            ...(subject.protocol.omissions?.() ?? []),
             ...notes.filter(note => note !== false),
             ...((answer.events & UNDECIDED) === 0 ? [] : [TOO_HARD]),
             ...leftOutOf(of),
           ]
         : [],
   }
+}
+
+const isLiveness = ({ eventually }: Subject, property: string): boolean =>
+  property === 'progress' || eventually.some(([name]) => name === property)
+
+function silenceOf(addresses: readonly string[], isLive: boolean): string[] {
+  if (addresses.length === 0) return []
+  const named =
+    addresses
+      .slice(0, 3)
+      .map(address => `\`${address}\``)
+      .join(', ') + (addresses.length > 3 ? ' and others' : '')
+  const otherwise = isLive ? '' : ', or state in `eventually` what works without it'
+  return [
+    `${named} never answered, even without faults; only members exist, so let one stand in for a server${otherwise}`,
+  ]
 }
 
 /** What the check of a service with `replication` says nothing about. */

@@ -39,8 +39,8 @@ export interface Prepared extends Subject {
   /** Properties and faults that are left out, with the reason. */
   readonly skipped: ReadonlyMap<string, string>
   readonly spared: ReadonlyMap<FaultKind, string>
-  /** What adapted code tried in a run without faults, and the simulation could not do. */
-  readonly omissions: readonly string[]
+  /** The addresses that never answered in a run without faults. */
+  readonly unreached: readonly string[]
 }
 
 /** @throws CheckError for unknown names, and for a protocol that breaks the contract without any fault */
@@ -53,15 +53,15 @@ export function prepare(target: Target): Prepared {
     subject = withTimeScales(subject, seen)
     const { redundancy } = service
     const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name) : undefined
-    let omissions: string[] = []
+    let unreached: string[] = []
     // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
     for (let round = 1, isLast = false; !isLast; round++) {
       const before = subject
       const found = auditedSurvey(before, false)
       requireKnownRoles(subject.budget, found.host.members)
-      omissions = found.host.members
+      unreached = found.host.members
         .filter(({ state }) => state !== null)
-        .flatMap(({ state }) => before.protocol.omissions?.(state) ?? [])
+        .flatMap(({ state }) => before.protocol.unreached?.(state) ?? [])
       seen.push(...found.waits)
       subject = withTimeScales(before, seen)
       isLast = round === 3 || (subject.tick === before.tick && subject.patience === before.patience)
@@ -77,7 +77,7 @@ export function prepare(target: Target): Prepared {
       ...subject,
       name: subject.protocol.name,
       protocol,
-      omissions: [...new Set(omissions)],
+      unreached: [...new Set(unreached)],
       // A mutant must run on until it harms clients, because that harm is what is scored and priced.
       brokenInvariant: target.mutant === undefined && subject.model === null ? stateInvariantsFor(redundancy) : null,
       ...chooseProperties(

@@ -263,19 +263,20 @@ describe('no tick and no count without a chance to fail', () => {
       ? new Promise(() => {})
       : { status: () => ({ role: 'a', term: 1, leader: 1, serving: self === 1 }) })`
     const exported = 'export const invariants = { sound: members => all(members, one => !one.wrong) }'
-    expect(checked(member, { binding: '', exported, flags: '--runs 5' })).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('the `start` of a member never'),
-    })
+    const { counterexample } = checked(member, { binding: '', exported, flags: '--runs 5' })
+    expect(counterexample.message).toMatch(/`start` of m-. has not resolved/)
   })
 
-  it('a start that hangs after a crash breaks the conditions of eventually', () => {
+  it.each([
+    ['well', `${PEERS}export const eventually = { well: members => all(members, () => true) }`],
+    ['contract', SOUND],
+  ])('a start that hangs after a crash breaks `%s`', (property, exported) => {
     const member = `export async function start(host) {
       setInterval(() => {}, 100)
       await (host.stored.values.ran ? new Promise(() => {}) : host.persist([{ kind: 'put', key: 'ran', value: 1 }]))
     }`
-    const exported = `${PEERS}export const eventually = { well: members => all(members, () => true) }`
-    expect(checked(member, { exported }).counterexample.message).toMatch(/`start` of m-. has not resolved/)
+    const message = expect.stringMatching(/`start` of m-. has not resolved/)
+    expect(checked(member, { exported }).counterexample).toMatchObject({ property, message })
   })
 
   it.each([
@@ -286,7 +287,10 @@ describe('no tick and no count without a chance to fail', () => {
     expect([status, stderr.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(text)])
   })
 
-  it('names the feature that a package probes, and the server that never answers', () => {
+  it.each([
+    ['unknown', SOUND],
+    ['pass', `${SOUND}\nexport const eventually = { up: members => members.every(one => one.state) }`],
+  ])('names the server that never answers, and the feature that a package probes: %s', (verdict, exported) => {
     const member = `import 'probing'
       import net from 'node:net'
       export function start({ names }) {
@@ -295,9 +299,11 @@ describe('no tick and no count without a chance to fail', () => {
           net.connect(port, host).on('error', () => {})
       }`
     const files = { 'node_modules/probing/index.js': 'try { new MessageChannel() } catch {}' }
-    expect(checked(member, { exported: SOUND, files, flags: '--runs 2' }).notes.slice(0, 2)).toEqual([
-      expect.stringContaining('probing was checked without `MessageChannel`'),
+    const result = checked(member, { exported, files, flags: '--runs 2' })
+    expect([result.verdict, ...result.notes.slice(0, 2)]).toEqual([
+      verdict,
       expect.stringMatching(/^`redis:6379`, `member-0:2` never answered/),
+      expect.stringContaining('probing was checked without `MessageChannel`'),
     ])
   })
 

@@ -59,12 +59,8 @@ export class CallbackProcess<C, M> implements Running<M>, LoopOwner {
     return this.#status
   }
 
-  /** A loop that retries for ever breaks no invariant, so the user must hear of it. */
   unreached(): string[] {
-    const places = [...this.kernel.reached].flatMap(([place, isReached]) => (isReached ? [] : [`\`${place}\``]))
-    if (places.length === 0) return []
-    const named = places.slice(0, 3).join(', ') + (places.length > 3 ? ' and others' : '')
-    return [`${named} never answered, even without faults; only members exist, so let one stand in for a server`]
+    return [...this.kernel.reached].flatMap(([place, isReached]) => (isReached ? [] : [place]))
   }
 
   step(input: Input<M>, out: Effects<M>): void {

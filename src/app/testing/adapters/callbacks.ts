@@ -39,7 +39,8 @@ export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedP
     describe,
     runtimeTimers: [SOCKET_TIMER],
     isStarting: ({ member }) => member === undefined,
-    omissions: running => [...loop.probes, ...(running as CallbackProcess<C, M>).unreached()],
+    omissions: () => [...loop.probes],
+    unreached: running => (running as CallbackProcess<C, M>).unreached(),
   }
 }
 

@@ -3,7 +3,7 @@ import { byText } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import { shown } from '../host/contract.js'
 import type { Host } from '../host/host.js'
-import { KEY, stepOf } from '../host/step.js'
+import { CONTRACT, KEY, stepOf } from '../host/step.js'
 import { hasReads, operationOn } from '../host/workload.js'
 import { missingFrom, writesTo } from '../properties/calls.js'
 import { AWAITED, AWAITED_DOWN, COMPARED, CUT_SHORT, READ_FINALLY } from '../properties/exercise.js'
@@ -25,15 +25,15 @@ const readsForLosses = ({ workload, properties }: Subject): boolean =>
 export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase): boolean {
   const { subject, members } = host
   const reads = checksBuiltIn(subject, 'convergence') || readsForLosses(subject)
-  if (!reads && subject.eventually.length === 0) return false
+  const awaitsStarts = subject.protocol.isStarting !== undefined && subject.invariants.length > 0
+  if (!reads && !awaitsStarts && subject.eventually.length === 0) return false
   const awaitConditions = (conditions: NamedConditions, event: number, when = ''): readonly Lack[] => {
     if (conditions.length === 0) return []
     return awaitRounds(host, liveness, () => () => {
       monitor.events |= event
       // Conditions skip a member that they cannot see. While others are down, it may rightly wait for them.
-      const starting = members.findIndex(({ state }) => state !== null && subject.protocol.isStarting?.(state))
-      if (starting >= 0 && event === AWAITED)
-        return conditions.map(([name]) => [name, `the \`start\` of ${subject.names[starting]} has not resolved`])
+      const hanging = event === AWAITED ? unresolvedStart(host) : null
+      if (hanging !== null) return conditions.map(([name]) => [name, hanging])
       return monitor
         .unmet(conditions, members, host.now)
         .map(([name, text]) => [name, when + (text || 'the condition is false')])
@@ -47,6 +47,12 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
     // The conditions come first, because reads may repair what they find.
     lacks = awaitConditions(subject.eventually, AWAITED)
   }
+  // Invariants skip such a member too, so a recovery that hangs would hide what it has lost.
+  if (awaitsStarts && lacks.length === 0 && unresolvedStart(host) !== null)
+    lacks = awaitRounds(host, liveness, () => () => {
+      const hanging = unresolvedStart(host)
+      return hanging === null ? [] : [[CONTRACT, hanging]]
+    })
   if (reads && lacks.length === 0)
     lacks = awaitRounds(host, liveness, round => readEverywhere(host, monitor, liveness, round))
   if (monitor.violation !== null) return true
@@ -54,6 +60,11 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
   else for (const [property, text] of lacks) monitor.fail(property, text)
   liveness.renewSteps()
   return false
+}
+
+function unresolvedStart({ members, subject }: Host): string | null {
+  const m = members.findIndex(({ state }) => state !== null && subject.protocol.isStarting?.(state))
+  return m < 0 ? null : `the \`start\` of ${subject.names[m]} has not resolved`
 }
 
 /**
