@@ -252,10 +252,11 @@ const ALWAYS_RARE = 1e-7
 /** Faults that are each seen often may meet too seldom, and overload what is left only then. */
 function overlaps({ scenario }: Plan, pools: readonly Pool[]): MissedCause[] {
   const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
-  if (atLeast(1, groups).share > 0.5) return []
+  // So many are under way on average. Trials see one more wherever they see each fault.
+  const least = Math.floor(sum(groups.map(({ chance, count }) => chance.share * count))) + 2
   const causes: MissedCause[] = []
   // Each number includes all higher ones, so the list may end with one that always counts as missed.
-  for (let count = 2, begun = Infinity; count <= 3 || begun > ALWAYS_RARE; count++) {
+  for (let count = least, begun = Infinity; count <= least + 1 || begun > ALWAYS_RARE; count++) {
     const trials = atLeast(count, groups)
     begun = trials.rate * scenario.horizon
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
