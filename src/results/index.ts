@@ -54,6 +54,7 @@ export {
   isMaximum,
   isOfWorkload,
   isShownAsDowntime,
+  largestValueOf,
   limitsDowntime,
   limitsLosses,
   needsRequests,

@@ -71,6 +71,11 @@ export const winnerPages: readonly CodePage[] = [
     'a hashing policy without keys',
     'A workload without `keys` gives each request a random key. A policy that hashes keys then spreads requests almost like `random`. Real keys repeat, and popular ones overload their member. State them in the workload, as in `keys: { zipf: { keys: 10000 } }`. Give the service a `cache` to see what hashing gains.',
   ),
+  warningPage(
+    'R448',
+    'the winner may have a retry storm',
+    'Requests that wait longer than their timeout are retried, and the retries can keep the queue full for good. Chance alone can start such a storm, once in millions of requests. A sample of the traffic starts from empty queues and may miss it, so the verdict is open. Shorten the `queue`, add a `retry-budget`, or simulate every request with `--traffic full`.',
+  ),
 ]
 
 /** Errors in variants. */

@@ -8,6 +8,12 @@ const ALL: ReadonlyMap<string | undefined, MetricTraits> = new Map(
 /** A result of a later version may name a metric that this one lacks. It has no traits. */
 export const traitsOf = (metric: string | undefined): Partial<MetricTraits> => ALL.get(metric) ?? {}
 
+/** The upper end of a range that has no other bound. */
+export function largestValueOf(metric: string): number {
+  const { unit } = traitsOf(metric)
+  return unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
+}
+
 export function isAbout(metric: string | undefined, ...families: readonly MetricFamily[]): boolean {
   const { family } = traitsOf(metric)
   return family !== undefined && families.includes(family)

@@ -10,13 +10,14 @@ import {
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
+import { unsampledStorm } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import { largestLacking, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
-import { type ComparedSide, unfinishedOf } from './variant-run.js'
+import { type ComparedSide, unfinishedOf, type VariantRun } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -41,11 +42,25 @@ export function notesOf(
     ...onTrials(design, selection, blind),
     ...onDowntime(design, selection, best),
     ...onFailures(design, selection),
+    ...stormsOf(design, best).map(text => warning('R448', text)),
     ...onMetric(design, selection),
     ...onBaseline(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
   ]
+}
+
+/** The variants on which a good answer rests. Against a baseline, each must hold its own. */
+export const winnersOf = ({ question, runs }: ComparisonDesign, best: number | undefined): readonly VariantRun[] =>
+  question === 'baseline' ? runs : best === undefined ? [] : [runs[best]]
+
+/** A storm that the sample misses flatters a variant, so it matters only for those that win. */
+export function stormsOf(design: ComparisonDesign, best: number | undefined): string[] {
+  const measures = [design.by, ...design.checks.map(({ expectation }) => expectation)]
+  return winnersOf(design, best).flatMap(({ name, simulated }) => {
+    const why = measures.map(measure => unsampledStorm(simulated, measure)).find(text => text !== null)
+    return why === undefined ? [] : [`${name} may be worse than it seems: ${why}`]
+  })
 }
 
 function* onTrials(

@@ -48,5 +48,5 @@ export {
   weightOf,
   whyNoLoss,
 } from './unseen/index.js'
-export { retryStormDoubt } from './verdicts/retry-storm.js'
+export { retryStormDoubt, unsampledStorm } from './verdicts/retry-storm.js'
 export { unfinishedShare } from './verdicts/unfinished.js'

@@ -5,6 +5,7 @@ import {
   isAbout,
   isAboutData,
   isOfWorkload,
+  largestValueOf,
   type MetricBounds,
   type MetricFamily,
   traitsOf,
@@ -156,8 +157,8 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
     .flatMap(s => LIMITS.flatMap(find => find(scenario, scenario.services[s]) ?? []))
     .filter(({ families }) => isAbout(target.metric, ...families))
   if (limits.length === 0) return null
-  const { unit, higherIsBetter = false } = traitsOf(target.metric)
-  const most = unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
+  const { higherIsBetter = false } = traitsOf(target.metric)
+  const most = largestValueOf(target.metric)
   let { low, high } = before
   for (const { product, factor = Infinity } of limits) {
     const isBounded = factor < Infinity && !higherIsBetter

@@ -117,7 +117,8 @@ function rankingOf(result: CompareResult): Answer {
   const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
   if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
     return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
-  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : 'is best'}${loses}`, figures }
+  const wins = result.notes.some(({ code }) => code === 'R448') ? 'is best unless a retry storm starts' : 'is best'
+  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : wins}${loses}`, figures }
 }
 
 function againstBaseline(result: CompareResult): Answer {

@@ -1,24 +1,27 @@
-import { isOfWorkload, type MetricBounds, traitsOf, type VerdictDoubt } from '../../../results/index.js'
+import { isOfWorkload, largestValueOf, type MetricBounds, traitsOf, type VerdictDoubt } from '../../../results/index.js'
 import { type Measure, type Scenario, stormOf } from '../../../scenario/index.js'
 
 /**
  * Chance alone can start a retry storm, once in millions of requests, and it may never end. A sample of the traffic
  * starts from empty queues, so it says nothing about that. Null if no storm can last, or every request is simulated.
  */
-export function retryStormDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {
+export function unsampledStorm(scenario: Scenario, measure: Measure): string | null {
   const { traffic, workloads } = scenario
-  if (traffic === undefined || !isOfWorkload(target) || workloads.every(({ retries }) => retries === 0)) return null
-  const workload = workloads.find(({ id }) => id === target.subject)
+  if (traffic === undefined || !isOfWorkload(measure) || workloads.every(({ retries }) => retries === 0)) return null
+  const workload = workloads.find(({ id }) => id === measure.subject)
   const overloaded = workload && stormOf(scenario, workload.service)
   if (overloaded === undefined) return null
-  const { unit, higherIsBetter = false } = traitsOf(target.metric)
-  const worst = unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
-  return {
-    low: higherIsBetter ? 0 : before.low,
-    high: higherIsBetter ? before.high : worst,
-    kind: 'retry-storm',
-    why:
-      `retries can keep ${overloaded.id} overloaded, and sampled traffic may miss the start of such a storm; ` +
-      'shorten its queue, give the retries a budget, or simulate every request',
-  }
+  return (
+    `retries can keep ${overloaded.id} overloaded, and sampled traffic may miss the start of such a storm; ` +
+    'shorten its queue, give the retries a budget, or simulate every request'
+  )
+}
+
+export function retryStormDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {
+  const why = unsampledStorm(scenario, target)
+  if (why === null) return null
+  const [low, high] = traitsOf(target.metric).higherIsBetter
+    ? [0, before.high]
+    : [before.low, largestValueOf(target.metric)]
+  return { low, high, kind: 'retry-storm', why }
 }
