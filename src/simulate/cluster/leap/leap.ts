@@ -22,6 +22,11 @@ const checksBeforeLeap = 3
  */
 const patience = 16
 const longestWait = 32
+/**
+ * Checks and heartbeats both begin at a restart. If each heartbeat writes to the disk, as with `elect: newest`, every
+ * check would find that write under way. So checks that keep failing move by this part of an interval.
+ */
+const phaseShift = 0.4
 /** Minimum number of rounds of a leap. */
 const minRounds = 2
 
@@ -70,7 +75,8 @@ function skipHeartbeats(world: World, g: GroupIndex, group: LeapGroup): number {
   if (found === null) {
     state.steady = Math.min(0, state.steady) - 1
     const wait = Math.max(1, Math.min(longestWait, Math.floor(-state.steady / patience)))
-    return Math.max(world.now + wait * group.period, endOfSilence(world, group))
+    const shift = waits && state.steady % patience === 0 ? phaseShift : 0
+    return Math.max(world.now + (wait + shift) * group.period, endOfSilence(world, group))
   }
   state.steady = Math.max(0, state.steady) + 1
   if (waits) return Math.max(soon, leap(world, g, group, viewOf(world, group.index).live, found))
