@@ -1,4 +1,5 @@
 /** What a sentinel waits for by its clock. These waits go on during a leap, while its polling stands still. */
+import { REPL_TIMEOUT } from '../replication.js'
 import { RETRANSMISSION } from '../tcp.js'
 import { HELLO_PERIOD, INFO_PERIOD, type SentinelConfig } from './config.js'
 import type { Link, Sentinel } from './state.js'
@@ -13,7 +14,9 @@ export function deadlinesOf(
   const { downAfter, failoverTimeout, rebootDownAfter = Infinity } = config
   const times = [notBefore, tiltUntil, failover?.deadline ?? Infinity]
   for (const link of links) {
-    if (isLate(now, link)) times.push(link.waitingSince! + downAfter)
+    // Replicas that have noticed a silent master are polled every second, which shortens a later failover.
+    if (isLate(now, link))
+      times.push(link.waitingSince! + downAfter, link.waitingSince! + Math.min(downAfter, REPL_TIMEOUT))
     if (link.rebootedAt !== null) times.push(link.rebootedAt + rebootDownAfter)
     if (link.wrongSince === null) continue
     for (const patience of [downAfter + 2 * INFO_PERIOD, 4 * HELLO_PERIOD, failoverTimeout])
