@@ -341,6 +341,10 @@ export const flag: Shape<boolean> = {
 }
 
 /** One of a few words. */
+/** What YAML makes of a word without quotes, if that is not a text. */
+const unquoted = (word: string): (boolean | number)[] =>
+  /^(true|false|0|[1-9]\d*)$/.test(word) ? [JSON.parse(word)] : []
+
 /** @param aliases further words that a misspelt one may mean */
 export function choice<const W extends string>(options: readonly W[], aliases: readonly W[] = []): Shape<W> {
   const expected = options.map(word => `\`${word}\``).join(', ')
@@ -362,8 +366,7 @@ export function choice<const W extends string>(options: readonly W[], aliases: r
     },
     fallback: () => options[0],
     complete: tree => tree,
-    // YAML reads these two words as booleans.
-    schema: () => ({ enum: [...options, ...[false, true].filter(value => options.includes(`${value}` as W))] }),
+    schema: () => ({ enum: [...options, ...options.flatMap(unquoted)] }),
   }
   return shape
 }

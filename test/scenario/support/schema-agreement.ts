@@ -98,6 +98,7 @@ const beyondSchema: { readonly [kind: string]: RegExp } = {
   'the digits of a release that is written as a number': /^S106 this is not the number of a release/,
   'the order of releases, which is not that of numbers': /^S264 /,
   'the settings that a release has': /^S265 /,
+  'the limits of a release': /^S260 .* refuses this/,
   'a share of one, in any notation without a percent sign': /^S107 a share of .* is ambiguous/,
   'the grammar of hours': /^S106 .* in `hours`/,
   'the range of a time in a text': /^S107 this time must be from \w+ to \w+ in /,
@@ -205,7 +206,8 @@ export class Agreement {
     else this.refused++
     const [first] = this.#accepts.errors ?? []
     if (accepted && expressible.length > 0) this.#keep(`the program alone: ${expressible[0]}`, value)
-    if (!accepted && errors.length === 0)
+    // The program only warns of a key that a later version may have stored.
+    if (!accepted && errors.length === 0 && !read(JSON.stringify(value)).some(({ code }) => code === 'S130'))
       this.#keep(`the schema alone: ${first?.instancePath} ${first?.message}`, value)
   }
 
