@@ -216,9 +216,10 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
     related: ['exponential: 50ms', 'exponential: 100ms'],
     unrelated: [['requests', 'poisson: 200/s', 'poisson: 100/s', 'poisson: 250/s']],
   },
-  // The products differ by less than a quarter, the policies by a factor of two.
+  // The products differ by less than a quarter, the policies by a factor of two. At 80% load that factor is only 2.1,
+  // and two trials scatter by more than the margin.
   'haproxy-or-nginx': {
-    trials: 2,
+    trials: 8,
     holds: r => {
       const alike = (a: string, b: string): boolean => Math.abs(p50(r, a) / p50(r, b) - 1) < 0.25
       return (
