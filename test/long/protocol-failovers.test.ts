@@ -29,7 +29,7 @@ const page = measuredPage(
 afterAll(() => page.write('protocol-failovers'))
 
 const sourceOf = (protocol: string, name: string): string =>
-  `From [${name}.yaml](../protocols/${name}.yaml). See [the page of the protocol](../protocols/${protocol}.md).`
+  `From [${name}.yaml](../../docs/protocols/${name}.yaml). See [the page of the protocol](../../docs/protocols/${protocol}.md).`
 
 function expectMeanAsCounted({ service, mean, low, high, counted }: FailoverRow): void {
   const error = (high - low) / 2 / normalQuantile(0.975)

@@ -105,5 +105,5 @@ export function coverageOf(
 
 /** Covered, too high and too low as shares of the repetitions that gave an interval. */
 export function coverageCells({ covered, tooHigh, tooLow, seen }: Coverage): string[] {
-  return [covered, tooHigh, tooLow].map(count => `${((100 * count) / seen).toFixed(1)} %`)
+  return [covered, tooHigh, tooLow].map(count => `${((100 * count) / seen).toFixed(1)}%`)
 }
