@@ -340,12 +340,15 @@ export const flag: Shape<boolean> = {
   schema: () => ({ type: 'boolean' }),
 }
 
-/** One of a few words. */
 /** What YAML makes of a word without quotes, if that is not a text. */
 const unquoted = (word: string): (boolean | number)[] =>
   /^(true|false|0|[1-9]\d*)$/.test(word) ? [JSON.parse(word)] : []
 
-/** @param aliases further words that a misspelt one may mean */
+/**
+ * One of a few words.
+ *
+ * @param aliases further words that a misspelt one may mean
+ */
 export function choice<const W extends string>(options: readonly W[], aliases: readonly W[] = []): Shape<W> {
   const expected = options.map(word => `\`${word}\``).join(', ')
   const shape: Shape<W> = {

@@ -370,28 +370,20 @@ services: { s: { on: u } }`)
   })
 })
 
-it('an overlap of faults counts as unseen also where it takes more than three', async () => {
-  // Each node is slow for 5% of the time. The trials see three at once some 30 times, and four about twice.
+// Each node is slow for 5% of the time. Of 8, the trials see three at once some 30 times, and four about twice.
+// Of 40, some are slow for most of the time. The trials see seven at once some 20 times, and eight about 6 times.
+it.each([
+  [4, 8],
+  [8, 40],
+])('an overlap of %i faults among %i nodes counts as unseen', async (overlap, count) => {
   const result = await study(`horizon: 10m
 trials: 10
 start: steady
-nodes: { web: { count: 8, failures: { noisy: { mtbf: 95s, mttr: 5s, effect: slow, factor: 2 } } } }
+nodes: { web: { count: ${count}, failures: { noisy: { mtbf: 95s, mttr: 5s, effect: slow, factor: 2 } } } }
 services: { web: { on: web } }
 workload: { u: { to: web, arrivals: 50/s, service: 1ms } }
 expect: [request-availability(u) >= 99.99%]`)
+  const why = expect.stringContaining(`${overlap} faults at once`)
   expect(result.workloads[0].failed).toBe(0)
-  expect(result.expectations[0]).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('4 faults at once') })
-})
-
-it('an overlap of faults counts as unseen also where some are under way for most of the time', async () => {
-  // On average two of the forty nodes are slow. The trials see seven at once some 20 times, and eight about 6 times.
-  const result = await study(`horizon: 10m
-trials: 10
-start: steady
-nodes: { web: { count: 40, failures: { noisy: { mtbf: 95s, mttr: 5s, effect: slow, factor: 2 } } } }
-services: { web: { on: web } }
-workload: { u: { to: web, arrivals: 50/s, service: 1ms } }
-expect: [request-availability(u) >= 99.99%]`)
-  expect(result.workloads[0].failed).toBe(0)
-  expect(result.expectations[0]).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('8 faults at once') })
+  expect(result.expectations[0]).toMatchObject({ verdict: 'unknown', why })
 })

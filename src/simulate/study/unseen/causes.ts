@@ -252,7 +252,8 @@ const ALWAYS_RARE = 1e-7
 /** Faults that are each seen often may meet too seldom, and overload what is left only then. */
 function overlaps({ scenario }: Plan, pools: readonly Pool[]): MissedCause[] {
   const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
-  // So many are under way on average. Trials see one more wherever they see each fault.
+  // The sum is the mean number of faults under way. One more than that is either common, or rare only because a single
+  // fault is, and single faults have their own bound. So the overlaps begin two above the mean.
   const least = Math.floor(sum(groups.map(({ chance, count }) => chance.share * count))) + 2
   const causes: MissedCause[] = []
   // Each number includes all higher ones, so the list may end with one that always counts as missed.
