@@ -171,6 +171,8 @@ export interface Status {
   readonly leftLeader?: boolean
   /** True while this leader refuses clients for a reason that needs no successor. Its outage is not a failover. */
   readonly keepsLead?: boolean
+  /** True while this process may lack writes, and so takes over only after it has heard from all members. */
+  readonly awaitsAll?: boolean
   /** The quorum that commits in this process's present configuration; a majority of all members unless given. */
   readonly quorum?: Quorum
   /** The quorum that elects a leader, where it differs from the one that commits (Flexible Paxos). */

@@ -103,7 +103,7 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
   }
 }
 
-function status(_config: PrimaryBackupConfig, state: PrimaryBackupState): Status {
+function status(config: PrimaryBackupConfig, state: PrimaryBackupState): Status {
   return {
     role: state.waits === true ? 'waiting' : state.part,
     term: state.epoch,
@@ -115,5 +115,6 @@ function status(_config: PrimaryBackupConfig, state: PrimaryBackupState): Status
       (isSynced(state.outbox) ? 0 : 1) +
       (state.part === 'promoting' || state.handOver !== undefined ? 1 : 0) +
       (state.resyncing === 0 ? 0 : 1),
+    ...(config.stale === 'refuse' && state.part === 'backup' && state.ready === 0 && { awaitsAll: true }),
   }
 }

@@ -43,6 +43,7 @@ function hasChanged(before: Status | null, after: Status): boolean {
     before.step !== after.step ||
     before.leader !== after.leader ||
     before.recovering !== after.recovering ||
+    before.awaitsAll !== after.awaitsAll ||
     before.leftLeader !== after.leftLeader ||
     (before.quorum !== after.quorum && !sameQuorum(before.quorum, after.quorum)) ||
     (before.elects !== after.elects && !sameQuorum(before.elects, after.elects))

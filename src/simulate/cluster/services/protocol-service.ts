@@ -1,6 +1,6 @@
 import { type FailoverStep, traitsFor } from '../../../algorithms/protocols/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
-import { hasLeader, mayLead, needsQuorum, type Service } from '../../../scenario/index.js'
+import { hasLeader, limitsCandidates, mayLead, needsQuorum, type Service, standbyOf } from '../../../scenario/index.js'
 import { ascending } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -14,7 +14,7 @@ import { minimalSets } from './minimal-sets.js'
 import { commits, inQuorum, learnQuorums, type Statuses, withoutRecovering } from './service-quorum.js'
 import { noteSplitBrain } from './split-brain.js'
 import type { ServiceState } from './state.js'
-import { hasBit, type View, viewOf } from './views.js'
+import { hasBit, maskOfAll, type View, viewOf } from './views.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -64,12 +64,13 @@ function outageCondition(
   if (state.ownUp) state.lostAt = world.now
   if (state.manual !== undefined && (!electable || hasSteppedDown(world, state, statuses))) allowStart(world, s)
   const byHand = state.manual === undefined ? null : awaitPerson(world, s, state.leader)
-  if (!electable) {
+  if (!electable || awaitsAbsent(world, s, view, statuses)) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
     const sets = minimalSets(faultsOn(world, s), without => {
       const then = withoutRecovering(viewOf(world, s, without), statuses)
-      return canElect(service, state, then) || leaderOf(service, state, then, statuses) >= 0
+      const mayElect = canElect(service, state, then) && !awaitsAbsent(world, s, then, statuses)
+      return mayElect || leaderOf(service, state, then, statuses) >= 0
     })
     if (sets.length === 0) return lostState(world, s)
     state.initiators = ascending(sets.flat())
@@ -88,6 +89,20 @@ function outageCondition(
   enterStep(world, state, waitsFor === null ? step : 'agree')
   const phase: ChargePhase = waitsFor ?? (step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore')
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase }))] }
+}
+
+/**
+ * Whether no member of a standby with `stale: refuse` takes over, because each may lack writes and cannot reach all
+ * others. A member that starts after a crash may lack writes too. Where writes wait for replicas, `data` decides.
+ */
+function awaitsAbsent(world: World, s: ServiceIndex, view: View, statuses: Statuses): boolean {
+  const service = world.plan.scenario.services[s]
+  if (standbyOf(service)?.stale !== 'refuse' || !world.state.services[s].everUp) return false
+  if (service.replication !== undefined && limitsCandidates(service.replication)) return false
+  const all = maskOfAll(statuses.length)
+  return statuses.every(
+    (status, m) => !hasBit(view.live, m) || ((status === null || status.awaitsAll === true) && view.peers[m] !== all),
+  )
 }
 
 /** Whether the primary of a standby has given up its role in this event, for a preferred member. */
