@@ -2,9 +2,7 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
-import { everyNth } from '../support/effort.js'
-import { pinnedNames, pinnedPath, reportOf } from '../support/pinned.js'
-import { isAffordable } from './support/sizes.js'
+import { pinnedNames, pinnedPath } from '../support/pinned.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -20,11 +18,7 @@ function run(name: string): Promise<RunResult> {
   })
 }
 
-const repeated = everyNth(3, pinnedNames.filter(isAffordable))
-
-// `NINES_FULL_SIZE=1 npm run test:long -- long/pinned -u` writes the results again.
-// Below full size, most studies are read and not repeated. The golden fingerprints cover their first trials.
+// `npm run test:long -- long/pinned -u` writes the results again. Other tests read them in place of a run.
 it.each(pinnedNames)('the scenario %s gives its pinned result', async name => {
-  const result = repeated.includes(name) ? await run(name) : reportOf(name)
-  await expect(writeResult(result)).toMatchFileSnapshot(`../pinned/${name}.json`)
+  await expect(writeResult(await run(name))).toMatchFileSnapshot(`../pinned/${name}.json`)
 })
