@@ -11,6 +11,7 @@ import type { PodSet } from './services/kubernetes.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withBackupsOnCopies,
   withEarlierStores,
   scenario => withEarlierConsul(withOneShard(scenario)),
   scenario => withPodsInTurn(withShortWarmup(scenario)),
@@ -22,6 +23,16 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 0.20.0 a service with a backup and without shards had whole copies, whatever its `needs`. */
+function withBackupsOnCopies(scenario: Scenario): Scenario {
+  if (!scenario.services.some(({ backup }) => backup !== undefined)) return scenario
+  const services = scenario.services.map((service): Service => {
+    const { backup, sharding, storage } = service
+    return backup && storage && !sharding ? { ...service, storage: { ...storage, rebuildFrom: 1 } } : service
+  })
+  return { ...scenario, services }
 }
 
 /** Until version 0.18.0 Patroni had no default lag and waited exactly `ttl`, and Kafka had no eligible leader replicas. */

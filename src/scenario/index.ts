@@ -29,7 +29,7 @@ export {
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'
 export { runInOf } from './faults/run-in.js'
-export { hasUnrepairedParts } from './faults/unrepaired.js'
+export { dependsOnUnrepaired, hasUnrepairedParts } from './faults/unrepaired.js'
 export { handOverOf, preventionOf, warningsOf } from './faults/warnings.js'
 export { scenarioJsonSchema } from './json-schema.js'
 export { helpAt, keyUses } from './key-help.js'
@@ -53,7 +53,14 @@ export { nodesInside } from './resolve/domain-nodes.js'
 export { horizonOf, longestOf } from './resolve/warmup.js'
 export type * from './scenario.js'
 export type { ClientOperation, Schedule, ScheduleStep, StepKind } from './schedule.js'
-export { copiesTried, meanRestoreOf } from './services/backups.js'
+export {
+  type Backup,
+  copiesTried,
+  delaysOfNotice,
+  longestRpoOf,
+  meanRestoreOf,
+  mostMeanRpoOf,
+} from './services/backups.js'
 export type { Call, Calls } from './services/calls.js'
 export { checkedMembers, checksReplication } from './services/checked-members.js'
 export { isAutoscaled, machinesBehind, machinesOf } from './services/controllers.js'
@@ -114,7 +121,15 @@ export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
-export { canLoseData, mayErase, type StoredData, storedDataOf } from './services/storage.js'
+export {
+  arraysOf,
+  canLoseData,
+  dataLayoutOf,
+  mayErase,
+  placesErased,
+  type StoredData,
+  storedDataOf,
+} from './services/storage.js'
 export type { ReadFile } from './shape/reading.js'
 export type { JsonSchema } from './shape/shape.js'
 export { type Agreement, type CreditTier, type LoadedAgreement, loadAgreement } from './targets/credits.js'
@@ -150,6 +165,7 @@ export { PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export type * from './traffic/requests.js'
 export {
+  keepsUpWith,
   longestBackOff,
   longestRequest,
   measuresRetries,

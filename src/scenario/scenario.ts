@@ -125,7 +125,7 @@ export interface ClusterNode {
   readonly speed: number
   /** Delay of each timer of a protocol or detector; absent for none. */
   readonly timerSlack?: Law
-  /** The chance that a rebuild of another node cannot read its block; absent for none. */
+  /** The chance that reading the whole node meets a sector that cannot be read; absent for none. */
   readonly unreadable?: number
   /** Absent for the defaults, which have no supervisor. */
   readonly process?: ProcessSettings

@@ -1,6 +1,7 @@
 import { type CodePage, errorPage, warningPage } from './page.js'
 
 const orders = 'nodes: { db: { count: 2 } }\nservices: { orders: { on: db, backup: { every: 1d, restore: 4h } } }'
+const dropped = (what: string): string => `faults: { dropped-table: { mtbf: 100d, for: 1m, erase: ${what} } }`
 const array =
   'nodes: { disk: { count: 4, mtbf: 20y, mttr: 1d, effect: erase, unreadable: 5% } }\nservices:\n  array: { on: disk, needs: 3'
 const hedged = (count: number): string =>
@@ -11,9 +12,23 @@ export const backupPages: readonly CodePage[] = [
   errorPage(
     'S170',
     'a backup that no trial can restore',
-    'A backup is restored when erasures have destroyed the data of its service. A crash keeps the disk, so some failure or fault must erase. A restore must be shorter than the horizon, or no trial sees its end. `unreadable` describes whole disks, and cannot be combined with `shards`.',
+    'A backup is restored when erasures have destroyed the data of its service. A crash keeps the disk, so some failure or fault must erase. A restore must be shorter than the horizon, or no trial sees its end. `unreadable` describes whole disks, so shards need `placement: fixed` with it.',
     orders,
-    `${orders}\nfaults: { dropped-table: { mtbf: 100d, for: 1m, erase: db } }`,
+    `${orders}\n${dropped('db')}`,
+  ),
+  errorPage(
+    'S171',
+    'a service that a fault cannot erase',
+    '`erase` names nodes, or one service without nodes, such as a provider. A service with members loses its data when their nodes do.',
+    `${orders}\n${dropped('orders')}`,
+    `${orders}\n${dropped('db')}`,
+  ),
+  errorPage(
+    'S172',
+    'damage that no trial restores',
+    '`noticed` is the time from a dropped table or a bad migration until somebody sees it. The restore goes back to the last backup before the damage, so the fault must erase enough nodes of a service with a `backup`. The time must be shorter than the horizon. It can be a distribution only if the damage comes at random times, by a plain `mtbf`.',
+    `${orders}\n${dropped('db-1, noticed: 4h')}`,
+    `${orders}\n${dropped('db, noticed: 4h')}`,
   ),
   errorPage(
     'S235',

@@ -6,7 +6,7 @@ const share = z.number().min(0).max(1)
 const count = z.int().nonnegative()
 
 const common = {
-  ...{ shards: count, copies: count, rebuildFrom: count },
+  ...{ shards: count, copies: count, rebuildFrom: count, hasUnreadableSectors: z.literal(true).optional() },
   causes: z.array(z.strictObject({ fault: equalCausesSchema.element.shape.fault.unwrap(), share })),
 }
 

@@ -10,6 +10,8 @@ export interface DataLayout {
   readonly copies: number
   /** A shard is lost when fewer of them are intact. */
   readonly rebuildFrom: number
+  /** Present if a rebuild without a block to spare can also lose data to a sector that it cannot read. */
+  readonly hasUnreadableSectors?: true
 }
 
 /** The chance of a loss by formulas, with bounds for the true one. */
@@ -74,6 +76,8 @@ export interface DurabilityResult extends DataLayout {
 export interface RestoresResult {
   /** The time between two copies. */
   readonly every: number
+  /** The mean time for which damage goes unnoticed, of the fault with the longest; absent without `noticed`. */
+  readonly noticed?: number
   /** The time from the restored copy to the loss; null without a restore. */
   readonly rpo: QuantileTable | null
   /** The time from the loss to the end of the restore; null without one. */

@@ -144,6 +144,7 @@ const wholeService = z.strictObject({
       restores: z
         .strictObject({
           every: z.number(),
+          noticed: z.number().optional(),
           rpo: quantiles.nullable(),
           rto: quantiles.nullable(),
           lostWrites: estimate.nullable(),

@@ -125,6 +125,8 @@ const ofFault: Rules<keyof Fault> = {
   when: [scheduledFaults, periodicFaults, faultsWithHours],
   planned: null,
   erases: null,
+  // It is refused without a backup, and changes only what restores lose.
+  noticed: null,
   page: [pagedRepairs, silentFailures, hiddenFailures],
   crew: [waitingRepairs],
   duration: null,

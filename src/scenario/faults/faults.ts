@@ -25,8 +25,10 @@ export interface Fault {
   /** Index into `Scenario.crews` of the crew that its repair waits for. Each victim of a shock is a job of its own. */
   readonly crew?: number
   readonly effect: FaultEffect
-  /** With a crash: the nodes lose their data, and have it again when the fault ends. */
+  /** With a crash, or with errors of a service without nodes: the data is lost, and is back when the fault ends. */
   readonly erases?: true
+  /** With `erases`: the time from the damage until it is noticed. The fault begins then, so `when` includes it. */
+  readonly noticed?: Law
   /** The share of occurrences that happen, below 1. The others take no time. */
   readonly probability?: number
   /**

@@ -31,9 +31,13 @@ const directionRules: readonly KeyRule[] = [
 
 const effects = {
   crash: maybe(endpoints, 'these nodes stop and lose unsynced data'),
-  erase: maybe(endpoints, 'these nodes crash and lose their data; the end of the fault is the end of their rebuild', {
-    misspellings: ['wipe', 'destroy', 'lose', 'lose-data', 'data-loss', 'disk-loss', 'corrupt'],
-  }),
+  erase: maybe(
+    endpoints,
+    'these nodes, or this provider, stop and lose their data; the fault lasts as long as their rebuild',
+    {
+      misspellings: ['wipe', 'destroy', 'lose', 'lose-data', 'data-loss', 'disk-loss', 'corrupt'],
+    },
+  ),
   pause: maybe(endpoints, 'these nodes pause and keep their memory'),
   'crash-leader': maybe(reference('a service with a protocol'), 'the current leader of this service crashes'),
   'pause-leader': maybe(reference('a service with a protocol'), 'the current leader of this service is paused'),
@@ -104,6 +108,13 @@ const timing = {
   crew: crewKey('the crew that its repair waits for'),
   factor: maybe(positiveNumber(), 'for `slow`: the slowdown factor'),
   after: maybe(duration, 'for `crash-loop`: how long the process serves after each restart; 0s by default'),
+  noticed: maybe(
+    located(time),
+    'for `erase`: how long the damage goes unnoticed; the restore loses the writes of that time too',
+    {
+      misspellings: ['unnoticed', 'notice', 'noticed-after', 'discovered', 'detected'],
+    },
+  ),
   meant: maybe(flag, 'whether a fault beyond the tolerance of a protocol is intended, which suppresses the warning'),
 } satisfies KeyFields
 
@@ -124,6 +135,8 @@ const fault = object({ ...timing, ...effects }, [
   needs('slow', ['factor']),
   needs('factor', ['slow']),
   needs('after', ['crash-loop']),
+  needs('noticed', ['erase']),
+  atMostOne(['noticed', 'hits']),
 ])
 
 export type FaultEntry = FieldsOf<typeof timing> & FieldsOf<typeof effects>

@@ -1,9 +1,10 @@
-import { mapOf, oneOrMany } from '../shape/collection.js'
+import { expm1 } from '../../base/numerics/index.js'
+import { byForm, isMapTree, isScalarTree, mapOf, oneOrMany, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
-import { maybe, object, preset } from '../shape/object.js'
+import { maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { atMostOne, needs } from '../shape/rule.js'
-import { choice, count, drift, positiveNumber, share } from '../shape/scalar.js'
+import { choice, count, drift, numberUpTo, positiveNumber, share, size } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'
 import { sparesKey } from './crews.js'
 import { failureFields, failureRules, nodeFailures } from './failures.js'
@@ -26,6 +27,22 @@ const clock = object({
   drift: preset(located(drift), '0ppm', 'rate error; each node draws its own between minus and plus this'),
 })
 
+/** Data sheets state about one error in 1e14 to 1e17 bits. A rate above this one is a slip, such as 1e14 for 1e-14. */
+const MOST_PER_BIT = 1e-6
+
+const dataSheet = object({
+  size: required(size, 'capacity of the disk; TB and GB are decimal', { misspellings: ['capacity'] }),
+  'per-bit': required(numberUpTo(MOST_PER_BIT), 'unrecoverable read errors for each bit read, such as `1e-15`', {
+    misspellings: ['rate', 'ber', 'uber', 'ure'],
+  }),
+})
+
+/** Errors are taken as independent, so their number in a whole disk is Poisson with the mean bits × rate. */
+const unreadable = byForm([
+  { when: isScalarTree, shape: share },
+  { when: isMapTree, shape: refine(dataSheet, sheet => -expm1(-8 * sheet.size * sheet['per-bit'])) },
+])
+
 const node = object(
   {
     count: maybe(
@@ -46,7 +63,7 @@ const node = object(
       choice(['crash', 'erase']),
       'with `erase`, its crash destroys its data, and the repair is the rebuild',
     ),
-    unreadable: maybe(located(share), 'chance that a rebuild cannot read its block, which then counts as lost', {
+    unreadable: maybe(located(unreadable), 'chance that reading the whole node meets a sector that cannot be read', {
       misspellings: ['ure', 'read-errors', 'latent-errors'],
     }),
     ...warningFields,

@@ -52,7 +52,6 @@ const aboutMembers: readonly string[] = [
   'when-full',
   'shards',
   'replication',
-  'backup',
 ]
 
 export const needMembers: KeyRule = {

@@ -116,7 +116,7 @@ function warnOfLostQuorum(
       ? words(
           'the leader continues to serve unless it is among them; otherwise it is replaced when enough are back (only liveness)',
         )
-      : words('the service is down until enough are back, and no data is lost (only liveness)')
+      : words('the service is down until enough are back; a crash loses no data (only liveness)')
   const also = (same: boolean) =>
     exceeded.flatMap(one => (one !== worst && (forgets(one) === forgets(worst)) === same ? [one.of.service.id] : []))
   const [alike, milder] = [also(true), also(false)]

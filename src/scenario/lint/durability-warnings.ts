@@ -2,7 +2,7 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { isAbout } from '../../results/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
-import { mayErase } from '../services/storage.js'
+import { mayEraseDataOf } from '../services/storage.js'
 import type { Warn } from './warn.js'
 
 /** Warns of a target on durability that cannot fail, because nothing erases a node of its service. */
@@ -10,7 +10,7 @@ export function warnOfDurability(root: Root, scenario: Scenario, warn: Warn): vo
   for (const { metric, subject } of scenario.expectations) {
     if (!isAbout(metric, 'durability')) continue
     const s = scenario.services.findIndex(({ id }) => id === subject)
-    if (mayErase(scenario, scenario.services[s].storage?.holders ?? [])) continue
+    if (mayEraseDataOf(scenario, s)) continue
     warn('S384', root.services[s].namePlace, say`nothing erases a node of ${subject}, so its durability is 100%`, [
       words('a crash keeps the disk: give the failure that destroys it `effect: erase`, or add a fault with `erase`'),
     ])

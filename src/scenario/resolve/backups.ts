@@ -4,7 +4,7 @@ import { formatRounded, printRatio } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Scenario, Service } from '../scenario.js'
-import { mayErase } from '../services/storage.js'
+import { arraysOf, canLoseData, mayEraseDataOf, placesErased, storedDataOf } from '../services/storage.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Beyond this share, a restore would try hundreds of copies. */
@@ -25,19 +25,27 @@ export function backupFieldOf({ backup }: ServiceEntry['value'], reading: Readin
 /** Reports backups and unreadable blocks that could change no figure, or that trials could not show. */
 export function checkBackups(root: Root, scenario: Scenario, reading: Reading): void {
   const { services, nodes, horizon } = scenario
-  for (const [s, { id, storage, sharding }] of services.entries()) {
+  for (const [s, service] of services.entries()) {
     const { namePlace, value } = root.services[s]
-    if (sharding !== undefined && storage?.holders.some(n => nodes[n].unreadable !== undefined))
-      report(reading, 'S170', namePlace, say`${id} has shards, and ${'unreadable'} is about whole disks`, {
-        help: [words('describe one array without `shards`, or remove `unreadable`')],
-      })
+    const { id } = service
+    const data = storedDataOf(service)
+    if (data?.members.some(n => nodes[n].unreadable !== undefined) && arraysOf(data) === null)
+      report(
+        reading,
+        'S170',
+        namePlace,
+        say`${id} places its shards at random, and ${'unreadable'} is about whole disks`,
+        {
+          help: [words('write `placement: fixed` for arrays or mirror pairs, or remove `unreadable`')],
+        },
+      )
     if (value.backup === null) continue
     const { restore } = value.backup.value
-    if (!mayErase(scenario, storage?.holders ?? []))
+    if (!mayEraseDataOf(scenario, s))
       report(reading, 'S170', value.backup.place, say`nothing can erase ${id}, so its backup is never restored`, {
         help: [
-          say`a crash keeps the disk: give a failure ${'effect: erase'}`,
-          say`or add a fault such as ${`dropped-table: { mtbf: 10y, for: 1m, erase: ${value.on?.[0]?.value} }`}`,
+          say`add a fault such as ${`dropped-table: { mtbf: 10y, for: 1m, erase: ${value.on?.[0]?.value ?? id} }`}`,
+          ...(value.on === null ? [] : [say`or give a failure ${'effect: erase'}, because a crash keeps the disk`]),
         ],
       })
     else if (!(mean(restore.value) < horizon))
@@ -51,6 +59,7 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
         },
       )
   }
+  checkNoticed(root, scenario, reading)
   const holders = new Set(services.flatMap(({ storage }) => storage?.holders ?? []).map(n => nodes[n].group))
   for (const { name, value } of root.nodes) {
     if (value.unreadable === null || holders.has(name)) continue
@@ -59,5 +68,26 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
       words('it needs `effect: erase`, and a service with `backup`, `rebuild-from` or a target on its `durability`'),
     ]
     report(reading, 'S386', value.unreadable.place, message, { help }, 'warning')
+  }
+}
+
+/** `noticed` acts through the restore that its fault needs. */
+function checkNoticed(root: Root, scenario: Scenario, reading: Reading): void {
+  for (const [f, { id, noticed, effect }] of scenario.faults.entries()) {
+    if (noticed === undefined) continue
+    const nodes = 'nodes' in effect ? effect.nodes : []
+    const isRestored = (service: Service, s: number): boolean =>
+      service.backup !== undefined &&
+      service.storage !== undefined &&
+      canLoseData(storedDataOf(service)!, new Set(placesErased(scenario, s, effect, nodes)))
+    if (scenario.services.some(isRestored)) continue
+    report(reading, 'S172', root.faults[f].value.noticed!.place, say`no backup is restored after ${id}`, {
+      help: [
+        words(
+          'replicas repeat a dropped table, so name all nodes of the service under `erase`, and give it a `backup`',
+        ),
+        say`for a failed disk that nobody notices, write ${'repair: { detect: … }'}`,
+      ],
+    })
   }
 }

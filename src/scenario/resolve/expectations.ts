@@ -98,7 +98,7 @@ export function whyNoMetric(
     return 'applies only to services with `shards`'
   if (metric === 'durability' && service !== undefined && !holdsCopies(service))
     return service.of === undefined && service.pods === undefined
-      ? 'applies only to services that keep data: add `replicas`, `replication`, or a number `needs` and a failure with `effect: erase`'
+      ? 'applies only to services that can lose data: add a failure with `effect: erase`, or a fault with `erase`'
       : 'applies only to services on nodes; name one that holds the data'
   if (service?.pods !== undefined && redundancy?.kind === 'k-of-n') {
     if (metric === 'failover') return null

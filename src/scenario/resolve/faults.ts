@@ -13,6 +13,7 @@ import { domainNamed, type NameIndex, reportUnknownName, reportUnknownService } 
 import { crewOfFault } from './crews.js'
 import { rolledSet } from './kubernetes.js'
 import { clients } from './nodes.js'
+import { whenNoticed } from './noticed.js'
 
 /** The data for resolving names in faults. */
 export interface FaultContext {
@@ -24,6 +25,7 @@ export interface FaultContext {
   readonly nodesOfDomain: (domain: number) => readonly number[]
   /** Whether the members of a service run a protocol with a leader. */
   readonly hasLeader: (service: number) => boolean
+  readonly hasMembers: (service: number) => boolean
 }
 
 type Direction = NonNullable<FaultEntry['loss']>
@@ -37,9 +39,10 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], context: Fa
     const length = value.for ?? constant(0)
     // Without any time, the data would be back before it is gone.
     const isInstant = value.erase !== null && mean(length) === 0
+    const when = whenOf({ name, namePlace, value }, context.calendar, reading)
     return {
       id: name,
-      when: whenOf({ name, namePlace, value }, context.calendar, reading),
+      ...(value.noticed === null ? { when } : whenNoticed(when, value.noticed, context.calendar, reading)),
       ...(value.planned === true && { planned: true }),
       duration: value.repair !== null ? lengthOfRepair(value.repair) : isInstant ? constant(1) : length,
       ...(value.repair !== null && { repair: value.repair }),
@@ -54,7 +57,7 @@ export function resolveFaults(entries: readonly Named<FaultEntry>[], context: Fa
 /** Converts the value of each effect key, with names resolved. */
 const effects: { readonly [K in EffectKey]: ResolveEffect<K> } = {
   crash: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
-  erase: (of, look) => ({ kind: 'crash', nodes: nodesNamed(of, look) }),
+  erase: (of, look) => erasure(of, ...look),
   pause: (of, look) => ({ kind: 'pause', nodes: nodesNamed(of, look) }),
   'crash-leader': (of, look) => ({ kind: 'crash', nodes: [], leaderOf: ledService(of, ...look) }),
   'pause-leader': (of, look) => ({ kind: 'pause', nodes: [], leaderOf: ledService(of, ...look) }),
@@ -92,6 +95,23 @@ type FaultLookup = readonly [context: FaultContext, reading: Reading]
 type ResolveEffect<K extends EffectKey> = (value: Written<K>, look: FaultLookup, fault: FaultEntry) => FaultEffect
 
 const nodesNamed = (refs: readonly Reference[], look: FaultLookup): number[] => endpoints(refs, false, ...look)
+
+/** Nodes and domains come before a service of the same name. A service without nodes is down while it is erased. */
+function erasure(refs: readonly Reference[], context: FaultContext, reading: Reading): FaultEffect {
+  const { services, nodes, groups, domains } = context.names
+  const named = refs.find(({ value }) => services.has(value) && ![nodes, groups, domains].some(ids => ids.has(value)))
+  if (named === undefined) return { kind: 'crash', nodes: endpoints(refs, false, context, reading) }
+  const service = services.get(named.value)!
+  if (context.hasMembers(service))
+    report(reading, 'S171', named.place, say`${named.value} keeps its data on its members`, {
+      help: [say`name their nodes under ${'erase'}`],
+    })
+  else if (refs.length > 1)
+    report(reading, 'S171', named.place, say`a fault that erases ${named.value} can name nothing else`, {
+      help: [words('write a fault for each provider')],
+    })
+  return { kind: 'errors', service, share: 1 }
+}
 
 /** A fault without any effect was reported elsewhere. It becomes a partition of no groups. */
 function effectOf<K extends EffectKey>(fault: FaultEntry, context: FaultContext, reading: Reading): FaultEffect {

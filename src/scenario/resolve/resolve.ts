@@ -6,6 +6,7 @@ import type { Root } from '../language/root.js'
 import { pagersIn, watchersIn } from '../language/watchers.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
+import { hasNoNodes } from '../services/service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 import { backOffWarmup } from '../traffic/retries.js'
@@ -102,7 +103,8 @@ export function resolve(root: Root, reading: Reading): Scenario {
   const inside = nodesInside({ domains, nodes })
   const context = { names, nodeIds, nodesOfDomain: (domain: number) => inside[domain] ?? [], hasLeader: led }
   const hasPlacedClients = workloads.some(({ domain }) => domain !== undefined)
-  const faults = resolveFaults(root.faults, { ...context, calendar, sets, hasPlacedClients }, reading)
+  const hasMembers = (service: number): boolean => !hasNoNodes(services[service])
+  const faults = resolveFaults(root.faults, { ...context, calendar, sets, hasPlacedClients, hasMembers }, reading)
   const operations = resolveOperations(timed, services, { names, nodeIds }, reading)
   const restarts = resolveRestarts(timed, services, { names, nodeIds }, reading)
   const subjects = subjectsOf({

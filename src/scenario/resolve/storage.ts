@@ -28,11 +28,12 @@ export function withStorage(
 ): Service {
   const written = value['rebuild-from']
   const { id, members, redundancy, sharding, replication, pods } = service
-  const isCopied = replication !== undefined || (service.backup !== undefined && sharding === undefined)
-  const isCoded = !isCopied && ['number', 'all'].includes(value.needs?.value.kind ?? 'any')
-  // `needs: 17` alone also describes servers without data, so only a target makes it an erasure code.
-  const keepsData = holdsCopies(service) || value.replicas !== null || (isCoded && !pods && durable?.includes(id))
-  if (own === 0 || (written === null && !(durable !== null && keepsData))) return service
+  const isCoded = replication === undefined && ['number', 'all'].includes(value.needs?.value.kind ?? 'any')
+  // `needs` alone also describes servers without data, so only a target says that they keep some.
+  const keepsData = holdsCopies(service) || value.replicas !== null || (!pods && durable?.includes(id))
+  const mayLose = durable !== null && keepsData
+  if (value.on === null && mayLose) return { ...service, storage: { holders: [], rebuildFrom: 1 } }
+  if (own === 0 || (written === null && !mayLose)) return service
   const holders = members.filter(
     (_, m) => m < own && (mayLead(service, m) || !WITH_OUTSIDERS.includes(redundancy.kind)),
   )

@@ -97,22 +97,41 @@ interface Pressure {
  * then keep the queue full. Chance alone can start it. Both conditions have a margin, because work varies.
  */
 function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Workload) => Pressure): boolean {
-  const { members, concurrency, queue, work, pods } = scenario.services[s]
+  const { members, concurrency, queue, pods } = scenario.services[s]
   const asking = scenario.workloads.filter(({ service }) => service === s).map(one => ({ ...one, ...pressureOf(one) }))
   const serving = members.slice(0, pods?.replicas)
-  return serving.some((n, m) => {
-    const workOf = ({ serviceTime, classes = [] }: Workload): number => {
-      const own = work?.[m] ?? null
-      const isPlain = own !== null || classes.length === 0
-      const times = isPlain
-        ? [mean(own ?? serviceTime)]
-        : classes.map(c => c.share * mean(c.serviceTime ?? serviceTime))
-      return sum(times) / scenario.nodes[n].speed
-    }
-    const slots = sum(asking.map(one => (one.rate * one.factor * workOf(one)) / SECOND))
-    const timesOut = asking.some(one => (1 + queue / concurrency) * workOf(one) > one.timeout / 2)
-    return timesOut && slots > 0.9 * serving.length * concurrency
+  return serving.some((_, m) => {
+    const slots = sum(asking.map(one => (one.rate * one.factor * workOf(scenario, one, m)) / SECOND))
+    const timesOut = asking.some(one => (1 + queue / concurrency) * workOf(scenario, one, m) > one.timeout / 2)
+    return timesOut && slots > BUSY * serving.length * concurrency
   })
+}
+
+/** Above this utilisation, a queue can grow for a long time. */
+const BUSY = 0.9
+
+/** The mean work of a request at member `m` of its service. */
+function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
+  const { work, members } = services[service]
+  const own = work?.[m] ?? null
+  const isPlain = own !== null || classes.length === 0
+  const times = isPlain ? [mean(own ?? serviceTime)] : classes.map(c => c.share * mean(c.serviceTime ?? serviceTime))
+  return sum(times) / nodes[members[m]].speed
+}
+
+/**
+ * Whether so many members of service `s` are known to keep up with its peak load, so that no queue grows for as long
+ * as the others are away. It is not known where a request holds its slot for more than its work.
+ */
+export function keepsUpWith(scenario: Scenario, s: number, remaining: number): boolean {
+  const { members, concurrency, calls, cache } = scenario.services[s]
+  const asking = scenario.workloads.filter(({ service }) => service === s)
+  if (asking.length === 0) return true
+  if (calls?.blocking || calls?.after || cache || asking.some(({ arrivals }) => arrivals?.kind === 'replay'))
+    return false
+  const peak = Math.max(1, ...scenario.workloads.map(workload => peakRate(workload) / workload.rate || 1))
+  const slotsAt = (m: number): number => sum(asking.map(one => (one.rate * peak * workOf(scenario, one, m)) / SECOND))
+  return members.every((_, m) => slotsAt(m) <= BUSY * remaining * concurrency)
 }
 
 const mostAttempts = ({ retries, retryBudget }: Workload): number => 1 + (retryBudget?.share ?? retries)

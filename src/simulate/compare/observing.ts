@@ -23,6 +23,7 @@ import type { Plan } from '../cluster/index.js'
 import {
   byPeriod,
   lostIn,
+  mayLoseBesideBackup,
   objectiveOf,
   readsIn,
   slaObserverOf,
@@ -31,6 +32,7 @@ import {
   unplannedPlanOf,
 } from '../study/index.js'
 import { type ReplicationTally, type ServiceSummary, type TrialSummary, timeInOutages } from '../tallies/index.js'
+import { withFailovers, worseQuantile } from './data-loss.js'
 import { lossEstimator, lossObserver } from './durability.js'
 import { firstOutageEstimator, firstOutageObserver } from './first-outage.js'
 import { countingFailed, HALF_BUCKET, hasFailed, isPageDelay, withFailed } from './latencies.js'
@@ -89,10 +91,17 @@ const observers: {
       return [lost + (durability?.restores?.writes ?? 0), years, events + (durability?.restores?.windows.count ?? 0)]
     }
   },
-  'data-loss': ({ plan, place }) =>
-    plan.scenario.services[place].backup === undefined
-      ? ofData(place, ({ losses }) => eachOnce(losses.map(({ window }) => window)))
-      : trial => buckets(trial.services[place].durability!.restores!.windows),
+  'data-loss': ({ plan, place }) => {
+    const windowsIn = ({ services }: TrialSummary): number[] =>
+      services[place].replication?.losses.map(({ window }) => window) ?? []
+    if (plan.scenario.services[place].backup === undefined) return trial => eachOnce(windowsIn(trial))
+    const countsFailovers = mayLoseBesideBackup(plan, place)
+    return trial =>
+      withFailovers(
+        buckets(trial.services[place].durability!.restores!.windows),
+        countsFailovers ? windowsIn(trial) : [],
+      )
+  },
   conflicts: ({ place, years }) => ofData(place, ({ conflicts }) => [conflicts, years, Math.min(1, conflicts)]),
   'stale-reads': ({ plan, place, measure }) => {
     const { loads } = dataSubjectOf(plan.scenario, measure)!
@@ -211,8 +220,9 @@ export const isRatioOfSums = (measure: Measure): boolean =>
 export function estimatorOf({ metric, quantile }: Measure): Estimator {
   if (isAboutFirstOutage({ metric })) return firstOutageEstimator(metric)
   if (metric === 'durability') return lossEstimator
+  const quantileOf = metric === 'data-loss' ? worseQuantile : pooledQuantile
   const estimator: Estimator = trials => {
-    const found = quantile > 0 && quantile < 1 ? pooledQuantile(trials, quantile) : pooledRatio(trials)
+    const found = quantile > 0 && quantile < 1 ? quantileOf(trials, quantile) : pooledRatio(trials)
     if (found === null) return null
     if (isAbout(metric, 'latency') || traitsOf(metric).infiniteFor)
       return { ...found, resolution: found.value * HALF_BUCKET }

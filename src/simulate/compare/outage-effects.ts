@@ -1,7 +1,9 @@
 import { log10, sum } from '../../base/numerics/index.js'
 import type { TrialObservation } from '../../base/statistics/decisions/index.js'
+import { pooledQuantile } from '../../base/statistics/decisions/index.js'
 import { countsFailed, isAbout, isAboutData, traitsOf } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
+import { backupAskedFor } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import {
@@ -13,6 +15,7 @@ import {
   reachOf,
   weightOf,
 } from '../study/index.js'
+import { failoversIn, restoresIn } from './data-loss.js'
 
 /** A kind of outage or another fault, by the rates in the scenario. */
 export interface OutageEffect {
@@ -135,19 +138,24 @@ function amountOf(
 function onQuantile(exposure: MetricExposure, { value, trials, observations }: ObservedMetric): OutageEffect[] {
   const lacking = exposure.missed.filter(cause => cause.cutOff || isRare(cause, trials))
   if (lacking.length === 0) return []
-  const sorted = observations
+  // With a backup, the faults that trials lack add failovers, and the quantile is at least that of the restores.
+  const hasBackup = backupAskedFor(exposure.target.scenario, exposure.target.measure) !== undefined
+  const least = hasBackup ? (pooledQuantile(restoresIn(observations), exposure.quantile)?.value ?? 0) : -Infinity
+  const sorted = (hasBackup ? failoversIn(observations) : observations)
     .flatMap(trial => trial.flatMap((length, i) => (i % 2 === 0 ? [[length, trial[i + 1]]] : [])))
     .sort(([a], [b]) => a - b)
   const count = sum(sorted.map(([, times]) => times))
   const at = (p: number) => {
     let left = p * count
-    const [found] = sorted.find(([, times]) => (left -= times) <= 0) ?? sorted[sorted.length - 1]
+    const [found] = sorted.find(([, times]) => (left -= times) <= 0) ?? sorted.at(-1) ?? [0]
     return { low: found, high: found }
   }
   const seen = { value, low: value, high: value, trials, counted: true, events: () => count / trials, at }
   const { low, high } = reachOf(exposure, lacking, seen)
   const weights = lacking.map(cause => weightOf(exposure, cause))
   return lacking.flatMap((cause, i) =>
-    [low, high].flatMap(end => entryOf({ ...cause, exact: false }, ((end - value) * weights[i]) / sum(weights))),
+    [low, high].flatMap(end =>
+      entryOf({ ...cause, exact: false }, ((Math.max(end, least) - value) * weights[i]) / sum(weights)),
+    ),
   )
 }

@@ -11,10 +11,10 @@ import {
   type VerdictDoubt,
 } from '../../results/index.js'
 import {
-  copiesTried,
   dataSubjectOf,
   type Expectation,
   hasPrimary,
+  longestRpoOf,
   replicationOf,
   writeRateOf,
 } from '../../scenario/index.js'
@@ -62,7 +62,8 @@ function withRulesOfData({ scenario, evidence }: VariantRun, target: Expectation
   const s = dataSubjectOf(scenario, target)!.service
   const service = scenario.services[s]
   if (service.backup !== undefined) {
-    const longest = isMaximum(target) ? service.backup.every * copiesTried(service.backup, 1) : 0
+    const lag = service.replication?.acks === 1 ? Math.min(quantile(service.replication.lag, 1), scenario.horizon) : 0
+    const longest = isMaximum(target) ? Math.max(longestRpoOf(scenario, s, 1), lag) : 0
     return { ...found, high: Math.max(found.high, Math.min(longest, INFINITE_LATENCY)) }
   }
   const replication = replicationOf(service)

@@ -44,6 +44,7 @@ export {
   isRare,
   type MetricExposure,
   type MissedCause,
+  mayLoseBesideBackup,
   reachOf,
   weightOf,
   whyNoLoss,

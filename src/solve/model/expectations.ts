@@ -10,7 +10,7 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { type Expectation, type Measure, metrics } from '../../scenario/index.js'
+import { dependsOnUnrepaired, type Expectation, type Measure, metrics } from '../../scenario/index.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
@@ -44,18 +44,14 @@ export function judged(
       unit,
       ...unplannedMark(expectation),
     } as const
-    if (typeof known === 'string') {
-      const nothing = { value: null, low: null, high: null }
-      return {
-        ...base,
-        observed: null,
-        low: null,
-        high: null,
-        why: known,
-        asWritten: asWritten(unit, op, threshold, nothing),
-      }
-    }
+    const withoutFigure = (verdict: SolvedExpectation['verdict'], why: string): SolvedExpectation => ({
+      ...{ ...base, verdict, observed: null, low: null, high: null, why },
+      asWritten: asWritten(unit, op, threshold, { value: null, low: null, high: null }),
+    })
+    if (typeof known === 'string') return withoutFigure('not-solved', known)
     const found = held(known, op, threshold, unit)
+    if (needsLongRun(expectation, found.verdict) && dependsOnUnrepaired(model.scenario, expectation))
+      return withoutFigure('unknown', NO_LONG_RUN)
     const doubt = presetDoubt(model.scenario, expectation, { low: known.low, high: known.high ?? Infinity })
     const isDoubted = doubt !== null && decide({ unit, op, threshold }, { formula: doubt }).verdict !== found.verdict
     const { verdict: byBounds, why } = isDoubted ? { verdict: 'unknown' as const, why: doubt.why } : found
@@ -80,6 +76,18 @@ export function judged(
       ...beside,
     }
   })
+}
+
+const NO_LONG_RUN = 'formulas give the long run, in which a part without repair has failed; use `nines run`'
+
+/**
+ * Whether a verdict rests on the long run. The first outage and the first loss are those of a new system. And a new
+ * system is up no less than one whose unrepaired parts have all failed, so a target that even this one meets is met.
+ */
+function needsLongRun(target: Expectation, verdict: Verdict): boolean {
+  if (isAboutFirstOutage(target) || target.metric === 'durability') return false
+  const isShareOfTime = ['availability', 'nines', 'downtime'].includes(target.metric)
+  return !(isShareOfTime && verdict === 'pass' && target.op.startsWith(target.metric === 'downtime' ? '<' : '>'))
 }
 
 /** The worst verdict of those that count; `unknown` if there are promises and none counts. */

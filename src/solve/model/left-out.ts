@@ -111,7 +111,9 @@ export const isLeftOut = (model: Model, nodes: readonly number[]): boolean =>
   waitingShocks(model, nodes).length > 0
 
 const concerns = (breach: Breach, service: Service): boolean =>
-  touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service))
+  // A provider with a backup has no nodes.
+  (breach.assumption === 'no-restores' && breach.of === service.id) ||
+  (touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service)))
 
 const failsRequests = ({ scenario }: Model, { of }: Breach, s: number): boolean =>
   scenario.faults.some(({ id, effect }) => id === of && serviceStruck(effect) === writtenIndex(scenario, s))

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE } from '../../../src/base/units/index.js'
-import { disks, scenarioOf, simulatedLoss, solvedLoss } from '../../support/durability.js'
+import { renderResults } from '../../../src/index.js'
+import { folder } from '../../support/comparing.js'
+import { disks, fileOf, scenarioOf, solvedLoss } from '../../support/durability.js'
 import { codesOf, interruptedTrial, studyOf } from '../../support/studies.js'
 import { trialsOf } from '../../support/trials.js'
 
@@ -68,9 +70,156 @@ describe('blocks that a rebuild cannot read', () => {
     expect(solvedLoss(array(6, 'mtbf: 1000000h, mttr: 24h')).value / (1 - Math.exp(-rate))).toBeCloseTo(1, 2)
   })
 
-  it.each([6, 5])('lose as much in trials as by formula where %i of 7 are needed', needs => {
-    const scenario = scenarioOf(array(needs, 'mtbf: 10y, mttr: { exponential: 3d }'))
-    const [{ value }, { lost, years }] = [solvedLoss(scenario), simulatedLoss(scenario, 8000)]
-    expect(Math.abs(lost / years - value)).toBeLessThan(3.5 * Math.sqrt((value * (1 - value)) / years))
+  // 8 × 3% rebuilds a year, of which 7 × 3% / 365 meet a second one. That must read the 6 others.
+  it('lose a RAID 6 only while two disks are out', () => {
+    const text = disks(8, 'mtbf: 3%/y, mttr: 1d, effect: erase, unreadable: 8%', 'needs: 6, rebuild-from: 6')
+    expect(solvedLoss(text).value / (0.24 * (0.21 / 365) * (1 - 0.92 ** 6))).toBeCloseTo(1, 1)
+  })
+
+  it.each([
+    ['needs: 3', ['disk-1'], 1],
+    ['needs: 2', ['disk-1'], 0],
+    ['needs: 2', ['disk-1', 'disk-2'], 1],
+    ['replicas: 2, placement: fixed', ['disk-1'], 1],
+  ])('with %s, lose data after erasures of %s: %i', (service, erased, losses) => {
+    const more = `faults: { f: { at: 1d, for: 1d, erase: [${erased}] } }\nexpect: ['durability(db) >= 50%']`
+    const [{ services }] = trialsOf(scenarioOf(disks(4, 'unreadable: 100%', service, more)), 1)
+    const { lost, shardsLost } = services[0].durability
+    expect([lost, shardsLost]).toEqual([losses, service.includes('fixed') ? 0.5 : losses])
+  })
+
+  it.each([
+    ['16TB', 1.28e14],
+    ['1TiB', 8 * 2 ** 40],
+  ])('follow from the data sheet of a disk of %s', (size, bits) => {
+    const { nodes } = scenarioOf(disks(2, `unreadable: { size: ${size}, per-bit: 1e-14 }`, 'needs: 1'))
+    expect(nodes[0].unreadable).toBeCloseTo(1 - Math.exp(-bits * 1e-14), 12)
+  })
+
+  it.each([
+    ['unreadable: { size: 16TB, per-bit: 1e14 }', 'needs: 1', 'S107'],
+    ['unreadable: 8%', 'shards: 9, replicas: 2', 'S170'],
+  ])('refuse %s with %s', (node, service, code) => {
+    expect(codesOf(disks(4, `mtbf: 9y, mttr: 1d, effect: erase, ${node}`, service))).toEqual([code])
+  })
+})
+
+describe('damage that is noticed late', () => {
+  const firstTrial = (fault, more) => trialsOf(scenarioOf(withBackup('', fault, more)), 1)[0].services[0]
+
+  // The copy of hour 24 has the damage of hour 23, so the one of hour 0 is restored.
+  it('loses the writes since the copy before the damage, and is down only from then on', () => {
+    const { durability, downtime, records } = firstTrial('at: 23h, for: 1h, erase: db, noticed: 4h')
+    expect([durability.restores.windows.max, durability.restores.writes]).toEqual([27 * HOUR, 27 * 3600 * 5])
+    expect([records[0].start, downtime]).toEqual([27 * HOUR, 5 * HOUR])
+  })
+
+  it.each([
+    ['at: Tue 10:00, every: 1w', 38],
+    ['every: 30h', 34],
+    ['every: 1h, hours: Tue 10:00-11:00', 38],
+  ])('with %s is first noticed in hour %i', (when, hour) => {
+    expect(firstTrial(`${when}, for: 1h, erase: db, noticed: 4h`).records[0].start).toBe(hour * HOUR)
+  })
+
+  it('sends a restore that is under way further back', () => {
+    const faults = 'at: 30h, for: 1h, erase: db }, late: { at: 20h, for: 1h, erase: db, noticed: 12h'
+    const { windows, lengths } = firstTrial(faults).durability.restores
+    expect([windows.count, windows.max, lengths.max]).toEqual([1, 30 * HOUR, 7 * HOUR])
+  })
+
+  it('passes no target on lost writes for want of a rare long delay', async () => {
+    const verdictOf = async noticed =>
+      (
+        await studyOf(
+          withBackup(
+            '',
+            `mtbf: 1y, for: 1m, erase: db, noticed: ${noticed}`,
+            "trials: 100\nexpect: ['lost-writes(orders) <= 330000']",
+          ),
+        )
+      ).verdict
+    const rare = '{ mixture: [{ weight: 99.7%, law: 1m }, { weight: 0.3%, law: 300d }] }'
+    expect([await verdictOf('1m'), await verdictOf(rare)]).toEqual(['pass', 'unknown'])
+  })
+
+  it('is what the advice names, where it loses more than the interval', async () => {
+    const more = "trials: 20\nexpect: ['data-loss(orders, p50) <= 1h']"
+    const adviceFor = async noticed =>
+      renderResults(await studyOf(withBackup('', `mtbf: 30d, for: 1m, erase: db, noticed: ${noticed}`, more)))
+    expect(await adviceFor('13h')).toContain('Notice the damage sooner')
+    expect(await adviceFor('11h')).toContain('Back up every 12h')
+  })
+
+  it.each([
+    'mtbf: 1y, for: 1m, erase: db-1, noticed: 1h',
+    'mtbf: 1y, for: 1m, erase: db, noticed: 2y',
+    'at: 1d, for: 1m, erase: db, noticed: 1h..2h',
+  ])('is refused with %s', fault => {
+    expect(codesOf(withBackup('', fault))).toEqual(['S172'])
+  })
+})
+
+describe('a provider with a backup', () => {
+  const managed = (fault, more = '') => `${more}
+services: { db: { availability: 99.9999999%, backup: { every: 5m, restore: 2h, writes: 10/s } } }
+faults: { dropped: { ${fault} } }`
+
+  it('is down for the fault and the restore, and fails its requests meanwhile', () => {
+    const more = 'horizon: 10h\nworkload: { users: { to: db, arrivals: { regular: 1/m } } }'
+    const [{ services, workloads }] = trialsOf(scenarioOf(managed('at: 63m, for: 10m, erase: db', more)), 1)
+    expect([services[0].downtime, services[0].durability.restores.windows.max]).toEqual([130 * MINUTE, 3 * MINUTE])
+    expect(workloads[0].failed).toBe(130)
+  })
+
+  it('has the durability of its erasures', () => {
+    expect(solvedLoss(managed('mtbf: 4y, for: 1m, erase: db')).value).toBeCloseTo(1 - Math.exp(-0.25), 4)
+  })
+
+  it('is part of a snapshot', () => {
+    const scenario = scenarioOf(managed('mtbf: 20d, for: 1h, erase: db, noticed: 1h..2h'))
+    expect(interruptedTrial(scenario)).toEqual(trialsOf(scenario, 1)[0])
+  })
+
+  it('is erased alone, and a service with members through them', () => {
+    expect(codesOf(managed('mtbf: 4y, for: 1m, erase: [db, web]', 'nodes: { web: {} }'))).toContain('S171')
+    expect(codesOf(withBackup('', 'mtbf: 4y, for: 1m, erase: orders'))).toContain('S171')
+  })
+})
+
+describe('a backup beside replication', () => {
+  const both = (every, target) => `horizon: 5y
+trials: 40
+nodes: { db: { count: 2, mtbf: 90d, mttr: 2h } }
+services:
+  orders:
+    on: db
+    standby: { promotion: 10m }
+    replication: { every: 1h, lag: 5m, writes: 10/s }
+    backup: { every: ${every}, restore: 3h }
+faults: { dropped: { mtbf: 1y, for: 5m, erase: db } }
+expect: ['${target}']`
+
+  // A failover loses 5m and 0.9 × 1h at p90, and a restore 0.9 of its interval.
+  it.each([
+    ['5m', 59],
+    ['10h', 540],
+  ])('every %s loses the worse of restores and failovers, also in a comparison', async (every, minutes) => {
+    const text = both(every, 'data-loss(orders, p90) <= 30m')
+    const { nines } = folder({ 'x.yaml': fileOf(`${text}\nvariants: { same: {}, other: { nodes.db.mttr: 3h } }`) })
+    const { variants } = JSON.parse((await nines('compare x.yaml --trials 40 --format json')).out)
+    for (const { observed, verdict } of [(await studyOf(text)).expectations[0], variants[0].targets[0]]) {
+      expect(observed.value / MINUTE / minutes).toBeCloseTo(1, 1)
+      expect(verdict).toBe('fail')
+    }
+  })
+
+  it('advises no more backups against what failovers lose', async () => {
+    expect(renderResults(await studyOf(both('5m', 'data-loss(orders, p90) <= 30m')))).not.toContain('Back up every')
+  })
+
+  it('takes the reads down during a restore', async () => {
+    const { services } = await studyOf(both('5m', 'availability(orders, reads) >= 99%'))
+    expect(services[1].phases.restore).toBeGreaterThan(150 * 3 * HOUR)
   })
 })

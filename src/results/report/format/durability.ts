@@ -41,7 +41,7 @@ export function durabilityInterval(loss: Estimate, threshold?: number): string {
 }
 
 /** `a shard is lost when 4 of its 20 blocks are erased at once` */
-export function lossRule({ shards, copies, rebuildFrom }: DataLayout): string {
+export function lossRule({ shards, copies, rebuildFrom, hasUnreadableSectors }: DataLayout): string {
   const what = shards === 1 ? 'data' : 'a shard'
   if (copies === 1) return `${what} is lost when its only copy is erased`
   const some =
@@ -50,5 +50,6 @@ export function lossRule({ shards, copies, rebuildFrom }: DataLayout): string {
       : copies === 2
         ? 'both copies'
         : `all ${copies} copies`
-  return `${what} is lost when ${some} ${copies === rebuildFrom ? 'is erased' : 'are erased at once'}`
+  const orUnread = hasUnreadableSectors ? `, or a rebuild of ${copies - rebuildFrom} meets a bad sector` : ''
+  return `${what} is lost when ${some} ${copies === rebuildFrom ? 'is erased' : 'are erased at once'}${orUnread}`
 }

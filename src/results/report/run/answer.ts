@@ -29,7 +29,7 @@ import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
 import { reactionFacts } from './reaction-facts.js'
-import { explainRestores } from './restore-facts.js'
+import { explainRestores, isMostlyOfFailovers } from './restore-facts.js'
 import { slaLines } from './sla-facts.js'
 
 type Subject = ServiceResult | WorkloadResult
@@ -160,7 +160,11 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
       return { ...row, ...explainDurability(subject.durability, context.format === 'text' && !context.details) }
     }
     const restores = isWorkload(subject) ? undefined : subject.durability?.restores
-    if (restores !== undefined && isAbout(target?.metric, 'lost-data')) {
+    const isOfRestores =
+      restores !== undefined &&
+      isAbout(target?.metric, 'lost-data') &&
+      !isMostlyOfFailovers(subject as ServiceResult, restores, target!.metric)
+    if (isOfRestores) {
       if (ofData.has(subject)) return row
       ofData.add(subject)
       return { ...row, ...explainRestores(restores, target!) }

@@ -124,7 +124,7 @@ const MOST_LISTED = 4
 function faultWords(fault: CausingFault): Word[] {
   const { effect, name, strikes, parts } = fault
   if (name === `provider ${parts[0]}`) return ['provider ', { name: parts[0] }, ' is down']
-  if (fault.share !== undefined)
+  if (fault.share !== undefined && effect !== 'erase')
     return [{ name }, ...inBrackets([[`${inPercent(fault.share)}% of `, { name: parts[0] }]])]
   // A failure mode without a name of its own has that of its effect.
   const named = name.replace(' ', '-') === effect ? [] : [[{ name }]]
@@ -141,7 +141,8 @@ function subjectOf({ strikes, parts, kind, victims }: CausingFault): Word[] {
   if (strikes === 'leader') return ['the leader of ', first]
   if (strikes === 'nodes')
     return parts.length === 2 ? [first, ' and ', { name: parts[1] }] : [`${grouped(parts.length)} nodes`]
-  if (parts.length === 1) return strikes === 'node' || parts[0].startsWith(kind) ? [first] : [`${kind} `, first]
+  if (parts.length === 1)
+    return strikes === 'node' || strikes === 'service' || parts[0].startsWith(kind) ? [first] : [`${kind} `, first]
   if (strikes !== 'node') return [`${articleOf(kind)} ${kind}`]
   if (/(^|\W)nodes?$/i.test(kind)) return [`${articleOf(kind)} `, { name: kind.replace(/s$/, '') }]
   return kind.length < 2 ? ['a node of ', { name: kind }] : [`${articleOf(kind)} `, { name: kind }, ' node']

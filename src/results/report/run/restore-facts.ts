@@ -1,6 +1,12 @@
 /** What a run says about the restores of a service with `backup`. */
 import { type Calendar, yearLength } from '../../../base/units/index.js'
-import type { DurabilityResult, ExpectationResult, RunResult, ServiceResult } from '../../index.js'
+import {
+  countsWrites,
+  type DurabilityResult,
+  type ExpectationResult,
+  type RunResult,
+  type ServiceResult,
+} from '../../index.js'
 import { type ExpectationRow, type Fact, factsBlock, type HeadlineLine } from '../document/blocks.js'
 import { countIn } from '../format/data-loss.js'
 import { quantileText } from '../format/durations.js'
@@ -38,13 +44,24 @@ export function restoreFacts(service: ServiceResult, result: RunResult): Fact[] 
   ]
 }
 
+/** Whether failovers do more than restores for a target on the lost data of a service with a backup. */
+export function isMostlyOfFailovers({ replication }: ServiceResult, restores: Restores, metric: string): boolean {
+  if (countsWrites(metric)) return (replication?.lostWrites?.value ?? 0) > 2 * (restores.lostWrites?.value ?? 0)
+  return (replication?.rpo?.p90 ?? 0) > (restores.rpo?.p90 ?? 0)
+}
+
 /** What stands under a target on the lost data of a service with a backup. */
 export function explainRestores(
-  { every, rpo }: Restores,
+  restores: Restores,
   { verdict, op }: ExpectationResult,
 ): Pick<ExpectationRow, 'blocks'> {
-  const value = `Back up every ${duration(every / 2)} instead of ${duration(every)}, which halves what restores lose`
-  return verdict === 'fail' && op.startsWith('<') && rpo !== null
-    ? { blocks: [factsBlock([{ label: 'would help', value }])] }
-    : {}
+  if (verdict !== 'fail' || !op.startsWith('<') || restores.rpo === null) return {}
+  return { blocks: [factsBlock([{ label: 'would help', value: remedyFor(restores) }])] }
+}
+
+/** A restore loses half an interval on average, and all of the time until the damage is noticed. */
+function remedyFor({ every, noticed }: Restores): string {
+  const oftener = `Back up every ${duration(every / 2)} instead of ${duration(every)}`
+  if (noticed === undefined) return `${oftener}, which halves what restores lose`
+  return noticed > every / 2 ? `Notice the damage sooner: a restore loses all of those ${duration(noticed)}` : oftener
 }

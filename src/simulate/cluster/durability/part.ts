@@ -16,7 +16,15 @@ import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { type StorePlan, storesOf } from './plan.js'
-import { awaitRestore, beginRestore, endRestore, firstRestores, type RestoreState } from './restores.js'
+import {
+  awaitRestore,
+  beginRestore,
+  countRestore,
+  endRestore,
+  firstRestores,
+  noteDamage,
+  type RestoreState,
+} from './restores.js'
 
 declare module '../world/state.js' {
   interface WorldState {
@@ -40,8 +48,8 @@ interface StoreState {
   years: FirstOutageTally | null
   readonly losses: { readonly cause: SourceIndex; count: number }[]
   shardsLost: number
-  /** The number of other holders that the latest rebuild cannot read; absent for none. */
-  unread?: number
+  /** The indices into `arrays` of those whose rebuild cannot read a stripe. */
+  unread: number[]
   /** Present with a backup. */
   readonly restores?: RestoreState
 }
@@ -57,6 +65,7 @@ export const durability: Part = {
       : {
           dataStores: dataStores.map(({ service }) => ({
             erased: [],
+            unread: [],
             loss: null,
             changed: [],
             years: null,
@@ -79,14 +88,16 @@ export const durability: Part = {
         world.unsettled = true
       }
     },
-    erasureChanged(world, source, _, nodes) {
-      for (const i of world.plan.dataStores.keys()) noteErasure(world, i, source, nodes)
+    erasureChanged(world, source, active, nodes) {
+      for (const [i, store] of world.plan.dataStores.entries())
+        if (store.members.length > 0 || store.erasers.includes(source)) noteErasure(world, i, source, active, nodes)
     },
   },
   check(world) {
-    forEach(world, (_, { members }, { erased }) =>
-      assertSame('the number of erased holders', erased.length, members.filter(n => isErased(world, n)).length),
-    )
+    forEach(world, (_, store, { erased }) => {
+      const holders = store.members.length === 0 ? [-1] : store.members
+      assertSame('the number of erased holders', erased.length, holders.filter(n => lacksData(world, store, n)).length)
+    })
   },
 }
 
@@ -95,54 +106,66 @@ function forEach(world: World, act: (world: World, store: StorePlan, state: Stor
   for (let i = 0; i < dataStores.length; i++) act(world, dataStores[i], world.state.dataStores![i])
 }
 
-function noteErasure(world: World, i: number, cause: SourceIndex, nodes: readonly number[]): void {
-  const [{ places }, state] = [world.plan.dataStores[i], world.state.dataStores![i]]
-  const [erased, placed] = [new Set(state.erased), world.tools.erasedReplicas[i]]
-  for (const n of nodes) {
-    const m = places.get(n)
-    if (m === undefined || erased.has(m) === isErased(world, n)) continue
+/** Whether holder `n` is without its data. A service without nodes is, while a fault that erases it lasts. */
+const lacksData = (world: World, { members, erasers }: StorePlan, n: number): boolean =>
+  members.length === 0 ? erasers.some(source => hasFault(world.state.sources[source])) : isErased(world, n)
+
+function noteErasure(world: World, i: number, cause: SourceIndex, begins: boolean, nodes: readonly number[]): void {
+  const store = world.plan.dataStores[i]
+  const state = world.state.dataStores![i]
+  const placed = world.tools.erasedReplicas[i]
+  const erased = new Set(state.erased)
+  const changed = new Set<number>()
+  const struck = store.members.length === 0 ? [0] : nodes.flatMap(n => store.places.get(n) ?? [])
+  if (struck.length === 0) return
+  for (const m of struck) {
+    if (erased.has(m) === lacksData(world, store, store.members[m])) continue
     const change = erased.delete(m) ? -1 : 1
     if (change > 0) erased.add(m)
     if (placed !== undefined) countLoss(placed, m, change)
+    changed.add(m)
   }
-  if (erased.size < state.erased.length) delete state.unread
-  else if (erased.size > state.erased.length) drawUnread(world, world.plan.dataStores[i], state, erased)
+  for (const [a, array] of store.arrays.entries()) {
+    if (!array.some(m => changed.has(m))) continue
+    state.unread = state.unread.filter(other => other !== a)
+    if (begins && failsToRead(world, store, array, erased)) state.unread.push(a)
+  }
   state.erased = [...erased]
   const share = shareLost(world, i)
   if (share === 0) return endLoss(world, i, world.now)
-  if (state.loss === null && state.restores !== undefined) awaitRestore(world, i, state.restores, cause)
+  if (state.restores !== undefined && state.loss === null) awaitRestore(world, i, state.restores, cause)
+  if (state.restores !== undefined && begins) noteDamage(world, i, state.restores, cause)
   state.loss ??= { since: world.now, cause, share }
   state.loss.share = Math.max(state.loss.share, share)
 }
 
-/** Each rebuild reads all holders that have their data. */
-function drawUnread(
-  world: World,
-  { service, members }: StorePlan,
-  state: StoreState,
-  erased: ReadonlySet<number>,
-): void {
-  const { nodes } = world.plan.scenario
-  if (state.loss !== null) return
-  const isUnread = (n: number, m: number): boolean =>
-    nodes[n].unreadable !== undefined &&
-    !erased.has(m) &&
-    world.streams.of('rebuild', world.plan.scenario.services[service].id, nodes[n].id).unit() < nodes[n].unreadable
-  const count = members.filter(isUnread).length
-  if (count > 0) state.unread = count
-  else if (state.unread !== undefined) delete state.unread
+/**
+ * An array is rebuilt stripe by stripe, and two bad sectors almost never lie in the same one of its billions of stripes.
+ * So a bad sector loses data only if no block is to spare. The rebuild then reads all other holders whole.
+ */
+function failsToRead(world: World, store: StorePlan, array: readonly number[], erased: ReadonlySet<number>): boolean {
+  const { nodes, services } = world.plan.scenario
+  const intact = array.filter(m => !erased.has(m)).map(m => nodes[store.members[m]])
+  return (
+    intact.length === store.sharding.needs &&
+    intact.some(
+      ({ id, unreadable = 0 }) => world.streams.of('rebuild', services[store.service].id, id).unit() < unreadable,
+    )
+  )
 }
 
+/** A stripe that cannot be read belongs to one shard. */
 function shareLost(world: World, i: number): number {
-  const [{ service, sharding }, { erased, unread = 0 }] = [world.plan.dataStores[i], world.state.dataStores![i]]
-  if (erased.length + unread < fatalLosses(sharding)) return 0
+  const { service, sharding } = world.plan.dataStores[i]
+  const { erased, unread } = world.state.dataStores![i]
+  let shards = unread.length
+  if (erased.length < fatalLosses(sharding)) return shards / sharding.shards
   if (world.plan.scenario.services[service].sharding === undefined) return 1
   if (world.tools.erasedReplicas[i] === undefined) {
     const placed = (world.tools.erasedReplicas[i] = withoutLosses(placementOf(world, service), sharding))
     for (const m of erased) countLoss(placed, m, 1)
   }
   const { down, shared } = world.tools.erasedReplicas[i]
-  let shards = 0
   for (const copyset of down) shards += shared?.shards[copyset] ?? 1
   return shards / sharding.shards
 }
@@ -153,7 +176,7 @@ function endLoss(world: World, i: number, now: number): void {
   const { loss, losses, restores } = state
   state.loss = null
   if (loss === null) return
-  if (restores?.open?.since === now) endRestore(world, i, restores)
+  if (restores?.open?.since === now && restores.open.damagedAt === now) endRestore(world, i, restores)
   else if (restores !== undefined) beginRestore(world, i, restores, now)
   if (loss.since === now) return
   const known = losses.find(({ cause }) => cause === loss.cause)
@@ -192,6 +215,7 @@ function observe(world: World, store: StorePlan, state: StoreState): void {
 function close(world: World, store: StorePlan, state: StoreState): void {
   const { plan } = world
   endLoss(world, plan.dataStores.indexOf(store), plan.to)
+  if (state.restores !== undefined) countRestore(world, plan.dataStores.indexOf(store), state.restores)
   if (state.years !== null) closeFirstOutage(state.years, plan.scenario.horizon)
 }
 

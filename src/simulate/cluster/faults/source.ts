@@ -30,6 +30,8 @@ export interface Source extends RepairNeeds {
   readonly effect: FaultEffect
   /** Its victims are without their data while it keeps them down. */
   readonly erases?: true
+  /** The time for which the damage has gone unnoticed when a fault begins. */
+  readonly noticed?: Law
   /** The share of occurrences that happen, and the victims of a shock, as in `Fault`. */
   readonly probability?: number
   readonly hits?: Victims

@@ -152,6 +152,7 @@ function authorSource(fault: Fault): Omit<Source, 'nodes' | 'services' | 'link'>
     ...chancesOf(fault),
     effect: fault.effect,
     ...(fault.erases && { erases: true }),
+    ...(fault.noticed && { noticed: fault.noticed }),
     aging: 'always',
     node: -1,
     domain: -1,

@@ -193,7 +193,7 @@ export function failingOfService(plan: Plan, s: number): Failing {
       ofErrors[one] = leastCertain([...errors, ...needed.map(other => ofErrors[other])])
       inSeries[one] = leastCertain([
         failingAlone(plan, one, found),
-        failingOfBackup(plan, one),
+        failingOfBackup(plan, writtenIndex(plan.scenario, one)),
         ...required.map(other => inSeries[other]),
       ])
       if (!(plan.withoutMaintenance && hasOnlyMaintenance(plan, one)))

@@ -3,7 +3,7 @@
 import { clopperPearson } from '../../../base/statistics/index.js'
 import { formatAvailability } from '../../../base/units/index.js'
 import type { Estimate, ExpectationResult } from '../../../results/index.js'
-import { canLoseData } from '../../../scenario/index.js'
+import { canLoseData, placesErased } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { DurabilityTally } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -21,7 +21,7 @@ export function whyDurable(plan: Plan, s: number): string | null {
   if (store === undefined) return 'nothing erases its nodes'
   if (hasUnreadableBlocks(plan, s)) return null
   const erasers = store.erasers.map(source => plan.sources[source])
-  const erased = new Set(erasers.flatMap(({ nodes }) => nodes.flatMap(n => store.places.get(n) ?? [])))
+  const erased = new Set(erasers.flatMap(({ effect, nodes }) => placesErased(plan.scenario, s, effect, nodes)))
   const isSafe =
     !canLoseData(store, erased) ||
     (erasers.every(({ lifetime }) => lifetime === null) && durabilityByFormula(plan, s)?.loss.high === 0)

@@ -148,11 +148,16 @@ function heavyCauses(plan: Plan, summaries: readonly ServiceOrBatch[]): Map<numb
   )
 }
 
+/** Whether the sum of these times varies too widely for an interval over trials. */
+export function isHeavyTailed(steps: readonly Law[]): boolean {
+  const length = sum(steps.map(mean))
+  return !(Number.isFinite(length) && sum(steps.map(variance)) <= heavySpread * length * length)
+}
+
 function heavyRepairOf({ scenario }: Plan, source: Plan['sources'][number]): HeavyRepair | null {
   const { repair, node, domain, id } = source
   const steps = [...repair.map(({ law }) => law), ...(node >= 0 ? [scenario.nodes[node].boot] : [])]
-  const length = sum(steps.map(mean))
-  if (Number.isFinite(length) && sum(steps.map(variance)) <= heavySpread * length * length) return null
+  if (!isHeavyTailed(steps)) return null
   const owner = node >= 0 ? scenario.nodes[node].group : scenario.domains[domain]?.kind
   const label = owner === undefined ? `the lengths of ${id}` : `the repair times of ${owner} (${modeOf(source)})`
   return { label, steps }

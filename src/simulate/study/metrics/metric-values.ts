@@ -11,11 +11,11 @@ import { subjectOf } from '../estimates/subject.js'
 import { forcedFirst, forcedFirstOf, forcedOf, forcedRate } from '../forced/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
 import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
-import { causes, exposureOf, isLacking, reachOf } from '../unseen/index.js'
+import { causes, exposureOf, isLacking, mayLoseBesideBackup, reachOf } from '../unseen/index.js'
 import { conflicts, dataLoss, lostWrites, staleReads } from './data.js'
 import { lossOfData } from './durability.js'
 import { firstOutage } from './first-outage.js'
-import { lostWithBackup, restoredWindow } from './restores.js'
+import { lostWithBackup, worseLoss } from './restores.js'
 import { shardsDown } from './shards.js'
 import { badMinutes, judgesPeriods, periodsMissing } from './slas.js'
 import { goodput, imbalance, latencyQuantile, requestUnavailability } from './traffic.js'
@@ -63,7 +63,7 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
     return estimates.exactly(most, level, `worst of ${trialCount(study.trials)} trials`)
   },
   'lost-writes': (study, { level }, s) => (hasBackup(study, s) ? lostWithBackup : lostWrites)(study, s, level),
-  'data-loss': (study, e, s) => (hasBackup(study, s) ? restoredWindow : dataLoss)(study, s, e.quantile, e.level),
+  'data-loss': (study, e, s) => dataLoss(study, s, e.quantile, e.level),
   conflicts: (study, { level }, s) => conflicts(study, s, level),
   'stale-reads': (study, e) => staleReads(study, dataSubjectOf(study.plan.scenario, e)!, e.level),
   'time-to-decide': (study, e, s) => estimates.quantileOf(service(study, s).map(decisionsOf), e.quantile, e.level),
@@ -113,7 +113,7 @@ const exactOf: { readonly [M in MetricName]?: typeof exactForService } = {
  * that the trials cannot have seen often enough.
  */
 export function measured(study: StudyTrials, expectation: MeasureAtLevel): Estimate | null {
-  const { plan, trials } = study
+  const { plan } = study
   if (expectation.unplanned)
     return measured(unplannedStudyOf(study, subjectOf(plan.scenario, expectation).place), withoutMark(expectation))
   const metric = expectation.metric as MetricName
@@ -121,6 +121,14 @@ export function measured(study: StudyTrials, expectation: MeasureAtLevel): Estim
   const first = forcedFirstOf(study, expectation)
   if (first !== null) return forcedFirst(study, first, expectation.level)
   const { place } = subjectOf(plan.scenario, expectation)
+  if (metric !== 'data-loss' || !hasBackup(study, place)) return withUnseenFaults(study, expectation, place)
+  const ofFailovers = mayLoseBesideBackup(plan, place) ? withUnseenFaults(study, expectation, place) : null
+  return worseLoss(study, place, expectation.quantile, expectation.level, ofFailovers)
+}
+
+function withUnseenFaults(study: StudyTrials, expectation: MeasureAtLevel, place: number): Estimate | null {
+  const { plan, trials } = study
+  const metric = expectation.metric as keyof typeof values
   const forced = metric === 'outages' ? forcedOf(study, place) : null
   const estimate = forced ? forcedRate(study, forced, expectation.level) : values[metric](study, expectation, place)
   const exact = expectation.ofWorkload ? undefined : exactOf[metric]

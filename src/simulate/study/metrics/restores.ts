@@ -1,14 +1,16 @@
 /** What restores from a backup lose, and how long they take. */
+import { mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { emptyHistogram, histogramQuantile, histogramTable } from '../../../base/statistics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
 import type { DurabilityResult, Estimate } from '../../../results/index.js'
-import { copiesTried, writeRateOf } from '../../../scenario/index.js'
+import { delaysOfNotice, longestRpoOf, mostMeanRpoOf, writeRateOf } from '../../../scenario/index.js'
 import type { RestoreTally } from '../../tallies/index.js'
 import { sumOfAmounts } from '../estimates/amounts.js'
 import { evened, trialCount } from '../estimates/batch.js'
 import { exactly, histogramEstimate, mergedHistogram } from '../estimates/index.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
+import { failoverLossesBesideBackup, longestDrawn, meanExcess } from '../unseen/index.js'
 import { lostWrites } from './data.js'
 import { hasUnreadableBlocks, isScheduled } from './determined.js'
 import { whyDurable } from './durability.js'
@@ -26,13 +28,14 @@ function isRepeated({ plan }: StudyTrials, s: number): boolean {
 }
 
 /** A quantile of the time from the restored copy to the loss. No copy is older than the intervals of those tried. */
-export function restoredWindow(study: StudyTrials, s: number, p: number, level: number): Estimate {
+function restoredWindow(study: StudyTrials, s: number, p: number, level: number): Estimate {
   const backup = study.plan.scenario.services[s].backup!
   const windows = talliesOf(study, s).map(tally => tally.windows)
   const all = mergedHistogram(windows)
-  const most = Math.min(Number.MAX_SAFE_INTEGER, backup.every * copiesTried(backup, p))
+  const most = Math.min(Number.MAX_SAFE_INTEGER, longestRpoOf(study.plan.scenario, s, p))
   if (all.count === 0) {
-    const value = backup.every * (copiesTried(backup, Math.min(p, 0.999)) - 1 + p)
+    // The last interval is lost in part, evenly between none and all of it.
+    const value = longestRpoOf(study.plan.scenario, s, Math.min(p, 0.999)) - (1 - p) * backup.every
     return { value, low: 0, high: most, level, method: 'no restore was seen; from the interval of the backup' }
   }
   const value = histogramQuantile(all, p)
@@ -41,6 +44,28 @@ export function restoredWindow(study: StudyTrials, s: number, p: number, level: 
   if (found !== null) return { ...found, high: Math.max(value, Math.min(found.high, most)) }
   const method = `${all.count} restores; at most the interval of the backup`
   return { value, low: p < 1 ? 0 : value, high: Math.max(value, most), level, method }
+}
+
+/**
+ * A quantile of `data-loss` with a backup: the worse of that over restores and that over failovers. One quantile over
+ * both would let the frequent kind hide the other.
+ *
+ * @param ofFailovers null if the trials had none
+ */
+export function worseLoss(
+  study: StudyTrials,
+  s: number,
+  p: number,
+  level: number,
+  ofFailovers: Estimate | null,
+): Estimate {
+  const restored = restoredWindow(study, s, p, level)
+  if (ofFailovers === null) {
+    const unseen = study.seenOnly ? [] : failoverLossesBesideBackup(study.plan, s)
+    return { ...restored, high: Math.max(restored.high, ...unseen.map(({ longest }) => longest)) }
+  }
+  const worse = ofFailovers.value > restored.value ? ofFailovers : restored
+  return { ...worse, low: Math.max(restored.low, ofFailovers.low), high: Math.max(restored.high, ofFailovers.high) }
 }
 
 /** The writes that restores lose in a year. */
@@ -52,9 +77,19 @@ function lostToRestores(study: StudyTrials, s: number, level: number): Estimate 
   const years = (trialCount(trials) * horizon) / yearLength(calendar)
   const why = sum(writes) === 0 ? whyDurable(plan, s) : null
   if (why !== null || isRepeated(study, s)) return exactly(sum(writes) / years, level, why ?? 'nothing is random')
-  const next = ((writeRateOf(backup) || 1) * backup.every) / (1 - backup.fails) / SECOND
+  const next = ((writeRateOf(backup) || 1) * mostMeanRpoOf(plan.scenario, s)) / SECOND
   const { value, low, high, method } = sumOfAmounts({ trials: evened(trials, writes), events: null, next }, level)
-  return { value: value / years, low: low / years, high: high / years, level, method }
+  // The restores may lack the rare damage that goes unnoticed for much longer than the rest.
+  const restores = Math.max(1, sum(talliesOf(study, s).map(({ windows }) => windows.count)))
+  const unnoticed = delaysOfNotice(plan.scenario, s).map(law => meanExcess(law, longestDrawn(law, restores, level)))
+  const unseen = ((writeRateOf(backup) || 1) * restores * Math.max(0, ...unnoticed)) / SECOND
+  return {
+    value: value / years,
+    low: low / years,
+    high: Math.min(Number.MAX_VALUE, (high + unseen) / years),
+    level,
+    method,
+  }
 }
 
 /** With those that failovers lose. The ends of both intervals are added, which errs on the wide side. */
@@ -75,5 +110,14 @@ export function restoresField(study: StudyTrials, s: number, level: number): Pic
   const tableOf = (key: 'windows' | 'lengths') =>
     histogramTable(mergedHistogram(talliesOf(study, s).map(tally => tally[key])))
   const lost = writeRateOf(backup) > 0 ? lostToRestores(study, s, level) : null
-  return { restores: { every: backup.every, rpo: tableOf('windows'), rto: tableOf('lengths'), lostWrites: lost } }
+  const noticed = Math.max(0, ...delaysOfNotice(study.plan.scenario, s).map(mean))
+  return {
+    restores: {
+      every: backup.every,
+      ...(noticed > 0 && { noticed }),
+      rpo: tableOf('windows'),
+      rto: tableOf('lengths'),
+      lostWrites: lost,
+    },
+  }
 }

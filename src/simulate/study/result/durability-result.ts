@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import { type ErasureCause, type ServiceResult, withMetric } from '../../../results/index.js'
-import { storedDataOf } from '../../../scenario/index.js'
+import { dataLayoutOf, storedDataOf } from '../../../scenario/index.js'
 import { namedFault } from '../../../solve/model/outage-kinds/index.js'
 import { chargeOfKey } from '../../tallies/index.js'
 import { forcedFirst, forcedFirstOf, totalOf } from '../forced/index.js'
@@ -15,7 +15,6 @@ export function durabilityField(study: StudyTrials, s: number, level: number): P
   const { services, expectations } = plan.scenario
   const data = storedDataOf(services[s])
   if (data === null) return {}
-  const { shards, replicas: copies, needs: rebuildFrom } = data.sharding
   const tallies = durabilityTallies(study, s)
   const seen = tallies.flatMap(({ losses }) => losses)
   const losses = total(seen, one => one.count)
@@ -39,12 +38,8 @@ export function durabilityField(study: StudyTrials, s: number, level: number): P
   const solved = isAsked ? durabilityByFormula(plan, s) : null
   return {
     durability: {
-      ...{
-        shards,
-        copies,
-        rebuildFrom,
-        loss: forced ? forcedFirst(study, forced, level) : lossOfData(study, s, level),
-      },
+      ...dataLayoutOf(plan.scenario, data),
+      loss: forced ? forcedFirst(study, forced, level) : lossOfData(study, s, level),
       ...(forced && { sideRuns: totalOf(forced.sample, 'sideRuns') }),
       years: total(tallies, one => one.lost + one.intact + one.censored),
       yearsWithLoss: total(tallies, one => one.lost),

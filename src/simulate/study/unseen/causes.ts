@@ -290,7 +290,9 @@ const controlled = (plan: Plan, places: readonly number[]): MissedCause[] =>
   ofControlledNodes(plan, faultProcessesOf(plan), places, (fault, count) => labelOfEqual(plan, fault, count))
 
 const restored = (plan: Plan, places: readonly number[]): MissedCause[] =>
-  places.flatMap(s => restoresOf(plan, faultProcessesOf(plan), s, 'downtime'))
+  [...new Set(places.map(s => writtenIndex(plan.scenario, s)))].flatMap(s =>
+    restoresOf(plan, faultProcessesOf(plan), s, 'downtime'),
+  )
 
 /**
  * Kafka's brokers are down for at most an outage of their controllers. Its cause may strike a broker too, so each rare one

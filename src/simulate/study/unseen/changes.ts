@@ -16,7 +16,7 @@ import { causes } from './causes.js'
 import { faultProcessesOf } from './fault-timings.js'
 import { FOREVER, type MissedCause } from './missed.js'
 import { ofPlacedClients } from './of-clients.js'
-import { lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
+import { failoverLossesBesideBackup, lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
 import { outagesOf } from './of-replicas.js'
 import { TIMEOUTS } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
@@ -81,9 +81,9 @@ const ofLosses: Change['causes'] = (plan, { place }) => lossesOf(plan, place)
 
 const ofRestores: Change['causes'] = (plan, { place }) => restoresOf(plan, faultProcessesOf(plan), place, 'writes')
 
-/** With a backup, the quantiles of `data-loss` are over restores, and have a bound whatever the trials lack. */
-const ofWindows: Change['causes'] = (plan, subject) =>
-  plan.scenario.services[subject.place].backup === undefined ? ofLosses(plan, subject) : []
+/** The quantiles of `data-loss` over restores have a bound whatever the trials lack, so only failovers count here. */
+const ofWindows: Change['causes'] = (plan, { place }) =>
+  (plan.scenario.services[place].backup === undefined ? lossesOf : failoverLossesBesideBackup)(plan, place)
 
 const writesAYear: ChangeForm = {
   kind: 'sum',

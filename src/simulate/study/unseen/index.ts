@@ -1,9 +1,19 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
 export { causes } from './causes.js'
 export { exposureOf, type MetricExposure } from './changes.js'
+export { type RandomTime, randomTimesOf } from './draws.js'
 export { enoughOutages, isLacking, isRare, type MissedCause, outageKindsOf, remembered, trialsToSee } from './missed.js'
-export { lossesOf, whyNoConflict, whyNoLoss, whyNoStaleRead, writesAffectedBy } from './of-data.js'
+export {
+  failoverLossesBesideBackup,
+  lossesOf,
+  mayLoseBesideBackup,
+  whyNoConflict,
+  whyNoLoss,
+  whyNoStaleRead,
+  writesAffectedBy,
+} from './of-data.js'
 export { outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
+export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
 export { largestOf, reachOf, weightOf } from './reach.js'
 export { maySuspectWrongly } from './silences.js'

@@ -41,9 +41,11 @@ const mayFallSilent = (plan: Plan, s: number): boolean =>
   plan.scenario.network.classes.some(({ loss }) => loss > 0)
 
 /** Why service `s` cannot lose an acknowledged write; null if it can. */
-export function whyNoLoss(plan: Plan, s: number): string | null {
+export const whyNoLoss = (plan: Plan, s: number): string | null =>
+  mayErase(plan, s) ? null : whyIntactMembersKeepWrites(plan, s)
+
+function whyIntactMembersKeepWrites(plan: Plan, s: number): string | null {
   const service = plan.scenario.services[s]
-  if (mayErase(plan, s)) return null
   if (!hasPrimary(service)) return mayBeSkewed(plan, s) ? null : whyNoConflict(service)
   const { acks, lag, fallBack } = replicationOf(service)
   const isPrompt = acks === 1 && quantile(lag, 1) === 0 && fallBack === undefined && service.of === undefined
@@ -83,6 +85,22 @@ export const lossesOf = (plan: Plan, s: number): readonly MissedCause[] =>
     if (whyNoLoss(plan, s) !== null || !(hasPrimary(service) || writeRateOf(replicationOf(service)) > 0)) return []
     return (hasPrimary(service) ? withPrimary : withoutPrimary)(plan, s).sort((a, b) => b.share - a.share)
   })
+
+/**
+ * Whether a service with a backup can lose writes other than by a restore. An erasure of all its holders at once, such as
+ * a dropped table, always ends in a restore.
+ */
+export function mayLoseBesideBackup(plan: Plan, s: number): boolean {
+  const service = plan.scenario.services[s]
+  if (service.replication === undefined) return false
+  const isWhole = ({ hits, nodes }: Plan['sources'][number]): boolean =>
+    hits === undefined && service.storage!.holders.every(n => nodes.includes(n))
+  const erasers = plan.sources.filter(({ erases, services }) => erases && services.includes(s))
+  return !erasers.every(isWhole) || whyIntactMembersKeepWrites(plan, s) === null
+}
+
+export const failoverLossesBesideBackup = (plan: Plan, s: number): readonly MissedCause[] =>
+  mayLoseBesideBackup(plan, s) ? lossesOf(plan, s) : []
 
 /** The causes of stale reads beyond those of the lag. The `share` is that of the reads. */
 export const staleReadsOf = (plan: Plan, s: number): readonly MissedCause[] =>

@@ -4,7 +4,7 @@ import { log1p, pow, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { SolvedDurability } from '../../../results/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
-import { copiesTried, fatalLosses, meanRestoreOf } from '../../../scenario/index.js'
+import { copiesTried, fatalLosses, longestRpoOf, meanRestoreOf, mostMeanRpoOf } from '../../../scenario/index.js'
 import { Model, solvedDurability } from '../../../solve/model/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { FaultProcess } from './fault-process.js'
@@ -46,16 +46,16 @@ export function restoresOf(
     1,
   )
   const late = sum(erasers.map(({ trials, longRun }) => (trials.rate > 0 ? 0 : longRun.rate)))
-  const [length, once] =
-    of === 'downtime'
-      ? [meanRestoreOf(backup), quantile(backup.restore, LONG)]
-      : [backup.every / (1 - backup.fails), backup.every]
+  const length = of === 'downtime' ? meanRestoreOf(backup) : mostMeanRpoOf(plan.scenario, s)
   const chanceAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
   const begun = rateOf(low) * horizon
   return missedOf({
     ...{ label: `a restore of ${id}`, events: 1, exact: false, parts: [], assumed: 0, begun, ended: begun },
     trials: chanceAt(rateOf(high)),
     longRun: chanceAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + late),
-    longest: once * copiesTried(backup, LONG),
+    longest:
+      of === 'downtime'
+        ? quantile(backup.restore, LONG) * copiesTried(backup, LONG)
+        : longestRpoOf(plan.scenario, s, LONG),
   })
 }

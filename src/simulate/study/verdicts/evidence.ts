@@ -8,9 +8,10 @@ import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { RunDoubt } from './run-doubt.js'
-import { tailDoubt, waitsOfOperationsDoubt } from './tail-doubts.js'
+import { tailDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
 
 export interface RunEvidence extends VerdictEvidence<RunDoubt> {
@@ -25,7 +26,7 @@ type DoubtFinder = (study: StudyTrials, target: Expectation, before: Estimate) =
 const DOUBTS: readonly DoubtFinder[] = [
   rareFaults,
   alsoForGoodput(tailDoubt),
-  alsoForGoodput(waitsOfOperationsDoubt),
+  alsoForGoodput(rareDrawDoubt),
   faultsCutOff,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),

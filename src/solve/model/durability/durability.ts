@@ -41,7 +41,9 @@ function computed(model: Model, s: number, work: number): LossOfService | string
   const data = storedDataOf(model.scenario.services[s])
   const unreadable = data?.members.map(n => model.scenario.nodes[n].unreadable ?? 0) ?? []
   if (typeof found === 'string' || found.erasures.length === 0 || !unreadable.some(Boolean)) return found
-  const store = storeOf(model, data!)
+  // Without a block to spare, the first erasure is a loss anyway.
+  if (fatalLosses(data!.sharding) === 1) return found
+  const store = storeOf(model, s)
   const { own, shared, timed } = idleSharesOf(model, store, data!.members)
   const isDormant = found.because === 'dormant members'
   const whole = withUnreadable(store, found, unreadable, isDormant ? 1 : own + shared + timed)
@@ -51,7 +53,7 @@ function computed(model: Model, s: number, work: number): LossOfService | string
 function byErasures(model: Model, s: number, work: number): LossOfService | string {
   const data = storedDataOf(model.scenario.services[s])
   if (data === null) return { ...NONE, erasures: [] }
-  const store = storeOf(model, data)
+  const store = storeOf(model, s)
   const { erasures } = store
   if (!canLoseData(data, new Set(erasures.flatMap(({ members }) => members)))) return { ...NONE, erasures }
   const context = { model, idle: idleSharesOf(model, store, data.members), work }

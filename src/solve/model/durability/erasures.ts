@@ -8,10 +8,11 @@ import {
   nodesStruck,
   occurrencesOf,
   type PageWait,
+  placesErased,
   type RepairNeeds,
   repairSteps,
   type Sharding,
-  type StoredData,
+  storedDataOf,
   thinned,
   type Victims,
 } from '../../../scenario/index.js'
@@ -56,7 +57,8 @@ export interface DataStore {
 /** More given times than this in a year are taken as a Poisson process. */
 const MOST_TIMES = 400
 
-export function storeOf({ written: scenario, layout }: Model, { members: holders, sharding }: StoredData): DataStore {
+export function storeOf({ written: scenario, layout }: Model, s: number): DataStore {
+  const { members: holders, sharding } = storedDataOf(scenario.services[s])!
   const { nodes, domains, faults, calendar } = scenario
   const year = yearLength(calendar)
   const places = new Map(holders.map((n, m) => [n, m]))
@@ -86,8 +88,9 @@ export function storeOf({ written: scenario, layout }: Model, { members: holders
       const { id, erases, effect, hits } = fault
       if (!erases) return []
       const named = nodesStruck(scenario, effect, layout.nodesOfDomain)
+      const members = placesErased(scenario, s, effect, named)
       const erasure = {
-        ...{ id, family: id, part: { kind: 'fault', index } as const, members: among(named), agesAlways: true },
+        ...{ id, family: id, part: { kind: 'fault', index } as const, members, agesAlways: true },
         ...{ ...onsetOf(fault, year), steps: repairSteps(fault) },
         ...(hits !== undefined && { shock: { hits, named: named.length } }),
       }
@@ -99,7 +102,7 @@ export function storeOf({ written: scenario, layout }: Model, { members: holders
       ('life' in onset ? cdf(onset.life, year - 1) > 0 : onset.times.length > 0) &&
       (steps.length > 0 || (atWorst ?? waits) !== undefined),
   )
-  return { holders: holders.length, sharding, erasures, year }
+  return { holders: Math.max(1, holders.length), sharding, erasures, year }
 }
 
 interface Written {

@@ -1,7 +1,7 @@
 /** The durability of a service as results have it. */
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { type ErasureCause, NO_UPPER_BOUND, type SolvedDurability } from '../../../results/index.js'
-import { storedDataOf } from '../../../scenario/index.js'
+import { dataLayoutOf, storedDataOf } from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounded-estimate.js'
 import { namedFault, ofDomains, ofNodes } from '../causing-fault.js'
 import type { Model } from '../model.js'
@@ -20,11 +20,11 @@ export function solvedDurability(model: Model, s: number): SolvedDurability | un
   const found = data && lossOf(model, s)
   if (data === null || found === null || typeof found === 'string') return undefined
   const { low, value, high, shardsLost, rate, because, erasures } = found
-  const { shards, replicas: copies, needs: rebuildFrom } = data.sharding
   const isSteady =
     rate > 0 && erasures.every(({ onset, rough }) => !rough && 'life' in onset && onset.life.kind === 'exponential')
   return {
-    ...{ shards, copies, rebuildFrom, loss: { value, low, high }, because, shardsLost },
+    ...dataLayoutOf(model.scenario, data),
+    ...{ loss: { value, low, high }, because, shardsLost },
     ...(isSteady && { meanTimeToLoss: Math.min(NO_UPPER_BOUND, 1 / rate) }),
     causes: causesOf(model, found),
   }

@@ -1,0 +1,137 @@
+/**
+ * One long wait fails many requests together, so a million requests prove no more than the few draws of that wait. A
+ * trial draws it d times, and the study has seen it up to a length x. Everything may fail during the rest, which is the
+ * share d × E[max(0, X − x)] / horizon of the time.
+ */
+import { mean } from '../../../base/laws/index.js'
+import { log10, pow, sum } from '../../../base/numerics/index.js'
+import { yearLength } from '../../../base/units/index.js'
+import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
+import { type Expectation, isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
+import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { trialCount } from '../estimates/batch.js'
+import { subjectOf } from '../estimates/subject.js'
+import { isHeavyTailed } from '../metrics/heavy-tails.js'
+import { measured } from '../metrics/metric-values.js'
+import { isScripted } from '../metrics/timing-of-faults.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { longestDrawn, meanExcess, meanShortfall, type RandomTime, randomTimesOf } from '../unseen/index.js'
+import type { RunDoubt } from './run-doubt.js'
+
+const OF_REQUESTS = ['request-availability', 'latency', 'good-minutes']
+const OF_TIME = ['availability', 'nines', 'downtime']
+
+export function rareDrawDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+  const { kind, place } = subjectOf(study.plan.scenario, target)
+  const shares =
+    kind === 'workload' && OF_REQUESTS.includes(target.metric)
+      ? ofRequests(study, place, target.level)
+      : kind === 'service' && OF_TIME.includes(target.metric) && before.low < before.high
+        ? ofTime(study, place, target.level)
+        : []
+  const share = Math.min(1, sum(shares.map(unseen => unseen.share)))
+  const bounds = share > 0 ? widened(study, target, before, share) : before
+  if (bounds.low === before.low && bounds.high === before.high) return null
+  const { label } = shares.reduce((most, unseen) => (unseen.share > most.share ? unseen : most))
+  const method = `${before.method}; with longer waits than the trials drew`
+  return {
+    ...bounds,
+    method,
+    kind: 'heavy-tail',
+    why: `the trials have too few draws to show a rare ${label}`,
+  }
+}
+
+/** The share of the requests, or of the time, that the unseen values of one random time can fail. */
+interface Unseen {
+  readonly label: string
+  readonly share: number
+}
+
+/** The intervals of downtime cover light tails, and `tailDoubt` covers repairs. */
+function ofTime(study: StudyTrials, s: number, level: number): Unseen[] {
+  return randomTimesOf(study.plan, neededBy(study.plan.scenario, s))
+    .filter(({ drawnFor, law }) => drawnFor === 'reaction' && isHeavyTailed([law]))
+    .map(time =>
+      atWorstCount(study, time, draws =>
+        meanExcess(time.law, longestDrawn(time.law, draws, level), study.plan.scenario.horizon),
+      ),
+    )
+}
+
+/** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
+const ORDINARY = 20
+/** Requests take this many of their longest waits to settle after a change. */
+const SETTLING = 10
+
+function ofRequests(study: StudyTrials, w: number, level: number): Unseen[] {
+  const { plan, sample } = study
+  const { workloads, traffic, horizon } = plan.scenario
+  const asked = askedBy(plan.scenario, workloads[w].service)
+  const keepsUp = sample !== undefined || asked.every(s => keepsUpWith(plan.scenario, s, remainingOf(plan, s)))
+  const settling = Math.max(SETTLING * longestRequest(workloads[w]), ...asked.map(s => plan.settle[s]))
+  const failed = measured(study, { metric: 'request-availability', subject: workloads[w].id, quantile: 0, level })
+  return randomTimesOf(plan, asked).map(time =>
+    atWorstCount(study, time, draws => {
+      const { law, drawnFor, mayBeTooShort, holds = 1 } = time
+      if (drawnFor === 'request') {
+        const simulated = Math.min(draws, sample?.simulated ?? traffic?.requests ?? Infinity)
+        return holds * meanExcess(law, Math.max(ORDINARY * mean(law), longestDrawn(law, simulated, level)), horizon)
+      }
+      const longest = longestDrawn(law, draws, level)
+      const shortfall = mayBeTooShort ? meanShortfall(law, draws, level) : 0
+      const excess = meanExcess(law, longest, horizon)
+      if (!keepsUp || longest < settling) return shortfall + excess
+      // The trials have seen this wait settle, so a longer one fails no higher share of requests. That share is at
+      // most all failures over the time in such waits. With a light tail, the interval over trials covers the rest.
+      if (!isHeavyTailed([law])) return shortfall
+      const waiting = (draws / trialCount(study.trials)) * ((mean(law) - meanExcess(law, longest)) / horizon)
+      return shortfall + excess * (waiting > 0 ? Math.min(1, (failed?.high ?? 1) / waiting) : 1)
+    }),
+  )
+}
+
+/**
+ * Where only an upper bound on the draws is known, all smaller numbers are tried, each half of the one before. In a
+ * script, a time is drawn in every trial or in none.
+ *
+ * @param harm the mean time for which one draw fails everything, if the study has so many draws
+ */
+function atWorstCount({ plan, trials }: StudyTrials, time: RandomTime, harm: (draws: number) => number): Unseen {
+  const count = trialCount(trials)
+  const fewest = time.isAtMost ? (isScripted(plan) ? count : 1) : Infinity
+  let draws = time.perTrial * count
+  let worst = draws * harm(draws)
+  while (draws > fewest) {
+    draws = Math.max(fewest, draws / 2)
+    worst = Math.max(worst, draws * harm(draws))
+  }
+  return { label: time.label, share: worst / (count * plan.scenario.horizon) }
+}
+
+/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node. */
+function remainingOf({ scenario, sources }: Plan, s: number): number {
+  const { members, pods, redundancy, sharding } = scenario.services[s]
+  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy)) return 1
+  const own = new Set(members)
+  const struck = sources.map(({ nodes, services }) => (services.includes(s) ? nodes.filter(n => own.has(n)).length : 0))
+  const away = [...struck, ...restartsOf(scenario, s)].filter(count => count < members.length)
+  return Math.max(1, members.length - away.reduce((most, count) => Math.max(most, count), 1))
+}
+
+const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
+  restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)
+
+/** The bounds of a metric if everything may fail for a further `share` of the time. */
+function widened(study: StudyTrials, target: Expectation, before: Estimate, share: number): Estimate {
+  const { low, high } = before
+  if (target.metric === 'downtime') return { ...before, high: high + share * yearLength(study.plan.scenario.calendar) }
+  if (target.metric === 'nines') return { ...before, low: Math.max(0, -log10(pow(10, -low) + share)) }
+  // A wait spoils a minute once it fails `errorShare` of its requests.
+  if (target.metric !== 'latency') return { ...before, high: Math.min(1, high + share / (target.errorShare ?? 1)) }
+  // These requests may be the slowest of all, which moves the quantile up by their share.
+  if (target.quantile === 1) return before
+  const later = target.quantile + share < 1 ? measured(study, { ...target, quantile: target.quantile + share }) : null
+  return { ...before, high: Math.max(high, later?.high ?? INFINITE_LATENCY) }
+}
