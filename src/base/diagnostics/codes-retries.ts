@@ -3,6 +3,11 @@ import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 const users = (keys: string, shop = 'on: web') =>
   `services: { shop: { ${shop} } }\nworkload:\n  users: { to: shop, arrivals: 5/s, ${keys} }`
 
+const calling = (keys: string, rest: string): string =>
+  `nodes: { web: { mtbf: 60d, mttr: 5m }, db: { mtbf: 60d, mttr: 5m } }\nservices:\n  shop: { on: web, ${keys} }\n  stock: { on: db }\n${rest}`
+const TARGET = 'expect: [availability(shop) >= 99.9%]'
+const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
+
 /** Errors in the retries of workloads and calls. */
 export const retryPages: readonly CodePage[] = [
   errorPage(
@@ -35,6 +40,20 @@ export const retryWarningPages: readonly CodePage[] = [
     'Both concern only retries. A request gets none with `retries: 0`, or if its first wait would end after its `deadline`.',
     users('retries: 3, back-off: 2s, deadline: 1s'),
     users('retries: 3, back-off: 100ms, deadline: 1s'),
+  ),
+  warningPage(
+    'S347',
+    'a needed call that a target on time ignores',
+    '`calls` decide which requests fail, and `depends-on` decides when a service is down. Targets such as `availability`, `downtime` and `outages` know only the second, so they can be met while every request fails. Write both keys. If only some requests make the call, `depends-on` overstates the downtime: put the target on `request-availability` instead.',
+    calling('calls: [stock]', TARGET),
+    calling('calls: [stock], depends-on: stock', TARGET),
+  ),
+  warningPage(
+    'S348',
+    'an optional or retried call that outlasts its caller',
+    'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional` and `retries`. They still help against errors that come at once. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
+    calling('calls: [{ to: stock, optional: true }]', WORKLOAD),
+    calling('calls: [{ to: stock, optional: true, timeout: 200ms }]', WORKLOAD),
   ),
 ]
 

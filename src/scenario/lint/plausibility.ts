@@ -25,6 +25,7 @@ import { type Place, spanOf } from '../text/tree.js'
 import { requestExpectations } from '../traffic/time-only.js'
 import { warnOfExceededBudget } from './beyond-budget.js'
 import { warnOfCalendar } from './calendar-warnings.js'
+import { warnOfCallTimeouts } from './call-timeouts.js'
 import { warnOfControllers } from './controller-warnings.js'
 import { warnOfCrews } from './crew-warnings.js'
 import { warnOfDurability } from './durability-warnings.js'
@@ -35,6 +36,7 @@ import { warnOfReplication } from './replication-warnings.js'
 import { warnOfRetries } from './retry-warnings.js'
 import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
+import { warnOfUncountedCalls } from './uncounted-calls.js'
 import type { Warn } from './warn.js'
 
 /** With fewer outages an interval is too wide to be useful. */
@@ -63,6 +65,8 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfCrews(root, scenario, warn)
   warnOfDurability(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
+  warnOfUncountedCalls(root, scenario, warn)
+  warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
   warnOfStandbys(root, scenario, warn)
   warnOfReplication(root, scenario, warn)
