@@ -29,6 +29,10 @@ export interface BuiltInSetting extends Omit<Setting, 'is' | 'default'> {
   /** Range of a count. A duration with a `least` above 0 must be positive. */
   readonly least?: number
   readonly most?: number
+  /** Of a duration whose key names its unit: the length of that unit. The key then takes a bare number too. */
+  readonly unit?: number
+  /** Of a duration with a `unit` and without a default: -1 means the same as leaving it out. */
+  readonly mayBeUnlimited?: true
   /** Keys that other tools use for the same, for suggestions. */
   readonly slips?: readonly string[]
   /** Of members: false for those that have no vote. */

@@ -12,9 +12,10 @@ import { located } from '../shape/shape.js'
 import { type Tree, treeOf } from '../text/tree.js'
 import { detector } from './detector.js'
 import { kafkaReleases, releaseKey } from './product-releases.js'
+import { milliseconds } from './product-times.js'
 import { standby } from './protocols.js'
 import { presetObject } from './release.js'
-import { at, idleKeys, milliseconds, type StoreBody } from './store-body.js'
+import { at, idleKeys, type StoreBody } from './store-body.js'
 
 const acks = scalar<'all' | 1>({
   expected: '`all`, `-1` or `1`',

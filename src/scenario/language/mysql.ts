@@ -10,10 +10,11 @@ import { count, scalar } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'
 import { entryOf } from '../text/tree.js'
 import { mysqlReleases, releaseKey } from './product-releases.js'
+import { milliseconds } from './product-times.js'
 import { fieldsOf, type ParsedSettings } from './protocol-settings.js'
 import { presetObject } from './release.js'
 import { standbyFields, standbyRefusals, standbyRules } from './standby.js'
-import { at, idleKeys, milliseconds, type StoreBody } from './store-body.js'
+import { at, idleKeys, type StoreBody } from './store-body.js'
 
 const inAnyCase = (word: string): string[] => [word, word.toUpperCase(), word[0].toUpperCase() + word.slice(1)]
 const ON = ['1', ...['true', 'on'].flatMap(inAnyCase)]

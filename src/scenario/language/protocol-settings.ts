@@ -6,6 +6,7 @@ import { reference } from '../shape/reference.js'
 import { bytes, choice, count, drift, duration, flag, positiveDuration, share, size } from '../shape/scalar.js'
 import { type Located, located, type Shape } from '../shape/shape.js'
 import { detector } from './detector.js'
+import { durationOrNumber, orUnlimited } from './product-times.js'
 import { placedQuorums, someMembers, weights } from './quorums.js'
 import { releaseShape } from './release.js'
 
@@ -51,10 +52,18 @@ function placedShapeOf(setting: BuiltInSetting): Shape<Located<unknown>> {
 }
 
 /** The shape of a setting that takes one value. */
-export function plainShapeOf({ is, of = [], least = 0, most = largest }: BuiltInSetting): Shape<unknown> {
+export function plainShapeOf({
+  is,
+  of = [],
+  least = 0,
+  most = largest,
+  unit,
+  mayBeUnlimited,
+}: BuiltInSetting): Shape<unknown> {
   switch (is) {
     case 'duration':
-      return least > 0 ? positiveDuration : duration
+      if (unit === undefined) return least > 0 ? positiveDuration : duration
+      return mayBeUnlimited ? orUnlimited(durationOrNumber(unit, least)) : durationOrNumber(unit, least)
     case 'law':
       return time
     case 'count':

@@ -1,11 +1,7 @@
 /** What the presets of data stores share. Each stands for keys that a service could have without it. */
-import { MILLISECOND } from '../../base/units/index.js'
 import type { Replication } from '../services/replication.js'
-import { byForm, refine } from '../shape/collection.js'
 import type { Reference } from '../shape/reference.js'
-import { numberBetween, positiveDuration } from '../shape/scalar.js'
-import { type Located, located, type Shape } from '../shape/shape.js'
-import type { Tree } from '../text/tree.js'
+import type { Located } from '../shape/shape.js'
 import type { BuiltInBody } from './protocols.js'
 import type { ReplicationKeys } from './replication.js'
 
@@ -37,15 +33,3 @@ export function idleKeys(keys: { readonly [key: string]: Located<unknown> | null
     read === null || read.place.byDefault ? [] : [at(read, { key, needs })],
   )
 }
-
-/** Many tools need the values of a product's settings in quotes. */
-const isNumber = (tree: Tree): boolean =>
-  tree.kind === 'scalar' && (tree.type === 'number' || /^\+?[\d.]+(e[+-]?\d+)?$/i.test(tree.text))
-
-/** A duration, or a number of milliseconds as in the product's files. */
-export const milliseconds: Shape<Located<number>> = located(
-  byForm<number>([
-    { when: tree => !isNumber(tree), shape: positiveDuration },
-    { when: isNumber, shape: refine(numberBetween(1, 1e12), count => Math.round(count * MILLISECOND)) },
-  ]),
-)

@@ -1,6 +1,7 @@
 import { isSince, mongodbReleases } from '../../../algorithms/protocols/index.js'
 import { moreThanHalf } from '../../../algorithms/quorum/index.js'
 import { entry, guess, listOf } from '../entry.js'
+import { count } from '../values.js'
 import {
   hasImage,
   type Product,
@@ -55,7 +56,7 @@ export const mongodb: Product = {
       ...settings.take('electionTimeoutMillis', 'election timeout millis', milliseconds),
       ...settings.take('heartbeatIntervalMillis', 'heartbeat interval millis', milliseconds),
       ...settings.take('heartbeatTimeoutSecs', 'heartbeat timeout secs', wholeSeconds),
-      ...settings.take('catchUpTimeoutMillis', 'catch up timeout millis', milliseconds),
+      ...settings.take('catchUpTimeoutMillis', 'catch up timeout millis', { ...milliseconds, parse: count.parse }),
     ]
     return [{ servers, joined: arbiters, note, rule: [protocolOf('mongodb', keys)] }]
   },

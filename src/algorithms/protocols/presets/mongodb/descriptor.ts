@@ -1,5 +1,6 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
 import { type Law, uniform } from '../../../../base/laws/index.js'
+import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { firstVoters } from '../../raft/config.js'
@@ -29,15 +30,18 @@ const settings = {
     slips: ['arbiter', 'witnesses'],
   },
   electionTimeoutMillis: {
-    ...positive('10s', 'silence of the primary after which a secondary starts an election, with a unit'),
+    ...positive('10s', 'silence of the primary after which a secondary starts an election'),
+    unit: MILLISECOND,
     slips: ['election-timeout'],
   },
-  heartbeatIntervalMillis: { ...positive('2s', 'time between heartbeats, with a unit'), slips: ['heartbeat'] },
-  heartbeatTimeoutSecs: positive('10s', 'time after which a heartbeat fails, with a unit'),
+  heartbeatIntervalMillis: { ...positive('2s', 'time between heartbeats'), unit: MILLISECOND, slips: ['heartbeat'] },
+  heartbeatTimeoutSecs: { ...positive('10s', 'time after which a heartbeat fails'), unit: SECOND },
   catchUpTimeoutMillis: {
     is: 'duration',
     default: null,
-    about: 'longest catch-up of a new primary; no limit by default',
+    unit: MILLISECOND,
+    mayBeUnlimited: true,
+    about: 'longest catch-up of a new primary; no limit by default, or with `-1`',
   },
   // The default has the range of `write` less `agreed` in mongodb.default.kill and stop, without the waits of 500 ms.
   promotion: { is: 'law', default: '20ms..55ms', about: 'time that a new primary works before it takes writes' },
