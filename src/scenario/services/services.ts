@@ -90,7 +90,7 @@ export interface NestedStandby {
   readonly resync: Law
   readonly failback: boolean
   /** Whether a member that has missed writes is promoted if no other is up. */
-  readonly stale: 'allow' | 'refuse'
+  readonly stale: 'allow' | 'refuse' | 'any'
   /** Which member takes over; absent for the first in order. */
   readonly elect?: ElectionRule
 }

@@ -117,7 +117,8 @@ function takeOverOf(service: Service): FailoverRules['takeOver'] {
   // Kafka's unclean election takes the first replica to return, even below `min-acks`. `elect: newest` waits for that
   // many, to compare their copies.
   const takesFirst = acks === copies && minAcks > 1 && standby?.elect !== 'newest'
-  if (standby !== null) return preset === 'kafka' || takesFirst ? 'any' : 'allow'
+  if (standby !== null)
+    return preset === 'kafka' || takesFirst || (standby.stale === 'any' && minAcks > 1) ? 'any' : 'allow'
   const elect = LOG_PROTOCOLS.includes(service.redundancy.kind) ? firstQuorums(service)?.elect : undefined
   // An arbiter's vote says nothing about the data, so only the other votes count.
   if ((elect?.kind === 'majority' || elect?.kind === 'count') && (elect.of.length === copies || preset === 'mongodb'))

@@ -24,9 +24,10 @@ export interface PrimaryBackupConfig {
   readonly failback?: boolean
   /**
    * What happens when no member with an up-to-date copy is left. `allow` (default): a member that may lack the last
-   * writes is promoted. `refuse`: the members wait until all have answered, so that the best copy is known.
+   * writes is promoted. `refuse`: the members wait until all have answered, so that the best copy is known. `any`
+   * differs from `allow` only in the candidates that a host with replicated data names.
    */
-  readonly stale?: 'allow' | 'refuse'
+  readonly stale?: 'allow' | 'refuse' | 'any'
   /** Which of equally ready members takes over; absent for the first in order. Not together with `failback`. */
   readonly elect?: ElectionRule
 }

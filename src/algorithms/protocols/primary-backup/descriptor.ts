@@ -25,9 +25,10 @@ const settings = {
   failback: { is: 'flag', default: false, about: 'whether a preferred member takes over again after its return' },
   stale: {
     is: 'choice',
-    of: ['allow', 'refuse'],
+    of: ['allow', 'refuse', 'any'],
     default: 'allow',
-    about: 'whether a member that may lack the last writes is promoted if no other is available',
+    about:
+      'whether a member that may lack the last writes is promoted if no other is available; with `any`, even one that reaches too few replicas to take writes',
   },
   elect: {
     is: 'choice',

@@ -1,7 +1,7 @@
 /** The pods that operators create for their custom resources. Each function names its source in the operator. */
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 import { beside, type KubeObject } from './objects.js'
-import { keptApart, type PodRules, topologyOf } from './scheduling.js'
+import { keptApart, type PodRules, type TopologyKind, topologyOf } from './scheduling.js'
 
 /** A set of pods that an operator creates. */
 interface OperatedSet {
@@ -17,7 +17,10 @@ interface OperatedSet {
   readonly claim: YamlField | undefined
   /** The map with `affinity` and `topologySpreadConstraints`. */
   readonly pod?: YamlField
+  /** In place of the anti-affinity of `pod`. */
   readonly rules?: PodRules
+  /** What the operator adds to the anti-affinity of `pod`. */
+  readonly preferred?: TopologyKind
   /** Whether a pod starts only when those before it are ready. */
   readonly isOrdered?: boolean
   /** Fields that decide where pods run, or which of them vote. */
@@ -31,22 +34,38 @@ const suffixed = (name: string, suffixes: string): string[] => [
   ...suffixes.split(' ').map(one => `${name}-${one}`),
 ]
 
+const fieldsAt = (map: YamlField | undefined, keys: string): (YamlField | undefined)[] =>
+  keys.split(' ').map(key => at(map, key))
+
 const sizeOf = (replicas: YamlField | undefined): number => Number(replicas?.text) || 1
 
 /** api/v1/cluster_types.go */
-const cloudNativePg: SetsOf = ({ name, spec }, objects) => {
+const cloudNativePg: SetsOf = ({ name, spec, body }, objects) => {
   const affinity = at(spec, 'affinity')
   const rule = textAt(affinity, 'podAntiAffinityType') === 'required' ? 'required' : 'preferred'
-  const over = topologyOf(textAt(affinity, 'topologyKey')) ?? 'nodes'
+  const key = at(affinity, 'topologyKey')
+  const over = topologyOf(key?.text ?? '') ?? 'nodes'
   const apart = textAt(affinity, 'enablePodAntiAffinity') === 'false' ? {} : { [rule]: over }
   const poolers = objects.filter(one => one.kind === 'Pooler' && textAt(one.spec, 'cluster', 'name') === name)
   const replicas = at(spec, 'instances')
+  const annotations = at(body, 'metadata', 'annotations')
+  // Other annotations may hold an earlier version of the whole resource.
+  const isOfOperator = (annotation: YamlField): boolean => annotation.key.includes('cnpg.io/')
   return [
     {
-      ...{ name, replicas, image: 'cloudnative-pg', settings: [spec], claim: at(spec, 'storage') },
+      ...{ name, replicas, image: 'cloudnative-pg', claim: at(spec, 'storage') },
+      settings: [spec, annotations && { ...annotations, inner: annotations.inner.filter(isOfOperator) }],
       hosts: [...suffixed(name, 'rw ro r'), ...poolers.map(pooler => pooler.name)],
       pod: spec && { ...spec, inner: spec.inner.filter(({ key }) => key !== 'affinity') },
       rules: keptApart(apart, sizeOf(replicas), affinity),
+      unmodelled: [
+        ...fieldsAt(affinity, 'additionalPodAntiAffinity additionalPodAffinity nodeAffinity nodeSelector'),
+        key?.text && topologyOf(key.text) === undefined ? key : undefined,
+        ...fieldsAt(
+          at(spec, 'postgresql', 'synchronous'),
+          'standbyNamesPre standbyNamesPost maxStandbyNamesFromCluster',
+        ),
+      ],
     },
   ]
 }
@@ -57,6 +76,8 @@ const zalando: SetsOf = ({ name, spec }) => [
     ...{ name, replicas: at(spec, 'numberOfInstances'), image: 'spilo', variables: { scope: name } },
     settings: [at(spec, 'patroni'), at(spec, 'postgresql', 'parameters')],
     ...{ hosts: suffixed(name, 'repl pooler pooler-repl'), claim: at(spec, 'volume'), isOrdered: true },
+    pod: spec,
+    unmodelled: [at(spec, 'nodeAffinity')],
   },
 ]
 
@@ -73,7 +94,7 @@ const crunchy: SetsOf = ({ name, spec }) => {
     settings: [patroni, at(spec, 'config', 'parameters')],
     hosts: i === 0 ? suffixed(name, 'primary ha replicas pgbouncer') : [],
     ...{ claim: at(pod, 'dataVolumeClaimSpec'), pod },
-    ...(isSpread && !at(pod, 'affinity') && { rules: keptApart({ preferred: 'zones' }, 0, undefined) }),
+    ...(isSpread && { preferred: 'zones' as const }),
   }))
 }
 
@@ -96,6 +117,8 @@ const strimzi: SetsOf = (resource, objects) => {
         .join() || 'broker'
     return {
       ...setOf(pool.name, pool.spec),
+      // Any template of a pool replaces the whole one of the cluster (KafkaPool.java).
+      pod: at(at(pool.spec, 'template') ?? at(spec, 'kafka', 'template'), 'pod'),
       image: `kafka:${textAt(spec, 'kafka', 'version')}`,
       variables: { 'process.roles': roles, 'cluster.id': name, ...(zooKeeper && { 'zookeeper.connect': '' }) },
       settings: [at(spec, 'kafka', 'config')],
@@ -160,7 +183,10 @@ const cassandra: SetsOf = ({ name, spec }) => {
       hosts: suffixed(`${cluster}-${textAt(spec, 'datacenterName') || name}`, 'service all-pods-service'),
       claim: at(spec, 'storageConfig', 'cassandraDataVolumeClaimSpec') ?? spec,
       rules: keptApart(mayShare?.text === 'true' ? {} : { required: 'nodes' }, sizeOf(replicas), mayShare),
-      unmodelled: [at(spec, 'racks')],
+      unmodelled: [
+        ...fieldsAt(spec, 'racks nodeAffinityLabels nodeSelector'),
+        ...fieldsAt(at(spec, 'podTemplateSpec', 'spec'), 'affinity topologySpreadConstraints'),
+      ],
     },
   ]
 }

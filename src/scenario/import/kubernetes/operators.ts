@@ -3,7 +3,7 @@ import { atMost, entry } from '../entry.js'
 import { figures } from '../figures.js'
 import type { ImportedContainer, System } from '../system.js'
 import { count, taken, type WrittenSetting } from '../values.js'
-import { textAt, type YamlField } from '../yaml-fields.js'
+import { at, textAt, type YamlField } from '../yaml-fields.js'
 import { MOST_REPLICAS } from './controllers.js'
 import { beside, type KubeObject } from './objects.js'
 import { resources } from './operator-kinds.js'
@@ -25,10 +25,11 @@ export function readOperated(system: System, objects: readonly KubeObject[], res
     const replicas = atMost(MOST_REPLICAS, taken('replicas', set.replicas, count, 1))
     const size = Number(replicas.value)
     if (size === 0) continue
-    for (const field of set.unmodelled ?? []) if (field) system.omit(field.place, `\`${field.key}\` is not modelled`)
+    for (const field of [...(set.unmodelled ?? []), at(set.pod, 'nodeSelector')])
+      if (field) system.omit(field.place, `\`${field.key}\` is not modelled`)
     // The operator chooses the labels, so its users write these rules for the set itself.
     const rules = joinedRules(
-      set.rules ?? antiAffinityOf(system, set.pod, () => true, size),
+      set.rules ?? antiAffinityOf(system, set.pod, () => true, size, set.preferred),
       spreadOf(system, set.pod, () => true),
       volumeOf(set.claim === undefined ? [] : [set.claim]),
     )

@@ -33,7 +33,14 @@ export const topologyOf = (key: string): TopologyKind | undefined =>
 /** Whether a label selector of a rule selects the pods that have the rule. */
 export type IsOwn = (selector: YamlField | undefined) => boolean
 
-export function antiAffinityOf(system: System, pod: YamlField | undefined, isOwn: IsOwn, replicas: number): PodRules {
+/** @param byOperator where an operator prefers to keep the pods apart, beside the rules of `pod` */
+export function antiAffinityOf(
+  system: System,
+  pod: YamlField | undefined,
+  isOwn: IsOwn,
+  replicas: number,
+  byOperator?: TopologyKind,
+): PodRules {
   skipOthers(system, at(pod, 'affinity'), 'podAntiAffinity', known)
   const rules = at(pod, 'affinity', 'podAntiAffinity')
   skipOthers(system, rules, `${REQUIRED} ${PREFERRED}`, known)
@@ -50,7 +57,11 @@ export function antiAffinityOf(system: System, pod: YamlField | undefined, isOwn
   }
   const required = widest(itemsAt(rules, REQUIRED))
   const preferred = widest(itemsAt(rules, PREFERRED).flatMap(one => at(one, 'podAffinityTerm') ?? []))
-  return keptApart({ required, preferred }, replicas, rules)
+  return keptApart(
+    { required, preferred: preferred === 'zones' ? preferred : (byOperator ?? preferred) },
+    replicas,
+    rules,
+  )
 }
 
 export function keptApart(

@@ -31,11 +31,7 @@ const SETTINGS: { readonly [product: string]: readonly LossSetting[] } = {
     { name: 'min-replicas-to-write', assumed: OFF },
     { name: 'min-slaves-to-write', keys: ['min-replicas-to-write'], assumed: OFF },
   ],
-  PostgreSQL: [
-    ...OF_POSTGRESQL,
-    { name: 'synchronous_standby_names', assumed: /^$/ },
-    { name: 'failover_quorum', assumed: OFF },
-  ],
+  PostgreSQL: [...OF_POSTGRESQL, { name: 'synchronous_standby_names', assumed: /^$/ }],
   Patroni: [
     ...OF_POSTGRESQL,
     { name: 'synchronous_mode', assumed: OFF },

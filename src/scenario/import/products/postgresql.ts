@@ -17,11 +17,13 @@ import {
   startsProgram,
 } from './product.js'
 import { imageOf, isProxy } from './roles.js'
-import { flag, ProductSettings, positive, wholeSeconds, word } from './settings.js'
+import { flag, ProductSettings, positive, wholeSeconds, withUnit, word } from './settings.js'
 
 const IMAGES = 'postgres|postgresql|postgis|pgvector|timescaledb|postgresql-repmgr|cloudnative-pg'
 /** CloudNativePG acts when a pod is not ready, which for a lost node takes `node-monitor-grace-period`. */
 const NODE_GRACE_SECONDS = 50
+/** CloudNativePG's default, in pkg/postgres/configuration.go. */
+const WAL_SENDER_TIMEOUT = '5s'
 const PROXIES = 'haproxy|pgbouncer|confd'
 
 export const postgresql: Product = {
@@ -38,10 +40,25 @@ export const postgresql: Product = {
     if (length === 1 || length > LARGEST_GROUP || !(byOperator || byRepmgr))
       return withoutFailover(servers, 'PostgreSQL', [entry('standby', [figures.manualFailover]), replication])
     const detector = byOperator ? operatorDetectorOf(cluster) : repmgrDetectorOf(cluster)
-    const standby = entry('standby', [detector, figures.promotion, entry('elect', 'newest')])
+    const stale = byOperator ? operatorStaleOf(cluster) : []
+    const standby = entry('standby', [detector, figures.promotion, entry('elect', 'newest'), ...stale])
     const note = `PostgreSQL with ${byOperator ? 'CloudNativePG' : 'repmgr'}`
     return [{ servers, note, rule: [standby, replication], handsOver: byOperator }]
   },
+}
+
+/**
+ * CloudNativePG promotes the most advanced instance that answers, even the only one. With `failoverQuorum` it waits until
+ * one of those that answer must have every write (docs/src/failover.md).
+ */
+function operatorStaleOf({ settings }: ProductCluster): OutputEntry[] {
+  if (settings.find('synchronous number', positive) === undefined || waitsForNone(settings)) return []
+  // The annotation of earlier releases overrides the field.
+  const quorum =
+    settings.find('alpha cnpg io/failover quorum', flag) ?? settings.find('synchronous failover quorum', flag)
+  return quorum?.value
+    ? [entry('stale', 'refuse', quorum.place)]
+    : [entry('stale', 'any', quorum?.place, 'failoverQuorum is off')]
 }
 
 function replicationOf({ servers, settings }: ProductCluster): OutputEntry {
@@ -53,9 +70,24 @@ function replicationOf({ servers, settings }: ProductCluster): OutputEntry {
   const acks = entry('acks', Math.min(replicasOf(servers).length, awaited.value + 1), awaited.place)
   const durability = settings.find('data durability', word)
   const heals = stated === undefined ? target : durability?.value === 'preferred' ? durability : undefined
-  if (heals === undefined) return entry('replication', [acks])
-  const wait = printTime(NODE_GRACE_SECONDS * SECOND)
-  return entry('replication', [acks, guess('fall-back', wait, 'until the operator sees a lost standby', heals.place)])
+  const method = settings.find('synchronous method', word)
+  const awaits = method?.value === 'first' ? [entry('awaits', 'first', method.place)] : []
+  if (heals !== undefined) {
+    const wait = printTime(NODE_GRACE_SECONDS * SECOND)
+    const fallBack = guess('fall-back', wait, 'until the operator sees a lost standby', heals.place)
+    return entry('replication', [acks, ...awaits, fallBack])
+  }
+  if (awaits.length === 0) return entry('replication', [acks])
+  // The next standby takes the place of a silent one when the primary has closed its connection.
+  const [written] = settings.take('fall-back', 'wal sender timeout', senderTimeout)
+  const timeout = written ?? entry('fall-back', WAL_SENDER_TIMEOUT, undefined, 'wal_sender_timeout')
+  return entry('replication', [acks, ...awaits, timeout, entry('min-acks', acks.value)])
+}
+
+/** PostgreSQL reads a bare number as milliseconds. */
+const senderTimeout: ValueForm<string> = {
+  ...withUnit,
+  parse: text => withUnit.parse(/^\d+$/.test(text) ? `${text}ms` : text.replace(/min$/, 'm')),
 }
 
 /** With these values a commit waits for no standby, whatever else is set. */

@@ -90,7 +90,7 @@ function replaceLost(group: Group): ChargeSets | null {
   return null
 }
 
-const mayServe = ({ standby, own }: Group, m: number): boolean => standby.stale === 'allow' || !own.stale[m]
+const mayServe = ({ standby, own }: Group, m: number): boolean => standby.stale !== 'refuse' || !own.stale[m]
 
 /** The members that are up and have all writes, or else those that are up and may serve without them. */
 function candidatesOf(group: Group): number[] {

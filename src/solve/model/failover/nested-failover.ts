@@ -255,7 +255,7 @@ function longRunShares(rates: readonly (readonly number[])[]): number[] {
 
 /** With `stale: refuse`, a member that fails while no other is ready keeps the service down for its whole outage. */
 function waitsForActive(members: readonly Member[], { stale }: NestedStandby): number {
-  if (stale === 'allow') return 0
+  if (stale !== 'refuse') return 0
   const leastReady = (m: number): number =>
     Math.max(...members.map(({ unready }, other) => (other === m ? 0 : unready)))
   return TRUST * Math.max(...members.map(({ replaced }, m) => replaced * leastReady(m)))

@@ -139,7 +139,7 @@ function staleKinds(
   { stale, resync }: Standby,
   ofMembers: readonly (readonly OutageKind[])[],
 ): OutageKind[] {
-  if (stale === 'allow') return []
+  if (stale !== 'refuse') return []
   const unready = ofMembers.map(kinds => sum(kinds.map(kind => kind.unavailability + kind.rate * mean(resync))))
   return ofMembers.slice(0, 2).flatMap((kinds, m) =>
     kinds.map(kind => {
