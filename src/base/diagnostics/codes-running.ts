@@ -13,6 +13,8 @@ const sampled = (how: string) =>
   `horizon: 30d\ntrials: 20\nnodes: { web: { count: 2, mtbf: 10d, mttr: 1h } }\n${shop}\nworkload: { users: { to: shop, arrivals: { poisson: 50/s } } }\ntraffic: ${how}`
 const rare = (promise: string) =>
   `horizon: 1y\ntrials: 20\nfidelity: full\nzones: { a: { mtbf: 1000y, mttr: 100d } }\nnodes: { web: { in: a, mtbf: 60d, mttr: 5m } }\n${shop}\nexpect: [availability(shop) >= ${promise}]`
+const probed = (rate: string): string =>
+  `horizon: 1m\ntrials: 2\nnodes: { worker: {} }\nkubernetes:\n  deployments:\n    web: { on: worker, replicas: 1, liveness-probe: {} }\nservices: { shop: { on: web, concurrency: 1, queue: 100 } }\nworkload:\n  users: { to: shop, arrivals: ${rate}, service: 100ms, timeout: 30s }`
 
 /** R40x and R41x: notes about the figures of a study, and limits that stop it. Their examples must be run. */
 export const runningPages: readonly CodePage[] = [
@@ -116,6 +118,13 @@ export const runningPages: readonly CodePage[] = [
     'Trials that start new begin with a whole period of `every`, or a whole life of a part. So a fault `every: 30d` first strikes after 30 days: never in a horizon of 30 days, and once in one of 59 days. Parts that wear out fail less in their first years, and the end of a trial cuts long repairs short. More trials do not change that. A target passes only if it also holds with what the long run adds. `start: steady` begins each trial at a random point of every period. A fault with `at` needs a horizon beyond its end.',
     patched,
     `start: steady\n${patched}`,
+  ),
+  warningPage(
+    'R416',
+    'real probes would wait in the queue',
+    'A running pod answers its readiness and liveness probes at once here, however long its requests wait. In many servers a probe waits in the same queue. In this run, waits exceeded the `timeout` of a probe for long enough to reach its `failure-threshold`. Kubernetes would then restart the pod or take it out of service, and the other pods would get its load. The figures do not contain that. Add capacity, shorten the `queue`, or raise the `timeout`. If your server answers probes on a thread of their own, the figures hold.',
+    probed('15/s'),
+    probed('3/s'),
   ),
   warningPage(
     'R419',

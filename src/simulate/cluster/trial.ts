@@ -144,6 +144,7 @@ export function summarise(world: World): TrialSummary {
       const { shards, maintenance } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
       const { ejections } = state.pools[s].balancing
+      const { probeWaits } = state.pools[s]
       const scaling = state.kube?.sets[plan.scenario.services[s].pods?.set ?? -1]?.scaling
       // After a leading spread, V8 would give each summary a hidden class of its own.
       return Object.assign(summariseLedger(ledger), {
@@ -160,6 +161,7 @@ export function summarise(world: World): TrialSummary {
         ...durabilityOf(world, s),
         ...(attempts !== null && { attempts }),
         ...(attempts !== null && ejections !== undefined && { ejections }),
+        ...(probeWaits !== undefined && { probeWaits }),
         ...(scaling !== undefined && { scaling }),
         ...(health !== undefined && { health: health.tally }),
         ...(maintenance !== undefined && { unplanned: summariseUnplanned(maintenance.unplanned, maintenance.planned) }),

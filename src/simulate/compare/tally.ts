@@ -1,7 +1,7 @@
 import { emptyHistogram, type Histogram, mergeHistogram } from '../../base/statistics/index.js'
-import { type ComparedVariant, withMetric } from '../../results/index.js'
+import { type ComparedVariant, type Note, withMetric } from '../../results/index.js'
 import type { Plan } from '../cluster/index.js'
-import { addWindows, byPeriod, unseenFailures, worstOutageIn } from '../study/index.js'
+import { addWindows, byPeriod, probeNotes, unseenFailures, worstOutageIn } from '../study/index.js'
 import type { SampleSummary, ServiceSummary, TrialSummary } from '../tallies/index.js'
 import type { Evidence } from './evidence.js'
 import { isRatioOfSums, type Observer, observerOf } from './observing.js'
@@ -12,6 +12,8 @@ import type { VariantRun } from './variant-run.js'
 export class Tally {
   events = 0
   trials = 0
+  /** The warnings about probes of the first trial that had any. */
+  probeNotes: readonly Note[] = []
   readonly #plan: Plan
   readonly #observers: readonly (readonly [evidence: Evidence, observe: Observer, adds: boolean])[]
   /** Index of the main service, or -1. */
@@ -57,6 +59,7 @@ export class Tally {
       if (this.#plan.sampling !== null) this.#addSamples(next)
       if (this.#retrying.size > 0) this.#addRetrying(next)
       this.#addLosses(next)
+      if (this.probeNotes.length === 0) this.probeNotes = probeNotes(this.#plan.scenario, [next])
       if (this.#main < 0) continue
       const { windows, longest } = next.services[this.#main]
       if (next.crews !== undefined) this.#addWaits(next.services[this.#main])

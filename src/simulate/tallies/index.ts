@@ -60,6 +60,7 @@ export {
   timeInOutages,
 } from './summarise.js'
 export type {
+  ByProbe,
   ComponentSummary,
   DataTally,
   DetectionSummary,

@@ -83,6 +83,12 @@ export interface ScalingTally {
   readonly most: number
 }
 
+/** A time for some of the kubelet's probes. */
+export interface ByProbe {
+  readiness?: number
+  liveness?: number
+}
+
 export interface ServiceSummary extends LedgerSummary {
   /** Parts of outages in which no repair was awaited, in order. */
   readonly failovers: readonly number[]
@@ -107,6 +113,8 @@ export interface ServiceSummary extends LedgerSummary {
   readonly ejections?: number
   /** Absent without an autoscaler. */
   readonly scaling?: ScalingTally
+  /** The longest wait in a queue, for each probe that such waits would have made fail; absent without any. */
+  readonly probeWaits?: ByProbe
   /** Reactions of health checks; absent without them. */
   readonly health?: HealthTally
   /** Absent unless something can erase a node that holds its data. */

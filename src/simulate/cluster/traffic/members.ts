@@ -78,6 +78,7 @@ const emptyJob = (): Job => ({
   demand: -1,
   handle: -1,
   began: -1,
+  queuedAt: -1,
 })
 
 /** Whether no fault can keep an attempt from a member. */

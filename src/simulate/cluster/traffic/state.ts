@@ -1,5 +1,5 @@
 import type { Plain, Session } from '../../../algorithms/protocols/index.js'
-import type { BalancerTally, ChargeSets, RequestTally, SlotTally } from '../../tallies/index.js'
+import type { BalancerTally, ByProbe, ChargeSets, RequestTally, SlotTally } from '../../tallies/index.js'
 import type { HealthState } from './check-state.js'
 import type { Order } from './log-orders.js'
 import type { MemberCache } from './member-cache.js'
@@ -31,6 +31,8 @@ export interface PoolState {
   readonly health?: HealthState
   /** Number of messages in flight from clients to a service with a log. */
   asks: number
+  /** Absent until a probe that shared a queue would have failed. */
+  probeWaits?: ByProbe
 }
 
 /** State that the host of a policy keeps. */
@@ -62,6 +64,8 @@ export interface MemberState {
    */
   drainedBy?: number
   weightlessBy?: number
+  /** When a wait first exceeded the timeout of each probe, since the member last had a free slot. */
+  probesLateSince?: ByProbe
 }
 
 export interface Job {
@@ -80,6 +84,8 @@ export interface Job {
    */
   handle: number
   began: number
+  /** When it last joined the queue, or -1. */
+  queuedAt: number
   /** Whether the key was in the cache. Absent without a cache. */
   held?: boolean
   /** Set after the calls of the job, when only the work after them remains. */

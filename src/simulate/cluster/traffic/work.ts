@@ -12,6 +12,7 @@ import { noteLostAnswer } from './charging.js'
 import { noteEnd, noteStart, reportOf } from './load-meter.js'
 import { emptyCache, lookUp } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
+import { noteWait } from './probe-waits.js'
 import { type RouteTarget, targetAt } from './routes.js'
 import type { Job, MemberState, RequestTask } from './state.js'
 
@@ -20,8 +21,13 @@ import type { Job, MemberState, RequestTask } from './state.js'
 /** Starts a job, or adds it to the queue when all slots are busy. */
 export function accept(world: World, target: RouteTarget, job: Job): void {
   const { backend } = target
-  if (backend.working.length < target.route.service.concurrency) work(world, target, job)
-  else append(backend.waiting, job)
+  if (backend.working.length < target.route.service.concurrency) {
+    if (backend.probesLateSince !== undefined) delete backend.probesLateSince
+    return work(world, target, job)
+  }
+  job.queuedAt = world.now
+  append(backend.waiting, job)
+  noteWait(world, target)
 }
 
 /** Starts a job, unless its deadline has passed. */
@@ -99,6 +105,7 @@ export function free(world: World, target: RouteTarget, place: number): void {
   for (let i = place + 1; i < working.length; i++) working[i - 1] = working[i]
   working.pop()
   noteEnd(world, backend, job)
+  if (waiting.length > 0) noteWait(world, target)
   // The next job may belong to another workload. `work` uses only the service and the member of its target.
   while (waiting.length > 0 && working.length < target.route.service.concurrency) work(world, target, waiting.shift()!)
 }

@@ -173,6 +173,7 @@ const service = withLedger<ServiceOrBatch>({
   failovers: empty,
   failoverSteps: null,
   ejections: plus,
+  probeWaits: fields({ readiness: most, liveness: most }),
   scaling: fields({ up: plus, down: plus, fewest: (sum, more) => Math.min(sum ?? more, more), most }),
   failoverData: fields({ staleWrites: plus, fencedWrites: plus, stalePromotions: plus, lost: plus }),
   replication: fields({

@@ -19,6 +19,7 @@ import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { unrepairedNotes } from './paging-result.js'
+import { probeNotes } from './probe-notes.js'
 import { unseenNotes } from './unseen-notes.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
@@ -37,6 +38,7 @@ export function notesOf(study: StudyTrials, level: number, { leftOut, precision,
     ...unrepairedNotes(study),
     ...heavyTails(study),
     ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),
+    ...probeNotes(scenario, study.trials),
     ...withoutOutage(study),
     ...forcingNotes(study),
     ...firstEventNotes(study),
