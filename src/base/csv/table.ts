@@ -3,6 +3,7 @@ import type { Cell } from './column.js'
 import { readDuration } from './durations.js'
 import { readMoment } from './moments.js'
 import { type Rows, readRows } from './rows.js'
+import { withTabs } from './spaces.js'
 
 /** Why a file cannot be read, and what to do. */
 export interface CsvRefusal {
@@ -77,7 +78,8 @@ export function readTable(text: string, file: string, asked: readonly string[]):
 
 /**
  * Reads a CSV file whose columns are not known. The header is the first row without values that is about as wide as the
- * table, preferably one that `isHeader` accepts. If values come first, the columns are named by their numbers.
+ * table, preferably one that `isHeader` accepts. If values come first, the columns are named by their numbers. Spaces
+ * separate the columns if nothing else does.
  */
 export function readAnyTable(
   text: string,
@@ -107,8 +109,16 @@ export function readAnyTable(
     const width = header < 0 ? Math.min(usual, 1.5) : Math.min(widths[header], rows.cells[header + 1]?.length ?? usual)
     return { mark, header, width: width + (mark === ',' || usual < 2 ? 0 : 0.25), count: widths.length }
   })
-  const [{ mark, header, count }] = layouts.sort((a, b) => b.width - a.width)
+  const [{ mark, header, count, width }] = layouts.sort((a, b) => b.width - a.width)
   if (count === 0) return refuse(say`${file} has no values`)
+  const spaced = separator === null && width < 1.5 && !body.includes('\t') ? withTabs(body, isValue) : null
+  if (typeof spaced === 'string') return readAnyTable(spaced, file, isHeader, most)
+  if (spaced !== null) {
+    return refuse(
+      say`the columns of ${file} are separated by spaces, but row ${words(`${line + spaced.line}`)} has another number of cells`,
+      say`write ${'-'} in an empty cell, and put a value with spaces in quotes`,
+    )
+  }
   const rows = readRows(body, mark, line, most + 1)
   const numbers = () =>
     Array.from({ length: Math.max(...rows.cells.slice(0, sample).map(row => row.length)) }, (_, i) => `${i + 1}`)

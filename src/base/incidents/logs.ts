@@ -1,6 +1,7 @@
 import { readMoment } from '../csv/index.js'
 import { say, words } from '../diagnostics/index.js'
 import { SECOND } from '../units/index.js'
+import { rankOf } from './column-names.js'
 import type { IncidentOptions } from './incident-list.js'
 import { addNote, counted, MOST_ROWS, refuse, type Source, tableOf } from './reading.js'
 
@@ -69,6 +70,14 @@ function entryOf(line: string, down: readonly string[]): string[] | null {
   return null
 }
 
+/** Whether a line is a header such as `start end status`. */
+function namesLength(line: string): boolean {
+  const names = line.split(/\s+/).filter(name => !STATE_WORD.test(name))
+  const has = (role: 'start' | 'time' | 'end' | 'duration'): boolean =>
+    names.some(name => rankOf(role, name) < Infinity)
+  return !/\d/.test(line) && (has('start') || has('time')) && (has('end') || has('duration'))
+}
+
 /** A text without separators, most of whose lines have a time and then a word such as up or down; null for another. */
 export function plainLogSource(text: string, file: string, { down = [] }: IncidentOptions): Source | null {
   const first = text
@@ -76,7 +85,10 @@ export function plainLogSource(text: string, file: string, { down = [] }: Incide
     .split(/[\r\n]+/)
     .filter(line => line.trim() !== '' && !line.startsWith('#'))
     .slice(0, 20)
-  if (first.filter(line => entryOf(line, down) !== null).length <= first.length / 2) return null
+  // With a second time, or below the name of an end or a duration, the lines are a table of incidents and their status.
+  const entries = first.map(line => entryOf(line, down))
+  const logged = entries.filter(entry => entry !== null && !/^\d+[-/:]\d/.test(entry[1]))
+  if (logged.length <= first.length / 2 || first.slice(0, entries.findIndex(Boolean)).some(namesLength)) return null
   const rows: string[][] = []
   const lines: number[] = []
   let others = 0
