@@ -1,6 +1,6 @@
 import { type CodePage, errorPage } from './page.js'
 
-/** S136 to S144: lists of incidents that `nines calc` rejects. */
+/** S136 to S145: lists of incidents that `nines calc` rejects. */
 export const incidentPages: readonly CodePage[] = [
   errorPage(
     'S136',
@@ -45,6 +45,11 @@ export const incidentPages: readonly CodePage[] = [
   errorPage(
     'S144',
     'a column that would change the answer',
-    'The cells of a column allow two readings. It may tell the series of a log apart, say which rows are outages, count parts, or name a part that was repaired. The message has the option for each reading. `--ignore` leaves a column out.',
+    'The cells of a column allow two readings. It may tell the series of a log apart, say which rows are outages, count parts, or name a part that was repaired. The message has the option for each reading, and what it gives. `--ignore` leaves a column out.',
+  ),
+  errorPage(
+    'S145',
+    'an implausible result from a list of incidents',
+    'The file can be read, but the result suggests a wrong reading. Either rows with lengths and gaps between them all count as up, or the median repair takes over a year. For `calc fit` the limit is 90 days, unless the column is named like downtime or repairs. `--as life` reads lifetimes, and `--as repair` confirms long repairs. For `calc history`, `--end-column` or `--duration-column` confirms them.',
   ),
 ]

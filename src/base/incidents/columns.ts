@@ -72,7 +72,7 @@ function rolesOf(table: CsvTable, all: readonly Profile[], options: IncidentOpti
     null,
   )
   free = free.filter(column => !start?.includes(column))
-  const guessesEnd = givenEnd.length + givenDuration.length + givenState.length === 0
+  const guessesEnd = givenEnd.length + givenDuration.length === 0
   const candidates = guessesEnd && start !== null ? endsIn(free, start, table.sure).map(column => [column]) : [givenEnd]
   const ends: TimeColumns[] = []
   for (const candidate of candidates) {
@@ -100,7 +100,10 @@ function rolesOf(table: CsvTable, all: readonly Profile[], options: IncidentOpti
     holdsStates(table, column, !isLog ? 'lengths' : duration === null ? 'log' : 'either', options)
   const byCells = (): Profile | undefined =>
     free.find(column => column.kind === 'text' && saysUpAndDown(table, column, options))
-  const state = givenState[0] ?? (start === null ? null : (stateLike.find(holds) ?? byCells())) ?? null
+  // A log without failures has no state that `--down` names.
+  const allUp = (): Profile | undefined =>
+    isLog ? undefined : stateLike.find(column => holdsStates(table, column, 'lengths', {}))
+  const state = givenState[0] ?? (start === null ? null : (stateLike.find(holds) ?? byCells() ?? allUp())) ?? null
   return { all, start, ends, duration, state }
 }
 

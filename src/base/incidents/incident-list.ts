@@ -7,6 +7,10 @@ export interface TimeSpan {
   readonly to: number
 }
 
+export interface RowSpan extends TimeSpan {
+  readonly row: number
+}
+
 export interface Incident {
   /** Null if the file has only durations. */
   readonly start: number | null
@@ -30,7 +34,7 @@ export interface Series {
 
 /** What a column was read as. */
 export interface ColumnUse {
-  readonly role: 'start' | 'end' | 'duration' | 'time' | 'state' | 'series'
+  readonly role: 'start' | 'end' | 'duration' | 'time' | 'state' | 'series' | 'censored'
   /** Two names are a date and a time of day. */
   readonly columns: readonly string[]
   /** The unit or format in words; empty if the cells leave no doubt. */

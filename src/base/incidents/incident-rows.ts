@@ -12,7 +12,7 @@ import { noTime, readLengths, readTimes, timeText } from './times.js'
 const OPEN =
   /^(?:open|new|active|ongoing|triggered|acknowledged|acked|firing|problem|investigating|identified|monitoring|in.progress|on.hold|unresolved|offen)$/i
 const CLOSED =
-  /^(?:closed|resolved|done|completed?|fixed|postmortem|cancell?ed|declined|merged|rejected|geschlossen|behoben|erledigt)$/i
+  /^(?:closed|resolved|done|completed?|fixed|postmortem|cancell?ed|declined|merged|rejected|operational|available|geschlossen|behoben|erledigt)$/i
 
 /** Names of times at which a ticket was written. */
 const TICKET = /\b(?:created|opened|reported|declared|submitted)\b/
@@ -45,7 +45,8 @@ function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): L
       refuse(
         'S137',
         say`${end.name} of ${reading.table.file} has dates without a time of day, so the lengths of incidents are unknown`,
-        say`name a column with ${'--duration-column'}, or count whole days with ${`--end-column '${end.name}'`}`,
+        say`name a column with ${'--duration-column'}`,
+        { flags: { endColumn: end.name }, when: say`if whole days count` },
       )
     }
   }

@@ -1,13 +1,15 @@
 /** Rows of a list that are not incidents of their own: copies, steps of one incident, or states. */
 import { listing, say, words } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
-import { DAY, MINUTE, SECOND } from '../units/index.js'
+import { SECOND } from '../units/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { rankOf } from './column-names.js'
 import { ranked } from './columns.js'
 import { valuesIn } from './filters.js'
-import type { Incident } from './incident-list.js'
+import type { Incident, RowSpan } from './incident-list.js'
+import { leaveNoGap } from './log-or-list.js'
 import { addNote, cellAt, counted, optionFor, type Reading, refuse } from './reading.js'
+import { downRemedies, MOST_LISTED_STATES } from './states.js'
 
 /** `free` are the columns that give no times. */
 export function distinctIncidents(
@@ -18,7 +20,10 @@ export function distinctIncidents(
   const incidents = withoutRepeats(reading, rows, free)
   if (incidents.some(({ start }) => start === null)) return incidents
   // Rows that cover all time are states, even if they have the same host.
-  const isUnbroken = leaveNoGap(incidents)
+  const spans = incidents
+    .toSorted(byStart)
+    .map(incident => ({ from: startOf(incident), to: endOf(incident), row: incident.row }))
+  const isUnbroken = leaveNoGap(spans)
   for (const column of [
     ...ranked(free, 'id'),
     ...(isUnbroken ? [] : free.filter(({ kind }) => /text|number/.test(kind))),
@@ -26,7 +31,7 @@ export function distinctIncidents(
     const joined = joinSteps(reading, incidents, column)
     if (joined !== null) return joined
   }
-  if (isUnbroken) askForStates(reading, free)
+  if (isUnbroken) askForStates(reading, spans, free)
   return incidents
 }
 
@@ -54,9 +59,6 @@ function withoutRepeats(
     addNote(reading, say`Left out: ${counted(repeats, 'row')} with the ${id.name} and the times of another row.`)
   return kept
 }
-
-/** Times are often rounded to minutes. */
-const TOUCHING = MINUTE
 
 const startOf = ({ start }: Incident): number => start as number
 const endOf = (incident: Incident): number => startOf(incident) + (incident.duration ?? 0)
@@ -93,42 +95,24 @@ function joinSteps(reading: Reading, incidents: readonly Incident[], { name, ind
   return joined.sort((a, b) => a.row - b.row)
 }
 
-/** Whether most rows begin where another ends, and together they cover days. Outages are not like that. */
-function leaveNoGap(incidents: readonly Incident[]): boolean {
-  if (incidents.length < 3) return false
-  const sorted = incidents.toSorted(byStart)
-  const ends = new Set(sorted.map(incident => Math.round(endOf(incident) / TOUCHING)))
-  let [covered, until, touching] = [0, startOf(sorted[0]), 0]
-  for (const incident of sorted) {
-    const start = Math.round(startOf(incident) / TOUCHING)
-    if (ends.has(start) || ends.has(start - 1) || ends.has(start + 1)) touching++
-    covered += Math.max(0, endOf(incident) - Math.max(until, startOf(incident)))
-    until = Math.max(until, endOf(incident))
-  }
-  const span = until - startOf(sorted[0])
-  return span >= DAY / 2 && covered >= 0.95 * span && touching >= 0.8 * (sorted.length - 1)
-}
-
-const MOST_STATES = 8
-
-function askForStates(reading: Reading, free: readonly Profile[]): void {
+function askForStates(reading: Reading, spans: readonly RowSpan[], free: readonly Profile[]): void {
   const { table } = reading
   const candidates = free.filter(({ index }) => {
     const { length } = tallyOf(table, index)
-    return length > 1 && length <= Math.min(MOST_STATES, table.rows.length - 1)
+    return length > 1 && length <= Math.min(MOST_LISTED_STATES, table.rows.length - 1)
   })
   const sign = say`the rows of ${table.file} follow each other without a gap`
   if (candidates.length === 0) {
     addNote(reading, words('The rows follow each other without a gap. If some are times of service, leave them out.'))
     return
   }
-  const [{ name, index }] = [...ranked(candidates, 'state'), ...candidates]
+  const [state] = [...ranked(candidates, 'state'), ...candidates]
   const names = candidates.map(column => column.name)
   refuse(
     'S144',
     say`${sign}; does ${listing(names, 'or')} say which are outages?`,
-    say`${name} has ${valuesIn(table, index)}`,
-    say`if so, add ${optionFor('--state-column', name)}, and name the values that mean down with ${'--down'}`,
-    say`if every row is an outage, add ${optionFor('--ignore', names.join(','))}`,
+    say`${state.name} has ${valuesIn(table, state.index)}`,
+    ...downRemedies(reading, state, spans),
+    { flags: { ignore: names.join(',') }, when: say`if every row is an outage` },
   )
 }

@@ -12,6 +12,8 @@ export type {
 } from './incident-list.js'
 export type { LifeData, LifeDataOptions, SampleKind } from './life-data.js'
 export { MOST_INCIDENT_BYTES, readIncidents } from './read-incidents.js'
+export { optionFor } from './reading.js'
+export type { Refusal, Remedy } from './remedy.js'
 export { timeSamplesOf } from './time-samples.js'
 export { fixedZone, printMoment, type TimeZone, UTC, utcOf } from './time-zone.js'
 export { unusedNotes } from './unused-columns.js'

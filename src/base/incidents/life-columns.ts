@@ -1,9 +1,9 @@
 /** Columns beside lifetimes that would change the fit: counts of parts, and names of parts that were repaired. */
-import { say, words } from '../diagnostics/index.js'
+import { say } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
 import type { Profile } from './cells.js'
 import { NUMBERING, ONE_PART, unitInName, wordsOf } from './column-names.js'
-import { cellAt, optionFor, type Reading, refuse } from './reading.js'
+import { cellAt, type Reading, refuse } from './reading.js'
 
 /** A row with a time that can be read. */
 export interface TimedRow {
@@ -20,21 +20,22 @@ export function askForCounts({ table }: Reading, rows: readonly TimedRow[], free
   const isGrouped = [true, false].every(kind => isAscending(rows.filter(({ isCensored }) => isCensored === kind)))
   for (const { name, index } of free) {
     const [text, cells] = [wordsOf(name), rows.map(({ row }) => cellAt(table, row, index))]
-    const counts = cells.map(Number)
+    const counts = cells.map(cell => Number(cell.replace(',', '.')))
     const numbersRows =
       counts.every((count, i) => count === counts[0] + i) || NUMBERING.test(text) || ONE_PART.test(text)
     const mayCount =
-      cells.every(cell => /^\d{1,6}$/.test(cell)) && counts.some(count => count > 1) && new Set(counts).size > 1
+      cells.every(cell => /^\d{1,6}(?:[.,]0+)?$/.test(cell)) &&
+      counts.some(count => count > 1) &&
+      new Set(counts).size > 1
     // `failures` and `drives` are counted, and `rack` is not.
     const isPlural = /[^su]s$/.test(text)
     if (!mayCount || numbersRows || unitInName(name) !== null || !(isPlural || (isGrouped && rows.length >= 3)))
       continue
-    const [sum, lines] = [counts.reduce((a, b) => a + b), rows.length].map(count => words(`${count}`))
     refuse(
       'S144',
       say`does ${name} of ${table.file} count the parts that have the time of its row?`,
-      say`if so, add ${optionFor('--count-column', name)}: that gives ${sum} times`,
-      say`if not, add ${optionFor('--ignore', name)}: that gives ${lines}`,
+      { flags: { countColumn: name }, when: say`if so` },
+      { flags: { ignore: name }, when: say`if not` },
     )
   }
 }
@@ -70,8 +71,8 @@ export function repairedParts(
       refuse(
         'S144',
         say`are rows of ${table.file} with the same ${column.name} the ages at which one part failed and was repaired?`,
-        say`if so, add ${optionFor('--by', column.name)}, which fits the times between them`,
-        say`if each row is a time of its own, add ${optionFor('--ignore', column.name)}`,
+        { flags: { by: column.name }, when: say`if so` },
+        { flags: { ignore: column.name }, when: say`if each row is a time of its own` },
       )
   }
   return undefined

@@ -1,13 +1,15 @@
 /** Tables with a lifetime or a repair time in each row, as reliability engineers and statistics programs keep them. */
 import { listing, say, words } from '../diagnostics/index.js'
 import type { Observations } from '../statistics/fit/index.js'
-import { isNothing, type Profile, profilesOf, tallyOf } from './cells.js'
+import { isNothing, type Profile, profilesOf } from './cells.js'
+import { type CensoringOptions, flagOf, marksFailures } from './censoring.js'
 import { NUMBERING, rankOf, unitInName, wordsOf } from './column-names.js'
-import { checkValues, valuesIn } from './filters.js'
-import type { IncidentOptions, RowFilter } from './incident-list.js'
+import { decimalOf } from './counts.js'
+import type { IncidentOptions } from './incident-list.js'
 import { askForCounts, repairedParts, sinceLastFailure } from './life-columns.js'
+import { checkRepairTimes, namesOnlyRepairs } from './long-repairs.js'
 import { addNote, cellAt, columnNamed, columnsIn, counted, InvalidRows, type Reading, refuse } from './reading.js'
-import { readLengths } from './times.js'
+import { readLengths, readNumbers } from './times.js'
 import { unusedColumns } from './unused-columns.js'
 
 export type SampleKind = 'up-time' | 'repair-time' | 'between-starts'
@@ -16,13 +18,9 @@ export interface TimeSample extends Observations {
   readonly kind: SampleKind
 }
 
-export interface LifeDataOptions extends IncidentOptions {
-  /** The column with the times. */
-  readonly column?: string
+export interface LifeDataOptions extends IncidentOptions, CensoringOptions {
   /** The column with the number of parts that have the time of a row. */
   readonly countColumn?: string
-  /** The rows whose time had not ended. */
-  readonly censored?: Omit<RowFilter, 'keep'>
   /** What the times, or the durations of incidents, are. */
   readonly kind?: 'up-time' | 'repair-time'
 }
@@ -41,6 +39,7 @@ const UP_TIME = /\b(?:m?t[tb]f|life\w*|age|between|since|up ?time|intervals?|to 
 const BETWEEN = /\b(?:m?tbf|between|since|intervals?|gaps?)\b/
 const COUNT = /^(?:count|quantity|qty|n|freq|frequency|number in state|number of \w+)$/
 const MOST_TIMES = 5_000_000
+const MOST_TRIED_COLUMNS = 4
 
 const isLength = ({ kind }: Profile): boolean => ['number', 'duration', 'clock'].includes(kind)
 
@@ -52,19 +51,24 @@ const namesRepair = (column: Profile): boolean =>
 export function readLifeData(written: Reading, options: LifeDataOptions): LifeData {
   if (written.table.rows.length === 0) refuse('S148', say`${written.table.file} has no rows below its header`)
   const marked = withoutMarks(written)
-  const { reading } = marked
-  const all = profilesOf(reading.table)
+  const { table } = marked.reading
+  const all = profilesOf(table)
   const count =
     options.countColumn === undefined
       ? all.find(({ name, kind }) => kind === 'number' && COUNT.test(wordsOf(name)) && name !== options.column)
-      : all[columnNamed(reading.table, options.countColumn)]
-  const flag = flagOf(reading, all, options)
+      : all[columnNamed(table, options.countColumn)]
+  const flag = flagOf(marked.reading, all, options)
   const free = all.filter(column => column !== count && column !== flag?.column)
   const columns =
-    options.column === undefined ? timesIn(reading, free) : [all[columnNamed(reading.table, options.column)]]
+    options.column === undefined ? timesIn(marked.reading, free) : [all[columnNamed(table, options.column)]]
+  const decimal = count === undefined ? options.decimal : decimalOf(marked.reading, count, columns)
+  const reading = { ...marked.reading, options: { ...options, decimal } }
+  // Survival analysis calls lifetimes `duration`.
+  const areLives = columns.length === 1 && flag !== null && marksFailures(flag.column)
+  const isRepair = (column: Profile): boolean => namesRepair(column) && (!areLives || namesOnlyRepairs(column.name))
   const uses: LifeData['uses'][number][] = []
   const samples = columns.map((column, i): TimeSample => {
-    const kind = (columns.length === 1 ? options.kind : undefined) ?? (namesRepair(column) ? 'repair-time' : 'up-time')
+    const kind = (columns.length === 1 ? options.kind : undefined) ?? (isRepair(column) ? 'repair-time' : 'up-time')
     const { values, as } = readLengths(reading, column)
     uses.push({ role: kind.replace('-', ' '), columns: [column.name], as })
     // With lifetimes and repairs in one table, the flag concerns the lifetimes.
@@ -73,6 +77,10 @@ export function readLifeData(written: Reading, options: LifeDataOptions): LifeDa
     const rows = values.flatMap((time, row) =>
       time === null || Number.isNaN(time) ? [] : [{ row, time, isCensored: isCensored(row) }],
     )
+    if (kind === 'repair-time' && options.kind === undefined) {
+      const ended = rows.flatMap(({ time, isCensored }) => (isCensored ? [] : [time]))
+      checkRepairTimes(reading, column.name, ended, { column: column.name, as: 'life' })
+    }
     const others = i === 0 ? free.filter(other => !columns.includes(other)) : []
     const mayBeAges = kind === 'up-time' && count === undefined && !BETWEEN.test(wordsOf(column.name))
     const found = mayBeAges && options.by === undefined ? repairedParts(reading, rows, others) : undefined
@@ -99,7 +107,7 @@ export function readLifeData(written: Reading, options: LifeDataOptions): LifeDa
   if (count !== undefined) uses.push({ role: 'count', columns: [count.name], as: '' })
   if (columns.some(({ index }) => marked.cells.has(`${reading.table.rows.length - 1} ${index}-`)))
     addNote(reading, words('The last number is negative. It is read as a time without a failure, which is censored.'))
-  if (options.kind === undefined && !namesUpTime(columns[0]) && !namesRepair(columns[0]))
+  if (options.kind === undefined && !namesUpTime(columns[0]) && !isRepair(columns[0]))
     addNote(reading, say`${columns[0].name} is read as times to a failure. For repairs, add ${'--as repair'}.`)
   const unused = unusedColumns(
     reading,
@@ -149,69 +157,9 @@ function timesIn({ table }: Reading, free: readonly Profile[]): Profile[] {
       ? say`several columns of ${table.file} could have the times: ${listing(names, 'and')}`
       : say`no column of ${table.file} has times; it has ${listing(names, 'and')}`,
     say`name one with ${'--column'}`,
-  )
-}
-
-const STILL =
-  /^(?:s|c|r|rc|(?:right.)?censor\w*|suspen\w+|running|working|ok|alive|surviv\w+|active|in.service|removed|retired|open|ongoing)$/i
-const ENDED = /^(?:f|fail\w*|dead|died|death|broken|event|exact|observed|uncensored|resolved|closed|repaired)$/i
-const YES = /^(?:1(?:\.0+)?|true|t|yes|y|x)$/i
-const NO = /^(?:0(?:\.0+)?|false|f|no|n|)$/i
-const SAYS_STILL = /\b(?:censored|suspended|suspension|running|alive|survived)\b/
-const SAYS_ENDED = /^(?:is |has )?(?:fail\w*|event(?: observed)?|observed|dead|died|death|delta|status)$/
-/** These must be understood. In some programs a 1 under `cens` is a failure, and in others it is not. */
-const OF_CENSORING = /\b(?:cens\w*|status|state|suspen\w+)\b/
-
-interface Flag {
-  readonly column: Profile
-  readonly as: string
-  readonly isCensored: (row: number) => boolean
-}
-
-/** The column that says which times had not ended. */
-function flagOf(reading: Reading, all: readonly Profile[], { censored, column: times }: LifeDataOptions): Flag | null {
-  const { table } = reading
-  const flag = (column: Profile, still: readonly string[]): Flag => ({
-    column,
-    as: still.length === 0 ? 'no row' : `rows with ${still.map(value => value || 'nothing').join(' or ')}`,
-    isCensored: row => still.includes(cellAt(table, row, column.index)),
-  })
-  const valuesOf = ({ index }: Profile): string[] => tallyOf(table, index).map(([value]) => value)
-  if (censored !== undefined) {
-    const column = all[columnNamed(table, censored.column)]
-    const asked = censored.values.map(value => value.trim().toLowerCase())
-    const values = asked.filter(value => value !== 'none')
-    checkValues(
-      reading,
-      { option: '--censored', values, columns: [column.index] },
-      (value, cell) => value === cell.toLowerCase(),
-    )
-    return flag(
-      column,
-      valuesOf(column).filter(value => asked.includes(value.toLowerCase())),
-    )
-  }
-  const few = all.filter(({ name, sample }) => name !== times && new Set(sample).size <= 6)
-  for (const column of few) {
-    const [name, values] = [wordsOf(column.name), valuesOf(column)]
-    const isBinary = values.every(value => YES.test(value) || NO.test(value))
-    const still = (pattern: RegExp): Flag =>
-      flag(
-        column,
-        values.filter(value => pattern.test(value)),
-      )
-    if (isBinary && SAYS_STILL.test(name)) return still(/\b(?:not|non)\b/.test(name) ? NO : YES)
-    if (isBinary && SAYS_ENDED.test(name) && !values.every(value => /^f?$/i.test(value))) return still(NO)
-    if (values.every(value => STILL.test(value) || ENDED.test(value)) && values.some(value => ENDED.test(value)))
-      return still(STILL)
-  }
-  const unclear = all.find(({ name }) => name !== times && OF_CENSORING.test(wordsOf(name)))
-  if (unclear === undefined) return null
-  return refuse(
-    'S147',
-    say`it is unclear which values of ${unclear.name} in ${table.file} mean that a time had not ended`,
-    unclear.kind === 'empty' ? words('it is empty') : say`it has ${valuesIn(table, unclear.index)}`,
-    say`name them with ${`--censored '${unclear.name}=VALUE'`}, or write ${`--censored '${unclear.name}=none'`}`,
+    ...(timed.length > 0 ? timed : candidates)
+      .slice(0, MOST_TRIED_COLUMNS)
+      .map(({ name }) => ({ flags: { column: name } })),
   )
 }
 
@@ -225,16 +173,18 @@ function observationsOf(
   const { table } = reading
   const found = { ended: [] as number[], censored: [] as number[] }
   const invalid = new InvalidRows()
+  const counts = count === undefined ? undefined : readNumbers(reading, count)
   let empty = 0
   for (const [row, value] of values.entries()) {
     const text = cellAt(table, row, index)
-    const copies = count === undefined ? '1' : cellAt(table, row, count.index)
+    const copies = counts === undefined ? 1 : (counts[row] ?? Number.NaN)
     if (value === null || isNothing(text)) empty++
     else if (Number.isNaN(value)) invalid.add(row, () => say`has ${text} in ${name}, which is not a time from 0 on`)
-    else if (!/^\d+$/.test(copies)) invalid.add(row, () => say`has the count ${copies}, which is not a whole number`)
-    else if (found.ended.length + found.censored.length + Number(copies) > MOST_TIMES)
+    else if (!Number.isInteger(copies))
+      invalid.add(row, () => say`has the count ${cellAt(table, row, count?.index ?? 0)}, which is not a whole number`)
+    else if (found.ended.length + found.censored.length + copies > MOST_TIMES)
       refuse('S146', say`the counts of ${table.file} add up to more than 5 million`)
-    else for (let n = Number(copies); n > 0; n--) found[isCensored(row) ? 'censored' : 'ended'].push(value)
+    else for (let n = copies; n > 0; n--) found[isCensored(row) ? 'censored' : 'ended'].push(value)
   }
   invalid.report(reading)
   if (empty > 0) addNote(reading, say`Left out: ${counted(empty, 'row')} without a value in ${name}.`)

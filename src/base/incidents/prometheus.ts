@@ -68,7 +68,8 @@ export function readSamples(reading: Reading): ReadRows {
     return refuse(
       'S142',
       say`${file} has the value ${value}, but up is 1 and down is 0`,
-      say`compare in the query, as in ${'sum(up) >= bool 2'}, or list the values that mean down: ${'--down 0'}`,
+      say`compare in the query, as in ${'sum(up) >= bool 2'}, or list the values that mean down with ${'--down'}`,
+      { flags: { down: '0' } },
     )
   }
   const all = lines.map((line, row) =>

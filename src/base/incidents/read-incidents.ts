@@ -1,11 +1,14 @@
 import type { CsvTable } from '../csv/index.js'
-import { listing, type Problem, say, words } from '../diagnostics/index.js'
+import { listing, say, words } from '../diagnostics/index.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { columnsNamed, selectRows, valuesIn } from './filters.js'
 import type { IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
+import { withoutStatus } from './log-or-list.js'
+import { checkIncidentLengths } from './long-repairs.js'
 import { readSamples } from './prometheus.js'
 import { addNote, attempt, columnNamed, type Reading, refuse } from './reading.js'
+import type { Refusal } from './remedy.js'
 import { isHeader, sourceOf } from './source.js'
 import { readStateLog } from './state-log.js'
 import { refuseSummary } from './summary.js'
@@ -18,14 +21,16 @@ import { asLongTable } from './wide-table.js'
 export const MOST_INCIDENT_BYTES = 400e6
 
 /** The incidents in the text of a file, or the reason why it has none to give. */
-export function readIncidents(text: string, file: string, options: IncidentOptions = {}): IncidentList | Problem {
+export function readIncidents(text: string, file: string, options: IncidentOptions = {}): IncidentList | Refusal {
   return attempt(() => {
     const reading = readingOf(text, file, options)
     if (reading.source.samples !== undefined) return samplesOf(reading)
     if (reading.table.rows.length === 0) return emptyList(reading)
     const columns = columnsOf(reading.table, options)
     refuseSummary(reading, columns)
-    return listOf(reading, columns)
+    const list = listOf(reading, withoutStatus(reading, columns))
+    checkIncidentLengths(reading, list)
+    return list
   })
 }
 
@@ -133,8 +138,8 @@ function refuseColumns({ table, options }: Reading, { start, all }: Columns): ne
   }
   const bits = all.find(({ sample }) => sample.length > 0 && sample.every(text => text === '0' || text === '1'))
   if (bits !== undefined) {
-    const help = say`say which: ${`--state-column ${bits.name} --down 0`}, or ${'--down 1'}`
-    refuse('S137', say`${bits.name} of ${file} has 0 and 1, and either may mean down`, help)
+    const remedies = ['0', '1'].map(down => ({ flags: { stateColumn: bits.name, down } }))
+    refuse('S137', say`${bits.name} of ${file} has 0 and 1, and either may mean down`, ...remedies)
   }
   return refuse(
     'S137',

@@ -1,6 +1,7 @@
 import { type CsvRefusal, type CsvTable, findColumn } from '../csv/index.js'
-import { type Phrase, type Problem, plain, problem, say, words } from '../diagnostics/index.js'
+import { type Phrase, plain, problem, say, words } from '../diagnostics/index.js'
 import type { IncidentList, IncidentOptions } from './incident-list.js'
+import type { Refusal, Remedy } from './remedy.js'
 
 /** What the steps of reading one file share. */
 export interface Reading {
@@ -28,20 +29,22 @@ export const MOST_ROWS = 2_000_000
 
 /** Ends the reading of a file. It never leaves this folder. */
 class Unreadable extends Error {
-  readonly problem: Problem
+  readonly problem: Refusal
 
-  constructor(reason: Problem) {
+  constructor(reason: Refusal) {
     super(reason.code)
     this.problem = reason
   }
 }
 
-export function refuse(code: string, message: Phrase, ...help: readonly Phrase[]): never {
-  throw new Unreadable(problem(code, 'error', message, { help }))
+export function refuse(code: string, message: Phrase, ...advice: readonly (Phrase | Remedy)[]): never {
+  const help = advice.flatMap(item => ('flags' in item ? [] : [item]))
+  const remedies = advice.flatMap(item => ('flags' in item ? [item] : []))
+  throw new Unreadable({ ...problem(code, 'error', message, { help }), remedies })
 }
 
 /** The result of `read`, or the reason for which it refused. */
-export function attempt<T>(read: () => T): T | Problem {
+export function attempt<T>(read: () => T): T | Refusal {
   try {
     return read()
   } catch (error) {
@@ -84,30 +87,32 @@ export const counted = (count: number, noun: string): Phrase => words(`${count} 
 /** Rows that cannot be used. Only the first is explained. */
 export class InvalidRows {
   private count = 0
-  private first: { readonly row: number; readonly why: Phrase; readonly help: readonly Phrase[] } | null = null
+  private first: { readonly row: number; readonly why: Phrase } | null = null
 
   /** `why` continues `row 3 of file`. */
-  add(row: number, why: () => Phrase, ...help: readonly Phrase[]): void {
+  add(row: number, why: () => Phrase): void {
     this.count++
-    this.first ??= { row, why: why(), help }
+    this.first ??= { row, why: why() }
   }
 
   /** Refuses the file if there are any, or notes them if they may be skipped. */
   report(reading: Reading): void {
     if (this.first === null) return
     const { table, options } = reading
-    const { why, help } = this.first
+    const { why } = this.first
     const row = words(`row ${table.lines[this.first.row]}`)
     const rows = counted(this.count, 'invalid row')
     if (options.skipInvalid && this.count < table.rows.length) {
       addNote(reading, say`Left out, so their downtime is missing: ${rows}. For example, ${row} ${why}.`)
       return
     }
-    const skip =
-      this.count < table.rows.length
-        ? [say`${'--skip-invalid'} leaves out ${rows} of ${words(`${table.rows.length}`)}`]
-        : []
-    refuse('S138', say`${row} of ${table.file} ${why}`, ...help, ...skip)
+    const share = say`${rows} of ${words(`${table.rows.length}`)}`
+    // If most rows are invalid, a column was misread, and the other rows give no answer either.
+    const skip: Remedy[] =
+      this.count > table.rows.length / 2
+        ? []
+        : [{ flags: { skipInvalid: true }, when: say`if such rows do not matter` }]
+    refuse('S138', say`${row} of ${table.file} ${why}`, say`correct ${share}, or name other columns`, ...skip)
   }
 }
 

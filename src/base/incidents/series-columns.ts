@@ -1,10 +1,9 @@
 /** Finds, by their cells, the columns that tell the series of a log apart. */
-import { say, words } from '../diagnostics/index.js'
+import { say } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
-import { formatDuration } from '../units/index.js'
 import type { Profile } from './cells.js'
 import { rankOf } from './column-names.js'
-import { cellAt, optionFor, type Reading, refuse } from './reading.js'
+import { cellAt, type Reading, refuse } from './reading.js'
 import { type State, stateOf } from './states.js'
 
 interface LogRow {
@@ -48,8 +47,8 @@ export function seriesColumns(
       refuse(
         'S144',
         say`does ${column.name} of ${table.file} name several things that are up or down?`,
-        say`if so, add ${optionFor('--by', by)}: some are down for ${words(formatDuration(divided))}`,
-        say`if all rows are about one, add ${optionFor('--ignore', column.name)}: it is down for ${words(formatDuration(joined))}`,
+        { flags: { by }, when: say`if so` },
+        { flags: { ignore: column.name }, when: say`if all rows are about one` },
       )
   }
   return question?.() ?? keys

@@ -3,12 +3,12 @@ import { groupBy } from '../numerics/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { unitInName } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
-import { checkValues } from './filters.js'
+import { checkValues, valuesIn } from './filters.js'
 import type { ColumnUse, Incident, ReadRows, Series, TimeSpan } from './incident-list.js'
-import { addNote, cellAt, columnsIn, counted, InvalidRows, optionFor, type Reading, refuse } from './reading.js'
+import { addNote, cellAt, columnsIn, counted, InvalidRows, type Reading, refuse } from './reading.js'
 import { seriesColumns } from './series-columns.js'
-import { type State, stateOf } from './states.js'
-import { noTime, readLengths, readTimes } from './times.js'
+import { downRemedies, type State, stateOf } from './states.js'
+import { noTime, readLengths, readTimes, type Values } from './times.js'
 
 /** A state from a time on. */
 export interface StateChange {
@@ -72,8 +72,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     const isSame = (value: string, cell: string): boolean => stateOf(cell, '', { down: [value] }) === 'down'
     checkValues(reading, { option: '--down', values: options.down, columns: [state.index] }, isSame)
   }
-  // Most services are up most of the time.
-  const rarest = [...meanings].findLast(([, meant]) => meant === null)?.[0] ?? ''
+  if (!options.skipInvalid) refuseUnknownStates(reading, state, starts, meanings)
   const invalid = new InvalidRows()
   const changes: (StateChange & { readonly until: number | null })[] = []
   for (const [row, at] of starts.entries()) {
@@ -82,12 +81,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     const length = lengths?.[row] ?? null
     const until = ends?.[row] ?? (length === null || at === null || Number.isNaN(length) ? null : at + length)
     if (at === null || Number.isNaN(at)) invalid.add(row, () => say`has ${noTime(reading, row, start)}`)
-    else if (meant === null)
-      invalid.add(
-        row,
-        () => say`has the state ${text}, which may be up or down`,
-        say`list the states that mean down, as in ${optionFor('--down', rarest)}`,
-      )
+    else if (meant === null) invalid.add(row, () => say`has the state ${text}, which may be up or down`)
     else if (until !== null && !(until >= at)) invalid.add(row, () => words('has no end after its start'))
     else changes.push({ at, state: meant, row, until })
   }
@@ -144,6 +138,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     { role: 'state', columns: [state.name], as: as.join('; ') },
     ...(keys.length === 0 ? [] : [{ role: 'series' as const, columns: keys.map(key => table.header[key]), as: '' }]),
   ]
+  if (!changes.some(change => change.state === 'down')) noteNoOutage(reading, state, changes)
   const { dated, zone, hasLocalTimes } = times
   return {
     kind: 'states',
@@ -157,4 +152,36 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     series,
     uses,
   }
+}
+
+/** A row with an unknown word may be an outage, so leaving it out is not suggested. */
+function refuseUnknownStates(
+  reading: Reading,
+  state: Profile,
+  starts: Values,
+  meanings: ReadonlyMap<string, State | null>,
+): void {
+  if (![...meanings.values()].includes(null)) return
+  const { table } = reading
+  const timed = starts.flatMap((from, row) => (from === null || Number.isNaN(from) ? [] : [{ from, row }]))
+  const first = timed.find(({ row }) => meanings.get(cellAt(table, row, state.index)) === null)
+  if (first === undefined) return
+  timed.sort((a, b) => a.from - b.from)
+  const spans = timed.map(({ from, row }, i) => ({ from, to: timed[i + 1]?.from ?? from, row }))
+  const place = say`row ${words(`${table.lines[first.row]}`)} of ${table.file}`
+  refuse(
+    'S138',
+    say`${place} has the state ${cellAt(table, first.row, state.index)}, which may be up or down`,
+    say`${state.name} has ${valuesIn(table, state.index)}; list all that mean down with ${'--down'}`,
+    ...downRemedies(reading, state, spans),
+  )
+}
+
+function noteNoOutage(reading: Reading, { name }: Profile, changes: readonly StateChange[]): void {
+  const up = changes.filter(({ state }) => state === 'up').length
+  const unknown = up < changes.length ? say`, and ${counted(changes.length - up, 'row')} without a known state` : []
+  addNote(
+    reading,
+    say`No row says down in ${name}. Left out of the downtime: ${counted(up, 'row')} in which it is up${unknown}.`,
+  )
 }

@@ -1,7 +1,10 @@
 import type { CsvTable } from '../csv/index.js'
+import { listing, say } from '../diagnostics/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { wordsOf } from './column-names.js'
-import type { IncidentOptions } from './incident-list.js'
+import type { IncidentOptions, RowSpan } from './incident-list.js'
+import { cellAt, type Reading } from './reading.js'
+import type { Remedy } from './remedy.js'
 
 /** `unknown` is time in which nothing was measured. */
 export type State = 'up' | 'down' | 'unknown'
@@ -68,7 +71,7 @@ export function holdsStates(
 }
 
 /** `OK` and `warning` are missing: in a list of incidents they are a status or a severity. */
-const SURELY_UP = /^(?:up|on|online|operational|available|healthy|running|alive|connected|reachable)$/
+export const SURELY_UP = /^(?:up|on|online|operational|available|healthy|running|alive|connected|reachable)$/
 
 /** Whether a column of any name has words for up and for down, and little else. */
 export function saysUpAndDown(table: CsvTable, { index, sample }: Profile, options: IncidentOptions): boolean {
@@ -80,4 +83,26 @@ export function saysUpAndDown(table: CsvTable, { index, sample }: Profile, optio
     values.some(([text]) => SURELY_UP.test(wordsOf(text))) &&
     values.some(([text]) => stateOf(text, '', options) === 'down')
   )
+}
+
+/** More values than this are not states that a user would list. */
+export const MOST_LISTED_STATES = 8
+
+/**
+ * The options that read a column as states, if there are any. Most services are up most of the time, so of the unknown
+ * words the one that lasts longest is taken as up. `--down` replaces the known words too, so it repeats them.
+ */
+export function downRemedies({ table }: Reading, { name, index }: Profile, spans: readonly RowSpan[]): Remedy[] {
+  const times = new Map<string, number>()
+  for (const { from, to, row } of spans) {
+    const text = cellAt(table, row, index)
+    times.set(text, (times.get(text) ?? 0) + to - from)
+  }
+  const texts = [...times].sort((a, b) => b[1] - a[1]).map(([text]) => text)
+  const meanings = texts.map(text => stateOf(text, name, {}))
+  if (!meanings.includes(null)) return [{ flags: { stateColumn: name }, when: say`if the rows are states` }]
+  const up = meanings.findIndex(meant => meant === 'up' || meant === null)
+  const down = texts.filter((_, i) => meanings[i] === 'down' || (meanings[i] === null && i !== up))
+  if (down.length === 0 || down.length > MOST_LISTED_STATES) return []
+  return [{ flags: { stateColumn: name, down: down.join(',') }, when: say`if only ${listing(down, 'or')} means down` }]
 }

@@ -15,6 +15,7 @@ import { unitInName } from './column-names.js'
 import type { TimeColumns } from './columns.js'
 import type { IncidentOptions } from './incident-list.js'
 import { addNote, cellAt, type Reading, refuse } from './reading.js'
+import type { RemedyFlags } from './remedy.js'
 import { fixedZone, printMoment, type TimeZone, UTC, utcOf } from './time-zone.js'
 
 /** A value for each row: null for an empty cell, NaN for one that cannot be read. */
@@ -44,14 +45,14 @@ const UNITS = new Map([
 ])
 
 /** The option that selects a format, and the format in words. */
-const FORMATS: Readonly<Record<CellFormat, readonly [option: string, words: string]>> = {
-  'd/m/y': ['--date-order dmy', 'day first'],
-  'm/d/y': ['--date-order mdy', 'month first'],
-  'y/m/d': ['--date-order ymd', 'year first'],
-  'h:mm': ['--unit h:mm', 'hours and minutes'],
-  'm:ss': ['--unit m:ss', 'minutes and seconds'],
-  'decimal-point': ['--decimal point', ''],
-  'decimal-comma': ['--decimal comma', ''],
+const FORMATS: Readonly<Record<CellFormat, readonly [option: string, words: string, flags: RemedyFlags]>> = {
+  'd/m/y': ['--date-order dmy', 'day first', { dateOrder: 'dmy' }],
+  'm/d/y': ['--date-order mdy', 'month first', { dateOrder: 'mdy' }],
+  'y/m/d': ['--date-order ymd', 'year first', { dateOrder: 'ymd' }],
+  'h:mm': ['--unit h:mm', 'hours and minutes', { unit: 'h:mm' }],
+  'm:ss': ['--unit m:ss', 'minutes and seconds', { unit: 'm:ss' }],
+  'decimal-point': ['--decimal point', '', { decimal: 'point' }],
+  'decimal-comma': ['--decimal comma', '', { decimal: 'comma' }],
 }
 
 const inWords = (format: CellFormat | undefined): string => (format === undefined ? '' : FORMATS[format][1])
@@ -121,9 +122,10 @@ function settled(
       words('all cells of a column must have the same format'),
     )
   if (result.kind === 'open') {
-    const ways = result.meanings.map(
-      ({ value, as }) => say`${FORMATS[as as CellFormat][0]} reads it as ${words(show(value))}`,
-    )
+    const ways = result.meanings.map(({ value, as }) => ({
+      flags: FORMATS[as as CellFormat][2],
+      when: words(`if it means ${show(value)}`),
+    }))
     refuse('S139', say`${at(result.cell)} of ${file} is ambiguous, and no other row decides`, ...ways)
   }
   if (result.kind !== 'values')
@@ -216,8 +218,8 @@ function readCounts(reading: Reading, columns: readonly TimeColumns[], zone: Tim
       refuse(
         'S140',
         say`the numbers in ${name} of ${table.file} may be dates of a spreadsheet`,
-        say`${'--time-unit spreadsheet'} reads the first as ${words(day)}`,
-        say`${'--time-unit s'} reads them as seconds since a start`,
+        { flags: { timeUnit: 'spreadsheet' }, when: words(`if the first means ${day}`) },
+        { flags: { timeUnit: 's' }, when: say`if they are seconds since a start` },
       )
     }
     unit = 'spreadsheet'
@@ -240,6 +242,10 @@ function readCounts(reading: Reading, columns: readonly TimeColumns[], zone: Tim
   )
   return { values, as: `${UNITS.get(length)} since ${dated ? '1970' : 'a start'}`, dated, zone, hasLocalTimes: false }
 }
+
+/** Reads plain numbers, such as counts. */
+export const readNumbers = (reading: Reading, column: Profile): Values =>
+  settled(reading, [[column]], readNumber, reading.options.decimal, String).values[0]
 
 /** Reads durations. Numbers need a unit: from the options, from the name of the column, or `known`. */
 export function readLengths(
@@ -266,7 +272,8 @@ export function readLengths(
       refuse(
         'S140',
         say`the duration ${text} in ${column.name} of ${table.file} has no unit`,
-        say`add ${'--unit s'}, ${'--unit m'}, ${'--unit h'} or another unit`,
+        say`name it with ${'--unit'}`,
+        ...['s', 'm', 'h', 'd'].map(name => ({ flags: { unit: name } })),
       )
     }
     return meanings

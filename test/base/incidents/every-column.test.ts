@@ -92,7 +92,7 @@ describe('rows that are not incidents', () => {
 describe('columns beside lifetimes', () => {
   it.each(['failures', 'units', 'k'])('may be counts under the name %s', async name => {
     const lines = [`hours,${name}`, '100,6', '200,3', '800,1']
-    expect(await calc('fit', lines)).toMatch(new RegExp(`S144.*--count-column ${name}.*10 times`))
+    expect(await calc('fit', lines)).toMatch(new RegExp(`S144.*--count-column ${name}.*10 ended`))
     expect(meanOf(await calc('fit', lines, `--count-column ${name}`)) / HOUR).toBeCloseTo(200)
     expect(meanOf(await calc('fit', lines, `--ignore ${name}`)) / HOUR).toBeCloseTo(1100 / 3)
   })

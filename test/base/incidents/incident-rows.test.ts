@@ -49,7 +49,7 @@ it.each([
   ['1000000000,100000000', 'S138'],
   ['999999999,60', 'S138'],
 ])('takes an end as a duration only below a tenth of a start since 1970: %s', (row, expected) => {
-  expect(read(`start,end / ${row}`, { unit: SECOND })).toBe(expected)
+  expect(read(`start,end / ${row}`, { unit: SECOND, endColumn: 'end' })).toBe(expected)
 })
 
 it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { helpOf, messageOf } from '../../../src/base/diagnostics/index.js'
+import { helpOf, messageOf, plain } from '../../../src/base/diagnostics/index.js'
 import { readIncidents } from '../../../src/base/incidents/index.js'
 import { dateOfDay, dayNumber, MINUTE } from '../../../src/base/units/index.js'
 
@@ -8,7 +8,10 @@ const TEN = Date.UTC(2025, 0, 13, 10) / 1000
 /** Each incident as minutes after 2025-01-13 10:00 UTC, and minutes long. */
 function read(text, options = {}) {
   const list = readIncidents(text, 'a', options)
-  if ('code' in list) return [list.code, messageOf(list), ...helpOf(list)].join('\n')
+  if ('code' in list) {
+    const remedies = (list.remedies ?? []).map(({ flags, when = [] }) => `${plain(when)} ${json(flags)}`)
+    return [list.code, messageOf(list), ...helpOf(list), ...remedies].join('\n')
+  }
   return list.incidents.map(({ start, duration, open }) => [
     start / MINUTE - TEN / 60,
     open ? 'open' : duration / MINUTE,
@@ -183,12 +186,12 @@ describe('a file without an answer', () => {
   it.each([
     [
       'start,end\n01/02/2025 10:00,01/02/2025 10:42',
-      /S139\n.*\n`--date-order dmy` reads it as 2025-02-01 10:00/,
+      /S139\n.*\nif it means 2025-02-01 10:00 {"dateOrder":"dmy"}/,
       { dateOrder: 'm/d/y' },
     ],
     [`start,duration\n${A},42`, /S140\n.*has no unit/, { unit: MINUTE }],
-    [`start,duration\n${A},0:42`, /`--unit m:ss` reads it as 42s/, { unit: 'h:mm' }],
-    [`start,seconds\n${A},2.520`, /`--decimal comma` reads it as 42m/, { decimal: 'decimal-comma' }],
+    [`start,duration\n${A},0:42`, /42s {"unit":"m:ss"}/, { unit: 'h:mm' }],
+    [`start,seconds\n${A},2.520`, /42m {"decimal":"comma"}/, { decimal: 'decimal-comma' }],
     [`start,end\n${A},${B}\n${B},${A}`, /S138\nrow 3 of `a` ends at .* before its start/, { skipInvalid: true }],
     [`start,end\n${A},${B}\n${B},Unknown`, /row 3 of `a` has the end `Unknown`/, { skipInvalid: true }],
     [`start,end,status\n${A},${B},closed\n${B},,closed`, /is `closed`, but has no end/, { skipInvalid: true }],

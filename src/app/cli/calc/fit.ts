@@ -1,14 +1,15 @@
 import { problem, say } from '../../../base/diagnostics/index.js'
-import { type LifeDataOptions, readFailureRecords, timeSamplesOf } from '../../../base/incidents/index.js'
+import { type LifeDataOptions, type Refusal, readFailureRecords, timeSamplesOf } from '../../../base/incidents/index.js'
 import { fitSample } from '../../../base/statistics/fit/index.js'
-import { type Answer, fitAnswer } from '../../../results/report/index.js'
+import { type Answer, type FitFacts, fitAnswer, fitSummary } from '../../../results/report/index.js'
 import { type ColorChoice, glyphsFor } from '../appearance.js'
 import type { IncidentFlags } from '../commands/incident-options.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { nameOf } from '../input.js'
-import { type IncidentCommand, incidentOptionsOf, orExit, periodOf, readIncidentText } from './incident-file.js'
+import { type IncidentCommand, incidentOptionsOf, periodOf, readIncidentText } from './incident-file.js'
 import { refuse } from './reading.js'
+import { resultOrExit } from './remedies.js'
 
 export interface FitOptions extends IncidentFlags {
   readonly column?: string
@@ -26,6 +27,16 @@ export async function calcFit(
   environment: Environment,
 ): Promise<Answer> {
   const command: IncidentCommand = { form: 'fit', flags, color, environment }
+  const text = await readIncidentText(file, command)
+  const calculate = (tried: IncidentCommand): FitFacts | Refusal => fitOf(text, nameOf(file), tried)
+  const facts = resultOrExit({ calculate, summarize: fitSummary }, command)
+  // A document has the same bytes in every locale.
+  return fitAnswer(facts, glyphsFor(flags.format === 'text' ? environment.env : {}))
+}
+
+function fitOf(text: string, name: string, command: IncidentCommand): FitFacts | Refusal {
+  const { environment } = command
+  const flags = command.flags as FitOptions
   const options: LifeDataOptions = {
     ...incidentOptionsOf(command),
     column: flags.column,
@@ -33,8 +44,8 @@ export async function calcFit(
     censored: flags.censored === undefined ? undefined : readCensored(flags.censored, environment),
     kind: flags.as && ({ life: 'up-time', repair: 'repair-time' } as const)[flags.as],
   }
-  const name = nameOf(file)
-  const records = orExit(readFailureRecords(await readIncidentText(file, command), name, options), command)
+  const records = readFailureRecords(text, name, options)
+  if ('code' in records) return records
   if (!('list' in records) && (flags.from ?? flags.to) !== undefined) {
     const help = 'name the column of starts with --start-column, or select rows with --only'
     throw usageError(environment, '--from and --to need the times at which failures start', help)
@@ -43,10 +54,9 @@ export async function calcFit(
   const samples = data.samples.map(sample => ({ kind: sample.kind, ...fitSample(sample) }))
   if (samples.every(({ total }) => total === 0)) {
     const help = [say`a fit needs a duration above zero, or two failures of one part at different times`]
-    orExit(problem('S148', 'error', say`${name} has no times to fit`, { help }), command)
+    return problem('S148', 'error', say`${name} has no times to fit`, { help })
   }
-  // A document has the same bytes in every locale.
-  return fitAnswer({ ...data, file: name, samples }, glyphsFor(flags.format === 'text' ? environment.env : {}))
+  return { ...data, file: name, samples }
 }
 
 function readCensored(text: string, environment: Environment): LifeDataOptions['censored'] {

@@ -6,7 +6,6 @@ import {
   type IncidentOptions,
   MOST_INCIDENT_BYTES,
   type RowFilter,
-  readIncidents,
   utcOf,
 } from '../../../base/incidents/index.js'
 import { parseDuration, unitLength } from '../../../base/units/index.js'
@@ -82,11 +81,6 @@ function withinMemory(
       help: [say`set ${option}, or export fewer columns or a shorter period`],
     },
   )
-}
-
-export async function readIncidentFile(file: string, command: IncidentCommand): Promise<IncidentList> {
-  const options = incidentOptionsOf(command)
-  return orExit(readIncidents(await readIncidentText(file, command), nameOf(file), options), command)
 }
 
 export function incidentOptionsOf({ form, flags, environment: io }: IncidentCommand): IncidentOptions {

@@ -1,6 +1,7 @@
 import { type LifeData, type SampleKind, unusedNotes } from '../../../base/incidents/index.js'
 import { cdf, coefficientOfVariation, type Law, mean, quantile } from '../../../base/laws/index.js'
 import { FEWEST_FOR_SHAPE, type FittedDistribution, type FittedSample } from '../../../base/statistics/fit/index.js'
+import { formatRounded } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import type { Glyphs } from '../document/glyphs.js'
 import { Page } from '../document/page.js'
@@ -22,6 +23,13 @@ const NAMES = { exponential: 'exponential', weibull: 'Weibull', lognormal: 'logn
 
 /** With a smaller share of ended times, the data says little about the mean. */
 const MOSTLY_ENDED = 0.8
+
+/** `up times (8 ended, 3 censored, 37y in all)` */
+export function fitSummary({ samples }: FitFacts): string {
+  const summaryOf = ({ kind, ended, censored, total }: Sample): string =>
+    `${TITLES[kind].replace('time', 'times')} (${ended} ended, ${censored} censored, ${formatRounded(total)} in all)`
+  return samples.map(summaryOf).join(', ')
+}
 
 export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
   const { file, uses, unused, samples } = facts

@@ -11,6 +11,7 @@ import {
   WEEK,
 } from '../../../../base/units/index.js'
 import type { IncidentHistory, RecordedDowntime, RecordedMonth } from '../../../index.js'
+import { counted } from '../../format/numbers.js'
 
 export interface HistoryFacts {
   readonly list: IncidentList
@@ -26,6 +27,13 @@ export const unavailabilityOf = ({ downtime, known }: Pick<RecordedDowntime, 'do
 
 /** Four decimals show seconds of a month. */
 export const percentOf = (unavailability: number): string => formatAvailability(unavailability, 4)
+
+/** `3 incidents, 1h 12m of downtime and 99.9444%`; null without an incident. */
+export function historySummary({ list, history }: HistoryFacts): string | null {
+  if (list.incidents.length === 0) return null
+  const availability = percentOf(unavailabilityOf(history))
+  return `${counted(history.incidents, 'incident')}, ${formatRounded(history.downtime)} of downtime and ${availability}`
+}
 
 export const minutesOf = (us: number): string => String(Number((us / MINUTE).toFixed(2)))
 
