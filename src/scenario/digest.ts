@@ -3,8 +3,8 @@ import type { Scenario } from './scenario.js'
 
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
- * equal scenarios. It leaves out the question, the description, the schedule, whether `trials` is stated, the marks of
- * placeholders, the warm-ups of earlier releases and the places of expectations in their file.
+ * equal scenarios. It leaves out the question, the description, the schedule, whether `trials` and `lag` are stated, the
+ * marks of placeholders, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
   const {
@@ -18,7 +18,11 @@ export function scenarioDigest(scenario: Scenario): string {
     ...rest
   } = scenario
   const expectations = rest.expectations.map(({ span: _span, ...expectation }) => expectation)
-  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, expectations })))
+  const services = rest.services.map(service => ({
+    ...service,
+    replication: service.replication && { ...service.replication, lacksLag: undefined },
+  }))
+  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, services, expectations })))
   return Array.from(digest, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 

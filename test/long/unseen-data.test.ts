@@ -115,7 +115,7 @@ faults: { cut: { mtbf: 100y, for: 1d, partition: [[db-1], [db-2]] } }`)
 
   it('takes no script for certain if a resync of random length may reach the next fault', async () => {
     const text = (resync: string) =>
-      replicated('', [crash(60, 10, 'db-2'), crash(169, 60, 'db-1')], {
+      replicated('lag: 0s', [crash(60, 10, 'db-2'), crash(169, 60, 'db-1')], {
         ...{ host: `standby: { resync: ${resync} }`, horizon: '5m' },
       })
     const verdictOf = async (resync: string) => (await judged(text(resync), 'lost-writes(db) <= 0')).verdict

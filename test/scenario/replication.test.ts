@@ -12,7 +12,7 @@ const serviceOf = (...text) => load(...text).scenario.services[0]
 describe('the block `replication`', () => {
   it('is asynchronous and reads from the primary by default', () => {
     const defaults = { copies: 3, acks: 1, minAcks: 1, lag: constant(0), readFrom: 'primary', hints: 0, load: [] }
-    expect(serviceOf('standby: {}, replication: {}').replication).toEqual(defaults)
+    expect(serviceOf('standby: {}, replication: {}').replication).toEqual({ ...defaults, lacksLag: true })
   })
 
   it('keeps all its acks without a fall-back', () => {

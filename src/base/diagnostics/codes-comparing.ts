@@ -76,6 +76,11 @@ export const winnerPages: readonly CodePage[] = [
     'the winner may have a retry storm',
     'Requests that wait longer than their timeout are retried, and the retries can keep the queue full for good. Chance alone can start such a storm, once in millions of requests. A sample of the traffic starts from empty queues and may miss it, so the verdict is open. Shorten the `queue`, add a `retry-budget`, or simulate every request with `--traffic full`.',
   ),
+  warningPage(
+    'R449',
+    'a variant states no lag',
+    'Lost writes, conflicts and stale reads grow with the time that a replica is behind. Without `lag` in its `replication`, a variant is simulated with none, which is its best case. So the verdict is open. Write the lag that you measure, or `lag: 0s` if there is none.',
+  ),
 ]
 
 /** Errors in variants. */

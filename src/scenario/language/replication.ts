@@ -66,9 +66,13 @@ const fields = {
     'whether any replicas may acknowledge (the default), or only the first ones that are in sync',
     { misspellings: ['method', 'wait-for'] },
   ),
-  lag: maybe(located(time), 'time until a write is sent to a replica, beside the network; none by default', {
-    misspellings: ['delay', 'replication-lag', 'latency'],
-  }),
+  lag: maybe(
+    located(time),
+    'time until a write is sent to a replica, beside the network; targets that depend on it stay open without it',
+    {
+      misspellings: ['delay', 'replication-lag', 'latency'],
+    },
+  ),
   every: maybe(
     located(positiveDuration),
     'writes leave together at this interval, as snapshots do, and arrive after `lag`',

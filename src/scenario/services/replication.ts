@@ -15,6 +15,8 @@ export interface Replication {
   readonly awaits?: 'first'
   /** Time until a write is sent to a replica. The network adds its latency. */
   readonly lag: Law
+  /** The file states neither `lag` nor `every`. Trials take the lag as zero, so only verdicts depend on this. */
+  readonly lacksLag?: true
   /** Present if writes leave together at each multiple of `every`. `lag` above then includes the wait for that. */
   readonly batches?: { readonly every: number; readonly lag: Law }
   /** A number: so many members, chosen at random. `replicas`: any one but the primary. */

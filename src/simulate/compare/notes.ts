@@ -9,7 +9,7 @@ import {
   version,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
-import { outagePrices } from '../../solve/model/index.js'
+import { outagePrices, whyLagIsNeeded } from '../../solve/model/index.js'
 import { unsampledStorm } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import { largestLacking, trialsToSee } from './evidence.js'
@@ -17,6 +17,7 @@ import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
+import type { Tally } from './tally.js'
 import { type ComparedSide, unfinishedOf, type VariantRun } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
@@ -43,6 +44,7 @@ export function notesOf(
     ...onDowntime(design, selection, best),
     ...onFailures(design, selection),
     ...stormsOf(design, best).map(text => warning('R448', text)),
+    ...lagNotesOf(design, selection),
     ...onMetric(design, selection),
     ...onBaseline(design),
     ...design.notes,
@@ -61,6 +63,30 @@ export function stormsOf(design: ComparisonDesign, best: number | undefined): st
     const why = measures.map(measure => unsampledStorm(simulated, measure)).find(text => text !== null)
     return why === undefined ? [] : [`${name} may be worse than it seems: ${why}`]
   })
+}
+
+/** A lag that is not stated flatters a variant too. That does not matter for one that is worse or misses the target anyway. */
+export function lagNotesOf({ runs, by, checks }: ComparisonDesign, { tests, meets }: SelectionState): Note[] {
+  const measures = [by, ...checks.map(({ expectation }) => expectation)]
+  const flattered = runs.flatMap(({ name, scenario }, v) => {
+    const [why] = measures.flatMap(measure => whyLagIsNeeded(scenario, measure) ?? [])
+    const hasLost = meets.length > 0 ? meets[v] === 'fail' : checks.length === 0 && tests[v]?.finding === 'worse'
+    return why === undefined || hasLost ? [] : [{ name, why }]
+  })
+  if (flattered.length === 0) return []
+  return [
+    warning('R449', `the figures of ${some(flattered.map(({ name }) => name))} may be too low: ${flattered[0].why}`),
+  ]
+}
+
+/** The warnings about probes of the first variant that has any, with the names of the others. */
+export function probeNotesOf(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
+  const [first, ...others] = [...runs.keys()].filter(v => tallies.get(v)?.probeNotes.length)
+  if (first === undefined) return []
+  const also = others.length === 0 ? '' : `. Waits are also too long in ${some(others.map(v => runs[v].name))}`
+  return tallies
+    .get(first)!
+    .probeNotes.map(({ code, message }) => warning(code, `${runs[first].name}, ${message}${also}`))
 }
 
 function* onTrials(

@@ -17,7 +17,7 @@ import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf, failedShareOf } from './failed-requests.js'
 import { described, failuresBeside, isLatency, protocolOptions, TOTAL_COST, textOf } from './measures.js'
-import { notesOf, stormsOf, winnersOf } from './notes.js'
+import { lagNotesOf, notesOf, probeNotesOf, stormsOf, winnersOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { requestFiguresOf } from './request-figures.js'
 import { priceOf, type SelectionState, selectionStateOf } from './selection-state.js'
@@ -90,8 +90,12 @@ export function resultOf(
       ...(traced && tally?.worstOutage(runs[v], seed)),
     }
   })
-  const flattered = winnersOf(design, best).some(one => unfinishedOf(one, by) > 0) || stormsOf(design, best).length > 0
+  const flattered =
+    winnersOf(design, best).some(one => unfinishedOf(one, by) > 0) ||
+    stormsOf(design, best).length > 0 ||
+    lagNotesOf(design, selection).length > 0
   const answered = blind.length > 0 || undecided || flattered ? 'unknown' : verdictOnAnswer(design, selection)
+  const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))
   return {
     format: 'nines.compare/1',
@@ -114,12 +118,7 @@ export function resultOf(
     axes: design.axes,
     variants,
     expectations: selection.expectations,
-    notes: notesOf(
-      design,
-      selection,
-      best,
-      blind.map(({ name }) => name),
-    ),
+    notes: [...notesOf(design, selection, best, blindNames), ...probeNotesOf(runs, tallies)],
     events: sum([...tallies.values()].map(({ events }) => events)),
     reproduce: commandOf(design, ending),
   }

@@ -1,4 +1,5 @@
 import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
+import { whyLagIsNeeded } from '../../solve/model/index.js'
 import { judgeDifference } from './checks.js'
 import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
@@ -125,5 +126,8 @@ function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' |
   })
   const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
   const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)
-  return { meets, open: [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v)) }
+  const open = [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v))
+  // More trials cannot make up for a lag that is not stated, so such a variant is not among the open ones.
+  const restsOnLag = (v: number): boolean => meets[v] === 'pass' && whyLagIsNeeded(runs[v].scenario, by) !== null
+  return { meets: meets.map((verdict, v) => (restsOnLag(v) ? 'unknown' : verdict)), open }
 }

@@ -13,7 +13,7 @@ import {
   whyFailoversKeepWrites,
 } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { figuresOfLosses, leftOutOf, lossFor, type Model, serviceBounds } from '../model/index.js'
+import { figuresOfLosses, leftOutOf, lossFor, type Model, serviceBounds, whyLagIsNeeded } from '../model/index.js'
 import { productSettingsOf } from './product-settings.js'
 import { downtimeTarget } from './targets.js'
 
@@ -80,10 +80,11 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
       const after = read && model.changed(read.scenario, model.tuning)
       const time = after && figuresOfLosses(after, s).losses?.time
       if (!read || !after || !time || (before !== null && time.value > 0.9 * before && time.high !== 0)) return []
+      const lacksLag = whyLagIsNeeded(read.scenario, { metric: 'lost-writes', subject: service.id }) !== null
       const meets = targets.every(target => {
         const found = lossFor(after, s, target)
         const high = typeof found === 'string' ? null : (found?.high ?? null)
-        return isProven({ ...target, unit: 'count' }, high)
+        return isProven({ ...target, unit: 'count' }, high) && !lacksLag
       })
       const isBound = downIn(after) === null
       const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)
@@ -93,7 +94,7 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
       return [
         {
           instruction,
-          remaining,
+          remaining: lacksLag && remaining === 0 ? null : remaining,
           meets,
           unavailability,
           ...(isBound && { isBound }),

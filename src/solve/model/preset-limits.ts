@@ -23,6 +23,7 @@ import {
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
+import { whyLagIsNeeded } from './replication/unstated-lag.js'
 import { askedBy } from './structure/needed.js'
 
 interface PresetLimit {
@@ -151,11 +152,13 @@ function servicesBehind(scenario: Scenario, target: Measure): number[] {
   return s < 0 ? [] : askedBy(scenario, s)
 }
 
-/** Widens the bounds of a target by the limits that it meets; null if it meets none. */
+/** Widens the bounds of a target by the limits that it meets, and by a lag that is not stated; null if it meets none. */
 export function presetDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {
   const limits = servicesBehind(scenario, target)
     .flatMap(s => LIMITS.flatMap(find => find(scenario, scenario.services[s]) ?? []))
     .filter(({ families }) => isAbout(target.metric, ...families))
+  const ofLag = whyLagIsNeeded(scenario, target)
+  if (ofLag !== null) limits.push({ why: ofLag, families: [], product: 'worse' })
   if (limits.length === 0) return null
   const { higherIsBetter = false } = traitsOf(target.metric)
   const most = largestValueOf(target.metric)

@@ -202,7 +202,9 @@ export function figureRow(service: SolvedService): ExpectationRow {
 
 const targetRow = (target: SolvedExpectation): ExpectationRow => ({
   ...target,
-  value: solvedText(target) + (target.low !== null && target.low === target.high ? ' (exact)' : ''),
+  value:
+    solvedText(target) +
+    (target.low !== null && target.low === target.high && target.verdict !== 'unknown' ? ' (exact)' : ''),
   why: solvedShortfall(target),
   lines: solvedFirstOutageLines(target),
 })

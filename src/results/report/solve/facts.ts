@@ -223,7 +223,7 @@ function valueText(e: SolvedExpectation): string {
   if (e.low === 0 && e.high !== null && e.high > 0 && isAboutFirstOutage(e)) return `at most ${inUnit(e.high, e)}`
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
-    if ((e.verdict !== 'unknown' && !hasWideBounds(e)) || e.low === null || e.high === null)
+    if ((e.verdict !== 'unknown' && !hasWideBounds(e)) || e.low === e.high || e.low === null || e.high === null)
       return `${e.low === e.high ? '' : 'about '}${inUnit(e.observed, e)}`
     const [from, to] = e.unit === 'unavailability' ? [e.high, e.low] : [e.low, e.high]
     return `${inUnit(from, e)} to ${inUnit(to, e)}`
