@@ -122,6 +122,7 @@ export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/servi
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
 export {
+  areErasedOnlyTogether,
   arraysOf,
   canLoseData,
   dataLayoutOf,

@@ -17,7 +17,7 @@ nodes:
   b: { count: 2, in: [east, west], mtbf: 1y, mttr: 1h }
 
 services:
-  either: { on: a, replication: { acks: 1, hints: 3h } }
+  either: { on: a, replication: { acks: 1, lag: 0s, hints: 3h } }
   both: { on: b, replication: { acks: all } }
 
 workload:

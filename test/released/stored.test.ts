@@ -155,6 +155,31 @@ describe('files of version 0.14.0', () => {
   })
 })
 
+describe('files of version 0.19.2', () => {
+  const files = filesOf('0.19.2')
+  const simulatedBy = [{ version: '0.19.2', trials: 4 }]
+
+  // That version took the array with a backup for whole copies, so its digest differs too.
+  it.each([
+    ['array', 'run'],
+    ['snapshots', 'run-snapshots'],
+  ])('the part of %s merges to the figures of its own run', async (name, result) => {
+    const merged = await folder(files).json(`merge stored/${name}.json`)
+    const run = JSON.parse(files[`results/${result}.json`])
+    expect(merged).toMatchObject({ simulatedBy, fingerprint: run.fingerprint })
+    expect(merged.services[0].durability.restores).toEqual(run.services[0].durability.restores)
+  })
+
+  it('a file of --resume keeps its trials', async () => {
+    expect((await folder(files).json('run array.yaml --resume stored/array.resume')).simulatedBy).toEqual(simulatedBy)
+  })
+
+  it('a baseline of what restores lose is compared with', async () => {
+    const line = "compare snapshots.yaml --by 'data-loss(orders, p50)' --baseline stored/baseline.json"
+    expect((await folder(files).json(line)).variants).toMatchObject([{ trials: 4, difference: { to: 'baseline' } }])
+  })
+})
+
 describe('fields of a later version', () => {
   it('are kept by parseResult and writeResult, and hide no field that is wrong', () => {
     const result = later({ ...stored('results/run.json'), version: '9.0.0' })

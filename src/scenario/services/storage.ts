@@ -1,7 +1,7 @@
 /** Which nodes hold the data of a service, and how much of it they may lose. */
 
 import type { DataLayout } from '../../results/index.js'
-import type { ClusterNode, FaultEffect, Scenario } from '../scenario.js'
+import type { ClusterNode, Fault, FaultEffect, Scenario } from '../scenario.js'
 import { keepsLog } from './keeps-log.js'
 import type { Service } from './services.js'
 import { fatalLosses, placementUnits, type Sharding } from './sharding.js'
@@ -83,4 +83,11 @@ export function dataLayoutOf({ nodes }: Scenario, { members, sharding }: StoredD
   const { shards, replicas: copies, needs: rebuildFrom } = sharding
   const isAtRisk = copies > rebuildFrom && members.some(n => nodes[n].unreadable !== undefined)
   return { shards, copies, rebuildFrom, ...(isAtRisk && { hasUnreadableSectors: true }) }
+}
+
+/** Whether every erasure of these nodes takes all of them at once, as a dropped table does. A restore then follows. */
+export function areErasedOnlyTogether(scenario: Scenario, holders: readonly number[]): boolean {
+  const isWhole = ({ hits, effect }: Fault): boolean =>
+    hits === undefined && 'nodes' in effect && holders.every(n => effect.nodes.includes(n))
+  return !mayErase({ ...scenario, faults: scenario.faults.filter(fault => !isWhole(fault)) }, holders)
 }

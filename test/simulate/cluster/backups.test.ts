@@ -214,6 +214,18 @@ expect: ['${target}']`
     }
   })
 
+  it.each([
+    ['db', 'pass'],
+    ['db, hits: 60%', 'unknown'],
+  ])('with a replicated log and erasures of %s gives %s without a lag', async (erased, verdict) => {
+    const { expectations } = await studyOf(`trials: 20
+nodes: { db: { count: 3 } }
+services: { orders: { on: db, protocol: { raft: {} }, backup: { every: 1h, restore: 2h } } }
+faults: { dropped: { mtbf: 100d, for: 1m, erase: ${erased}, meant: true } }
+expect: ['data-loss(orders, p90) <= 2h']`)
+    expect(expectations[0].verdict).toBe(verdict)
+  })
+
   it('advises no more backups against what failovers lose', async () => {
     expect(renderResults(await studyOf(both('5m', 'data-loss(orders, p90) <= 30m')))).not.toContain('Back up every')
   })

@@ -7,6 +7,7 @@ import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { keyClassesOf, keysWrittenByBoth, writesOverlap } from '../../../scenario/consistency/index.js'
 import {
+  areErasedOnlyTogether,
   hasPrimary,
   refusesStale,
   replicationOf,
@@ -86,17 +87,11 @@ export const lossesOf = (plan: Plan, s: number): readonly MissedCause[] =>
     return (hasPrimary(service) ? withPrimary : withoutPrimary)(plan, s).sort((a, b) => b.share - a.share)
   })
 
-/**
- * Whether a service with a backup can lose writes other than by a restore. An erasure of all its holders at once, such as
- * a dropped table, always ends in a restore.
- */
+/** Whether a service with a backup can lose writes other than by a restore. */
 export function mayLoseBesideBackup(plan: Plan, s: number): boolean {
-  const service = plan.scenario.services[s]
-  if (service.replication === undefined) return false
-  const isWhole = ({ hits, nodes }: Plan['sources'][number]): boolean =>
-    hits === undefined && service.storage!.holders.every(n => nodes.includes(n))
-  const erasers = plan.sources.filter(({ erases, services }) => erases && services.includes(s))
-  return !erasers.every(isWhole) || whyIntactMembersKeepWrites(plan, s) === null
+  const { replication, storage } = plan.scenario.services[s]
+  if (replication === undefined) return false
+  return !areErasedOnlyTogether(plan.scenario, storage!.holders) || whyIntactMembersKeepWrites(plan, s) === null
 }
 
 export const failoverLossesBesideBackup = (plan: Plan, s: number): readonly MissedCause[] =>

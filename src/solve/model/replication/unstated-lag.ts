@@ -3,6 +3,7 @@ import { groupBy, sum } from '../../../base/numerics/index.js'
 import { isAbout, isAboutData, type MetricFamily } from '../../../results/index.js'
 import { writesOverlap } from '../../../scenario/consistency/index.js'
 import {
+  areErasedOnlyTogether,
   dataSubjectOf,
   hasPrimary,
   leaderStruck,
@@ -15,7 +16,6 @@ import {
   type Scenario,
   whyFailoversKeepWrites,
 } from '../../../scenario/index.js'
-import { isErasable } from './stale-promotions.js'
 
 /** Why a metric may be worse than it seems, because a lag that the file does not state would raise it; otherwise null. */
 export function whyLagIsNeeded(scenario: Scenario, measure: Pick<Measure, 'metric' | 'subject'>): string | null {
@@ -46,7 +46,8 @@ function familiesRaisedByLag(scenario: Scenario, s: number): MetricFamily[] {
 function failoverMayLoseLag(scenario: Scenario, s: number): boolean {
   const { services, nodes, domains, faults, network } = scenario
   const { acks } = replicationOf(services[s])
-  if (whyFailoversKeepWrites(services[s]) !== null && !isErasable(scenario, s)) return false
+  const holders = nodesByMember(services, s).flat()
+  if (whyFailoversKeepWrites(services[s]) !== null && areErasedOnlyTogether(scenario, holders)) return false
   const mayFail = faults.length > 0 || [...nodes, ...domains].some(({ failures }) => failures.length > 0)
   // Lost heartbeats can depose a primary without any fault.
   if (acks === 1) return mayFail || network.classes.some(({ loss }) => loss > 0)
