@@ -29,7 +29,7 @@ describe('the storage of a service', () => {
   })
 
   it.each([
-    ['S209', disks(3, ERASING, 'needs: any', TARGET)],
+    ['S209', disks(3, 'mtbf: 30d, mttr: 1d', 'needs: any', TARGET)],
     ['S169', disks(3, ERASING, 'shards: 1, replicas: 2, rebuild-from: 3')],
     ['S384', disks(3, 'mtbf: 30d, mttr: 1d', 'shards: 1, replicas: 3', TARGET)],
     ['S385', disks(3, ERASING, 'shards: 10000000, replicas: 3')],

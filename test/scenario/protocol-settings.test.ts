@@ -62,6 +62,12 @@ function wrong({
       ['sideways', 'S108'],
       ['{}', 'S103'],
     ]
+  // A duration that may be a bare number.
+  if ((anyOf?.[0].anyOf ?? anyOf)?.[0].$ref?.endsWith('duration'))
+    return [
+      ['nobody', 'S106'],
+      ['{}', 'S103'],
+    ]
   if (anyOf !== undefined) {
     const words = (anyOf as JsonSchema[]).some(form => form.enum !== undefined)
     const isRelease = (anyOf as JsonSchema[])[0].type === 'number'

@@ -50,6 +50,7 @@ const SETTINGS = [
   [/^faults.*delay/, () => '{ faults: { x: { mtbf: 1d, for: 1m, delay: { between: [x-1, x-2] } } } }'],
   [/^faults(?!.*delay)/, () => '{ faults: { x: { mtbf: 1d, for: 1m, crash: x } } }'],
   [/^kubernetes\.[\w-]+$/, () => pods('deployments')],
+  [/pod-gc/, () => '{ kubernetes: { delete-lost-node: 1m } }'],
   [/^kubernetes\.([\w-]+)\.\*/, ([, kind]) => pods(kind)],
   [
     /^kubernetes\.([\w-]+)\.\*\.failures/,
@@ -130,10 +131,10 @@ it('every key that takes a share is either no chance, or has a bound', () => {
     /errors|loss|duplicate|reorder|jitter|hot\.share|reads|calls[.*]*share|classes/,
     // A setting, or another way to write a rate.
     /availability|autoscaler|precision|floor|retry-budget|dormancy/,
-    // The faults that happen, and the losses, count as outages until trials have seen them.
-    /^faults\.\*\.probability|unreadable/,
+    // The faults that happen, the losses and the failures without a warning count as outages until trials have seen them.
+    /^faults\.\*\.probability|unreadable|warning\.share/,
     // The tests below.
-    /warning\.share|\.fails$/,
+    /\.fails$/,
   ]
   expect(keysOf('share').filter(key => !KNOWN.some(pattern => pattern.test(key)))).toEqual([])
 })
@@ -209,7 +210,6 @@ expect: ['${target}']`
 
   it.each([
     ['a failover that fails', '', 'standby: { manual: 7h, fails: 1% }'],
-    ['a failure without a warning', ', warning: { share: 99%, lead: 1m }', 'needs: 1'],
     ['a backup that fails', ', effect: erase', 'backup: { every: 1d, restore: 7h, fails: 1% }'],
   ])('counts the chance of %s by its draws', (_, node, service) => {
     const text = `nodes: { x: { count: 2, mtbf: 1d, mttr: { constant: 7h }${node} } }\nservices: { x: { on: x, ${service} } }`

@@ -57,7 +57,7 @@ export function onRequest(world: World, event: EventView): void {
   job.where = where
   job.order = order
   job.task = what?.kind === 'task' ? what : null
-  job.demand = job.handle = job.began = -1
+  job.demand = job.handle = job.began = job.queuedAt = -1
   // The entry of an abandoned attempt may belong to another request by now.
   if (order === null && request.serial === serial) {
     request.connected = true

@@ -3,7 +3,7 @@
  * key is among them without an entry here. The lists below name only what is known to be harmless.
  */
 import { constant, type Law, mixture } from '../../../base/laws/index.js'
-import { sum } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
   type ClusterNode,
@@ -19,7 +19,7 @@ import { remembered } from './missed.js'
 type Source = Plan['sources'][number]
 
 export interface RandomTime {
-  /** Such as `down of upgrade`. */
+  /** Its key and whose it is. */
   readonly label: string
   readonly law: Law
   /** `repair`: a step of a fault. `reaction`: it follows a fault or an operation. `request`: each request draws it. */
@@ -48,13 +48,32 @@ const FIELD_OF_LAW: { readonly [K in Law['kind']]: string } = {
   ...{ pareto: 'minimum', mixture: 'parts', truncated: 'law', shifted: 'law', empirical: 'values' },
 }
 
+const isLaw = (value: object): value is Law => FIELD_OF_LAW[(value as Law).kind] in value
+
 /** The distributions in a part of a scenario that are not constant, each with the name of its field. */
 function lawsIn(value: unknown, field = ''): [field: string, law: Law][] {
   if (typeof value !== 'object' || value === null || BETWEEN_FAULTS.includes(field)) return []
   if (Array.isArray(value)) return typeof value[0] === 'number' ? [] : value.flatMap(item => lawsIn(item, field))
-  const law = value as Law
-  if (FIELD_OF_LAW[law.kind] in law) return law.kind === 'constant' ? [] : [[field, law]]
+  if (isLaw(value)) return value.kind === 'constant' ? [] : [[field, value]]
   return Object.entries(value).flatMap(([key, inner]) => lawsIn(inner, key))
+}
+
+/** The largest number in some settings, outside lists of numbers and distributions. Counts are far below microseconds. */
+function largestIn(value: unknown): number {
+  if (typeof value === 'number') return value < Number.MAX_SAFE_INTEGER ? value : 0
+  if (typeof value !== 'object' || value === null || (Array.isArray(value) && typeof value[0] === 'number')) return 0
+  if (isLaw(value) && value.kind !== 'constant') return 0
+  return Object.values(value).reduce<number>((most, inner) => Math.max(most, largestIn(inner)), 0)
+}
+
+/** No fixed time of a service, of its processes or of what restarts them is longer than this, such as a `pre-stop`. */
+export function longestTimerOf({ services, nodes, restarts = [], kubernetes }: Scenario, s: number): number {
+  const { backup: _, ...service } = services[s]
+  const ofRestarts = restarts
+    .filter(restart => restart.service === s)
+    .map(({ preStop, endpointLag }) => ({ preStop, endpointLag }))
+  const ofPods = service.pods && { ...kubernetes, orders: [], sets: kubernetes!.sets[service.pods.set] }
+  return largestIn([service, service.members.map(n => nodes[n].process), ofRestarts, ofPods])
 }
 
 const lawsOf = (part: unknown): Map<Law, string> => new Map(lawsIn(part).map(([field, law]) => [law, field]))
@@ -85,13 +104,8 @@ function timesOfService({ manual, backup, ...rest }: Service): object {
   }
 }
 
-/** The same for a node. Its repairs and stalls are those of its sources. A failure without a warning lasts its repair. */
-function timesOfNode({ failures, disk, ...rest }: ClusterNode): object {
-  const warnings = failures.flatMap(({ warning, repair }) =>
-    warning === undefined ? [] : [{ warning, unannouncedFailure: withChance(1 - warning.share, repair.repair) }],
-  )
-  return { ...rest, sync: disk.sync, warnings }
-}
+/** A node without its failures and stalls, which are sources. */
+const timesOfNode = ({ failures: _, disk, ...rest }: ClusterNode): object => ({ ...rest, sync: disk.sync })
 
 /** How often the operations of a trial stop a member of service `s`, with the operations themselves. */
 function operationsOn({ services, restarts = [], operations = [], kubernetes, horizon }: Scenario, s: number) {
@@ -112,19 +126,25 @@ function operationsOn({ services, restarts = [], operations = [], kubernetes, ho
   ]
 }
 
+const labelOf = (field: string, owner: string): string =>
+  `\`${field.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}\` of ${owner}`
+
 /** Collects random times. The draws of equal nodes add up, because those share their distributions. */
 class RandomTimes {
   readonly found = new Map<Law, RandomTime>()
 
   add(time: RandomTime): void {
-    const perTrial = time.perTrial + (this.found.get(time.law)?.perTrial ?? 0)
-    if (perTrial > 0) this.found.set(time.law, { ...time, perTrial })
+    const known = this.found.get(time.law)
+    const perTrial = time.perTrial + (known?.perTrial ?? 0)
+    // Two services may count the same draw, on a node that they share.
+    const isAtMost = time.isAtMost === true || (known !== undefined && time.drawnFor === 'reaction')
+    if (perTrial > 0) this.found.set(time.law, { ...time, perTrial, isAtMost })
   }
 
   /** Adds those in one part of the scenario. A time that no list names is drawn `stops` times, and may harm either way. */
   addAll(owner: string, part: unknown, { stops, isAtMost, requests, members, concurrency }: Occasions): void {
     for (const [law, field] of lawsOf(part)) {
-      const label = `\`${field.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}\` of ${owner}`
+      const label = labelOf(field, owner)
       const holds = OF_WORK.includes(field) ? 1 / (members * concurrency) : 1 / members
       if (OF_WORK.includes(field) || OF_MESSAGES.includes(field))
         this.add({ label, law, drawnFor: 'request', perTrial: requests, holds })
@@ -150,17 +170,27 @@ const lists = remembered<readonly RandomTime[]>()
 export const randomTimesOf = (plan: Plan, asked: readonly number[]): readonly RandomTime[] =>
   lists(plan, asked.join(), () => {
     const times = new RandomTimes()
-    const isAsked = new Set(asked)
     const faults = new Map(asked.map(s => [s, new Map<Source, number>()]))
-    for (const source of plan.sources.filter(({ services }) => services.some(s => isAsked.has(s)))) {
-      const perTrial = occurrencesOf(plan, source)
-      const label = `repair of ${plan.scenario.nodes[source.node]?.group ?? source.id}`
-      for (const law of lawsOf(source.repair).keys()) times.add({ label, law, drawnFor: 'repair', perTrial })
-      for (const s of source.services) faults.get(s)?.set(source, perTrial)
+    const sources = plan.sources.filter(({ services }) => services.some(s => faults.has(s)))
+    // Equal nodes share their distribution of lifetimes.
+    for (const equal of groupBy(sources, source => source.lifetime ?? source).values()) {
+      const each = occurrencesOf(plan, equal[0])
+      addOfFaults(times, plan.scenario, equal[0], each * equal.length)
+      for (const source of equal) for (const s of source.services) faults.get(s)?.set(source, each)
     }
     for (const s of asked) addOfService(times, plan.scenario, s, faults.get(s)!)
     return [...times.found.values()]
   })
+
+function addOfFaults(times: RandomTimes, { nodes }: Scenario, { id, node, repair }: Source, perTrial: number): void {
+  const owner = nodes[node]?.group ?? id
+  for (const law of lawsOf(repair).keys())
+    times.add({ label: `the repair time of ${owner}`, law, drawnFor: 'repair', perTrial })
+  const mode = nodes[node]?.failures.find(({ name }) => id === `${nodes[node].id}/${name}`)
+  // A failure that comes without its warning is a kind of fault of its own, which `causes` bounds.
+  for (const law of lawsOf(mode?.warning).keys())
+    times.add({ label: labelOf('lead', owner), law, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
+}
 
 /** @param faults the sources that strike the service, each with its faults in a trial */
 function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults: ReadonlyMap<Source, number>): void {
@@ -189,9 +219,10 @@ function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults:
   for (const c of new Set(awaited.flatMap(({ crew }) => crew ?? []))) times.addAll(crews![c].id, crews![c], any)
   for (const k of new Set(awaited.flatMap(needs => needs.spares ?? []))) times.addAll(spares![k].id, spares![k], any)
   if (service.pods === undefined) return
-  const { sets, orders: _, endpointLag, ...others } = kubernetes!
+  const { sets, orders, endpointLag, podGc, ...others } = kubernetes!
   const set = sets[service.pods.set]
   times.addAll('kubernetes', { endpointLag }, each)
-  times.addAll('kubernetes', { ...others, set }, any)
+  const deletesNodes = others.deleteLostNode !== null || orders.some(({ order }) => order.kind === 'delete-node')
+  times.addAll('kubernetes', { ...others, set, ...(deletesNodes && { podGc }) }, any)
   for (const { group, boot } of oneOfEachGroup(set.hosts)) times.addAll(group, { boot }, any)
 }

@@ -1,7 +1,7 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
 export { causes } from './causes.js'
 export { exposureOf, type MetricExposure } from './changes.js'
-export { type RandomTime, randomTimesOf } from './draws.js'
+export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
 export { enoughOutages, isLacking, isRare, type MissedCause, outageKindsOf, remembered, trialsToSee } from './missed.js'
 export {
   failoverLossesBesideBackup,

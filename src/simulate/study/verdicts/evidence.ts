@@ -56,7 +56,8 @@ function alsoForGoodput(find: DoubtFinder): DoubtFinder {
     if (failed === null || doubt === null) return null
     const offered = before.value / (1 - failed.value)
     const low = Math.max(0, before.low - offered * (doubt.high - failed.high))
-    return { ...doubt, value: before.value, low, high: before.high + offered * (failed.low - doubt.low) }
+    const method = doubt.method.replace(failed.method, () => before.method)
+    return { ...doubt, method, value: before.value, low, high: before.high + offered * (failed.low - doubt.low) }
   }
 }
 

@@ -16,7 +16,14 @@ import { isHeavyTailed } from '../metrics/heavy-tails.js'
 import { measured } from '../metrics/metric-values.js'
 import { isScripted } from '../metrics/timing-of-faults.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { longestDrawn, meanExcess, meanShortfall, type RandomTime, randomTimesOf } from '../unseen/index.js'
+import {
+  longestDrawn,
+  longestTimerOf,
+  meanExcess,
+  meanShortfall,
+  type RandomTime,
+  randomTimesOf,
+} from '../unseen/index.js'
 import type { RunDoubt } from './run-doubt.js'
 
 const OF_REQUESTS = ['request-availability', 'latency', 'good-minutes']
@@ -39,7 +46,7 @@ export function rareDrawDoubt(study: StudyTrials, target: Expectation, before: E
     ...bounds,
     method,
     kind: 'heavy-tail',
-    why: `the trials have too few draws to show a rare ${label}`,
+    why: `the trials may lack rare values of ${label}`,
   }
 }
 
@@ -70,7 +77,9 @@ function ofRequests(study: StudyTrials, w: number, level: number): Unseen[] {
   const { workloads, traffic, horizon } = plan.scenario
   const asked = askedBy(plan.scenario, workloads[w].service)
   const keepsUp = sample !== undefined || asked.every(s => keepsUpWith(plan.scenario, s, remainingOf(plan, s)))
-  const settling = Math.max(SETTLING * longestRequest(workloads[w]), ...asked.map(s => plan.settle[s]))
+  // A timer may start another, as the grace period of a node starts the toleration of its pods.
+  const timers = asked.map(s => Math.max(plan.settle[s], 2 * longestTimerOf(plan.scenario, s)))
+  const settling = Math.max(SETTLING * longestRequest(workloads[w]), ...timers)
   const failed = measured(study, { metric: 'request-availability', subject: workloads[w].id, quantile: 0, level })
   return randomTimesOf(plan, asked).map(time =>
     atWorstCount(study, time, draws => {
