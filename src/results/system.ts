@@ -138,6 +138,8 @@ export interface SystemFault extends Pick<SystemFailure, 'effect' | 'amount' | '
   readonly recurs?: { readonly first: readonly number[]; readonly every: number }
   /** The hours in which it may begin, as the scenario has them. */
   readonly hours?: string
+  /** The time from the damage until it is noticed, which is when the fault begins. */
+  readonly noticed?: Law
   /** Present if it is maintenance. */
   readonly planned?: true
   /** The share of its occurrences that happen, if it is below 1. */

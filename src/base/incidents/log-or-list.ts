@@ -39,6 +39,7 @@ export function withoutStatus(reading: Reading, columns: Columns): Columns {
   if (meanings.includes('down') && options.down !== undefined) return columns
   const isAllUp = !meanings.includes('down') && !meanings.includes(null)
   if (isNamed && !isAllUp) return columns
+  if (isAllUp) askForEnd(reading, columns)
   const kind = kindOfRows(reading, columns)
   if (kind === 'log' || (isNamed && kind === 'unclear')) return columns
   const has = say`${state.name} has ${valuesIn(table, state.index)}`
@@ -65,6 +66,24 @@ export function withoutStatus(reading: Reading, columns: Columns): Columns {
     say`Every row counts as an incident, although ${has}: the ${counted(table.rows.length, 'row')} do not cover their time as a log does.${remedy}`,
   )
   return { ...columns, state: null }
+}
+
+/** A log without failures gives 100%. That is wrong if a column whose name says nothing has the ends of incidents. */
+function askForEnd(reading: Reading, columns: Columns): void {
+  const { all, start, ends, duration } = columns
+  if (ends.length > 0 || duration !== null) return
+  const isEnd = (column: Profile): boolean =>
+    column.kind === 'moment' &&
+    !start?.includes(column) &&
+    attempt(() => kindOfRows(reading, { ...columns, ends: [[column]] })) === 'incidents'
+  const end = all.find(isEnd)
+  if (end === undefined) return
+  refuse(
+    'S145',
+    say`no row of ${reading.table.file} counts as down, but ${end.name} may be the end of an incident`,
+    say`if the rows are a log without failures, leave that column out with ${'--ignore'}`,
+    { flags: { endColumn: end.name }, when: say`if it is` },
+  )
 }
 
 /** What the times of the rows show. A filter leaves gaps in a log, so the whole file is judged. */

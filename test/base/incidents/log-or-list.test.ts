@@ -106,3 +106,12 @@ describe('a log without failures', () => {
     expect(read(table('0-50000 up'), { stateColumn: 'status' })).toBe('states')
   })
 })
+
+it('asks whether a second time under an unknown name is the end, before it gives 100%', () => {
+  const list = table(sparse('operational')).replace('start,end', 'start,wieder_da')
+  expect(read(list)).toBe('S145')
+  expect(read(list, { endColumn: 'wieder_da' })).toBe('incidents 60 120 30')
+  expect(read(list, { ignore: ['wieder_da'] })).toBe('states')
+  const log = table('0-0.05 up, 5000-5000.05 up, 9000-9000.05 up').replace('start,end', 'start,received')
+  expect(read(log)).toBe('states')
+})

@@ -37,6 +37,21 @@ describe('a backup', () => {
     expect((await studyOf(withBackup('', 'mtbf: 1000y, for: 1m, erase: db', more))).verdict).not.toBe('pass')
   })
 
+  it.each([
+    ['restore: 4h', '', true],
+    ['restore: 3h..5h', '', false],
+    ['restore: 4h, fails: 1%', '', false],
+    ['restore: 4h', ', unreadable: 1%', false],
+  ])('with %s%s makes the downtime of a script exact: %s', async (keys, node, isExact) => {
+    const { expectations } = await studyOf(`trials: 3
+nodes: { db: { count: 2${node} } }
+services: { orders: { on: db, backup: { every: 1d, ${keys} } } }
+faults: { dropped: { at: 1d, for: 1h, erase: db } }
+expect: [availability(orders) >= 99%]`)
+    const { exact, observed } = expectations[0]
+    expect(exact === true || observed.low === observed.high).toBe(isExact)
+  })
+
   it('is part of a snapshot', () => {
     const scenario = scenarioOf(withBackup(', fails: 30%', 'mtbf: 5d, for: 1h, erase: db'))
     expect(interruptedTrial(scenario)).toEqual(trialsOf(scenario, 1)[0])
@@ -179,6 +194,12 @@ faults: { dropped: { ${fault} } }`
   it('is part of a snapshot', () => {
     const scenario = scenarioOf(managed('mtbf: 20d, for: 1h, erase: db, noticed: 1h..2h'))
     expect(interruptedTrial(scenario)).toEqual(trialsOf(scenario, 1)[0])
+  })
+
+  it('is described on the page with its late notice', async () => {
+    const { nines } = folder({ 'x.yaml': fileOf(managed('mtbf: 100d, for: 1m, erase: db, noticed: 4h', 'trials: 2')) })
+    const { out } = await nines('run x.yaml --format html --light')
+    expect(out).toMatch(/ loses its data<.*when it is noticed, 4h after the damage/s)
   })
 
   it('is erased alone, and a service with members through them', () => {

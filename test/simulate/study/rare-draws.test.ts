@@ -185,6 +185,13 @@ expect: ['${target}']`
     expect(doubted.observed.high - plain.observed.high).toBeCloseTo((2 * 0.001 * 99) / 120, 9)
   })
 
+  it('takes the same share of the offered requests from the goodput, and adds none', async () => {
+    const file = wait => pair('', restart(`down: ${wait}`), 'goodput(users) >= 20')
+    const [doubted, plain] = await Promise.all([long, '1s'].map(async wait => (await targetOf(file(wait))).observed))
+    expect(plain.low - doubted.low).toBeCloseTo((plain.value * 2 * 0.001 * 99) / 120, 9)
+    expect(doubted.high).toBe(plain.high)
+  })
+
   it('gains that of a fault too', async () => {
     const [doubted, plain] = await Promise.all([long, '1s'].map(length => targetOf(pair('', kill(length)))))
     expect(doubted.observed.high - plain.observed.high).toBeGreaterThan((0.001 * 98) / 120)
@@ -216,6 +223,19 @@ expect: ['${target}']`
     const [{ law }] = randomTimesOf(compile(scenarioOf(text)), [0]).filter(time => time.law.kind === 'mixture')
     expect(meanExcess(law, longestDrawn(law, 20, 0.95)) / HOUR).toBeCloseTo(0.07, 2)
   })
+})
+
+it.each(['downtime(orders) <= 2h', 'nines(orders) >= 3.7'])('%s gains the unseen time of a restore', async target => {
+  const { expectations } = await studyOf(`trials: 20
+nodes: { db: {} }
+services: { orders: { on: db, backup: { every: 1d, restore: { mixture: [{ weight: 99.8%, law: 1h }, { weight: 0.2%, law: 4001h }] } } } }
+faults: { dropped: { at: 1d, for: 1m..2m, erase: db } }
+expect: ['${target}']`)
+  const { low, high } = expectations[0].observed
+  // 0.2% of 4,000 further hours, beside the hour that was seen.
+  const hours = target.startsWith('nines') ? 8760 * 10 ** -low : high / HOUR
+  expect(hours).toBeGreaterThan(9)
+  expect(hours).toBeLessThan(9.5)
 })
 
 it('a target on time is open for a rare long restore', async () => {

@@ -50,7 +50,7 @@ export function nodeFailures({ failures, boot, disk }: ClusterNode): SystemFailu
 
 export function faultOf(
   { nodes, domains, services, kubernetes }: Scenario,
-  { id, when, duration, repair, effect, erases, probability, hits, planned, page, crew }: Fault,
+  { id, when, duration, repair, effect, erases, noticed, probability, hits, planned, page, crew }: Fault,
 ): SystemFault {
   const recurs = when.kind === 'at' ? when.recurs : undefined
   const hours = when.kind === 'at' ? recurs?.hours : when.hours
@@ -71,6 +71,7 @@ export function faultOf(
     when: when.kind === 'at' ? when.times : when.law,
     ...(recurs && { recurs: { first: recurs.first, every: recurs.every } }),
     ...(hours && { hours: hours.text }),
+    ...(noticed && { noticed }),
     ...(planned && { planned }),
     ...(crew !== undefined && { crew }),
     duration: effect.kind === 'clock-step' ? null : duration,

@@ -139,7 +139,8 @@ function effectOf(
     list(names),
     names.length > MOST_NAMED && ` (${grouped(names.length)} nodes)`,
   ]
-  if (service !== undefined) return [named(service), ` fails ${amount} of its requests`]
+  if (service !== undefined)
+    return [named(service), effect === 'erase' ? ` ${verbs[effect][0]}` : ` fails ${amount} of its requests`]
   if (effect in ofLinks) {
     const links = sides.map((side, i) => [i > 0 && (isOneWay ? ' → ' : ' ↔ '), counting(side)])
     return [`${ofLinks[effect]} ${amount}`.trim(), ': ', links]
@@ -173,6 +174,7 @@ function faultCells(fault: SystemFault, system: SystemView): Content[] {
       'kind' in when ? `repeatedly, after ${lengthOf(when)}` : timesOf(recurs?.first ?? when),
       recurs !== undefined && `, and then every ${duration(recurs.every)}`,
       hours !== undefined && `, only ${hours}`,
+      fault.noticed !== undefined && `; that is when it is noticed, ${lengthOf(fault.noticed)} after the damage`,
     ],
     [
       fault.repair?.map(({ step, law, text }) => html`<div>${step}: ${text ?? lengthOf(law)}</div>`) ??
