@@ -53,14 +53,7 @@ export { nodesInside } from './resolve/domain-nodes.js'
 export { horizonOf, longestOf } from './resolve/warmup.js'
 export type * from './scenario.js'
 export type { ClientOperation, Schedule, ScheduleStep, StepKind } from './schedule.js'
-export {
-  type Backup,
-  copiesTried,
-  delaysOfNotice,
-  longestRpoOf,
-  meanRestoreOf,
-  mostMeanRpoOf,
-} from './services/backups.js'
+export { type Backup, copiesTried, meanRestoreOf } from './services/backups.js'
 export type { Call, Calls } from './services/calls.js'
 export { checkedMembers, checksReplication } from './services/checked-members.js'
 export { isAutoscaled, machinesBehind, machinesOf } from './services/controllers.js'
@@ -108,6 +101,7 @@ export {
   writtenIndex,
   writtenServices,
 } from './services/reads.js'
+export { delaysOfNotice, longestRpoOf, mostMeanRpoOf } from './services/recovery-point.js'
 export {
   type DataLoad,
   limitsCandidates,

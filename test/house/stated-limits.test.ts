@@ -45,7 +45,7 @@ const STATED = {
     ['takes no `balancer`', 'S110', service('standby: {}, replication: {}, balancer: { policy: random }') + users()],
   ],
   'model/durability.md': [
-    ['refused with `shards`', 'S170', service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%')],
+    ['refused with `placement: random`', 'S170', service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%')],
     ['cannot be combined with `protocol`', 'S234', service('shards: 5, replicas: 2, protocol: raft')],
     ['`standby` or pods', 'S234', pods('replicas: 3', 'shards: 3, replicas: 2')],
     ['have no durability', 'S209', `${nested('')}expect: ["durability(s) >= 99%"]`],

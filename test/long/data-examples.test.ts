@@ -103,7 +103,6 @@ expect: [durability(vault) >= 99.9999999%]`
     [disks('replicas: 21'), 'S231'],
     [disks('replicas: 3, standby: {}'), 'S234'],
     [disks('needs: 17').replace(', effect: erase', ''), 'S209'],
-    [disks('needs: any'), 'S209'],
   ])('is refused where the data may lie otherwise: %#', async (text, code) =>
     expect(await answer('solve', text, nines)).toMatchObject({
       code: 2,

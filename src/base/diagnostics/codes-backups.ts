@@ -26,7 +26,7 @@ export const backupPages: readonly CodePage[] = [
   errorPage(
     'S172',
     'damage that no trial restores',
-    '`noticed` is the time from a dropped table or a bad migration until somebody sees it. The restore goes back to the last backup before the damage, so the fault must erase enough nodes of a service with a `backup`. The time must be shorter than the horizon. It can be a distribution only if the damage comes at random times, by a plain `mtbf`.',
+    '`noticed` is the time from a dropped table or a bad migration until it is found. The restore goes back to the last backup before the damage, so the fault must erase enough nodes of a service with a `backup`. The time must be shorter than the horizon. It can be a distribution only if the damage comes at random times, by a plain `mtbf`.',
     `${orders}\n${dropped('db-1, noticed: 4h')}`,
     `${orders}\n${dropped('db, noticed: 4h')}`,
   ),

@@ -86,7 +86,7 @@ function checkNoticed(root: Root, scenario: Scenario, reading: Reading): void {
         words(
           'replicas repeat a dropped table, so name all nodes of the service under `erase`, and give it a `backup`',
         ),
-        say`for a failed disk that nobody notices, write ${'repair: { detect: … }'}`,
+        say`for a failed disk that is found late, write ${'repair: { detect: … }'}`,
       ],
     })
   }

@@ -1,5 +1,5 @@
 /**
- * Damage that nobody has noticed changes nothing for a service. So the fault begins when it is noticed, and only the
+ * Unnoticed damage changes nothing for a service. So the fault begins when it is noticed, and only the
  * restore looks back to the damage.
  */
 import { say } from '../../base/diagnostics/index.js'

@@ -82,7 +82,9 @@ export function withDurabilityAdvice(
 
 function optionsOf(from: ReadDraft, s: number): Option[] {
   const { draft, scenario } = from
-  const { id, sharding } = scenario.services[s]
+  const { id, sharding, members } = scenario.services[s]
+  // A provider has no copies or rebuilds to change.
+  if (members.length === 0) return []
   const placed = sharding === undefined ? [] : shardChanges(draft, scenario, s)
   return [
     ...placed.map(({ what, instruction, names, ...after }) => ({

@@ -202,6 +202,12 @@ faults: { dropped: { ${fault} } }`
     expect(out).toMatch(/ loses its data<.*when it is noticed, 4h after the damage/s)
   })
 
+  it.each(['run', 'solve'])('misses a target on durability in %s, where no copy can be added', async command => {
+    const more = "expect: ['durability(db) >= 99%']"
+    const { nines } = folder({ 'x.yaml': fileOf(managed('mtbf: 2y, for: 1m, erase: db', more)) })
+    expect(await nines(`${command} x.yaml`)).toMatchObject({ code: 1, out: expect.stringContaining('no advice') })
+  })
+
   it('is erased alone, and a service with members through them', () => {
     expect(codesOf(managed('mtbf: 4y, for: 1m, erase: [db, web]', 'nodes: { web: {} }'))).toContain('S171')
     expect(codesOf(withBackup('', 'mtbf: 4y, for: 1m, erase: orders'))).toContain('S171')

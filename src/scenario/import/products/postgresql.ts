@@ -49,7 +49,7 @@ export const postgresql: Product = {
 
 /**
  * CloudNativePG promotes the most advanced instance that answers, even the only one. With `failoverQuorum` it waits until
- * one of those that answer must have every write (docs/src/failover.md).
+ * one of those that answer must have every write ("Failover Quorum" in its manual).
  */
 function operatorStaleOf({ settings }: ProductCluster): OutputEntry[] {
   if (settings.find('synchronous number', positive) === undefined || waitsForNone(settings)) return []

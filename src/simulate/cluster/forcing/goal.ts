@@ -47,7 +47,7 @@ export function treeOf(plan: Plan, { service, of }: ForcingGoal): Gate {
   const { services } = plan.scenario
   if (of === 'losses') {
     const data = storedDataOf(services[service])
-    return data === null ? ofNodes(1, []) : ofShards(data.members, data.sharding)
+    return data === null || data.members.length === 0 ? ofNodes(1, []) : ofShards(data.members, data.sharding)
   }
   const known = new Map<ServiceIndex, Gate>()
   const gateOf = (s: ServiceIndex): Gate => {
