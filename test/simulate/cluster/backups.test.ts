@@ -19,6 +19,17 @@ describe('a backup', () => {
     expect([durability.restores.windows.max, durability.restores.writes]).toEqual([6 * HOUR, 6 * 3600 * 5])
   })
 
+  it.each(['for: 1h', 'for: 1d'])('counts a restore that the end of the trial cuts off, with %s', length => {
+    const [{ services }] = trialsOf(scenarioOf(withBackup('', `at: 30h, ${length}, erase: db`, 'horizon: 32h')), 1)
+    expect(services[0].durability.restores.windows).toMatchObject({ count: 1, max: 6 * HOUR })
+  })
+
+  it('begins when the last of two erasures of the same nodes ends', () => {
+    const faults = 'at: 30h, for: 2h, erase: db }, again: { at: 31h, for: 3h, erase: db'
+    const [{ services }] = trialsOf(scenarioOf(withBackup('', faults)), 1)
+    expect([services[0].downtime, services[0].durability.restores.windows.count]).toEqual([8 * HOUR, 1])
+  })
+
   it('is not needed while a copy is left', () => {
     const [{ services }] = trialsOf(scenarioOf(withBackup('', 'at: 30h, for: 1h, erase: db, hits: 1')), 1)
     expect([services[0].downtime, services[0].durability.restores.windows.count]).toEqual([0, 0])
@@ -85,6 +96,27 @@ describe('blocks that a rebuild cannot read', () => {
     expect(solvedLoss(array(6, 'mtbf: 1000000h, mttr: 24h')).value / (1 - Math.exp(-rate))).toBeCloseTo(1, 2)
   })
 
+  // A disk is out for q = 1 / 3651 of the time. The last spare block goes when one of 9 − s fails while s − 1 are out.
+  it.each([
+    [2, 8 * (1 / 3651) * 7],
+    [3, 28 * (1 / 3651) ** 2 * 6],
+  ])('lose an array with %i spare blocks and a fixed rebuild at the rate by hand', (spare, perLife) => {
+    const needs = 8 - spare
+    const node = 'mtbf: 10y, mttr: { constant: 1d }, effect: erase, unreadable: 8%'
+    const { low, value, high } = solvedLoss(disks(8, node, `rebuild-from: ${needs}`))
+    const byHand = (perLife / 10) * (1 - 0.92 ** needs)
+    expect(value / byHand).toBeCloseTo(1, 2)
+    // The lower bound allows five rebuilds for the start, and (1 − q)^8 for each disk of a loss.
+    expect(low / byHand).toBeCloseTo((1 - 5 / 365) * (1 - 1 / 3651) ** (9 - spare + 8 * (spare + 1)), 6)
+    expect(high / value).toBeGreaterThan(1)
+  })
+
+  // A simulation of stripes gives 12.12% in two million years.
+  it('add to the losses by erasures without counting any twice', () => {
+    const text = disks(8, 'mtbf: 2y, mttr: 5d, effect: erase, unreadable: 20%', 'rebuild-from: 6')
+    expect(solvedLoss(text).value).toBeCloseTo(0.121, 3)
+  })
+
   // 8 × 3% rebuilds a year, of which 7 × 3% / 365 meet a second one. That must read the 6 others.
   it('lose a RAID 6 only while two disks are out', () => {
     const text = disks(8, 'mtbf: 3%/y, mttr: 1d, effect: erase, unreadable: 8%', 'needs: 6, rebuild-from: 6')
@@ -114,7 +146,8 @@ describe('blocks that a rebuild cannot read', () => {
   it.each([
     ['unreadable: { size: 16TB, per-bit: 1e14 }', 'needs: 1', 'S107'],
     ['unreadable: 8%', 'shards: 9, replicas: 2', 'S170'],
-  ])('refuse %s with %s', (node, service, code) => {
+    ['unreadable: 1e-15', 'rebuild-from: 3', 'S386'],
+  ])('are questioned for %s with %s', (node, service, code) => {
     expect(codesOf(disks(4, `mtbf: 9y, mttr: 1d, effect: erase, ${node}`, service))).toEqual([code])
   })
 })

@@ -139,6 +139,11 @@ it('every key that takes a share is either no chance, or has a bound', () => {
   expect(keysOf('share').filter(key => !KNOWN.some(pattern => pattern.test(key)))).toEqual([])
 })
 
+it('a constant is no random time', () => {
+  const text = 'nodes: { x: { mtbf: 1d, mttr: { constant: 1m }, boot: 1m } }\nservices: { x: { on: x } }'
+  expect(randomTimesOf(compile(scenarioOf(text)), [0])).toEqual([])
+})
+
 describe('what draws may lack', () => {
   it('begins where all of them fall short with the chance 1 − level', () => {
     expect((longestDrawn(uniform(0, 1000), 20, 0.95) / 1000) ** 20).toBeCloseTo(0.05, 9)
@@ -211,8 +216,9 @@ expect: ['${target}']`
   it('gains nothing from a light tail that has settled, unless the rest is overloaded', async () => {
     const file = rate =>
       pair('', restart('down: 30s..40s')).replace('30/s', rate).replace('timeout: 10s, retries: 2', 'timeout: 1s')
-    const methods = await Promise.all(['5/s', '19/s'].map(async rate => (await targetOf(file(rate))).observed.method))
-    expect(methods.map(method => method.includes('longer waits'))).toEqual([false, true])
+    const ofThree = rate => file(rate).replace('count: 2', 'count: 3')
+    const found = await Promise.all([file('5/s'), file('19/s'), ofThree('19/s'), ofThree('38/s')].map(targetOf))
+    expect(found.map(({ observed }) => observed.method.includes('longer waits'))).toEqual([false, true, false, true])
   })
 
   it.each([
