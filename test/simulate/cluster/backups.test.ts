@@ -107,7 +107,7 @@ describe('blocks that a rebuild cannot read', () => {
     const byHand = (perLife / 10) * (1 - 0.92 ** needs)
     expect(value / byHand).toBeCloseTo(1, 2)
     // The lower bound allows five rebuilds for the start, and (1 − q)^8 for each disk of a loss.
-    expect(low / byHand).toBeCloseTo((1 - 5 / 365) * (1 - 1 / 3651) ** (9 - spare + 8 * (spare + 1)), 6)
+    expect(-Math.log1p(-low) / byHand).toBeCloseTo((1 - 5 / 365) * (1 - 1 / 3651) ** (9 - spare + 8 * (spare + 1)), 6)
     expect(high / value).toBeGreaterThan(1)
   })
 
