@@ -34,3 +34,15 @@ it('a standby that has caught up takes over in spite of `stale: refuse`', async 
   const { phases } = await outageWith('standby: { stale: refuse, detector: { timeout: 30s } }', 'at: 1h, for: 1m')
   expect([phases.repair, phases.detect > 28 * SECOND]).toEqual([0, true])
 })
+
+it.each([
+  ['refuse', '0s', 'pass'],
+  ['allow', '0s', 'unknown'],
+  ['refuse', '1s', 'unknown'],
+])('with `stale: %s` and a lag of %s, a target of no lost writes is %s', async (stale, lag, verdict) => {
+  const { expectations } = await studyOf(`trials: 2
+nodes: { db: { count: 2, mtbf: 1000y, mttr: 1h } }
+services: { orders: { on: db, standby: { stale: ${stale} }, replication: { lag: ${lag}, writes: 1/s } } }
+expect: [lost-writes(orders) <= 0]`)
+  expect(expectations[0].verdict).toBe(verdict)
+})
