@@ -12,6 +12,7 @@ const kinds = z.array(
     atMost: z.boolean().optional(),
     cutOff: z.boolean().optional(),
     leftOut: z.string().optional(),
+    why: z.string().optional(),
   }),
 )
 

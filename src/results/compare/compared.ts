@@ -1,6 +1,7 @@
 import type { Operator, Unit } from '../comparison.js'
+import type { EqualCauses } from '../run/equal-causes.js'
 import type { ComparedData } from '../run/replication.js'
-import type { Estimate, ExpectationResult, Note, Verdict, WorstOutage } from '../run/result.js'
+import type { Estimate, ExpectationResult, Note, PhaseTimes, Verdict, WorstOutage } from '../run/result.js'
 import type { SimulatedBy } from '../run/simulated-by.js'
 
 /**
@@ -8,6 +9,9 @@ import type { SimulatedBy } from '../run/simulated-by.js'
  * minus sign it is the lower end of a difference that has none.
  */
 export const INFINITE_LATENCY = Number.MAX_SAFE_INTEGER
+
+/** A figure is rough if the half-width of its interval is above this share of it. It is then never shown without that. */
+export const ROUGH = 0.25
 
 /** What the answers of `nines compare` have in common. */
 interface Compared {
@@ -52,6 +56,10 @@ export interface CompareResult extends Compared {
   readonly format: 'nines.compare/1'
   /** What was asked. */
   readonly question: 'ranking' | 'target' | 'curve' | 'baseline'
+  /** Id of the main service; absent without one, and in results of earlier versions. */
+  readonly service?: string
+  /** What the `causes` of the variants divide: an availability, failed requests, lost writes or a durability. */
+  readonly causesOf?: ComparedMetric
   /** The worst verdict of the targets and of the answer. A target that no variant meets fails. */
   readonly verdict: Verdict
   /** What ended the simulation. `count` is a fixed number of trials, `limit` the maximum or the time. */
@@ -124,12 +132,25 @@ export interface ComparedVariant {
   readonly data?: ComparedData
   /** Null unless all variants have prices. */
   readonly cost: VariantCost | null
+  /** Its largest causes, at most eight; absent without `causesOf`. */
+  readonly causes?: readonly ComparedCause[]
   /** Downtime of the main service in each month of a trial, summed over trials. */
   readonly downtimeByMonth: readonly number[]
   /** The shares of that downtime that were spent waiting for a person and for a spare; absent if neither occurred. */
   readonly waiting?: { readonly crew: number; readonly spare: number }
+  /** The shares of that downtime by phase; absent if its trials and side runs had none. */
+  readonly phases?: PhaseTimes
   /** The longest outage of the main service; absent without one, and for curves. */
   readonly worstOutage?: WorstOutage
+}
+
+export interface ComparedCause extends EqualCauses {
+  /** Readable name of the first of `ids`. */
+  readonly label: string
+  /** Its share of the variant's metric `causesOf`. */
+  readonly share: number
+  /** Present if it is maintenance. */
+  readonly planned?: true
 }
 
 /** How the requests of a workload fared. A figure is null if too little was seen. */
@@ -146,6 +167,8 @@ export interface ComparedRequests {
   readonly p99: Estimate | null
   /** Work of the busiest member divided by the mean of all. */
   readonly imbalance: Estimate | null
+  /** Means of a trial, over the caches of that service: as in `MemberResult.keys`. Absent without a cache. */
+  readonly keys?: { readonly lookUps: number; readonly hits: number; readonly moved: number }
 }
 
 export interface Difference {
@@ -153,7 +176,7 @@ export interface Difference {
   readonly to: string
   /** The metric of the variant minus that of the reference. */
   readonly estimate: Estimate
-  /** `none`: the interval contains zero. `unknown`: outages that could decide were too rare, or a latency may be infinite. */
+  /** `none`: the interval contains zero. `unknown`: outages that could decide were too rare, a doubt could reverse it, or a latency may be infinite. */
   readonly finding: 'better' | 'worse' | 'none' | 'unknown'
   /** Factor by which common random numbers reduced the variance; null if trials are not paired or do not differ. */
   readonly pairing: number | null
@@ -180,6 +203,8 @@ export interface VariantCost extends RunningCost {
   readonly total: number | null
   /** Whether no other variant beats it in both the running cost and the metric. With `--by cost` that is availability. */
   readonly unbeaten: boolean
+  /** In a ranking, its `total` minus that of the reference; absent for the reference itself. */
+  readonly difference?: Estimate
 }
 
 /** The influence of inputs that are not known exactly. */

@@ -57,6 +57,6 @@ export interface MemberResult {
   readonly utilization: number
   /** Time from sending an attempt to its successful answer. */
   readonly latency: QuantileTable | null
-  /** Look-ups in the member's cache, and how many found their key; absent without a cache. */
-  readonly keys?: { readonly lookUps: number; readonly hits: number }
+  /** Look-ups in the member's cache, how many found their key, and how many missed a key that another member held; absent without a cache. */
+  readonly keys?: { readonly lookUps: number; readonly hits: number; readonly moved?: number }
 }

@@ -208,7 +208,7 @@ const wholeService = z.strictObject({
           failed: count,
           utilization: number,
           latency: quantiles.nullable(),
-          keys: z.strictObject({ lookUps: count, hits: count }).optional(),
+          keys: z.strictObject({ lookUps: count, hits: count, moved: count.optional() }).optional(),
         }),
       ),
     })

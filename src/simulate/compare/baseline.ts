@@ -20,7 +20,14 @@ export function baselineOf(runs: readonly VariantRun[], seed: string): Baseline 
         error,
         kinds: [...kinds],
         observations: observations.map(one => [...one]),
-        ...(forced && { forced: { ...forced, kinds: [...forced.kinds] } }),
+        ...(forced && {
+          forced: {
+            value: forced.value,
+            standardError: forced.standardError,
+            sideRuns: forced.sideRuns,
+            kinds: [...forced.kinds],
+          },
+        }),
       }
     })
     return { name, horizon: scenario.horizon, text, metrics }

@@ -1,4 +1,11 @@
-import { type ExpectationResult, judge, type Note } from '../../results/index.js'
+import {
+  type Decision,
+  decide,
+  type ExpectationResult,
+  judgedTarget,
+  type Note,
+  type VerdictDoubt,
+} from '../../results/index.js'
 import type { DifferenceExpectation } from '../../scenario/index.js'
 import { metricNamed, patchesOf, readDifference } from '../../scenario/variants/index.js'
 import type { PairwiseTest } from './ranking.js'
@@ -45,11 +52,12 @@ export function checksOf(
 }
 
 /** The verdict on one difference. */
-export function judgeDifference(
+export function judgeDifference<D extends VerdictDoubt>(
   expectation: DifferenceExpectation,
   pair: string,
   test: PairwiseTest | null,
-): ExpectationResult {
+  doubts: readonly D[],
+): { readonly result: ExpectationResult; readonly decision: Decision<D> } {
   const { unit } = metricNamed(expectation.metric)
   const name = expectation.name === expectation.text ? pair : `${expectation.name}: ${pair}`
   const context = {
@@ -58,7 +66,9 @@ export function judgeDifference(
     why: 'too little was seen to bound it',
     moreTrials: null,
   }
+  const interval = test?.estimate ?? null
+  const decision = decide({ ...expectation, unit }, { interval, doubts })
   // `asWritten` would take the difference for an unavailability.
-  const { asWritten: _, ...result } = judge({ ...expectation, name }, test?.estimate ?? null, context)
-  return result
+  const { asWritten: _, ...result } = judgedTarget({ ...expectation, name }, interval, decision, context)
+  return { result, decision }
 }

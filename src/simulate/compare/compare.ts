@@ -4,6 +4,7 @@ import {
   type CompareResult,
   countsFailed,
   type Estimate,
+  type ExpectationResult,
   isAbout,
   needsRequests,
   type TrialRow,
@@ -13,7 +14,8 @@ import { BatchRunner, eventsOfPiece, measured, needsSecondPass, rowsOf } from '.
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { trialsToSee } from './evidence.js'
-import { failuresOf, latencyOf, textOf } from './measures.js'
+import { roughnessOf } from './failed-requests.js'
+import { failuresOf, latencyOf } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import type { Execution } from './request.js'
 import { measureImbalance } from './request-figures.js'
@@ -21,7 +23,7 @@ import { type ComparisonEnd, resultOf } from './result.js'
 import { restsOnSideRuns, selectionStateOf, withDecidingMetric } from './selection-state.js'
 import { SideRuns } from './side-runs.js'
 import { Tally } from './tally.js'
-import { judgeTarget } from './targets.js'
+import { Targets } from './targets.js'
 
 export interface CompareExecution extends Execution {
   /** Whether the time is over. With this function there is no other default limit. */
@@ -47,9 +49,12 @@ export function affordableTrials({ rules }: ComparisonDesign, eventsPerTrial: nu
 export function unsolved({ runs, stored, earlier, by, checks }: ComparisonDesign): number[] {
   const asked = [by, ...checks.map(({ expectation }) => expectation)]
   return [...runs.keys()].filter(v => {
-    const { needed, evidence } = runs[v]
+    const { needed, evidence, targets } = runs[v]
     const old = earlier === null ? [] : asked.map(earlier[v].evidence)
-    return stored.save !== undefined || [...needed.map(evidence), ...old].some(({ exact }) => exact === null)
+    const hasNoFormula = targets.some(({ isMeasured, formula }) => isMeasured && formula === null)
+    return (
+      stored.save !== undefined || hasNoFormula || [...needed.map(evidence), ...old].some(({ exact }) => exact === null)
+    )
   })
 }
 
@@ -64,8 +69,16 @@ export async function compare(design: ComparisonDesign, execution: CompareExecut
     const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
     if (ending.stopped !== 'interrupted') await run.sideRuns.addLast()
     const finished = { ...withDecidingMetric(design), notes: [...design.notes, ...run.sideRuns.notes()] }
-    const stopped = run.sideRuns.isInterrupted ? 'interrupted' : ending.stopped
-    return resultOf(finished, run.tallies, { ...ending, stopped }, execution.timelines === true)
+    const targets: (readonly ExpectationResult[])[] = []
+    for (const v of design.runs.keys()) targets.push((await run.targets.of(v)).results)
+    const studies = design.runs.map((_, v) => run.sideRuns.studyOf(v, design.blamed))
+    const stopped = run.sideRuns.isInterrupted || run.targets.isInterrupted ? 'interrupted' : ending.stopped
+    return resultOf(
+      finished,
+      { tallies: run.tallies, studies, targets },
+      { ...ending, stopped },
+      execution.timelines === true,
+    )
   } finally {
     await run.batches.close()
   }
@@ -95,18 +108,18 @@ function samplingError(measure: Measure, seen: (measure: Measure) => Estimate | 
   return sum(QUANTILES.map(quantile => halfWidthOf(seen(latencyOf(measure.subject, quantile))))) / QUANTILES.length
 }
 
-/** The variants that have no verdict on a target with the deciding metric. */
-function undecidedOf({ runs, by, rules }: ComparisonDesign): number[] {
-  return [...runs.keys()].filter(v =>
-    runs[v].scenario.expectations.some(
-      target => textOf(target) === textOf(by) && judgeTarget(runs[v], target, rules).verdict === 'unknown',
-    ),
-  )
+/** Whether the figure of a variant is rough, and `most` trials would change that. */
+function needsPrecision({ runs, by }: ComparisonDesign, v: number, most: number): boolean {
+  const evidence = runs[v].evidence(by)
+  const excess = roughnessOf(evidence)
+  // The width of an interval falls with the root of the trials.
+  return excess > 1 && evidence.trials * excess * excess <= most
 }
 
 class ComparisonRunner {
   readonly batches: BatchRunner
   readonly sideRuns: SideRuns
+  readonly targets: Targets
   readonly tallies = new Map<number, Tally>()
   readonly #design: ComparisonDesign
   readonly #execution: CompareExecution
@@ -120,9 +133,10 @@ class ComparisonRunner {
     this.#stop = execution.stop ?? { requested: false }
     const scenarios = design.runs.map(({ simulated }) => simulated)
     this.batches = new BatchRunner(scenarios, { ...execution, seed: design.seed })
-    this.sideRuns = new SideRuns(design, this.batches, this.#stop, name =>
+    this.sideRuns = new SideRuns(design, this.batches, this.tallies, this.#stop, name =>
       execution.onProgress?.(() => `side runs of ${name}`),
     )
+    this.targets = new Targets(design, this.batches, this.tallies, this.#stop)
   }
 
   async fixed(asked: number): Promise<ComparisonEnd> {
@@ -140,33 +154,50 @@ class ComparisonRunner {
   async untilSettled(): Promise<ComparisonEnd> {
     const design = this.#design
     const { maxTrials = this.#execution.isLate === undefined ? null : MOST_TRIALS } = design.input.request
-    let most = maxTrials
+    let affordable: number | null = null
     let trials = 0
+    let isHopeless = false
     for (let wanted = unsolved(design); wanted.length > 0; ) {
       if (trials > 0 && this.#isStopped())
         return { stopped: this.#stop.requested ? 'interrupted' : 'limit', cutAt: trials }
+      const most = maxTrials ?? affordable
       if (trials === most) return { stopped: 'limit', cutAt: maxTrials }
       const until = Math.min(nextLook(trials), most ?? Infinity)
       trials = await this.#extend(wanted, until)
       const tallies = [...this.tallies.values()]
-      most ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
+      affordable ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
       await this.sideRuns.addEarly()
       const deciding = withDecidingMetric(design)
-      const { open, unjudged, unseen, leader } = selectionStateOf(deciding)
-      // With a smallest difference the needs of the guard do not depend on the trials.
-      const hopeless =
-        maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > most
-      if (hopeless && unjudged.length === 0 && trials === until) return { stopped: 'limit', cutAt: null }
-      // A target gets the trials that `nines run` would give it. The leader keeps up, because only then can it lead.
-      const undecided =
-        design.question === 'ranking' && trials < Math.min(most, design.rules.enough) ? undecidedOf(deciding) : []
-      const keepsUp = undecided.length > 0 && this.tallies.has(leader)
-      wanted = [...new Set([...open, ...unjudged, ...undecided, ...(keepsUp ? [leader] : [])])]
-      if (unjudged.length === 0 && restsOnSideRuns(deciding, wanted)) wanted = []
+      const selection = selectionStateOf(deciding)
+      const { unjudged, unseen, leader } = selection
+      // With a smallest difference, the outages that must be seen do not depend on the trials.
+      isHopeless =
+        maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > affordable
+      const isOver = unjudged.length === 0 && (isHopeless || restsOnSideRuns(deciding, selection.wanted))
+      const asked = isOver ? [] : [...selection.wanted, ...unjudged]
+      const unfinished = await this.#unfinished(deciding, asked, affordable)
+      // The leader keeps up, because only then can it lead.
+      const keepsUp = unfinished.length > 0 && design.question === 'ranking' && this.tallies.has(leader)
+      wanted = [...new Set([...asked, ...unfinished, ...(keepsUp ? [leader] : [])])]
       if (wanted.length === 0 && trials < until) return { stopped: 'decided', cutAt: trials }
     }
+    if (isHopeless) return { stopped: 'limit', cutAt: null }
     // Without the clock, the default limit might end the same comparison earlier.
     return { stopped: 'decided', cutAt: this.#execution.isLate === undefined || trials === 0 ? null : trials }
+  }
+
+  /**
+   * The other variants with an open target or a rough figure that further trials would settle. No option changes how many
+   * they hope for, so that `--max-trials` can repeat a comparison that the clock has ended.
+   */
+  async #unfinished(design: ComparisonDesign, asked: readonly number[], affordable: number): Promise<number[]> {
+    const found: number[] = []
+    for (const [v, { trials }] of [...this.tallies].sort(([a], [b]) => a - b)) {
+      const most = Math.max(affordable, 2 * trials)
+      if (!asked.includes(v) && (needsPrecision(design, v, most) || (await this.targets.needTrials(v, most))))
+        found.push(v)
+    }
+    return found
   }
 
   readonly #isStopped = (): boolean => this.#stop.requested || this.#execution.isLate?.() === true
@@ -187,11 +218,11 @@ class ComparisonRunner {
   }
 
   #count(v: number, trials: readonly TrialSummary[]): void {
-    const { runs, availability, stored } = this.#design
+    const { runs, stored } = this.#design
     const { plan } = this.batches.plans.of(v)
     // A baseline has single trials.
     const adds = stored.save === undefined && stored.against === undefined
-    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, availability?.subject, adds)
+    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds)
     this.tallies.set(v, tally)
     for (const trial of trials) tally.add(trial, next => this.#execution.onRows?.(v, rowsOf(runs[v].name, plan, next)))
   }
@@ -203,6 +234,7 @@ class ComparisonRunner {
     const study = await this.batches.withRequests(v, this.#unweighted[v], this.#stop)
     if (study === null) return
     this.#count(v, study.trials)
+    this.tallies.get(v)!.weighted = study
     const level = levelOfOne(LEVEL, runs.length, study.trials.length, rules)
     const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
     // Windows differ from trial to trial, so only what is drawn from all of them has an error in common.

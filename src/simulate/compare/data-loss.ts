@@ -14,14 +14,11 @@ const ofSign = (trials: readonly TrialObservation[], sign: 1 | -1): TrialObserva
     trial.flatMap((length, i) => (i % 2 === 0 && sign * trial[i + 1] > 0 ? [length, sign * trial[i + 1]] : [])),
   )
 
-export const restoresIn = (trials: readonly TrialObservation[]): TrialObservation[] => ofSign(trials, 1)
-export const failoversIn = (trials: readonly TrialObservation[]): TrialObservation[] => ofSign(trials, -1)
-
 /** Null if either kind is too rare for the quantile, and may be the worse. Without a backup, all counts are positive. */
 export function worseQuantile(trials: readonly TrialObservation[], p: number): Linearised | null {
-  const ofRestores = pooledQuantile(restoresIn(trials), p)
+  const ofRestores = pooledQuantile(ofSign(trials, 1), p)
   if (ofRestores === null) return null
-  const failovers = failoversIn(trials)
+  const failovers = ofSign(trials, -1)
   const ofFailovers = pooledQuantile(failovers, p)
   if (ofFailovers !== null) return ofFailovers.value > ofRestores.value ? ofFailovers : ofRestores
   const isHarmless = failovers.every(trial => trial.every((length, i) => i % 2 === 1 || length <= ofRestores.value))

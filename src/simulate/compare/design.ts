@@ -12,13 +12,20 @@ import {
 } from '../../results/index.js'
 import { dataSubjectOf, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
-import { outagePrices } from '../../solve/model/index.js'
 import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
+import { blamedMeasure } from './causes.js'
 import { type Check, checksOf } from './checks.js'
-import { dataServiceOf, lostWritesOf } from './data-figures.js'
 import { decidingMeasure, topServices } from './default-metric.js'
-import { availabilityOf, failuresBeside, requireMeasure, TOTAL_COST, textOf } from './measures.js'
+import {
+  availabilityOf,
+  dataServiceOf,
+  failuresBeside,
+  lostWritesOf,
+  requireMeasure,
+  TOTAL_COST,
+  textOf,
+} from './measures.js'
 import type { Rules } from './ranking.js'
 import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
 import { type RequestMeasures, requestMeasuresOf } from './request-figures.js'
@@ -40,6 +47,8 @@ export interface ComparisonDesign {
   readonly availability: Measure | null
   /** The lost writes of the service whose data stands beside each variant; null without `replication`. */
   readonly lostWrites: Measure | null
+  /** The measure whose causes are shown; null for curves, and for metrics without causes. */
+  readonly blamed: Measure | null
   /** The figures that stand beside a metric of requests; null for other metrics. */
   readonly requests: RequestMeasures | null
   readonly checks: readonly Check[]
@@ -95,17 +104,18 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
   ]
   const measures = [...asked, ...further.filter(isCommon)]
   const requests = question === 'curve' ? null : requestMeasuresOf(scenarios, by, request.service)
+  const blamed = question === 'curve' ? null : blamedMeasure(by, availability, first)
   const runs = variants.map(variant => {
     const own = lostWrites !== null && whyUnmeasured(variant.scenario, lostWrites) === null ? [lostWrites] : []
     const sampled = sampling === null ? variant : withSampling(variant)
-    return variantRunOf(sampled, [...measures, ...own], Object.values(requests ?? {}), request)
+    return variantRunOf(sampled, [...measures, ...own], Object.values(requests ?? {}), blamed, request)
   })
   const old = stored.against?.baseline
   const trials = request.trials ?? fixedTrials(question, runs, stored, request)
   const seed = request.seed ?? old?.seed ?? first.seed
   const rules = {
     sign: traitsOf(by.metric).higherIsBetter ? -1 : 1,
-    matters: request.matters === undefined ? mattersByCost(runs, by) : readMatters(request.matters, by, first),
+    matters: request.matters === undefined ? null : readMatters(request.matters, by, first),
     sequential: trials === null,
     enough: first.trials,
   }
@@ -120,6 +130,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
       otherwise,
       availability,
       lostWrites,
+      blamed,
       requests,
       checks,
       rules,
@@ -219,21 +230,6 @@ function readMatters(text: string, by: Measure, { calendar }: Scenario): number 
       : accepted('--matters', by, readAmount(metricNamed(by.metric), text))
   if (value > 0) return value
   throw new CannotCompare('--matters must be above zero', 'leave it out to look for any difference')
-}
-
-/** Running costs that differ by less than this share count as equal. */
-const SAME_COST = 0.01
-
-/** The downtime that costs as much as the smallest step between running costs; null if prices do not say. */
-function mattersByCost(runs: readonly VariantRun[], { metric, subject }: Measure): number | null {
-  const [{ scenario }] = runs
-  const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
-  if (priced === undefined || (metric !== 'availability' && metric !== 'downtime')) return null
-  const costs = runs.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
-  const steps = costs.slice(1).map((cost, i) => cost - costs[i])
-  // Between variants of equal cost any difference matters.
-  if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
-  return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? yearLength(scenario.calendar) : 1)
 }
 
 function costNotes(variants: readonly Variant[], question: ComparisonDesign['question']): Note[] {

@@ -7,17 +7,20 @@ import {
   type TrialObservation,
 } from '../../base/statistics/decisions/index.js'
 import { type Spread, spreadOf } from '../../base/statistics/index.js'
-import type { Estimate } from '../../results/index.js'
-import { areApart, enoughOutages, type ForcedValue } from '../study/index.js'
+import { type Estimate, INFINITE_LATENCY } from '../../results/index.js'
+import { areApart, type DoubtAmounts, type DoubtEffect, enoughOutages, type ForcedValue } from '../study/index.js'
 import type { Estimator } from './observing.js'
-import type { ObservedMetric, OutageEffect } from './outage-effects.js'
 
 /** A metric by importance sampling, with the faults that it lacks. */
-export interface ForcedEvidence extends Omit<ForcedValue, 'unreached'> {
-  readonly kinds: readonly OutageEffect[]
+export interface ForcedEvidence extends ForcedValue {
+  readonly kinds: readonly DoubtEffect[]
+  /** As `Evidence.interval`; absent in a baseline. */
+  readonly interval?: (level: number) => Estimate | null
 }
 
 const SINGLE_TRIALS = 4096
+
+const NO_DOUBTS: DoubtAmounts = { effects: [], limits: [] }
 
 /**
  * Whether a batch ends with this trial. Their size doubles with the trials, and every look ends one. So all variants
@@ -30,7 +33,7 @@ function endsBatch(trial: number): boolean {
   return trial % size === 0 || trial === look
 }
 
-/** What is known about one metric of one variant. */
+/** One metric of one variant: what each trial says, for pairing, and what `run` makes of those trials. */
 export class Evidence {
   /** The value by formula, or null. */
   readonly exact: number | null
@@ -38,8 +41,10 @@ export class Evidence {
   readonly digest: string
   /** In order of trials. The later ones of a long comparison may be sums of several. */
   observations: TrialObservation[] = []
-  /** Finds the faults behind the metric, whose effects may depend on what was seen. */
-  effects: (shown?: ObservedMetric) => readonly OutageEffect[] = () => []
+  /** The doubts of `run` about the trials so far; null if they show too little. */
+  findDoubts: () => DoubtAmounts | null = () => NO_DOUBTS
+  /** The interval of `run`; null for a metric that a comparison defines otherwise. */
+  interval: ((level: number) => Estimate | null) | null = null
   /** Half-width for the error of sampled traffic, which all trials share. */
   error = 0
   /** Null unless the trials have too few events. */
@@ -48,7 +53,7 @@ export class Evidence {
   readonly #ends: number[] = []
   readonly #estimator: Estimator
   readonly #known = new Map<number, Linearised | null>()
-  #kinds: { readonly trials: number; readonly found: readonly OutageEffect[] } | null = null
+  #doubts: { readonly trials: number; readonly found: DoubtAmounts | null } | null = null
 
   constructor(estimator: Estimator, exact: number | null, digest: string) {
     this.#estimator = estimator
@@ -75,23 +80,23 @@ export class Evidence {
     return this.exact === null && this.forced === null
   }
 
-  get kinds(): readonly OutageEffect[] {
-    const { trials, observations } = this
-    if (this.#kinds?.trials !== trials) {
-      const value = this.after(trials)?.value
-      this.#kinds = { trials, found: this.effects(value === undefined ? undefined : { value, trials, observations }) }
-    }
-    return this.#kinds.found
+  get doubts(): DoubtAmounts | null {
+    if (this.#doubts?.trials !== this.trials) this.#doubts = { trials: this.trials, found: this.findDoubts() }
+    return this.#doubts.found
   }
 
-  set kinds(found: readonly OutageEffect[]) {
-    this.effects = () => found
-    this.#kinds = null
+  get kinds(): readonly DoubtEffect[] {
+    return this.doubts?.effects ?? []
+  }
+
+  set kinds(effects: readonly DoubtEffect[]) {
+    this.findDoubts = () => ({ effects, limits: [] })
+    this.#doubts = null
   }
 
   /** The estimate from the first trials; null if they show too little. */
   after(trials: number): Linearised | null {
-    if (trials < 2) return null
+    if (trials < 2 || this.doubts === null) return null
     if (!this.#known.has(trials)) {
       const count = this.#ends.length === 0 ? trials : Math.min(trials, SINGLE_TRIALS)
       const batches = this.#ends.findLastIndex(end => end <= trials) + 1
@@ -117,8 +122,8 @@ export interface PairedDifference extends Spread {
   /** Whether the variants were equal in every trial. */
   readonly equal: boolean
   readonly resolution: number
-  /** Kinds of outages with their effects on the difference. */
-  readonly kinds: readonly OutageEffect[]
+  /** What the trials lack, with its effects on the difference. */
+  readonly kinds: readonly DoubtEffect[]
   readonly pairing: number | null
 }
 
@@ -184,32 +189,40 @@ export function differenceAfter(a: Evidence, b: Evidence, trials: number, paired
   }
 }
 
-/** Outages of a kind with rates this close occur in both variants, or in neither. */
+/** Outages with rates this close are seen in both variants, or in neither. */
 const SAME_RATE = 0.1
 
-/** A fault without a formula may harm one variant and spare the other, so its effects do not cancel. */
-const areTwins = (a: OutageEffect, b: OutageEffect): boolean =>
-  a.label === b.label &&
+/**
+ * Effects of a known size add their mean to the difference, whichever faults they come from. So two of them cancel,
+ * unless trials may have seen one and not the other. A fault without a formula may spare one variant, and never cancels.
+ */
+const mayCancel = (a: DoubtEffect, b: DoubtEffect): boolean =>
   a.atMost !== true &&
   b.atMost !== true &&
   a.cutOff === b.cutOff &&
   Math.abs(a.perTrial - b.perTrial) <= SAME_RATE * a.perTrial
 
-function netEffects(a: readonly OutageEffect[], b: readonly OutageEffect[]): OutageEffect[] {
+function netEffects(a: readonly DoubtEffect[], b: readonly DoubtEffect[]): DoubtEffect[] {
   const rest = b.map(kind => ({ ...kind, effect: -kind.effect }))
   const own = a.map(kind => {
-    const twin = rest.findIndex(other => areTwins(kind, other))
-    return twin < 0 ? kind : { ...kind, effect: kind.effect + rest.splice(twin, 1)[0].effect }
+    const left = ({ effect }: DoubtEffect): number => Math.abs(kind.effect + effect)
+    const [closest] = rest.filter(other => mayCancel(kind, other)).sort((x, y) => left(x) - left(y))
+    if (closest === undefined) return kind
+    rest.splice(rest.indexOf(closest), 1)
+    return {
+      ...(Math.abs(kind.effect) >= Math.abs(closest.effect) ? kind : closest),
+      effect: kind.effect + closest.effect,
+    }
   })
   return [...own, ...rest]
 }
 
 /** The number of trials in which a kind of outage is not rare. */
-export const trialsToSee = ({ perTrial, cutOff }: OutageEffect): number =>
+export const trialsToSee = ({ perTrial, cutOff }: DoubtEffect): number =>
   cutOff === true ? Number.MAX_SAFE_INTEGER : Math.ceil(enoughOutages / perTrial)
 
 /** The fault that these trials lack and that widens an interval most, if it does so more than chance does. */
-export function largestLacking(all: readonly Evidence[]): OutageEffect | null {
+export function largestLacking(all: readonly Evidence[]): DoubtEffect | null {
   const lacking = all.flatMap(evidence => {
     const difference = evidence.exact === null ? differenceBetween(evidence, ZERO) : null
     if (difference === null) return []
@@ -235,7 +248,8 @@ export function intervalOf(difference: PairedDifference, level: number): Estimat
   const method = difference.forced
     ? 'importance sampling'
     : `${difference.paired ? 'paired ' : ''}jackknife, ${trials} trials`
-  return { value, low: value - down + below, high: value + up + above, level, method }
+  const bounded = (end: number): number => Math.max(-INFINITE_LATENCY, Math.min(INFINITE_LATENCY, end))
+  return { value, low: bounded(value - down + below), high: bounded(value + up + above), level, method }
 }
 
 const ZERO = new Evidence(() => null, 0, '')
@@ -244,6 +258,7 @@ const ZERO = new Evidence(() => null, 0, '')
 export function estimateOf(evidence: Evidence, level: number): Estimate | null {
   const difference = differenceBetween(evidence, ZERO)
   if (difference === null) return null
-  const found = intervalOf(difference, level)
+  const ofRun = difference.forced ? evidence.forced?.interval : difference.trials > 0 ? evidence.interval : null
+  const found = ofRun?.(level) ?? intervalOf(difference, level)
   return { ...found, low: Math.max(0, found.low) }
 }

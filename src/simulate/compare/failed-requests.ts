@@ -1,10 +1,11 @@
 import { sum } from '../../base/numerics/index.js'
 import { pooledRatio } from '../../base/statistics/decisions/index.js'
-import { type Estimate, INFINITE_LATENCY } from '../../results/index.js'
+import { relativeHalfWidth } from '../../base/statistics/index.js'
+import { type Estimate, INFINITE_LATENCY, ROUGH } from '../../results/index.js'
+import type { DoubtEffect } from '../study/index.js'
 import { differenceBetween, Evidence, estimateOf, trialsToSee } from './evidence.js'
 import { HALF_BUCKET, pooled, quantileOf } from './latencies.js'
 import type { Estimator } from './observing.js'
-import type { OutageEffect } from './outage-effects.js'
 
 /** What is known about a latency of one variant. */
 export class LatencyEvidence extends Evidence {
@@ -50,7 +51,7 @@ export class LatencyEvidence extends Evidence {
   }
 
   /** The kinds of outages that fail requests, and are too rare for the trials. */
-  get rareOutages(): OutageEffect[] {
+  get rareOutages(): DoubtEffect[] {
     return this.failures.kinds.filter(kind => trialsToSee(kind) > this.trials)
   }
 
@@ -88,8 +89,14 @@ export function boundsOf(evidence: Evidence, level: number): Estimate | null {
   return found && evidence instanceof LatencyEvidence ? { ...found, high: found.high + evidence.rareRise } : found
 }
 
+/** The half-width of an interval from trials, as a multiple of what is still worth printing; 0 if that does not apply. */
+export function roughnessOf(evidence: Evidence): number {
+  const estimate = evidence.needsTrials ? boundsOf(evidence, 0.95) : null
+  return estimate === null || estimate.high === INFINITE_LATENCY ? 0 : relativeHalfWidth(estimate) / ROUGH
+}
+
 /** The kinds of outages that fail the requests of one variant more, with their effects on a difference of latencies. */
-export function outagesBehind(a: Evidence, b: Evidence): OutageEffect[] {
+export function outagesBehind(a: Evidence, b: Evidence): DoubtEffect[] {
   if (!(a instanceof LatencyEvidence && b instanceof LatencyEvidence)) return []
   const kinds = differenceBetween(a.failures, b.failures)?.kinds ?? []
   return kinds.map(kind => ({ ...kind, effect: kind.effect > 0 ? a.riseBy(kind.effect) : -b.riseBy(-kind.effect) }))
@@ -101,7 +108,7 @@ export interface OpenDifference {
   /** Whether both are infinite, so that no number of trials would tell them apart. */
   readonly hopeless: boolean
   /** A kind of outage that is too rare for the trials, and by itself makes a latency infinite; null for none. */
-  readonly unseen: OutageEffect | null
+  readonly unseen: DoubtEffect | null
 }
 
 /** Null if both latencies are finite, and for other metrics. The trials are not paired. */

@@ -1,18 +1,17 @@
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
-import { INFINITE_LATENCY, type InfluenceResult, type Note, traitsOf, version } from '../../results/index.js'
+import { INFINITE_LATENCY, type InfluenceResult, isAbout, type Note, traitsOf, version } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
-import { formulaFor, Model } from '../../solve/model/index.js'
-import { BatchRunner, eventsOfPiece, turn } from '../study/index.js'
+import { formulaFor, Model, outagePrices } from '../../solve/model/index.js'
+import type { Plan } from '../cluster/index.js'
+import { BatchRunner, eventsOfPiece, exposureOf, isRare, largestOf, turn } from '../study/index.js'
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
-import { trialsToSee } from './evidence.js'
 import { capped } from './latencies.js'
-import { described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
+import { availabilityOf, described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
 import { estimatorOf, observerOf } from './observing.js'
-import { outageEffects } from './outage-effects.js'
 import { LEVEL } from './ranking.js'
 import { CannotCompare, type ComparisonInput, type Execution } from './request.js'
 import { swingsOf } from './swings.js'
@@ -240,8 +239,8 @@ async function simulateAll(
       execution.onProgress?.(() => `${values.length} of ${count} scenarios simulated`)
     })
     if (values.length < count) return null
-    const [main] = outageEffects(batches.plans.of(0).plan, by).sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))
-    const rare = main !== undefined && trialsToSee(main) > (count / width) * 2 * half
+    const main = largestCauseOf(batches.plans.of(0).plan, by)
+    const rare = main !== null && (main.cutOff || isRare(main, (count / width) * 2 * half))
     const message = `outages by "${main?.label}" are too rare for these trials; use a longer horizon or more trials; --trials sets their number`
     const notes: Note[] = rare ? [{ code: 'R432', severity: 'warning', message }] : []
     if (infinite) {
@@ -252,4 +251,13 @@ async function simulateAll(
   } finally {
     await batches.close()
   }
+}
+
+/** Null for a quantile or a latency, which single outages hardly move. */
+function largestCauseOf(plan: Plan, by: Measure) {
+  const [priced] = isAbout(by.metric, 'cost') ? outagePrices(plan.scenario).sort((a, b) => b.price - a.price) : []
+  const measure = priced === undefined ? by : availabilityOf(plan.scenario.services[priced.s].id)
+  if (isAbout(measure.metric, 'cost', 'latency') || (measure.quantile > 0 && measure.quantile < 1)) return null
+  const exposure = exposureOf(plan, measure)
+  return exposure.missed.length === 0 ? null : largestOf(exposure, exposure.missed)
 }

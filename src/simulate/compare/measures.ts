@@ -21,6 +21,16 @@ export const availabilityOf = (subject: string): Measure => ({ metric: 'availabi
 
 export const failuresOf = (subject: string): Measure => ({ metric: 'request-availability', subject, quantile: 0 })
 
+export const lostWritesOf = (subject: string): Measure => ({ metric: 'lost-writes', subject, quantile: 0 })
+
+/** The service whose data stands beside each variant: the main one, or else the first that has any; or null. */
+export function dataServiceOf(scenarios: readonly Scenario[], main: string | undefined): string | null {
+  const ids = scenarios
+    .flatMap(({ services }) => services.filter(service => service.replication ?? service.backup))
+    .map(({ id }) => id)
+  return ids.find(id => id === main) ?? ids[0] ?? null
+}
+
 export const latencyOf = (subject: string, quantile: number): Measure => ({ metric: 'latency', subject, quantile })
 
 /** A quantile of all requests, or the mean of the answered ones. */

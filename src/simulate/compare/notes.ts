@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/numerics/index.js'
 import {
   countsFailed,
   INFINITE_LATENCY,
@@ -9,16 +10,17 @@ import {
   version,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
-import { outagePrices, whyLagIsNeeded } from '../../solve/model/index.js'
-import { unsampledStorm } from '../study/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
+import type { VariantDoubt } from './doubts.js'
 import { largestLacking, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
 import type { Tally } from './tally.js'
-import { type ComparedSide, unfinishedOf, type VariantRun } from './variant-run.js'
+import type { ComparedSide, VariantRun } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -42,9 +44,8 @@ export function notesOf(
   return [
     ...onTrials(design, selection, blind),
     ...onDowntime(design, selection, best),
-    ...onFailures(design, selection),
-    ...stormsOf(design, best).map(text => warning('R448', text)),
-    ...lagNotesOf(design, selection),
+    ...onFailures(design),
+    ...onLimits(selection),
     ...onMetric(design, selection),
     ...onBaseline(design),
     ...design.notes,
@@ -52,41 +53,25 @@ export function notesOf(
   ]
 }
 
-/** The variants on which a good answer rests. Against a baseline, each must hold its own. */
-export const winnersOf = ({ question, runs }: ComparisonDesign, best: number | undefined): readonly VariantRun[] =>
-  question === 'baseline' ? runs : best === undefined ? [] : [runs[best]]
+const CODES: Partial<Record<VariantDoubt['kind'], string>> = { 'unfinished-requests': 'R438', 'retry-storm': 'R448' }
 
-/** A storm that the sample misses flatters a variant, so it matters only for those that win. */
-export function stormsOf(design: ComparisonDesign, best: number | undefined): string[] {
-  const measures = [design.by, ...design.checks.map(({ expectation }) => expectation)]
-  return winnersOf(design, best).flatMap(({ name, simulated }) => {
-    const why = measures.map(measure => unsampledStorm(simulated, measure)).find(text => text !== null)
-    return why === undefined ? [] : [`${name} may be worse than it seems: ${why}`]
+/** One warning for each kind of limit, with the reason of its first variant. */
+function onLimits({ limits }: SelectionState): Note[] {
+  return [...groupBy(limits, ({ kind }) => kind)].map(([kind, all]) => {
+    const names = some([...new Set(all.map(({ variant }) => variant))])
+    return warning(CODES[kind] ?? 'R449', `the figures of ${names} may be wrong: ${all[0].why}`)
   })
-}
-
-/** A lag that is not stated flatters a variant too. That does not matter for one that is worse or misses the target anyway. */
-export function lagNotesOf({ runs, by, checks }: ComparisonDesign, { tests, meets }: SelectionState): Note[] {
-  const measures = [by, ...checks.map(({ expectation }) => expectation)]
-  const flattered = runs.flatMap(({ name, scenario }, v) => {
-    const [why] = measures.flatMap(measure => whyLagIsNeeded(scenario, measure) ?? [])
-    const hasLost = meets.length > 0 ? meets[v] === 'fail' : checks.length === 0 && tests[v]?.finding === 'worse'
-    return why === undefined || hasLost ? [] : [{ name, why }]
-  })
-  if (flattered.length === 0) return []
-  return [
-    warning('R449', `the figures of ${some(flattered.map(({ name }) => name))} may be too low: ${flattered[0].why}`),
-  ]
 }
 
 /** The warnings about probes of the first variant that has any, with the names of the others. */
 export function probeNotesOf(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
-  const [first, ...others] = [...runs.keys()].filter(v => tallies.get(v)?.probeNotes.length)
-  if (first === undefined) return []
-  const also = others.length === 0 ? '' : `. Waits are also too long in ${some(others.map(v => runs[v].name))}`
-  return tallies
-    .get(first)!
-    .probeNotes.map(({ code, message }) => warning(code, `${runs[first].name}, ${message}${also}`))
+  const all = runs.map(({ name, simulated }, v) => ({
+    name,
+    notes: probeNotes(simulated, tallies.get(v)?.study.trials ?? []),
+  }))
+  const [first, ...others] = all.filter(({ notes }) => notes.length > 0)
+  const also = others.length === 0 ? '' : `. Waits are also too long in ${some(others.map(({ name }) => name))}`
+  return first?.notes.map(({ code, message }) => warning(code, `${first.name}, ${message}${also}`)) ?? []
 }
 
 function* onTrials(
@@ -104,7 +89,10 @@ function* onTrials(
       ...(question === 'target' ? behind(open, by) : []),
       ...checks.flatMap(({ expectation }) => behind(unjudged, expectation)),
     ])
-  if (unseen?.leftOut !== undefined) {
+  if (unseen?.why !== undefined) {
+    const remedy = unseen.cutOff ? '' : `; ${more} allows more trials`
+    yield warning(unseen.cutOff ? 'R415' : 'R432', `a doubt could change the answer: ${unseen.why}${remedy}`)
+  } else if (unseen?.leftOut !== undefined) {
     yield warning('R516', `"${unseen.label}" could decide, and ${unseen.leftOut}`)
   } else if (unseen?.cutOff === true) {
     yield warning(
@@ -151,17 +139,7 @@ function* onMetric(design: ComparisonDesign, { tests }: SelectionState): Generat
 }
 
 /** Requests without an answer, where they affect a metric that was asked for. */
-function* onFailures({ runs, by, checks, earlier }: ComparisonDesign, selection: SelectionState): Generator<Note> {
-  const waiting = runs.flatMap((one, v) => {
-    // Requests that are left out flatter a variant, so one that is worse even so stays worse.
-    const share = selection.tests[v]?.finding === 'worse' && earlier === null ? 0 : unfinishedOf(one, by)
-    return share === 0 ? [] : [`${Math.round(100 * share)}% of ${one.name}`]
-  })
-  if (waiting.length > 0)
-    yield warning(
-      'R438',
-      `${textOf(by)} leaves out requests that still waited when the trials ended: ${some(waiting)}; use a longer horizon or a shorter timeout`,
-    )
+function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator<Note> {
   const asked = [by, ...checks.map(({ expectation }) => expectation)].filter(({ metric }) => countsFailed(metric))
   for (const measure of new Map(asked.map(one => [textOf(one), one])).values()) {
     const sides = [...runs, ...(earlier ?? [])]

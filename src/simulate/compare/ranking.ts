@@ -6,6 +6,7 @@ import {
   zoneFreeMargin,
 } from '../../base/statistics/decisions/index.js'
 import { type Difference, type Estimate, INFINITE_LATENCY } from '../../results/index.js'
+import type { DoubtEffect } from '../study/index.js'
 import {
   differenceAfter,
   differenceBetween,
@@ -15,7 +16,6 @@ import {
   trialsToSee,
 } from './evidence.js'
 import { failedShareOf, isInfinite, openDifference, outagesBehind } from './failed-requests.js'
-import type { OutageEffect } from './outage-effects.js'
 
 export const LEVEL = 0.95
 
@@ -40,16 +40,16 @@ export function levelOfOne(level: number, intervals: number, trials: number, { s
 export interface PairwiseTest {
   readonly difference: PairedDifference
   readonly estimate: Estimate
-  /** `unknown` where infinite latencies leave it open. */
+  /** `unknown` where infinite latencies or a limit of the model leave it open. */
   readonly finding: Difference['finding']
   /** The rarest kind of outage that could decide, if the trials are too few for it. */
-  readonly unseen: OutageEffect | null
+  readonly unseen: DoubtEffect | null
   /** Whether further trials would not change what is reported. */
   readonly settled: boolean
 }
 
-/** Without a smallest difference that matters, the guard takes this share of the metric until a larger one is found. */
-const GUARDED = 0.05
+/** Without a smallest difference that matters, rare outages are held against this share of the metric, or a larger difference. */
+const ASSUMED_TO_MATTER = 0.05
 /** Without a smallest difference that matters, trials end when any difference must be below this share of the metric. */
 const NEGLIGIBLE = 0.001
 
@@ -89,12 +89,15 @@ export function pairwiseTest(
   const found = estimate.low > 0 || estimate.high < 0
   // The interval has the most that these can do. So they cannot undo a finding. Between variants that were equal in
   // every trial they matter only if they exceed one event.
-  const isCovered = ({ atMost, cutOff, effect }: OutageEffect): boolean =>
+  const isCovered = ({ atMost, cutOff, effect }: DoubtEffect): boolean =>
     (atMost === true || cutOff === true) &&
     (found || (rules.matters === null && difference.equal && Math.abs(effect) < noise))
+  // A doubt that shrinks with the trials as chance does is part of a tie, unless it alone hides a difference.
+  const isLikeNoise = ({ why, cutOff }: DoubtEffect): boolean =>
+    why !== undefined && !cutOff && Math.abs(difference.value) <= noise
   const rarest = rarestAbove(
-    { ...difference, kinds: difference.kinds.filter(kind => !isCovered(kind)) },
-    rules.matters ?? Math.max(Math.abs(difference.value) - noise, GUARDED * difference.size),
+    { ...difference, kinds: difference.kinds.filter(kind => !isCovered(kind) && !isLikeNoise(kind)) },
+    rules.matters ?? Math.max(Math.abs(difference.value) - noise, ASSUMED_TO_MATTER * difference.size),
   )
   const unseen = rarest !== null && trialsToSee(rarest) > difference.trials ? rarest : null
   const small = isWithin(estimate, rules.matters ?? NEGLIGIBLE * difference.size)
@@ -109,7 +112,7 @@ export function pairwiseTest(
 const isWithin = ({ low, high }: Estimate, size: number): boolean => Math.max(-low, high) <= size
 
 /** The rarest kind of outage that could move the difference by more than half of the one that matters. */
-function rarestAbove({ kinds }: PairedDifference, matters: number): OutageEffect | null {
+function rarestAbove({ kinds }: PairedDifference, matters: number): DoubtEffect | null {
   return (
     kinds.filter(({ effect }) => Math.abs(effect) > matters / 2).sort((a, b) => trialsToSee(b) - trialsToSee(a))[0] ??
     null

@@ -1,6 +1,7 @@
+import { sum } from '../../base/numerics/index.js'
 import { type ComparedRequests, type Estimate, isAbout, needsRequests } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
-import { BatchRunner } from '../study/index.js'
+import { BatchRunner, type StudyTrials, trialCount } from '../study/index.js'
 import { shortHorizon } from './balancer-traffic.js'
 import { balancerOf, differ, pathOf } from './changes.js'
 import { failuresOf, latencyOf, textOf } from './measures.js'
@@ -43,6 +44,7 @@ const isMeasured = ({ measures }: VariantRun, measure: Measure): boolean =>
 export function requestFiguresOf(
   requests: RequestMeasures | null,
   runs: readonly VariantRun[],
+  studies: readonly (StudyTrials | null)[],
   estimatesOf: (measure: Measure) => readonly (Estimate | null)[],
 ): ComparedRequests[] {
   if (requests === null) return []
@@ -50,7 +52,24 @@ export function requestFiguresOf(
     measure => (runs.every(run => isMeasured(run, measure)) ? estimatesOf(measure) : runs.map(() => null)),
   )
   const names = { workload: requests.failed.subject, service: requests.imbalance.subject }
-  return runs.map((_, v) => ({ ...names, failed: failed[v], p50: p50[v], p99: p99[v], imbalance: imbalance[v] }))
+  return runs.map((_, v) => ({
+    ...names,
+    failed: failed[v],
+    p50: p50[v],
+    p99: p99[v],
+    imbalance: imbalance[v],
+    ...keysOf(studies[v], names.service),
+  }))
+}
+
+function keysOf(study: StudyTrials | null, service: string): Pick<ComparedRequests, 'keys'> {
+  const s = study?.plan.scenario.services.findIndex(({ id, cache }) => id === service && cache !== undefined) ?? -1
+  if (study === null || s < 0) return {}
+  const members = study.trials.flatMap(({ services }) => services[s].attempts?.members ?? [])
+  const mean = (count: 'hits' | 'misses' | 'moved'): number =>
+    sum(members.map(member => member[count] ?? 0)) / trialCount(study.trials)
+  const lookUps = mean('hits') + mean('misses')
+  return lookUps > 0 ? { keys: { lookUps, hits: mean('hits'), moved: mean('moved') } } : {}
 }
 
 const SHORT_TRIALS = 4
@@ -60,7 +79,7 @@ export async function measureImbalance(run: VariantRun, imbalance: Measure, seed
   if (!isMeasured(run, imbalance)) return
   const { traffic: _, ...whole } = run.simulated
   const batches = new BatchRunner([{ ...whole, horizon: shortHorizon(whole) }], { seed, workers: 1 })
-  const evidence = Object.assign(run.evidence(imbalance), { kinds: [] })
+  const evidence = run.evidence(imbalance)
   const observe = observerOf(batches.plans.of(0).plan, imbalance)
   try {
     await batches.run([{ variant: 0, first: 1, count: SHORT_TRIALS }].values(), SHORT_TRIALS, (_, trials) => {

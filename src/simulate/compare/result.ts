@@ -3,27 +3,25 @@ import {
   type ComparedVariant,
   type CompareResult,
   type Estimate,
+  type ExpectationResult,
   INFINITE_LATENCY,
-  isAbout,
-  type VariantCost,
   type Verdict,
   version,
   worst,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
-import { metricNamed } from '../../scenario/variants/index.js'
-import { dataFiguresOf } from './data-figures.js'
+import type { StudyTrials } from '../study/index.js'
+import { costsOf } from './costs.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf, failedShareOf } from './failed-requests.js'
-import { described, failuresBeside, isLatency, protocolOptions, TOTAL_COST, textOf } from './measures.js'
-import { lagNotesOf, notesOf, probeNotesOf, stormsOf, winnersOf } from './notes.js'
+import { described, failuresBeside, isLatency, protocolOptions, textOf } from './measures.js'
+import { notesOf, probeNotesOf } from './notes.js'
 import { LEVEL } from './ranking.js'
 import { requestFiguresOf } from './request-figures.js'
 import { priceOf, type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
-import { targetsOf } from './targets.js'
-import { unfinishedOf } from './variant-run.js'
+import { figuresOf } from './variant-figures.js'
 
 export interface ComparisonEnd {
   readonly stopped: CompareResult['stopped']
@@ -31,34 +29,42 @@ export interface ComparisonEnd {
   readonly cutAt: number | null
 }
 
+/** What was simulated, by variant. */
+interface Simulated {
+  readonly tallies: ReadonlyMap<number, Tally>
+  /** With the side runs for the causes; null without trials. */
+  readonly studies: readonly (StudyTrials | null)[]
+  readonly targets: readonly (readonly ExpectationResult[])[]
+}
+
 type Estimates = readonly (Estimate | null)[]
 
 export function resultOf(
   design: ComparisonDesign,
-  tallies: ReadonlyMap<number, Tally>,
+  { tallies, studies, targets }: Simulated,
   ending: ComparisonEnd,
   timelines: boolean,
 ): CompareResult {
   const { runs, by, question, seed, availability } = design
   const selection = selectionStateOf(design)
-  const of = (measure: Measure | null): Estimates =>
-    measure === null ? [] : estimatesOf(design, measure, selection.leader)
+  const known = new Map<string, Estimates>()
+  const of = (measure: Measure | null): Estimates => {
+    if (measure === null) return []
+    const key = textOf(measure)
+    return known.get(key) ?? known.set(key, estimatesOf(design, measure, selection.leader)).get(key)!
+  }
   const [estimates, unavailabilities] = [of(by), of(availability)]
-  const costs = costsOf(
-    design,
-    of(runs[0].cost && TOTAL_COST),
-    isAbout(by.metric, 'cost') ? unavailabilities : estimates,
-  )
+  const costs = costsOf(design, of, question === 'ranking' ? (design.reference ?? selection.leader) : null)
   const blind = runs.filter((_, v) => estimates[v] === null || (design.earlier !== null && selection.tests[v] === null))
   const [failures = []] = isLatency(by) ? failuresBeside(by, runs[0].scenario).map(of) : []
-  // Infinite latencies cannot be told apart.
+  // Infinite latencies cannot be told apart, and neither can figures with a limit of the model.
   const undecided =
     (question === 'ranking' && selection.unranked) ||
     (question === 'baseline' && selection.tests.some(test => test?.finding === 'unknown'))
   const ranked = question === 'ranking' && selection.unseen === null && blind.length === 0 && !undecided
   const order = orderOf(design, estimates, ranked || (undecided && question === 'ranking') ? selection.leader : null)
   const best = ranked ? selection.leader : order.find(v => selection.meets[v] === 'pass')
-  const requests = requestFiguresOf(design.requests, runs, of)
+  const requests = requestFiguresOf(design.requests, runs, studies, of)
   const traced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
   const variants = order.map((v): ComparedVariant => {
     const [{ name, at, text, evidence }, test, tally] = [runs[v], selection.tests[v], tallies.get(v)]
@@ -75,26 +81,13 @@ export function resultOf(
         pairing: test.difference.pairing,
       },
       meets: selection.meets[v] ?? null,
-      ...(runs[v].scenario.expectations.length > 0 && { targets: targetsOf(runs[v], design.rules) }),
+      ...(targets[v].length > 0 && { targets: targets[v] }),
       ...(requests[v] && { requests: requests[v] }),
-      ...(design.lostWrites &&
-        dataFiguresOf(
-          runs[v],
-          design.lostWrites,
-          tally,
-          textOf(by) === textOf(design.lostWrites) ? estimates[v] : null,
-        )),
       cost: costs[v],
-      downtimeByMonth: tally?.downtimeByMonth() ?? [],
-      ...tally?.waiting(),
-      ...(traced && tally?.worstOutage(runs[v], seed)),
+      ...figuresOf(design, runs[v], studies[v], measure => of(measure)[v], traced),
     }
   })
-  const flattered =
-    winnersOf(design, best).some(one => unfinishedOf(one, by) > 0) ||
-    stormsOf(design, best).length > 0 ||
-    lagNotesOf(design, selection).length > 0
-  const answered = blind.length > 0 || undecided || flattered ? 'unknown' : verdictOnAnswer(design, selection)
+  const answered = blind.length > 0 || undecided ? 'unknown' : verdictOnAnswer(design, selection)
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))
   return {
@@ -106,6 +99,8 @@ export function resultOf(
     seed,
     question,
     by: described(by, runs[0].scenario),
+    ...(availability && { service: availability.subject }),
+    ...(design.blamed && { causesOf: described(design.blamed, runs[0].scenario) }),
     verdict: worst([answered, ...selection.expectations.map(({ verdict }) => verdict)]),
     stopped: ending.stopped,
     best: best === undefined ? null : runs[best].name,
@@ -126,21 +121,23 @@ export function resultOf(
 
 /**
  * A variant that was dropped early shares the luck of its few trials with the leader. Its value is therefore that of the
- * leader plus their difference, so that a table adds up.
+ * leader plus their difference, so that a table adds up. It stays within the interval that gave the variant its verdicts.
  */
 function estimatesOf({ runs, question }: ComparisonDesign, measure: Measure, leader: number): Estimates {
-  const lead = runs[leader].evidence(measure)
-  const base = question === 'ranking' ? boundsOf(lead, LEVEL) : null
-  const { unit } = metricNamed(measure.metric)
-  const within = (x: number): number => Math.max(0, unit === 'unavailability' || unit === 'share' ? Math.min(1, x) : x)
-  return runs.map(({ evidence }) => {
-    const own = boundsOf(evidence(measure), LEVEL)
-    if (own === null || !evidence(measure).needsTrials) return own
-    if (own.high === INFINITE_LATENCY || base?.high === INFINITE_LATENCY) return own
+  const all = runs.map(({ measures, evidence }) =>
+    measures.some(own => textOf(own) === textOf(measure)) ? evidence(measure) : null,
+  )
+  const lead = all[leader]
+  const base = question === 'ranking' && lead !== null ? boundsOf(lead, LEVEL) : null
+  return all.map(evidence => {
+    const own = evidence && boundsOf(evidence, LEVEL)
+    if (own === null || base === null || !evidence!.needsTrials || Math.max(own.high, base.high) === INFINITE_LATENCY)
+      return own
     const difference =
-      evidence(measure).trials === lead.trials && lead.needsTrials ? null : differenceBetween(evidence(measure), lead)
-    const value = within(base === null || difference === null ? own.value : base.value + difference.value)
-    return { ...own, value, low: Math.min(own.low, value), high: within(Math.max(own.high, value)) }
+      evidence!.trials === lead!.trials && lead!.needsTrials ? null : differenceBetween(evidence!, lead!)
+    return difference === null
+      ? own
+      : { ...own, value: Math.min(own.high, Math.max(own.low, base.value + difference.value)) }
   })
 }
 
@@ -155,18 +152,6 @@ function orderOf(design: ComparisonDesign, estimates: Estimates, leader: number 
   if (question !== 'target') return all
   // Without prices, the variant that does less is taken to be cheaper.
   return all.sort((a, b) => priceOf(design, a) - priceOf(design, b) || (runs[a].cost ? worse(a, b) : worse(b, a)))
-}
-
-function costsOf(design: ComparisonDesign, totals: Estimates, metric: Estimates): (VariantCost | null)[] {
-  const beats = (a: number, b: number): boolean => {
-    const dearer = priceOf(design, a) - priceOf(design, b)
-    const worse = design.rules.sign * ((metric[a]?.value ?? Number.NaN) - (metric[b]?.value ?? Number.NaN))
-    return dearer <= 0 && worse <= 0 && dearer + worse < 0
-  }
-  return design.runs.map(
-    ({ cost }, v, all) =>
-      cost && { ...cost, total: totals[v]?.value ?? null, unbeaten: !all.some((_, other) => beats(other, v)) },
-  )
 }
 
 /** Without a smallest difference that matters, `no difference found` is an answer. */

@@ -1,10 +1,11 @@
 import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
-import { whyLagIsNeeded } from '../../solve/model/index.js'
+import type { Measure } from '../../scenario/index.js'
+import type { DoubtEffect } from '../study/index.js'
 import { judgeDifference } from './checks.js'
 import type { ComparisonDesign } from './design.js'
+import { limitsOn, type VariantDoubt } from './doubts.js'
 import { trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
-import type { OutageEffect } from './outage-effects.js'
 import { isDropped, LEVEL, leaderOf, levelOfOne, type PairwiseTest, pairsAmong, pairwiseTest } from './ranking.js'
 import type { ComparedSide } from './variant-run.js'
 
@@ -19,9 +20,13 @@ export interface SelectionState {
   readonly tied: readonly number[]
   /** Variants about which the question is not settled. */
   readonly open: readonly number[]
+  /** Those of them that further trials could settle. */
+  readonly wanted: readonly number[]
+  /** The limits of the model that leave an order or a verdict open. */
+  readonly limits: readonly VariantDoubt[]
   /** The rarest kind of outage that prevents a ranking, or null. */
-  readonly unseen: OutageEffect | null
-  /** Whether latencies that may be infinite prevent a ranking. */
+  readonly unseen: DoubtEffect | null
+  /** Whether limits, or latencies that may be infinite, prevent a ranking. */
   readonly unranked: boolean
   readonly expectations: readonly ExpectationResult[]
   /** Variants in expectations that have no verdict yet. */
@@ -55,37 +60,54 @@ export function selectionStateOf(design: ComparisonDesign): SelectionState {
   const intervals = earlier === null ? pairsAmong(all.length) : all.length
   const tests = runs.map((run, v) => {
     const other = referenceOf(v)
-    const found = other === run ? null : pairwiseTest(all[v], other.evidence(by), intervals, rules)
+    const found =
+      other === run
+        ? null
+        : withLimits(by, [run, other], pairwiseTest(run.evidence(by), other.evidence(by), intervals, rules))
     return found === null ? null : { ...found, to: other.name }
   })
-  const common = {
-    leader,
-    tests,
-    meets: [],
-    tied: [],
-    open: [],
-    unseen: null,
-    unranked: false,
-    ...judged(design, referenceOf),
+  const checked = judged(design, referenceOf)
+  const common = { leader, tests, meets: [], tied: [], open: [], wanted: [], unseen: null, unranked: false, ...checked }
+  if (question === 'target') {
+    const answer = againstTarget(design)
+    return { ...common, ...answer, limits: [...answer.limits, ...checked.limits] }
   }
-  if (question === 'target') return { ...common, ...againstTarget(design) }
-  if (question !== 'ranking') return common
+  const limitsOf = (all: readonly (LimitedTest | null)[]): VariantDoubt[] => [
+    ...all.flatMap(test => test?.limit ?? []),
+    ...checked.limits,
+  ]
+  if (question !== 'ranking') return question === 'curve' ? common : { ...common, limits: limitsOf(tests) }
   const rivals = [...all.keys()].filter(v => v !== leader && !isDropped(all[v], all[leader], all.length, rules))
   const unsettled = reference === null ? [] : [...all.keys()].filter(v => v !== reference && !tests[v]?.settled)
   const open = [...rivals.flatMap(v => [v, leader]), ...unsettled.flatMap(v => [v, reference ?? v])]
-  const toLeader = reference === null ? tests : all.map(one => pairwiseTest(one, all[leader], intervals, rules))
+  const toLeader =
+    reference === null
+      ? tests
+      : runs.map((run, v) => withLimits(by, [run, runs[leader]], pairwiseTest(all[v], all[leader], intervals, rules)))
   const tied = [...all.keys()].filter(v => v !== leader && toLeader[v]?.finding !== 'worse')
   const [unseen = null] = [...tests, ...toLeader]
     .flatMap(one => one?.unseen ?? [])
     .sort((a, b) => trialsToSee(b) - trialsToSee(a))
   const unranked = isInfinite(all[leader]) || tied.some(v => toLeader[v]?.finding === 'unknown')
-  return { ...common, tied, open: [...all.keys()].filter(v => open.includes(v)), unseen, unranked }
+  const wanted = [...all.keys()].filter(v => open.includes(v))
+  return { ...common, tied, open: wanted, wanted, unseen, unranked, limits: limitsOf([...tests, ...toLeader]) }
+}
+
+interface LimitedTest extends PairwiseTest {
+  readonly limit?: VariantDoubt
+}
+
+/** A limit of the model flatters a variant. That changes nothing for one that is found worse even so. */
+function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseTest | null): LimitedTest | null {
+  if (test === null || test.difference.trials === 0) return test
+  const limit = limitsOn(by, sides, test.estimate).find(({ low, high }) => low <= 0 && high >= 0)
+  return limit === undefined ? test : { ...test, finding: 'unknown', limit }
 }
 
 function judged(
   { checks, runs, rules }: ComparisonDesign,
   referenceOf: (v: number) => ComparedSide,
-): Pick<SelectionState, 'expectations' | 'unjudged'> {
+): Pick<SelectionState, 'expectations' | 'unjudged' | 'limits'> {
   const all = checks.flatMap(({ expectation, named }) => {
     const chosen = named.length > 0 ? [named[0]] : [...runs.keys()].filter(v => referenceOf(v) !== runs[v])
     return chosen.map(v => {
@@ -95,13 +117,20 @@ function judged(
       // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
       const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
       const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
-      const result = judgeDifference(expectation, `${sides[0].name} minus ${sides[1].name}`, known)
-      return { sides, result, hopeless: found?.finding === 'unknown' && found.settled }
+      const doubts = known === null || known.difference.trials === 0 ? [] : limitsOn(expectation, sides, known.estimate)
+      const { result, decision } = judgeDifference(
+        expectation,
+        `${sides[0].name} minus ${sides[1].name}`,
+        known,
+        doubts,
+      )
+      const limits = decision.by === 'doubt' ? [decision.doubt] : []
+      return { sides, result, limits, hopeless: limits.length > 0 || (found?.finding === 'unknown' && found.settled) }
     })
   })
   const unknown = new Set(all.flatMap(one => (one.result.verdict === 'unknown' && !one.hopeless ? one.sides : [])))
   const unjudged = [...runs.keys()].filter(v => unknown.has(runs[v]))
-  return { expectations: all.map(({ result }) => result), unjudged }
+  return { expectations: all.map(({ result }) => result), unjudged, limits: all.flatMap(({ limits }) => limits) }
 }
 
 /** Whether further trials of these variants add nothing, because side runs and formulas give their metric. */
@@ -118,16 +147,17 @@ export const priceOf = ({ runs }: ComparisonDesign, v: number): number =>
   runs[v].cost?.running ?? runs[v].scenario.nodes.length
 
 /** Only variants that might be cheaper than one that meets the target need a verdict. */
-function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' | 'open'> {
+function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' | 'open' | 'wanted' | 'limits'> {
   const { runs, by, rules, target } = design
-  const meets = runs.map(({ evidence }): Verdict => {
-    const interval = boundsOf(evidence(by), levelOfOne(LEVEL, runs.length, evidence(by).trials, rules))
-    return decide({ unit: 'count', op: rules.sign > 0 ? '<=' : '>=', threshold: target! }, { interval }).verdict
+  const decisions = runs.map(run => {
+    const interval = boundsOf(run.evidence(by), levelOfOne(LEVEL, runs.length, run.evidence(by).trials, rules))
+    const doubts = interval === null ? [] : limitsOn(by, [run], interval)
+    return decide({ unit: 'count', op: rules.sign > 0 ? '<=' : '>=', threshold: target! }, { interval, doubts })
   })
+  const meets = decisions.map(({ verdict }) => verdict)
   const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
   const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)
   const open = [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v))
-  // More trials cannot make up for a lag that is not stated, so such a variant is not among the open ones.
-  const restsOnLag = (v: number): boolean => meets[v] === 'pass' && whyLagIsNeeded(runs[v].scenario, by) !== null
-  return { meets: meets.map((verdict, v) => (restsOnLag(v) ? 'unknown' : verdict)), open }
+  const limits = decisions.flatMap(decision => (decision.by === 'doubt' ? [decision.doubt] : []))
+  return { meets, open, wanted: open.filter(v => decisions[v].by !== 'doubt'), limits }
 }

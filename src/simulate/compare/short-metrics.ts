@@ -1,8 +1,7 @@
 import { isAboutData } from '../../results/index.js'
 import { metrics, type Scenario, subjectText } from '../../scenario/index.js'
 import { pathOf } from './changes.js'
-import { dataServiceOf } from './data-figures.js'
-import { textOf } from './measures.js'
+import { dataServiceOf, textOf } from './measures.js'
 import { CannotCompare } from './request.js'
 
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map([

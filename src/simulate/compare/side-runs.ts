@@ -7,18 +7,21 @@ import {
   areApart,
   type BatchRunner,
   effortFor,
-  type ForcedValues,
+  forcedValueOf,
+  intervalOn,
   rareShareOf,
+  type SideRunResults,
+  type StudyTrials,
   SURE,
   sideRunsKeyOf,
 } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
+import { doubtsOf } from './doubts.js'
 import { estimateOf, trialsToSee } from './evidence.js'
-import { textOf } from './measures.js'
+import { roughnessOf } from './failed-requests.js'
 import { some } from './notes.js'
-import { outageEffects } from './outage-effects.js'
 import { selectionStateOf } from './selection-state.js'
-import { judgeTarget } from './targets.js'
+import type { Tally } from './tally.js'
 
 /** Side runs do not wait for the end of the trials if these would need more than this many. */
 const MANY_TRIALS = 1000
@@ -27,7 +30,10 @@ const [MOST, SOME] = [0.5, 0.1]
 /** The relative half-widths for many variants, and for those that the usual one leaves open. */
 const [COARSE, FINE] = [0.1, 0.01]
 /** So many variants get the work of a run each. More share that work, down to a least part. */
-const [FEW_VARIANTS, LEAST_PART] = [4, 0.2]
+const FULL_WORK = 4
+const LEAST_PART = 0.2
+
+export const workShareOf = (variants: number): number => Math.max(LEAST_PART, Math.min(1, FULL_WORK / variants))
 
 interface Wanted {
   readonly v: number
@@ -40,21 +46,26 @@ export class SideRuns {
   isInterrupted = false
   readonly #design: ComparisonDesign
   readonly #batches: BatchRunner
+  readonly #tallies: ReadonlyMap<number, Tally>
   readonly #stop: { readonly requested: boolean }
   readonly #onProgress: (name: string) => void
   /** By variant and key, the precision that was tried. */
   readonly #tried = new Map<string, number>()
+  /** By variant and key, the side runs in use. */
+  readonly #kept = new Map<string, SideRunResults>()
   /** By the reason, the variants whose side runs gave nothing. */
   readonly #refused = new Map<string, Set<string>>()
 
   constructor(
     design: ComparisonDesign,
     batches: BatchRunner,
+    tallies: ReadonlyMap<number, Tally>,
     stop: { readonly requested: boolean },
     onProgress: (name: string) => void,
   ) {
     this.#design = design
     this.#batches = batches
+    this.#tallies = tallies
     this.#stop = stop
     this.#onProgress = onProgress
   }
@@ -79,6 +90,12 @@ export class SideRuns {
     if (question !== 'curve' && this.#tried.size > 0) await this.#add(this.#open().filter(mayNarrow), FINE)
   }
 
+  /** The trials of a variant with the side runs that give a measure; null without trials. */
+  studyOf(v: number, measure: Measure | null): StudyTrials | null {
+    const study = this.#tallies.get(v)?.study
+    return study === undefined ? null : { ...study, ...(measure && this.#kept.get(this.#idOf({ v, measure }) ?? '')) }
+  }
+
   notes(): Note[] {
     const { runs } = this.#design
     const forced = runs.map(({ measures, evidence }) => measures.find(one => evidence(one).forced !== null))
@@ -101,17 +118,12 @@ export class SideRuns {
   }
 
   #open(): Wanted[] {
-    const { runs, rules, by } = this.#design
+    const { runs, by } = this.#design
     const { open, unjudged, unseen } = selectionStateOf(this.#design)
     const isBlind = (v: number): boolean => estimateOf(runs[v].evidence(by), 0.95) === null
-    const targets = runs.flatMap((run, v) =>
-      run.scenario.expectations
-        .filter(target => run.measures.some(measure => textOf(measure) === textOf(target)))
-        .filter(target => judgeTarget(run, target, rules).verdict === 'unknown')
-        .map(measure => ({ v, measure })),
-    )
-    const isOpen = (v: number): boolean => unseen !== null || open.includes(v) || unjudged.includes(v) || isBlind(v)
-    return [...this.#asked([...runs.keys()].filter(isOpen)), ...targets]
+    const isOpen = (v: number): boolean =>
+      unseen !== null || open.includes(v) || unjudged.includes(v) || isBlind(v) || roughnessOf(runs[v].evidence(by)) > 1
+    return this.#asked([...runs.keys()].filter(isOpen))
   }
 
   /** @param trials by default those that the variant has */
@@ -135,23 +147,23 @@ export class SideRuns {
 
   async #add(all: readonly Wanted[], finer?: number): Promise<void> {
     const usual = effortFor(0)
-    const count = new Set(all.map(({ v }) => v)).size
-    const part = Math.max(LEAST_PART, Math.min(1, FEW_VARIANTS / count))
-    const precision = finer ?? (part === LEAST_PART ? COARSE : usual.precision)
+    const workShare = workShareOf(new Set(all.map(({ v }) => v)).size)
+    const effort = { ...usual, precision: finer ?? (workShare === LEAST_PART ? COARSE : usual.precision) }
+    const { precision } = effort
     for (const wanted of all) {
       const id = this.#idOf(wanted)!
       if (this.isInterrupted || (this.#tried.get(id) ?? 1) <= precision) continue
       this.#tried.set(id, precision)
       const { name } = this.#design.runs[wanted.v]
       this.#onProgress(name)
-      const effort = { precision, mostWork: part * usual.mostWork }
-      const found = await this.#batches.force(wanted.v, wanted.measure, effort, this.#stop)
+      const found = await this.#batches.force(wanted.v, wanted.measure, effort, { stop: this.#stop, workShare })
       this.isInterrupted = found === null
       if (found === null) return
       const why = typeof found === 'string' ? found : this.#keep(wanted, found)
       if (why === null) continue
       this.#refused.set(why, (this.#refused.get(why) ?? new Set()).add(name))
       // Weights that turn out uneven in a larger sample were so in the smaller one too.
+      this.#kept.delete(id)
       for (const measure of this.#sharing(wanted)) this.#evidenceOf(wanted, measure).forced = null
     }
   }
@@ -167,18 +179,18 @@ export class SideRuns {
   }
 
   /** Returns why the values cannot be used, or null. */
-  #keep(wanted: Wanted, valuesOf: ForcedValues): string | null {
-    const { plan } = this.#batches.plans.of(wanted.v)
+  #keep(wanted: Wanted, found: SideRunResults): string | null {
+    this.#kept.set(this.#idOf(wanted)!, found)
+    const study = (): StudyTrials => ({ ...this.#tallies.get(wanted.v)!.study, ...found })
     for (const measure of this.#sharing(wanted)) {
       const evidence = this.#evidenceOf(wanted, measure)
       evidence.forced = null
       const seen = estimateOf(evidence, SURE)
-      const { unreached, ...found } = valuesOf(measure)
-      const kinds = [
-        ...outageEffects(plan, measure).filter(({ cutOff }) => cutOff),
-        ...unreached.map(kind => ({ ...kind, perTrial: 1 / Number.MAX_SAFE_INTEGER, atMost: true })),
-      ]
-      evidence.forced = { ...found, kinds }
+      evidence.forced = {
+        ...forcedValueOf(study(), measure),
+        kinds: doubtsOf(study(), measure)!.effects,
+        interval: level => intervalOn(study(), measure, level),
+      }
       if (seen !== null && seen.value > 0 && areApart(seen, estimateOf(evidence, SURE)!))
         return 'its side runs contradict the trials'
     }

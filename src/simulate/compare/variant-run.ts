@@ -1,9 +1,8 @@
-import { countsFailed, needsRequests, type RunningCost } from '../../results/index.js'
-import { type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
+import { type ComparedCause, countsFailed, needsRequests, type RunningCost } from '../../results/index.js'
+import { type Expectation, type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { whyUnmeasured } from '../../scenario/variants/index.js'
-import { formulaFor, Model, runningCost } from '../../solve/model/index.js'
-import { unfinishedShare } from '../study/index.js'
-import type { RetryTally } from '../tallies/index.js'
+import { type ExactBounds, exactBoundsIn, formulaFor, Model, runningCost } from '../../solve/model/index.js'
+import { causesByFormula } from './causes.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
 import { isPageDelay } from './latencies.js'
@@ -26,8 +25,18 @@ export interface VariantRun extends Variant, ComparedSide {
   readonly needed: readonly Measure[]
   /** Null unless all variants have prices. */
   readonly cost: RunningCost | null
-  /** By the id of a workload with a back-off, its tally in each trial so far. */
-  readonly retrying: ReadonlyMap<string, RetryTally[]>
+  /** The targets of its file. */
+  readonly targets: readonly VariantTarget[]
+  /** Its causes by formula; null if trials give them, or if none are asked for. */
+  readonly solvedCauses: readonly ComparedCause[] | null
+}
+
+export interface VariantTarget {
+  readonly target: Expectation
+  /** False if it needs requests, and none are simulated. */
+  readonly isMeasured: boolean
+  /** Null unless a formula can judge it without trials. */
+  readonly formula: ExactBounds | null
 }
 
 /** A latency needs the evidence of its failed requests, which therefore comes first. */
@@ -36,24 +45,27 @@ function withFailures(wanted: readonly Measure[]): Measure[] {
   return [...new Map([...failures, ...wanted].map(measure => [textOf(measure), measure])).values()]
 }
 
-/** @param shown measures for the report. Like the file's targets, they do not change what is simulated. */
+/**
+ * @param shown measures for the report. Like the file's targets, they do not change what is simulated.
+ * @param blamed the measure whose causes are shown, or null
+ */
 export function variantRunOf(
   variant: Variant,
   wanted: readonly Measure[],
   shown: readonly Measure[],
+  blamed: Measure | null,
   request: CompareRequest,
 ): VariantRun {
   const needed = withFailures(wanted)
   const simulated = toSimulate(variant.scenario, needed, request)
-  const beside = [...shown, ...variant.scenario.expectations].filter(
-    measure =>
-      whyUnmeasured(variant.scenario, measure) === null && (needed.some(needsRequests) || !needsRequests(measure)),
-  )
-  const measures = withFailures([...needed, ...beside])
+  const isMeasured = (measure: Measure): boolean =>
+    whyUnmeasured(variant.scenario, measure) === null && (needed.some(needsRequests) || !needsRequests(measure))
+  const measures = withFailures([...needed, ...shown.filter(isMeasured)])
+  const usesFormulas = !request.simulate && request.trials === undefined
   const model = new Model(variant.scenario)
   const evidence = new Map<string, Evidence>()
   for (const measure of measures) {
-    const formula = request.simulate || request.trials !== undefined ? null : formulaFor(model, measure)
+    const formula = usesFormulas ? formulaFor(model, measure) : null
     const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
     const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
     evidence.set(
@@ -64,16 +76,20 @@ export function variantRunOf(
     )
   }
   const cost = evidence.has('cost') ? runningCost(model) : null
-  const retrying = new Map<string, RetryTally[]>(
-    simulated.workloads.flatMap(({ id, backOff }) => (backOff ? [[id, []]] : [])),
-  )
+  const targets = variant.scenario.expectations.map(target => ({
+    target,
+    isMeasured: isMeasured(target),
+    formula: usesFormulas ? exactBoundsIn(model, target) : null,
+  }))
+  const exact = blamed && evidence.get(textOf(blamed))?.exact
   return {
     ...variant,
     simulated,
     measures,
     needed,
     cost,
-    retrying,
+    targets,
+    solvedCauses: blamed && typeof exact === 'number' ? causesByFormula(model, blamed) : null,
     evidence: measure => evidence.get(textOf(measure))!,
   }
 }
@@ -81,15 +97,4 @@ export function variantRunOf(
 /** A digest without the keys that describe the study. */
 function systemDigest({ compared: _, ...scenario }: Scenario): string {
   return scenarioDigest({ ...scenario, name: '', seed: '', trials: 0, precision: 0, expectations: [], differences: [] })
-}
-
-/** The share of a variant's requests that still waited when the trials ended; 0 unless it is above the usual. */
-export function unfinishedOf({ scenario, evidence, retrying }: VariantRun, measure: Measure): number {
-  const finished = (): number[] => evidence(failuresOf(measure.subject)).observations.map(([, requests]) => requests)
-  return unfinishedShare(
-    scenario,
-    isLatency(measure) ? failuresOf(measure.subject) : measure,
-    finished,
-    () => retrying.get(measure.subject) ?? [],
-  )
 }

@@ -1,10 +1,11 @@
 import type { Measure, Scenario } from '../../scenario/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { Effort } from './passes/first-events-pass.js'
-import { type ForcedValues, forceMeasure } from './passes/forced-measures.js'
+import { forceMeasure } from './passes/forced-measures.js'
+import { type SideRunResults, sideRunsAfter } from './passes/side-runs.js'
 import { beginStudy } from './run/event-budget.js'
 import { Plans } from './run/plans.js'
-import { Stopped, secondPass } from './run/second-pass.js'
+import { type PassContext, Stopped, secondPass } from './run/second-pass.js'
 import type { StudyTrials } from './run/study-trials.js'
 import type { TrialStore } from './run/trial-store.js'
 import { localRunner, type TrialRange } from './run/trials.js'
@@ -24,6 +25,7 @@ export interface BatchOptions {
 const RANGES_IN_BATCH = 30
 
 type Range = Omit<TrialRange, 'seed'>
+type SideRunLimits = Pick<PassContext, 'stop' | 'workShare'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
 /** Runs trials of several scenarios with one seed on one pool of threads. */
@@ -31,6 +33,7 @@ export class BatchRunner {
   readonly plans: Plans
   readonly #options: BatchOptions
   readonly #pool: WorkerPool
+  readonly #sideRuns: PassContext['known'][] = []
   #events: number | null = null
   #announced = 0
 
@@ -100,9 +103,14 @@ export class BatchRunner {
   withRequests(
     variant: number,
     trials: readonly TrialSummary[],
-    stop: { readonly requested: boolean },
+    stop: PassContext['stop'],
   ): Promise<StudyTrials | null> {
-    return secondPass({ pool: this.#pool, plans: this.plans, variant, seed: this.#options.seed, stop }, trials)
+    return secondPass(this.#passOf(variant, stop), trials)
+  }
+
+  /** The side runs that a run would add to these trials of a variant; null if it was stopped. */
+  sideRunsAfter(variant: number, study: StudyTrials, limits: SideRunLimits): Promise<SideRunResults | null> {
+    return sideRunsAfter({ ...this.#passOf(variant, limits.stop), ...limits }, study, 0)
   }
 
   /** Estimates a metric of a variant by importance sampling, as `forceMeasure` does; null if it was stopped. */
@@ -110,18 +118,19 @@ export class BatchRunner {
     variant: number,
     measure: Measure,
     effort: Effort,
-    stop: { readonly requested: boolean },
-  ): Promise<ForcedValues | string | null> {
+    limits: SideRunLimits,
+  ): Promise<SideRunResults | string | null> {
     try {
-      return await forceMeasure(
-        { pool: this.#pool, plans: this.plans, variant, seed: this.#options.seed, stop },
-        measure,
-        effort,
-      )
+      return await forceMeasure({ ...this.#passOf(variant, limits.stop), ...limits }, measure, effort)
     } catch (error) {
       if (error instanceof Stopped) return null
       throw error
     }
+  }
+
+  #passOf(variant: number, stop: PassContext['stop']): PassContext {
+    const known = (this.#sideRuns[variant] ??= new Map())
+    return { pool: this.#pool, plans: this.plans, variant, seed: this.#options.seed, stop, known }
   }
 
   close(): Promise<void> {

@@ -6,8 +6,7 @@ import type { TrialSummary } from '../tallies/index.js'
 import type { TrialBatches } from './batches/trial-batches.js'
 import { watchedServices } from './estimates/objectives.js'
 import { unavailability } from './metrics/unavailability.js'
-import { firstEventsPass } from './passes/first-events-pass.js'
-import { forcingPass } from './passes/forcing-pass.js'
+import { sideRunsAfter } from './passes/side-runs.js'
 import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
 import { beginStudy } from './run/event-budget.js'
@@ -130,11 +129,10 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     const stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
     const pass = { pool, plans, variant: 0, seed, stop }
     const first = { plan, trials: run.trials.all, trialsOnly }
-    const forced = stopped === 'interrupted' ? null : await forcingPass(pass, first, aim)
-    const firsts = forced && (await firstEventsPass(pass, first, precision))
+    const sideRuns = stopped === 'interrupted' ? null : await sideRunsAfter(pass, first, precision)
     const isOpenEnded = options.trials === undefined && precision === 0 && mayContinue(scenario)
-    const looks = forced && firsts && isOpenEnded ? looksAfter({ ...first, forced, firsts }) : null
-    const ending = forced && firsts ? { stopped, forced, firsts } : { stopped: 'interrupted' as const }
+    const looks = sideRuns && isOpenEnded ? looksAfter({ ...first, ...sideRuns }) : null
+    const ending = sideRuns ? { stopped, ...sideRuns } : { stopped: 'interrupted' as const }
     most = looks?.counts.at(-1) ?? asked
     const later = looks && (await continueTrials(run, { ...first, ...ending }, looks))
     const trials = run.trials.all

@@ -22,6 +22,8 @@ export interface MemberTally {
   /** Look-ups of keys that the member's cache held, and of those that it missed; absent before the first. */
   hits?: number
   misses?: number
+  /** The misses whose key another member held. */
+  moved?: number
 }
 
 export function openBalancer(members: number): BalancerTally {
@@ -45,8 +47,9 @@ export function countWait(tally: BalancerTally, time: number): void {
 }
 
 /** Counts a look-up of a key in a member's cache. */
-export function countLookUp({ members }: BalancerTally, member: number, there: boolean): void {
+export function countLookUp({ members }: BalancerTally, member: number, there: boolean, isMoved: boolean): void {
   const of = members[member]
+  if (isMoved) of.moved = (of.moved ?? 0) + 1
   of.hits = (of.hits ?? 0) + (there ? 1 : 0)
   of.misses = (of.misses ?? 0) + (there ? 0 : 1)
 }

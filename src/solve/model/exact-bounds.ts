@@ -5,7 +5,7 @@ import { hasPrimary, type Measure, type Scenario } from '../../scenario/index.js
 import { AnalysisLimitError } from '../bdd/index.js'
 import { TOLERANCE } from './assumptions.js'
 import { shareOfTimeFor, solvable } from './expectations.js'
-import { formulaFor, hasSettledParts } from './formula.js'
+import { formulaFor } from './formula.js'
 import { Model } from './model.js'
 import { neededBy } from './structure/needed.js'
 
@@ -27,17 +27,23 @@ export function exactBoundsOf(scenario: Scenario, measure: Measure): ExactBounds
   try {
     const model = models.get(scenario) ?? new Model(scenario, undefined, { maxNodes: MOST_NODES })
     models.set(scenario, model)
-    const found = formulaFor(model, measure, hasSettledParts)
-    if (found === null || !found.exact) return null
-    const { value } = found
-    // `solve` judges by these bounds, so the two commands agree.
-    const bounds = measure.unplanned ? null : shareOfTimeFor(model, measure)
-    const { low, high } = bounds ?? { low: value * (1 - TOLERANCE), high: value * (1 + TOLERANCE) }
-    return high === null ? null : { value, low, high, followsCalendar: model.calendar.size > 0 }
+    return exactBoundsIn(model, measure)
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
     throw error
   }
+}
+
+/** The same by a given model, whatever its size, and for every metric that has a formula. */
+export function exactBoundsIn(model: Model, measure: Measure): ExactBounds | null {
+  const found = formulaFor(model, measure)
+  if (found === null || !found.exact) return null
+  const { value } = found
+  // `solve` judges by these bounds, so the two commands agree. The other formulas have allowed for their margins.
+  const bounds = measure.unplanned ? null : shareOfTimeFor(model, measure)
+  const margin = solvable.has(measure.metric) ? TOLERANCE : 0
+  const { low, high } = bounds ?? { low: value * (1 - margin), high: value * (1 + margin) }
+  return high === null ? null : { value, low, high, followsCalendar: model.calendar.size > 0 }
 }
 
 /** What rules a formula out without building its model. */

@@ -23,12 +23,12 @@ import { UnplannedModel } from './unplanned.js'
 /** The long-run value of a metric. */
 export interface Formula {
   readonly value: number
-  /** Whether trials of the scenario have this mean. They do not if it has failovers, or if its start matters. */
+  /** Whether it may stand for trials. It may not if the scenario has failovers, or if its start matters. */
   readonly exact: boolean
 }
 
 /** One metric by formula, without the importances and advice of a whole solution. Null if there is no formula. */
-export function formulaFor(whole: Model, measure: Measure, isSettled = startsSettled): Formula | null {
+export function formulaFor(whole: Model, measure: Measure): Formula | null {
   const model = measure.unplanned ? new UnplannedModel(whole.scenario, whole.tuning, {}, whole.cache) : whole
   if (breaches(model.scenario, 'fault-tree').length > 0 || outlastingService(model) !== undefined) return null
   const isPaged = pageWaitsOf(model.scenario).length > 0
@@ -39,7 +39,7 @@ export function formulaFor(whole: Model, measure: Measure, isSettled = startsSet
     if (found === null || !Number.isFinite(found.value)) return null
     return {
       value: found.value,
-      exact: found.exact && !isPaged && isSettled(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
+      exact: found.exact && !isPaged && hasSettledParts(model) && leastAgeingShare(model) >= 1 - TOLERANCE,
     }
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
@@ -135,10 +135,7 @@ function ofPart(model: Model, subject: string): Formula | null {
 }
 
 /** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
-const startsSettled = (model: Model): boolean => model.calendar.size === 0 && hasSettledParts(model)
-
-/** The same apart from the calendar, which gives each trial its own number of windows. */
-export function hasSettledParts({ scenario, written, components }: Model): boolean {
+function hasSettledParts({ scenario, written, components }: Model): boolean {
   if (components.some(({ meanDown }) => meanDown === Infinity)) return false
   const laws = lifetimesOf(written)
   if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))

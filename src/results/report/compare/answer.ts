@@ -4,6 +4,7 @@ import {
   type Estimate,
   isAbout,
   isAboutData,
+  type Note,
   type Verdict,
 } from '../../index.js'
 import { amountText } from '../format/data-loss.js'
@@ -11,7 +12,18 @@ import { money } from '../format/money.js'
 import { shareText } from '../format/numbers.js'
 import { dataLossText, losesData, lossPeriodOf } from './data.js'
 import { cheapestOf, crossingOf, leadOf, whyNegligible } from './findings.js'
-import { periodOfValue, pointText } from './numbers.js'
+import {
+  downtimeText,
+  estimateText,
+  failedText,
+  isRough,
+  knownValue,
+  periodOfValue,
+  pointText,
+  shownMetric,
+  withPeriod,
+} from './numbers.js'
+import { laggardsOf, rivalOf } from './pair.js'
 import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
 import { bestMissesTarget, limitOf, namesWith, standingOf, targetAnswer, targetLabel } from './targets.js'
 
@@ -28,9 +40,13 @@ export function shownVerdict(result: CompareResult): Verdict | null {
 
 /** The answer in one line, with the warning that a winner is down longer. */
 export function quietAnswer(result: CompareResult): string {
-  const warnings = result.notes.flatMap(({ code, message }) => (code === 'R442' ? [message] : []))
+  const warnings = notesBeside(result).flatMap(({ code, message }) => (code === 'R442' ? [message] : []))
   return [plainOf(answerOf(result)), ...warnings].join('; ')
 }
+
+/** The notes without the one that the answer states itself. */
+export const notesBeside = (result: CompareResult): readonly Note[] =>
+  tradeOffOf(result) === null ? result.notes : result.notes.filter(({ code }) => code !== 'R442')
 
 /** A finding, and the figures behind it. */
 interface Answer {
@@ -79,33 +95,67 @@ function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = tru
   const { by } = result
   const { estimate, failed, requests, cost, data } = variant
   if (by.metric === 'request-availability' && requests?.failed)
-    return [shareText(requests.failed.value) + (isFirst ? ' of the requests fail' : ''), ...against]
+    return [failedText(requests.failed) + (isFirst ? ' of the requests fail' : ''), ...against]
   if (by.metric === 'lost-writes' && data?.lostWrites) {
     const { text, years } = lossPeriodOf(result)
-    return [amountText(data.lostWrites.value * years) + (isFirst ? ` writes lost ${text}` : ''), ...against]
+    return [amountText(knownValue(data.lostWrites) * years) + (isFirst ? ` writes lost ${text}` : ''), ...against]
   }
-  if (!isFirst) return [pointText(estimate, by)]
+  const value = isRough(estimate) ? estimateText(estimate, by) : pointText(estimate, by)
+  if (!isFirst) return [value]
   const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
   const period = estimate === null ? '' : currency + periodOfValue(by)
   const share = (isAbout(by.metric, 'balance') ? requests?.failed : failed)?.value ?? 0
   const but = share > MANY_FAILED ? `, but ${shareText(share)} of its requests fail` : ''
-  return sentence`${nameIn(by.text)} ${pointText(estimate, by)}${period}${against}${but}`
+  return sentence`${nameIn(by.text)} ${withPeriod(value, period)}${against}${but}`
 }
 
 /** The figure of a variant beside that of the next one that differs, or that meets the targets if it does not. */
 function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
-  const { variants, tied } = result
-  const other = variants.find(one =>
-    bestMissesTarget(result) ? standingOf(result, one) === 'pass' : one !== variant && !tied.includes(one.name),
-  )
+  const other = rivalOf(result)
+  // Pairing finds differences that are smaller than the digits of either figure.
+  if (other && pointText(other.estimate, result.by) === pointText(variant.estimate, result.by))
+    return figureOf(result, variant)
   const against = other && sentence`, against ${figureOf(result, other, false)} for ${nameIn(other.name)}`
   return figureOf(result, variant, true, against)
+}
+
+/** Where the variants that lose least data are down longer, neither is best. Null if there is no such choice. */
+function tradeOffOf(result: CompareResult): Sentence | null {
+  const { variants, by, best, tied, notes, question } = result
+  const isChoice =
+    question === 'ranking' && isAbout(by.metric, 'lost-data') && notes.some(({ code }) => code === 'R442')
+  if (!isChoice || cheapestOf(result) !== null || variants.some(({ unavailability }) => unavailability === null))
+    return null
+  const sorted = variants.toSorted((a, b) => a.unavailability!.value - b.unavailability!.value)
+  const [safe, lossy] = [true, false].map(isSafe =>
+    sorted.find(({ name }) => [best, ...tied].includes(name) === isSafe),
+  )
+  if (safe === undefined || lossy === undefined || sorted.indexOf(safe) < sorted.indexOf(lossy)) return null
+  const loss = (variant: ComparedVariant): string => {
+    if (!losesData(variant)) return variant.estimate?.high === 0 ? 'loses no writes' : 'lost no writes in the trials'
+    return by.metric === 'data-loss'
+      ? `loses the writes of ${pointText(variant.estimate, by)}`
+      : dataLossText(result, variant)
+  }
+  const shown = shownMetric(result)
+  const [longer, shorter] = [safe, lossy].map(({ unavailability }) => downtimeText(unavailability!, shown))
+  const isNamed = `${namesWith(result, 'pass')}` === safe.name
+  return sentence`${isNamed ? 'it' : nameIn(safe.name)} ${loss(safe)}, but is down ${longer} ${shown.period}; ${nameIn(lossy.name)} ${loss(lossy)}, and is down ${shorter}`
 }
 
 function rankingOf(result: CompareResult): Answer {
   const { variants, by, best, tied } = result
   if (best === null) return { finding: sentence`no ranking by ${nameIn(by.text)}` }
+  const tradeOff = tradeOffOf(result)
+  if (tradeOff !== null) return { finding: joined([targetAnswer(result), tradeOff], ': '), hasTarget: true }
   const figures = contrastOf(result, variants[0])
+  const laggards = laggardsOf(result).map(({ name }) => name)
+  if (laggards.length > 0)
+    return {
+      finding: sentence`${namesIn(laggards)} ${laggards.length > 1 ? 'miss' : 'misses'} ${targetLabel(result)}`,
+      figures: sentence`${figureOf(result, laggardsOf(result)[0])} for ${nameIn(laggards[0])}, against ${figureOf(result, variants[0], false)} for ${nameIn(best)}`,
+      hasTarget: true,
+    }
   if (tied.length > 0) return { finding: sentence`no difference found between ${namesIn([best, ...tied])}`, figures }
   const lead = leadOf(result)
   if (lead?.negligible) {
@@ -117,8 +167,7 @@ function rankingOf(result: CompareResult): Answer {
   const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
   if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
     return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
-  const wins = result.notes.some(({ code }) => code === 'R448') ? 'is best unless a retry storm starts' : 'is best'
-  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : wins}${loses}`, figures }
+  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : 'is best'}${loses}`, figures }
 }
 
 function againstBaseline(result: CompareResult): Answer {

@@ -3,6 +3,7 @@ import { YEAR } from '../../../base/units/index.js'
 import type { ComparedVariant, CompareResult } from '../../index.js'
 import { amountOf, amountText, type CountPeriod, countPeriodOf } from '../format/data-loss.js'
 import { duration } from '../format/numbers.js'
+import { knownValue } from './numbers.js'
 
 export const losesData = ({ data }: ComparedVariant): boolean => Boolean(data?.lostWrites?.value || data?.rpo?.max)
 
@@ -17,7 +18,7 @@ export function dataLossText(result: CompareResult, variant: ComparedVariant): s
   const { lostWrites, rpo } = variant.data!
   const { text, years } = lossPeriodOf(result)
   return lostWrites?.value
-    ? `loses ${amountOf(lostWrites.value * years, 'write')} ${text}`
+    ? `loses ${amountOf(knownValue(lostWrites) * years, 'write')} ${text}`
     : `loses the writes of up to ${duration(rpo!.max)}`
 }
 
@@ -31,12 +32,13 @@ export function dataColumns(result: CompareResult): { title: string; cell(varian
     if (data.lostWrites === null) return losesData(variant) ? 'some' : data.rpo === null ? '' : 'none seen'
     return data.lostWrites.value === 0 && data.lostWrites.high > 0
       ? 'none seen'
-      : amountText(data.lostWrites.value * years)
+      : amountText(knownValue(data.lostWrites) * years)
   }
   const rpo = ({ data }: ComparedVariant): string => (data?.rpo ? duration(data.rpo.max) : '')
   const { metric } = result.by
   return [
-    ...(metric === 'lost-writes' && years === 1
+    // Without a rate of writes, the RPO says more than `some`.
+    ...((metric === 'lost-writes' && years === 1) || result.variants.every(variant => lost(variant) === 'some')
       ? []
       : [{ title: years === 1 ? 'lost writes/y' : 'lost writes', cell: lost }]),
     ...(metric === 'data-loss' || !result.variants.some(({ data }) => data?.rpo?.max)

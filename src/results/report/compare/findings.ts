@@ -27,7 +27,7 @@ export function whyNegligible(result: CompareResult, variant: ComparedVariant): 
   if (other !== undefined && standingOf(result, other) !== standingOf(result, variant)) return null
   const { low, value, high } = difference.estimate
   const most = Math.max(-low, high)
-  // What the user states, or the prices imply, takes the place of a rule of thumb.
+  // What the user states takes the place of a rule of thumb.
   if (matters !== null) return most < matters ? 'less than the smallest difference that matters' : null
   const share = (whole: number, name: string): string | null =>
     most <= NEGLIGIBLE * whole ? `${withDigits((100 * Math.abs(value)) / whole, 1)}% of ${name}` : null

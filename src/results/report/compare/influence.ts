@@ -6,7 +6,7 @@ import { toText } from '../document/to-text.js'
 import { counted, percent, withInterval } from '../format/numbers.js'
 import { distinctInputs, type Input } from './equal-inputs.js'
 import { briefNotes, notesForPage } from './notes.js'
-import { amountText, downtimeText, periodOf, periodOfValue, shownMetric, valueText } from './numbers.js'
+import { amountText, periodOf, periodOfValue, shownMetric, timeText, valueText } from './numbers.js'
 import { nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
 import { targetText } from './targets.js'
 
@@ -78,10 +78,11 @@ export function influenceAnswer(result: InfluenceResult): Sentence {
 }
 
 /** A value of the metric in a tornado chart, where an availability is downtime. */
-export const swingValue = (value: number, result: InfluenceResult): string =>
-  isShownAsDowntime(result.by)
-    ? downtimeText(value, shownMetric(result), result.trials === 0)
-    : valueText(value, result.by)
+export function swingValue(value: number, result: InfluenceResult): string {
+  if (!isShownAsDowntime(result.by)) return valueText(value, result.by)
+  const downtime = value * shownMetric(result).length
+  return timeText(downtime, result.trials === 0 ? 0 : downtime / 10)
+}
 
 /** `downtime a month`, or the metric with its period. */
 export const swingTitle = (result: InfluenceResult): string =>

@@ -3,8 +3,8 @@ import {
   formatAvailability,
   formatDuration,
   HOUR,
-  MILLISECOND,
   MINUTE,
+  nines,
   SECOND,
   YEAR,
 } from '../../../base/units/index.js'
@@ -16,6 +16,7 @@ import {
   INFINITE_LATENCY,
   type InfluenceResult,
   isShownAsDowntime,
+  ROUGH,
   traitsOf,
 } from '../../index.js'
 import { money } from '../format/money.js'
@@ -24,13 +25,19 @@ import {
   availabilityInterval,
   duration,
   durationInterval,
+  durationValue,
+  durationWithin,
   grouped,
   numberInterval,
   shareInterval,
+  shareText,
+  uncertaintyOf,
   withInterval,
 } from '../format/numbers.js'
 
 type Metric = Pick<ComparedMetric, 'metric' | 'unit'>
+
+export const AVAILABILITY = { metric: 'availability', unit: 'unavailability' } as const
 
 /** The deciding metric, with the one period in which its report states downtime. */
 export interface ShownMetric extends ComparedMetric {
@@ -82,18 +89,60 @@ export function valueText(value: number | undefined, { metric, unit }: Metric, d
   return unit === 'share' ? `${withDigits(100 * value, digits)}%` : withDigits(value, digits + 1)
 }
 
-const isUnseen = (estimate: Estimate | null, { unit }: Metric): estimate is Estimate =>
-  unit === 'unavailability' && estimate?.value === 0 && estimate.high > 0
+const exponentOf = (x: number): number => Number(x.toExponential().split('e')[1])
 
-/** An estimate without its interval. A simulation without an outage gives a bound, never 100%. */
-export const pointText = (estimate: Estimate | null, metric: Metric): string =>
-  isUnseen(estimate, metric) ? `≥ ${atLeast(estimate.high)}` : valueText((estimate as Estimate | null)?.value, metric)
+/** The significant digits of an estimate down to the first uncertain one, and at most `most`. */
+function knownDigits(estimate: Estimate, most = 3): number {
+  const open = uncertaintyOf(estimate)
+  return open === 0 || estimate.value === 0
+    ? most
+    : Math.min(most, Math.max(1, 1 + exponentOf(estimate.value) - exponentOf(open)))
+}
+
+/** The value of an estimate, rounded to the digits that are known. */
+export const knownValue = (estimate: Estimate): number => Number(estimate.value.toPrecision(knownDigits(estimate)))
+
+export const isRough = (estimate: Estimate | null): boolean =>
+  estimate !== null &&
+  estimate.value > 0 &&
+  isBounded(estimate.high) &&
+  estimate.high - estimate.low > 2 * ROUGH * estimate.value
+
+/** More nines than six are easier to read than to count. */
+const isInNines = ({ low, value }: Estimate, { unit }: Metric): boolean =>
+  unit === 'unavailability' && low > 0 && value < 1e-6
+
+const ninesText = (unavailability: number): string => (Math.floor(10 * nines(unavailability) + 1e-9) / 10).toFixed(1)
+
+/** An estimate without its interval, with the digits that are known. A simulation without an outage gives a bound, never 100%. */
+export function pointText(estimate: Estimate | null, metric: Metric): string {
+  if (estimate === null) return 'no data'
+  const { low, value, high } = estimate
+  if (metric.unit === 'unavailability' && value === 0 && high > 0) return `≥ ${atLeast(high)}`
+  if (isInNines(estimate, metric)) return `${ninesText(value)} nines`
+  if (low === high || !isBounded(high) || value === 0 || (metric.unit === 'unavailability' && value > 0.5))
+    return valueText(value, metric)
+  if (metric.unit === 'duration')
+    return value >= YEAR ? durationValue(estimate) : timeText(value, uncertaintyOf(estimate))
+  if (metric.metric === 'reliability' && value > 0.999)
+    return pointText({ ...estimate, low: 1 - high, value: 1 - value, high: 1 - low }, AVAILABILITY)
+  if (metric.unit !== 'count') return valueText(value, metric, knownDigits(estimate))
+  return withDigits(knownValue(estimate), knownDigits(estimate))
+}
+
+/** A share of failed requests, with two digits if they are known. */
+export const failedText = (estimate: Estimate): string =>
+  knownDigits(estimate) > 1 || estimate.value > 0.5
+    ? shareText(estimate.value)
+    : `${withDigits(100 * knownValue(estimate), 1)}%`
 
 /** A value of the metric with its interval, unless it is exact. */
 export function estimateText(estimate: Estimate | null, metric: Metric): string {
   const { unit } = metric
   if (estimate === null || estimate.low === estimate.high || (unit === 'unavailability' && estimate.value === 0))
     return pointText(estimate, metric)
+  if (isInNines(estimate, metric))
+    return withInterval(pointText(estimate, metric), ninesText(estimate.high), ninesText(estimate.low), estimate.level)
   if (unit === 'duration' && !isBounded(estimate.high)) return openText(estimate, '')
   if (unit === 'unavailability') return availabilityInterval(estimate)
   return (unit === 'duration' ? durationInterval : unit === 'share' ? shareInterval : numberInterval)(estimate)
@@ -108,28 +157,23 @@ export function splitInterval(text: string): readonly [string, string] {
 /** Puts a period between an estimate and its interval. */
 export const withPeriod = (text: string, period: string): string => text.replace(/ \([\d.]+% CI |$/, `${period}$&`)
 
-/** The downtime that an unavailability means in the period of the report, to the second or the minute. */
-export function downtimeText(unavailability: number, { length }: ShownMetric, isExact = false): string {
-  const us = unavailability * length
-  const step = us >= (isExact ? HOUR : 10 * MINUTE) ? MINUTE : us >= MINUTE ? SECOND : 1
-  return duration(Math.round(us / step) * step)
+/** A duration to the second or the minute, or more coarsely if it is uncertain by `open`. */
+export function timeText(us: number, open = 0): string {
+  if (us < MINUTE && open <= us / 100) return duration(us)
+  return durationWithin(us, Math.max(open, us >= HOUR ? MINUTE : us >= MINUTE ? SECOND : 0))
 }
 
-const TIMES = [
-  [DAY, 'd'],
-  [HOUR, 'h'],
-  [MINUTE, 'm'],
-  [SECOND, 's'],
-  [MILLISECOND, 'ms'],
-] as const
+/** The downtime that an unavailability means in the period of the report. */
+export const downtimeText = (unavailability: Estimate, { length }: ShownMetric): string =>
+  timeText(unavailability.value * length, uncertaintyOf(unavailability) * length)
 
-/** The unit in which differences of this size are printed, as a divisor and a text. */
-function unitFor(size: number, { metric, unit }: Metric, period: number): readonly [number, string] {
-  const scale = isShownAsDowntime({ metric }) ? period : unit === 'duration' ? 1 : 0
-  if (scale === 0) return unit === 'unavailability' ? [-0.01, '%'] : unit === 'share' ? [0.01, '%'] : [1, '']
-  const [length, name] = TIMES.find(([length]) => size * scale >= (length > SECOND ? 2 : 1) * length) ?? [1, 'us']
-  return [length / scale, name]
-}
+/** The factor that makes a difference of the metric a duration; 0 if it is none. */
+const timeScaleOf = (metric: Metric, period: number): number =>
+  isShownAsDowntime(metric) ? period : Number(metric.unit === 'duration')
+
+/** The unit of other differences, as a divisor and a text. */
+const unitOf = ({ unit }: Metric): readonly [number, string] =>
+  unit === 'unavailability' ? [-0.01, '%'] : unit === 'share' ? [0.01, '%'] : [1, '']
 
 /** What follows a value of the metric. */
 export function periodOfValue({ metric }: Metric): string {
@@ -140,14 +184,19 @@ export function periodOfValue({ metric }: Metric): string {
 /** What follows a difference of the metric. Differences of availability are downtime. */
 export const periodOf = (by: ShownMetric): string => (isShownAsDowntime(by) ? ` ${by.period}` : periodOfValue(by))
 
-/** The size of a difference: `24s a month`. */
-export function amountText(size: number, by: ShownMetric): string {
-  const [unit, name] = unitFor(size, by, by.length)
+/** The size of a difference, with two digits unless it is uncertain by more: `24s a month`. */
+export function amountText(size: number, by: ShownMetric, open = 0): string {
+  const scale = timeScaleOf(by, by.length)
+  if (scale > 0) return timeText(size * scale, Math.max(open, size / 20) * scale) + periodOf(by)
+  const [unit, name] = unitOf(by)
   return `${withDigits(Math.abs(size / unit), 2)}${name}${periodOf(by)}`
 }
 
+const signed = (x: number, text: (size: number) => string): string =>
+  x === 0 ? '0' : (x < 0 ? '-' : '+') + text(Math.abs(x))
+
 /**
- * A difference with signs: `+11.4m (95% CI +9.1 to +13.7)`.
+ * A difference with signs: `+11m (95% CI +9m to +14m)`.
  *
  * @param period 0 for a difference of availability in percentage points
  */
@@ -156,16 +205,35 @@ export function differenceText(estimate: Estimate, metric: Metric, period: numbe
   const size = Math.max(-low, high)
   if (size === 0) return '0'
   if (!isBounded(size)) return openText(estimate, '+')
-  const [unit, name] = unitFor(size, metric, period)
+  const scale = timeScaleOf(metric, period)
+  if (scale > 0) {
+    // Beside its interval, a figure may have a digit that is hardly known.
+    const [from, middle, to] = [low, value, high].map(x =>
+      signed(x * scale, us => timeText(us, (uncertaintyOf(estimate) * scale) / 3)),
+    )
+    return withInterval(middle, from, to, level)
+  }
+  const [unit, name] = unitOf(metric)
   const ends = [low, value, high].map(x => x / unit).sort((a, b) => a - b)
   const most = decimalsFor(Math.abs(size / unit), 3)
   // An interval that excludes zero must not appear to end there.
   const nearest = low > 0 || high < 0 ? decimalsFor(Math.min(...ends.map(Math.abs)), 1) : 0
   const decimals = low === high ? most : Math.min(most + 1, Math.max(nearest, decimalsFor(ends[2] - ends[0], 2)))
-  const [from, middle, to] = ends.map(x =>
-    x === 0 ? '0' : `${x < 0 ? '-' : '+'}${grouped(Math.abs(x).toFixed(decimals))}`,
-  )
+  const [from, middle, to] = ends.map(x => signed(x, part => grouped(part.toFixed(decimals))))
   return low === high ? middle + name : withInterval(middle + name, from, to, level)
+}
+
+/** The same for a table: `+11m (9m–14m)`. */
+export function shortDifference(estimate: Estimate, by: ShownMetric): string {
+  const [value, ends] = splitInterval(differenceText(estimate, by, by.length))
+  return ends === '' ? value : `${value} (${ends.replace(/^\+(.*) to \+/, '$1–')})`
+}
+
+/** A difference without its interval, with the digits that are known. */
+export function bareDifference(estimate: Estimate, by: ShownMetric): string {
+  const scale = timeScaleOf(by, by.length)
+  if (scale === 0 || !isBounded(estimate.value)) return splitInterval(differenceText(estimate, by, by.length))[0]
+  return signed(estimate.value * scale, us => timeText(us, uncertaintyOf(estimate) * scale))
 }
 
 /** The difference in an expectation, in the unit and the period of its threshold. */

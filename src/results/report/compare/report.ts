@@ -1,21 +1,25 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import type { CompareResult } from '../../index.js'
-import type { Blocks, Report, ReportFormat, Table } from '../document/blocks.js'
+import { type CompareResult, isAbout } from '../../index.js'
+import { type Blocks, capitalized, factsBlock, type Report, type ReportFormat, type Table } from '../document/blocks.js'
 import { verdictLine, withPlaceholders } from '../document/headline.js'
 import { COLUMNS, type TextOptions } from '../document/page.js'
 import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
 import { ASSUMED, decisive } from '../format/expectation.js'
 import { counted } from '../format/numbers.js'
-import { answerOf, quietAnswer, shownVerdict } from './answer.js'
+import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
+import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
 import { addCurve, addGrid } from './curve-text.js'
 import { cheapestOf, featuredVariant } from './findings.js'
 import { briefMethod, methodFacts } from './method.js'
 import { briefNotes, notesForPage } from './notes.js'
 import { estimateText, observedDifference, periodOfValue, withPeriod } from './numbers.js'
+import { pairOf } from './pair.js'
+import { reasonsOf } from './reasons.js'
 import { plainOf } from './sentence.js'
 import {
   boundsOf,
+  type Column,
   costTable,
   differenceTable,
   requestTable,
@@ -42,7 +46,7 @@ export function renderCompareText(
   // The answer follows the question and the table, as the last line.
   const { answer, ...title } = report.headline
   const headline = { ...title, how: briefMethod(result) }
-  const brief = { notes: briefNotes(result.notes, result.verdict), closing: answer! }
+  const brief = { notes: briefNotes(notesBeside(result), result.verdict), closing: answer! }
   return toText({ ...report, headline, brief }, options)
 }
 
@@ -52,7 +56,7 @@ export function renderCompareMarkdown(result: CompareResult, quiet = false): str
   const [e] = decisive(result.expectations)
   const remark =
     e === undefined
-      ? (briefNotes(result.notes, result.verdict)[0]?.message ?? boundsOf(result)[0] ?? '')
+      ? (briefNotes(notesBeside(result), result.verdict)[0]?.message ?? boundsOf(result)[0] ?? '')
       : `${e.verdict}: ${targetText(e)}; ${e.name} is ${observedDifference(e)}`
   const table = tableOf(result, mainTable(result), false)
   return toShortMarkdown(
@@ -85,7 +89,7 @@ export function compareReport(result: CompareResult, format: ReportFormat, varia
       ...variants,
       { kind: 'expectations', valueTitle: 'difference', rows },
     ],
-    notes: format === 'html' ? notesForPage(briefNotes(notes, result.verdict)) : notes,
+    notes: format === 'html' ? notesForPage(briefNotes(notesBeside(result), result.verdict)) : notes,
     method: [...methodFacts(result), ...(format === 'html' ? [ASSUMED] : [])],
     reproduce,
   }
@@ -104,8 +108,15 @@ const plotOf = (result: CompareResult, height?: number): Blocks[number] =>
     draw: page => (result.axes.length > 1 ? addGrid(page, result) : addCurve(page, result, height)),
   }
 
-/** The columns that a table loses, step by step, until it fits the screen. */
-const LEAST_NEEDED = [null, / CI$/, / CI$|^difference$/, / CI$|^difference$|^RPO/]
+/** Variants whose causes fit the screen. */
+const MOST_BLAMED = 3
+
+/** A sentence begins with a capital, unless it begins with a name. */
+const reasonLines = (result: CompareResult): string[] =>
+  reasonsOf(result).map(
+    reason =>
+      `${typeof reason.find(part => part !== '') === 'string' ? capitalized(plainOf(reason)) : plainOf(reason)}.`,
+  )
 
 function briefBlocks(result: CompareResult): Blocks {
   if (result.question === 'curve')
@@ -116,10 +127,12 @@ function briefBlocks(result: CompareResult): Blocks {
   const from = chosen === undefined ? 0 : Math.max(0, variants.indexOf(chosen) + 1 - MOST_BRIEF)
   const shown = variants.slice(from, from + MOST_BRIEF)
   const hidden = variants.length - shown.length
-  const hasData = variants.some(({ data }) => data !== undefined)
-  const tables = (hasData ? LEAST_NEEDED : LEAST_NEEDED.slice(0, 2)).map(left =>
-    tableOf(result, { variants: shown, columns: columns.filter(({ title }) => !left?.test(title)) }, true),
+  const tables = [0, 1, 2, 3, 4].map(step =>
+    tableOf(result, { variants: shown, columns: narrowed(columns, step) }, true),
   )
+  const pair = pairOf(result)
+  const blamed =
+    shown.length <= MOST_BLAMED ? shown : pair === null ? [featuredVariant(result)] : [pair.ahead, pair.behind]
   const targets = briefTargetLines(result)
   // Several targets leave no room for these.
   const bounds = chosen === undefined && targets.length < 2 ? boundsOf(result).slice(0, 2) : []
@@ -127,8 +140,15 @@ function briefBlocks(result: CompareResult): Blocks {
   return [
     { kind: 'table', ...(tables.find(table => widthOf(table) <= COLUMNS) ?? tables.at(-1)!) },
     { kind: 'list', items: [...more, ...targets, ...bounds] },
+    (areCausesOfMetric(result) || isAbout(result.by.metric, 'outages')) && factsBlock(causeFacts(result, blamed)),
+    { kind: 'list', items: reasonLines(result) },
   ]
 }
+
+const narrowed = (columns: readonly Column[], step: number): Column[] =>
+  columns.flatMap(column =>
+    (column.dropped ?? Infinity) > step ? [column] : narrowed(column.narrower ? [column.narrower] : [], step),
+  )
 
 const widthOf = ({ titles, rows, verdicts }: Table): number =>
   titles.reduce(
@@ -156,6 +176,8 @@ function wholeBlocks(result: CompareResult, format: ReportFormat): Blocks {
     !isGrid && block(differenceTable(result)),
     result.question !== 'curve' && { kind: 'list', items: intervalLines(result) },
     { kind: 'list', items: [...targetLines(result).map(plainOf), ...boundsOf(result)] },
+    { kind: 'list', items: reasonLines(result) },
+    { kind: 'table', ...causeTable(result) },
     !isGrid && block(waitTable(result)),
     block(costTable(result)),
   ]

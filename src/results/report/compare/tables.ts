@@ -9,17 +9,22 @@ import {
 } from '../../index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
-import { levelText, percent, shareText } from '../format/numbers.js'
+import { grouped, levelText, percent } from '../format/numbers.js'
 import { dataColumns, lossPeriodOf } from './data.js'
 import { cheapestOf, whyNegligible } from './findings.js'
 import {
+  AVAILABILITY,
   amountText,
-  differenceText,
+  bareDifference,
   downtimeText,
   estimateText,
+  failedText,
   isBounded,
+  isRough,
+  knownValue,
   periodOfValue,
   pointText,
+  shortDifference,
   shownMetric,
   splitInterval,
 } from './numbers.js'
@@ -29,6 +34,10 @@ import { bestMissesTarget, MARKS, STANDINGS, standingOf } from './targets.js'
 
 export interface Column {
   readonly title: string
+  /** A table that is too wide for the screen loses its columns in this order; absent for one that stays. */
+  readonly dropped?: number
+  /** Takes its place then. */
+  readonly narrower?: Column
   cell(variant: ComparedVariant): string
 }
 
@@ -41,7 +50,6 @@ export interface VariantTable {
 /** Below this, the work is spread evenly for all that a reader can see. */
 const LEAST_IMBALANCE = 1.005
 const NO_WORDS: Column = { title: '', cell: () => '' }
-const AVAILABILITY = { metric: 'availability', unit: 'unavailability' } as const
 const LATENCY = { metric: 'latency', unit: 'duration' } as const
 
 /** `p99`, `availability` or `downtime a year`. */
@@ -58,64 +66,85 @@ const valueColumn = (result: CompareResult): Column => ({
 
 const intervalTitle = ({ level }: CompareResult): string => `${levelText(level)} CI`
 
-function downtimeColumns(result: CompareResult): Column[] {
+/** The interval of each variant's own figure. A rough figure is never shown without it. */
+const intervalColumn = (result: CompareResult): Column => ({
+  title: intervalTitle(result),
+  ...(!result.variants.some(({ estimate }) => isRough(estimate)) && { dropped: 1 }),
+  cell: ({ estimate }) => splitInterval(estimateText(estimate, result.by))[1],
+})
+
+function downtimeColumn(result: CompareResult, of: 'estimate' | 'unavailability'): Column {
   const by = shownMetric(result)
-  const cell = ({ estimate, exact }: ComparedVariant): string => {
-    if (estimate === null) return ''
-    const isBound = estimate.value === 0 && estimate.high > 0
-    return `${isBound ? '≤ ' : ''}${downtimeText(isBound ? estimate.high : estimate.value, by, exact)}`
+  const cell = ({ [of]: share }: ComparedVariant): string => {
+    if (share === null) return ''
+    const isBound = share.value === 0 && share.high > 0
+    return isBound ? `≤ ${downtimeText({ ...share, low: share.high, value: share.high }, by)}` : downtimeText(share, by)
   }
-  return isShownAsDowntime(by) ? [{ title: `down ${by.period}`, cell }] : []
+  return { title: `down ${by.period}`, cell }
 }
 
-const failedColumn: Column = { title: 'failed', cell: ({ failed }) => (failed ? shareText(failed.value) : '') }
+const downtimeColumns = (result: CompareResult): Column[] =>
+  isShownAsDowntime(result.by) ? [downtimeColumn(result, 'estimate')] : []
+
+const failedColumn: Column = { title: 'failed', cell: ({ failed }) => (failed ? failedText(failed) : '') }
 
 const available: Column = { title: 'availability', cell: one => pointText(one.unavailability, AVAILABILITY) }
 
-/** Waiting for replicas buys data with availability, so either stands beside the other. */
+const costColumn = ({ by, question }: CompareResult): Column => ({
+  title: 'cost',
+  cell: ({ cost }) => (cost === null || isAbout(by.metric, 'cost') || question === 'curve' ? '' : money(cost.running)),
+})
+
+/** Waiting for replicas buys data with downtime, so either stands beside the other. */
 const besideData = (result: CompareResult): Column[] => [
-  ...(isAboutData(result.by) && result.variants.some(one => one.unavailability) ? [available] : []),
-  ...dataColumns(result),
+  ...(isAboutData(result.by) ? [downtimeColumn(result, 'unavailability')] : []),
+  ...dataColumns(result).map(column => (column.title.startsWith('RPO') ? { ...column, dropped: 3 } : column)),
 ]
 
 function findingColumn(result: CompareResult): Column {
   const reference = result.variants.find(({ difference }) => difference !== null)?.difference?.to
   const chosen = bestMissesTarget(result) ? result.variants.find(one => standingOf(result, one) === 'pass') : undefined
+  const isEqual = ({ difference }: ComparedVariant): boolean => difference?.estimate.method === 'exact'
+  const tied = result.variants.filter(({ name }) => result.tied.includes(name))
+  const ofFirst = tied.length === 0 ? 'best' : tied.every(isEqual) ? 'equal' : 'tied'
   const cell = (variant: ComparedVariant): string => {
     const { name, difference } = variant
     if (variant === chosen) return 'meets all'
     if (chosen !== undefined && standingOf(result, variant) === 'fail') return 'misses'
-    if (difference === null) return name !== reference ? '' : name === result.best ? 'best' : 'reference'
+    if (difference === null) return name !== reference ? '' : name === result.best ? ofFirst : 'reference'
     if (difference.finding === 'unknown') return 'not ranked'
-    if (difference.finding === 'none') return difference.estimate.method === 'exact' ? 'equal' : 'tied'
+    if (difference.finding === 'none') return isEqual(variant) ? 'equal' : 'tied'
     return whyNegligible(result, variant) === null ? difference.finding : 'negligible'
   }
   return { title: '', cell }
 }
 
-function differenceColumns(result: CompareResult): Column[] {
+function differenceColumn(result: CompareResult): Column {
   const by = shownMetric(result)
-  const part = (i: number) => (variant: ComparedVariant) =>
-    variant.difference === null ? '' : splitInterval(differenceText(variant.difference.estimate, by, by.length))[i]
-  return [
-    { title: 'difference', cell: part(0) },
-    { title: intervalTitle(result), cell: part(1) },
-  ]
+  const areExact = result.variants.every(({ difference }) => difference?.estimate.low === difference?.estimate.high)
+  return {
+    title: areExact ? 'difference' : `difference (${intervalTitle(result)})`,
+    dropped: 2,
+    cell: ({ difference }) => (difference === null ? '' : shortDifference(difference.estimate, by)),
+    narrower: {
+      title: 'difference',
+      dropped: 4,
+      cell: ({ difference }) => (difference === null ? '' : bareDifference(difference.estimate, by)),
+    },
+  }
 }
 
 /** The metric of each variant with its own interval. With prices they stand beside it, and the cheapest comes first. */
 export function valueTable(result: CompareResult): VariantTable {
-  const { by, question, variants } = result
+  const { question, variants } = result
   const cheapest = cheapestOf(result)?.variant
-  const part = (i: number) => (variant: ComparedVariant) => splitInterval(estimateText(variant.estimate, by))[i]
-  const isPriced = !isAbout(by.metric, 'cost') && question !== 'curve'
   const columns: Column[] = [
-    { title: titleOf(result), cell: part(0) },
-    { title: intervalTitle(result), cell: part(1) },
+    valueColumn(result),
+    intervalColumn(result),
     ...downtimeColumns(result),
     failedColumn,
     ...besideData(result),
-    { title: 'cost', cell: ({ cost }) => (cost === null || !isPriced ? '' : money(cost.running)) },
+    costColumn(result),
     { title: '', cell: variant => (variant === cheapest ? 'cheapest' : '') },
   ]
   return { variants: question === 'ranking' && cheapest ? byCost(variants) : variants, columns }
@@ -129,15 +158,29 @@ export function differenceTable(result: CompareResult): VariantTable {
   // Writes that a script loses in minutes cannot be scaled to a year. The columns of data have them.
   const isPerTrial = by.metric === 'lost-writes' && lossPeriodOf(result).years !== 1
   const columns = [
-    ...(isPerTrial ? [] : [valueColumn(result)]),
+    ...(isPerTrial ? [] : [valueColumn(result), intervalColumn(result)].filter(({ dropped }) => dropped === undefined)),
     ...downtimeColumns(result),
     ...(isAbout(by.metric, 'cost') ? [available] : [failedColumn]),
     ...besideData(result),
-    ...(isPerTrial ? [] : differenceColumns(result)),
+    costColumn(result),
+    // Chances of a loss differ by orders of magnitude, so their difference only repeats the larger one.
+    ...(isPerTrial || (isAbout(by.metric, 'durability') && question === 'ranking') ? [] : [differenceColumn(result)]),
     findingColumn(result),
   ]
   return { variants, columns }
 }
+
+/** Means of a trial, with two digits because they have no interval. */
+const KEY_COLUMNS: readonly Column[] = [
+  {
+    title: 'hit rate',
+    cell: ({ requests }) => (requests!.keys ? percent(requests!.keys.hits, requests!.keys.lookUps) : ''),
+  },
+  {
+    title: 'keys moved',
+    cell: ({ requests }) => (requests!.keys ? grouped(Math.round(Number(requests!.keys.moved.toPrecision(2)))) : ''),
+  },
+]
 
 /** Failed requests, p50, p99 and imbalance; null unless the metric is one of requests. */
 export function requestTable(result: CompareResult): VariantTable | null {
@@ -151,15 +194,20 @@ export function requestTable(result: CompareResult): VariantTable | null {
   const latency = (one: Estimate): string =>
     isBounded(one.value) || by.metric === 'latency' ? pointText(one, LATENCY) : '–'
   const usual = [
-    column('failed', ({ failed }) => shareText(failed!.value)),
+    column('failed', ({ failed }) => failedText(failed!)),
     column('p50', ({ p50 }) => latency(p50!)),
     column('p99', ({ p99 }) => latency(p99!)),
   ]
   if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE))
-    usual.push(column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })))
+    usual.push({
+      ...column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })),
+      ...(by.metric !== 'imbalance' && { dropped: 3 }),
+    })
+  if (variants.some(({ requests }) => requests!.keys !== undefined)) usual.push(...KEY_COLUMNS)
   const own = valueColumn(result)
   const isShown = by.metric === 'request-availability' || usual.some(({ title }) => title === own.title)
-  const words = question === 'target' ? valueTable(result).columns.slice(-2) : [findingColumn(result)]
+  const words =
+    question === 'target' ? valueTable(result).columns.slice(-2) : [costColumn(result), findingColumn(result)]
   return { variants, columns: [...usual, ...(isShown ? [] : [own]), ...dataColumns(result), ...words] }
 }
 
@@ -184,15 +232,23 @@ const byCost = (variants: readonly ComparedVariant[]): ComparedVariant[] =>
 export function costTable({ variants }: CompareResult): VariantTable | null {
   if (variants.some(({ cost }) => cost === null)) return null
   const hasOutages = variants.some(({ cost }) => (cost!.total ?? 0) > cost!.running)
-  const withOutages = (title: string, of: (total: number, running: number) => number): Column => ({
+  // The cost of outages is as uncertain as the downtime.
+  const ofOutages = ({ cost, unavailability }: ComparedVariant): number => {
+    const amount = Math.max(0, cost!.total! - cost!.running)
+    if (!unavailability?.value || unavailability.low === unavailability.high) return amount
+    const { low, value, high } = unavailability
+    return knownValue({ ...unavailability, low: (amount * low) / value, value: amount, high: (amount * high) / value })
+  }
+  const withOutages = (title: string, plus: (running: number) => number): Column => ({
     title,
-    cell: ({ cost }) => (hasOutages && cost!.total !== null ? money(of(cost!.total, cost!.running)) : ''),
+    cell: variant =>
+      hasOutages && variant.cost!.total !== null ? money(ofOutages(variant) + plus(variant.cost!.running)) : '',
   })
   const columns: Column[] = [
-    { title: 'availability', cell: ({ unavailability }) => pointText(unavailability, AVAILABILITY) },
+    available,
     { title: 'running cost', cell: ({ cost }) => money(cost!.running) },
-    withOutages('outages', (total, running) => Math.max(0, total - running)),
-    withOutages('total', total => total),
+    withOutages('outages', () => 0),
+    withOutages('total', running => running),
     { title: '', cell: ({ cost }) => (cost!.unbeaten ? '*' : '') },
   ]
   return { variants: byCost(variants), columns }

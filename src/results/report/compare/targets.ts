@@ -202,7 +202,10 @@ export function limitOf(result: CompareResult): Limit | null {
 /** The target on the availability that the variants state beside the deciding metric; null if there is none. */
 export function availabilityLimit(result: CompareResult): Limit | null {
   const isOfMain = ({ target }: ComparedTarget): boolean =>
-    target.metric === 'availability' && target.observed?.value === result.variants[0].unavailability?.value
+    target.metric === 'availability' &&
+    (result.service === undefined
+      ? target.observed?.value === result.variants[0].unavailability?.value
+      : target.subject === result.service && !target.unplanned)
   const found = sharedTargets(result).find(isOfMain)
   return found === undefined ? null : limitFrom(found)
 }

@@ -30,7 +30,7 @@ const MOST_DECIMALS = 15
  * The uncertainty of an estimate: its distance to the nearer end of the interval, because intervals on a logarithmic
  * scale are asymmetric. It is at least a hundredth of the interval, for estimates that nearly equal that end.
  */
-function uncertaintyOf({ low, value, high }: Estimate): number {
+export function uncertaintyOf({ low, value, high }: Estimate): number {
   const sides = [value - low, high - value].filter(side => side > 0)
   return sides.length === 0 ? 0 : Math.max(Math.min(...sides), (high - low) / 100)
 }
@@ -87,7 +87,7 @@ const YEAR_STEPS = [YEAR / 100, YEAR / 10, YEAR, 10 * YEAR, 100 * YEAR, 1000 * Y
 const STEPS = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, MINUTE, 10 * MINUTE, HOUR, 10 * HOUR, DAY, 10 * DAY]
 
 /** A duration rounded to the coarsest step within its uncertainty, but not to zero. */
-function durationWithin(us: number, open: number): string {
+export function durationWithin(us: number, open: number): string {
   const steps = us >= YEAR ? YEAR_STEPS : STEPS
   const step = steps.findLast(s => s <= Math.min(open, us)) ?? steps[0]
   const rounded = Math.round(us / step) * step

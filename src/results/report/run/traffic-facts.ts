@@ -108,7 +108,9 @@ function keyFacts({ members }: TrafficResult): Fact[] {
   const hits = members.reduce((sum, { keys }) => sum + (keys?.hits ?? 0), 0)
   if (lookUps === 0) return []
   const missed = `${grouped(lookUps - hits)} of ${counted(lookUps, 'look-up')}`
-  return [{ label: 'cache misses', value: `${percent(lookUps - hits, lookUps)}, ${missed}` }]
+  const moved = members.reduce((sum, { keys }) => sum + (keys?.moved ?? 0), 0)
+  const elsewhere = moved > 0 ? `; another member held the key of ${grouped(moved)}` : ''
+  return [{ label: 'cache misses', value: `${percent(lookUps - hits, lookUps)}, ${missed}${elsewhere}` }]
 }
 
 /** The members with the slowest answers in the tail, and those without answers. */

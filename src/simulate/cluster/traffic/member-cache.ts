@@ -34,6 +34,11 @@ export function lookUp(cache: MemberCache, key: number | string, entries: number
   return known >= 0
 }
 
+export function isHeldByAny(members: readonly { readonly cache?: MemberCache }[], key: number | string): boolean {
+  const name = nameOf(key)
+  return members.some(({ cache }) => cache?.slots[name] !== undefined)
+}
+
 /** Returns a property name for a key. The prefix makes `__proto__` safe. */
 const nameOf = (key: number | string): string => `=${key}`
 

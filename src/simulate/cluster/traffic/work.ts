@@ -10,7 +10,7 @@ import type { World } from '../world/world.js'
 import { EXPIRED, isOfKernel } from './answers.js'
 import { noteLostAnswer } from './charging.js'
 import { noteEnd, noteStart, reportOf } from './load-meter.js'
-import { emptyCache, lookUp } from './member-cache.js'
+import { emptyCache, isHeldByAny, lookUp } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { noteWait } from './probe-waits.js'
 import { type RouteTarget, targetAt } from './routes.js'
@@ -60,8 +60,15 @@ function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job):
   const key = job.task?.key
   if (cache === undefined || key === undefined || job.called === true) return
   job.held = lookUp((backend.cache ??= emptyCache()), key, cache.entries)
-  const { attempts } = world.state.pools[s]
-  if (attempts !== null && world.now >= world.plan.from) countLookUp(attempts, memberAt(job.where), job.held)
+  const { attempts, members } = world.state.pools[s]
+  if (attempts === null || world.now < world.plan.from) return
+  const isMoved =
+    !job.held &&
+    isHeldByAny(
+      members.filter(other => other !== backend),
+      key,
+    )
+  countLookUp(attempts, memberAt(job.where), job.held, isMoved)
 }
 
 /** Schedules the end of a job whose work begins now. */

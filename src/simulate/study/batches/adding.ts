@@ -198,7 +198,9 @@ const service = withLedger<ServiceOrBatch>({
     refused: plus,
     repeated: plus,
     waits: histogram,
-    members: each(fields({ sent: plus, failed: plus, latency: histogram, busy: plus, hits: plus, misses: plus })),
+    members: each(
+      fields({ sent: plus, failed: plus, latency: histogram, busy: plus, hits: plus, misses: plus, moved: plus }),
+    ),
   }),
   health: fields({ detection: fields(detection), lastRequest: histogram, spared: plus, sent: plus }),
   durability: fields({

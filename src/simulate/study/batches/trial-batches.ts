@@ -45,9 +45,9 @@ export class TrialBatches {
   #sizes: Sizes | null = null
   #expected = 0
 
-  constructor(plan: Plan, mostSingle = MOST_SINGLE) {
+  constructor(plan: Plan, mostSingle = MOST_SINGLE, mostBatches = mostBatchesOf(plan)) {
     this.#plan = plan
-    this.#mostBatches = mostBatchesOf(plan)
+    this.#mostBatches = mostBatches
     this.#mostSingle = mostSingle
   }
 

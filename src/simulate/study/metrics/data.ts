@@ -6,11 +6,8 @@ import { SECOND, yearLength } from '../../../base/units/index.js'
 import { type Estimate, isAbout } from '../../../results/index.js'
 import { withMarginsOfRates } from '../../../scenario/consistency/index.js'
 import {
-  backupAskedFor,
   type DataSubject,
-  dataSubjectOf,
   hasPrimary,
-  type Measure,
   type Replication,
   type Restart,
   replicationOf,
@@ -96,13 +93,6 @@ export function whyNone(plan: Plan, metric: string, s: number): string | null {
   return (isAbout(metric, 'stale-reads') ? whyNoStaleRead : whyNoLoss)(plan, s)
 }
 
-/** Whether further trials may show a metric of data that was zero so far. */
-export function mayShowLater(plan: Plan, measure: Measure): boolean {
-  if (backupAskedFor(plan.scenario, measure)) return true
-  const { service } = dataSubjectOf(plan.scenario, measure)!
-  return whyNone(plan, measure.metric, service) === null && !followsScript(plan, service)
-}
-
 /** The lost writes of a trial. Without a rate of writes, there is taken to be one a second. */
 export const lostIn = (replication: Replication, { lost, losses }: ReplicationTally): number =>
   writeRateOf(replication) > 0 ? lost : sum(losses.map(({ window }) => window)) / SECOND
@@ -123,6 +113,7 @@ interface Counts {
 /** The sum over all trials. Where it comes from rates, its interval has the margins of those. */
 function totalOf(study: StudyTrials, s: number, counts: Counts, level: number): Estimate {
   const found = sumOfTrials(study, s, counts, level)
+  if (study.seenOnly === true) return found
   const tallies = talliesOf(study, s)!
   const { metric } = counts
   // Stale reads may follow from rates although the rest is counted. They are not whole then.
@@ -175,12 +166,13 @@ const yearsOf = ({ plan: { scenario }, trials }: StudyTrials): number =>
   (trialCount(trials) * scenario.horizon) / yearLength(scenario.calendar)
 
 /** The share of the mean lag that is too rare for so many failovers. A heavy tail has most of its mean there. */
-export function shareOfRareLags({ acks, lag }: Replication, failovers: number): number {
+function shareOfRareLags({ acks, lag }: Replication, failovers: number): number {
   if (acks > 1 || !(failovers > 0) || lag.kind === 'constant' || mean(lag) === Infinity) return 0
   return equilibriumSurvival(lag, survivalQuantile(lag, 1 / (failovers + 1)))
 }
 
-function lostToLongerLags({ plan, trials }: StudyTrials, s: number): number {
+function lostToLongerLags({ plan, trials, seenOnly }: StudyTrials, s: number): number {
+  if (seenOnly === true) return 0
   const replication = replicationOf(plan.scenario.services[s])
   const windows = asLengths(pooled(summariesOf(trials, s).map(lossWindowsOf)))
   const count = sum(windows.map(one => (one.length > 0 ? one.count : 0)))

@@ -10,7 +10,7 @@ import { objectiveOf } from '../estimates/objectives.js'
 import { subjectOf } from '../estimates/subject.js'
 import { forcedFirst, forcedFirstOf, forcedOf, forcedRate } from '../forced/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
-import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
+import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { causes, exposureOf, isLacking, mayLoseBesideBackup, reachOf } from '../unseen/index.js'
 import { conflicts, dataLoss, lostWrites, staleReads } from './data.js'
 import { lossOfData } from './durability.js'
@@ -114,8 +114,10 @@ const exactOf: { readonly [M in MetricName]?: typeof exactForService } = {
  */
 export function measured(study: StudyTrials, expectation: MeasureAtLevel): Estimate | null {
   const { plan } = study
-  if (expectation.unplanned)
-    return measured(unplannedStudyOf(study, subjectOf(plan.scenario, expectation).place), withoutMark(expectation))
+  if (expectation.unplanned) {
+    const own = withoutMaintenanceFor(study, expectation)
+    return measured(own.study, own.measure)
+  }
   const metric = expectation.metric as MetricName
   if (metric === 'nines') return inNines(measured(study, { ...expectation, metric: 'availability' })!)
   const first = forcedFirstOf(study, expectation)

@@ -94,7 +94,8 @@ export async function forceFirst(
   isEnough: (found: ForcedFirst) => boolean = () => true,
 ): Promise<ForcedFirst | string> {
   const { plan } = pass.plans.of(pass.variant)
-  const found = await sampleFirst(plan, measure, { ...effort, run: workOf(pass), isEnough })
+  const mostWork = effort.mostWork * (pass.workShare ?? 1)
+  const found = await sampleFirst(plan, measure, { ...effort, mostWork, run: workOf(pass), isEnough })
   if (typeof found === 'string' || found.goal.of !== 'losses') return found
   // A cause that the side runs have missed would not show in their weights.
   const least = durabilityByFormula(plan, found.goal.service)?.loss.low ?? 0

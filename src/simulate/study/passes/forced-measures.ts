@@ -8,7 +8,6 @@ import type { Plan } from '../../cluster/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import {
   FORCED_METRICS,
-  type ForcedOutages,
   type ForcedSample,
   firstKeyOf,
   firstPlanOf,
@@ -23,21 +22,11 @@ import { measured } from '../metrics/metric-values.js'
 import { type PassContext, workOf } from '../run/second-pass.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { causes, durabilityByFormula, enoughOutages, isRare, type MissedCause } from '../unseen/index.js'
+import { sideRunsFor } from '../verdicts/evidence.js'
 import { obstacleOf } from '../verdicts/needs-forcing.js'
 import { type Effort, forceFirst, mayForceFirst } from './first-events-pass.js'
 import { whyNot } from './forcing-pass.js'
-
-/** What side runs say about one metric. */
-export interface ForcedValue {
-  readonly value: number
-  /** From the longer side of the confidence interval. */
-  readonly standardError: number
-  readonly sideRuns: number
-  /** The most that the outages which they have not reached can add, by the name of the largest. */
-  readonly unreached: readonly { readonly label: string; readonly effect: number }[]
-}
-
-export type ForcedValues = (measure: Measure) => ForcedValue
+import type { SideRunResults } from './side-runs.js'
 
 /** Equal for metrics that the same side runs give; null if none give it. */
 export function sideRunsKeyOf(plan: Plan, measure: Measure): string | null {
@@ -71,7 +60,7 @@ export function rareShareOf(plan: Plan, measure: Measure, trials: number): numbe
 }
 
 /**
- * Returns the value of each metric with the key of `measure`, or why side runs do not give it.
+ * The side runs for all metrics with the key of `measure`, or why they do not give it.
  *
  * @throws Stopped
  */
@@ -79,34 +68,35 @@ export async function forceMeasure(
   pass: PassContext,
   measure: Measure,
   effort: Effort,
-): Promise<ForcedValues | string> {
+): Promise<SideRunResults | string> {
   const { plan } = pass.plans.of(pass.variant)
-  const [study, s] = [{ plan, trials: [] }, subjectOf(plan.scenario, measure).place]
+  const s = subjectOf(plan.scenario, measure).place
   if (isAboutFirstEvent(measure)) {
     const first = await forceFirst(pass, measure, effort)
-    return typeof first === 'string'
-      ? first
-      : valueBy({ ...study, firsts: new Map([[firstKeyOf(measure), first]]) }, first)
+    return typeof first === 'string' ? first : { firsts: new Map([[firstKeyOf(measure), first]]) }
   }
   const obstacle = obstacleOf(plan, s)
   if (obstacle !== null) return obstacle
   const isEnough = (sample: ForcedSample): boolean =>
     whyNot(sample) === null &&
-    relativeHalfWidth(forcedShare(study, { sample, unreached: [] }, 0.95)) <= effort.precision
-  const sample = await sampleByForcing(plan, { service: s, of: 'outages' }, { ...effort, run: workOf(pass), isEnough })
-  const outages = { sample, unreached: unreachedBy(plan, s, sample) }
-  return whyNot(sample) ?? valueBy({ ...study, forced: new Map([[s, outages]]) }, outages)
+    relativeHalfWidth(forcedShare({ plan }, { sample, unreached: [] }, 0.95)) <= effort.precision
+  const mostWork = effort.mostWork * (pass.workShare ?? 1)
+  const sample = await sampleByForcing(plan, { service: s, of: 'outages' }, { mostWork, run: workOf(pass), isEnough })
+  return whyNot(sample) ?? { forced: new Map([[s, { sample, unreached: unreachedBy(plan, s, sample) }]]) }
 }
 
-const valueBy =
-  (study: StudyTrials, { sample, unreached }: ForcedOutages) =>
-  (measure: Measure): ForcedValue => {
-    const [seen, all] = [true, false].map(seenOnly => measured({ ...study, seenOnly }, { ...measure, level: 0.95 })!)
-    const effect = all.high - seen.high + (all.low - seen.low)
-    return {
-      value: seen.value,
-      standardError: Math.max(seen.high - seen.value, seen.value - seen.low) / normalQuantile(0.975),
-      sideRuns: totalOf(sample, 'sideRuns'),
-      unreached: effect === 0 ? [] : [{ label: unreached.reduce((a, b) => (b.share > a.share ? b : a)).label, effect }],
-    }
+/** What the side runs of a study say about a metric. The standard error is from the longer side of the interval. */
+export function forcedValueOf(study: StudyTrials, measure: Measure): ForcedValue {
+  const { low, value, high } = measured({ ...study, seenOnly: true }, { ...measure, level: 0.95 })!
+  return {
+    value,
+    standardError: Math.max(high - value, value - low) / normalQuantile(0.975),
+    sideRuns: totalOf(sideRunsFor(study, measure)!.sample, 'sideRuns'),
   }
+}
+
+export interface ForcedValue {
+  readonly value: number
+  readonly standardError: number
+  readonly sideRuns: number
+}

@@ -97,7 +97,7 @@ async function force(
     {
       run: workOf(pass),
       isEnough: sample => whyNot(sample) === null && isEnough(study, s, outagesOf(sample), precision || aimOf(sample)),
-      mostWork: effortFor(precision, trialCount(study.trials)).mostWork,
+      mostWork: effortFor(precision, trialCount(study.trials)).mostWork * (pass.workShare ?? 1),
     },
   )
   const why = whyNot(sample)

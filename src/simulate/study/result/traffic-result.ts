@@ -14,7 +14,9 @@ import { slasOf } from './sla-results.js'
 function keysOf(members: readonly MemberTally[]): Pick<MemberResult, 'keys'> {
   if (members.every(({ hits }) => hits === undefined)) return {}
   const hits = total(members, m => m.hits ?? 0)
-  return { keys: { lookUps: hits + total(members, m => m.misses ?? 0), hits } }
+  return {
+    keys: { lookUps: hits + total(members, m => m.misses ?? 0), hits, moved: total(members, m => m.moved ?? 0) },
+  }
 }
 
 /** The figures of one workload over all trials. */

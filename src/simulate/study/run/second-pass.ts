@@ -23,6 +23,10 @@ export interface PassContext {
   readonly variant: number
   readonly seed: string
   readonly stop: { readonly requested: boolean }
+  /** The share of the usual work that side runs may take; by default all. */
+  readonly workShare?: number
+  /** The results of earlier side runs of this variant, by task. New ones are added. */
+  readonly known?: Map<string, PassResult<PassTask>>
 }
 
 export class Stopped extends Error {}
@@ -55,7 +59,7 @@ export async function secondPass(pass: PassContext, trials: readonly TrialSummar
 }
 
 /** Runs tasks on the threads of a pool. The results keep the order of the tasks. */
-export function workOf({ pool, variant, seed, stop }: PassContext) {
+export function workOf({ pool, variant, seed, stop, known }: PassContext) {
   return async <T extends PassTask>(tasks: readonly T[]): Promise<PassResult<T>[]> => {
     const done: PassResult<T>[] = []
     let next = 0
@@ -65,7 +69,10 @@ export function workOf({ pool, variant, seed, stop }: PassContext) {
       if (next >= tasks.length) return false
       if (stop.requested) throw new Stopped()
       const place = next++
-      done[place] = await runner.sample(variant, seed, tasks[place])
+      const task = tasks[place]
+      const key = known && task.kind === 'forced' ? JSON.stringify({ ...task, partOf: null }) : ''
+      done[place] = (known?.get(key) as PassResult<T> | undefined) ?? (await runner.sample(variant, seed, task))
+      if (key !== '') known?.set(key, done[place])
       return true
     }, left)
     return done

@@ -2,6 +2,7 @@
 
 import type { Measure } from '../../../scenario/index.js'
 import type { ServiceOrBatch, TrialOrBatch } from '../estimates/batch.js'
+import { subjectOf } from '../estimates/subject.js'
 import { unplannedOf, unplannedPlanOf } from '../estimates/unplanned-plan.js'
 import type { StudyTrials } from './study-trials.js'
 import { summariesOf } from './study-trials.js'
@@ -28,8 +29,12 @@ export function unplannedStudyOf(study: StudyTrials, s: number): StudyTrials {
   return { ...rest, plan: unplannedPlanOf(study.plan), trials }
 }
 
-/** The same question about the trials of `unplannedStudyOf`. */
-export function withoutMark<M extends Measure>(measure: M): M {
-  const { unplanned: _, ...rest } = measure
-  return rest as M
+/** For a measure with `unplanned`, the same question about the trials of `unplannedStudyOf`. Others stay as they are. */
+export function withoutMaintenanceFor<M extends Measure>(
+  study: StudyTrials,
+  asked: M,
+): { study: StudyTrials; measure: M } {
+  const { unplanned, ...measure } = asked
+  if (!unplanned) return { study, measure: asked }
+  return { study: unplannedStudyOf(study, subjectOf(study.plan.scenario, asked).place), measure: measure as M }
 }

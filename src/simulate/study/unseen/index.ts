@@ -2,7 +2,16 @@
 export { causes } from './causes.js'
 export { exposureOf, type MetricExposure } from './changes.js'
 export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
-export { enoughOutages, isLacking, isRare, type MissedCause, outageKindsOf, remembered, trialsToSee } from './missed.js'
+export {
+  enoughOutages,
+  FOREVER,
+  isLacking,
+  isRare,
+  type MissedCause,
+  outageKindsOf,
+  remembered,
+  trialsToSee,
+} from './missed.js'
 export {
   failoverLossesBesideBackup,
   lossesOf,
@@ -15,5 +24,5 @@ export {
 export { outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
-export { largestOf, reachOf, weightOf } from './reach.js'
+export { largestOf, reachOf } from './reach.js'
 export { maySuspectWrongly } from './silences.js'

@@ -147,7 +147,7 @@ function ofValues(
 }
 
 /** The size of a cause's effect on a metric, for comparison with other causes. */
-export function weightOf(exposure: MetricExposure, cause: MissedCause): number {
+function weightOf(exposure: MetricExposure, cause: MissedCause): number {
   const { form, target, quantile } = exposure
   if (form.kind === 'sum') return Math.abs(form.adds(cause, target))
   if (form.kind === 'mean') return form.of === 'up' ? cause.rate * cause.events : cause.share

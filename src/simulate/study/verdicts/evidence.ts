@@ -1,16 +1,17 @@
-/** What a study knows about a target: the interval of its trials or side runs, and all that it leaves out. */
+/** What a run, or a variant of a comparison, knows about a metric: the interval of its trials or side runs, and all that it leaves out. */
 import type { Estimate, VerdictEvidence } from '../../../results/index.js'
-import type { Expectation } from '../../../scenario/index.js'
+import type { Measure } from '../../../scenario/index.js'
 import { presetDoubt } from '../../../solve/model/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
+import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
-import type { RunDoubt } from './run-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { tailDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
 
@@ -20,7 +21,7 @@ export interface RunEvidence extends VerdictEvidence<RunDoubt> {
 }
 
 /** Widens the bounds so far by one doubt; null if the study has no such doubt. */
-type DoubtFinder = (study: StudyTrials, target: Expectation, before: Estimate) => RunDoubt | null
+type DoubtFinder = (study: StudyTrials, target: AskedMetric, before: Estimate) => RunDoubt | null
 
 /** Every doubt about a run. More trials close the first three. */
 const DOUBTS: readonly DoubtFinder[] = [
@@ -35,7 +36,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   ofScenario(retryStormDoubt),
 ]
 
-export function evidenceOn(study: StudyTrials, target: Expectation): RunEvidence {
+export function evidenceOn(study: StudyTrials, target: AskedMetric): RunEvidence {
   const interval = study.trials.length > 0 ? measured({ ...study, seenOnly: true }, target) : null
   const doubts: RunDoubt[] = []
   if (interval === null) return { interval, doubts }
@@ -44,6 +45,16 @@ export function evidenceOn(study: StudyTrials, target: Expectation): RunEvidence
     if (doubt !== null) doubts.push(doubt)
   }
   return { interval, doubts }
+}
+
+/** Whether a doubt is about what the trials lack. The others are about what the simulation leaves out. */
+export const isOfInterval = ({ kind }: RunDoubt): boolean => ['rare-fault', 'heavy-tail', 'horizon'].includes(kind)
+
+/** The interval of a metric with all that its trials may lack; null if they show too little. */
+export function intervalOn(whole: StudyTrials, asked: Measure, level: number): Estimate | null {
+  const { study, measure } = withoutMaintenanceFor(whole, asked)
+  const widest = evidenceOn(study, { ...measure, level, threshold: 0 }).doubts.findLast(isOfInterval)
+  return widest === undefined ? null : estimateOf(widest)
 }
 
 /** Goodput is the offered rate less the failed requests, so a doubt about those moves it by as many. */
@@ -62,22 +73,22 @@ function alsoForGoodput(find: DoubtFinder): DoubtFinder {
 }
 
 export function estimateOf(doubt: Estimate | RunDoubt): Estimate {
-  const { kind: _kind, why: _why, cause: _cause, ...estimate } = doubt as RunDoubt
+  const { kind: _kind, why: _why, cause: _cause, bias: _bias, ...estimate } = doubt as RunDoubt
   return estimate
 }
 
 /** The side runs behind the estimate of a target; null if it comes from the trials. */
-export function sideRunsFor(study: StudyTrials, target: Expectation) {
+export function sideRunsFor(study: StudyTrials, target: Measure) {
   const { kind, place } = exposureOf(study.plan, target).target
   const isForcible = FORCED_METRICS.has(target.metric) && kind === 'service'
   return forcedFirstOf(study, target) ?? (isForcible ? forcedOf(study, place) : null)
 }
 
 /** The causes of which fewer than ten are expected in all trials. */
-export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Expectation): MissedCause[] =>
+export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Measure): MissedCause[] =>
   exposureOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
 
-function rareFaults(study: StudyTrials, target: Expectation): RunDoubt {
+function rareFaults(study: StudyTrials, target: AskedMetric): RunDoubt {
   const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
   const unreached = sideRunsFor(study, target)?.unreached
   const rare = unreached ?? rareCausesOf(study, target)
@@ -95,7 +106,7 @@ function ofScenario(find: typeof presetDoubt): DoubtFinder {
   }
 }
 
-function faultsCutOff(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+function faultsCutOff(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const exposure = exposureOf(study.plan, target)
   const cutOff = exposure.missed.filter(cause => cause.cutOff)
   if (cutOff.length === 0) return null

@@ -2,13 +2,13 @@
 import { type Law, survivalQuantile } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { type Expectation, rateOf, type Scenario, timetablesOf } from '../../../scenario/index.js'
+import { rateOf, type Scenario, timetablesOf } from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { sourcesOfPart } from '../metrics/determined.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import type { RunDoubt } from './run-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 const OF_LENGTHS = new Set(['longest-outage', 'outage-length', 'mean-outage'])
@@ -19,7 +19,7 @@ const OF_LENGTHS = new Set(['longest-outage', 'outage-length', 'mean-outage'])
  */
 export function endOfTrialsDoubt(
   { plan, trials }: StudyTrials,
-  target: Expectation,
+  target: AskedMetric,
   before: Estimate,
 ): RunDoubt | null {
   if (!OF_LENGTHS.has(target.metric)) return null
@@ -66,11 +66,12 @@ const SAME = 1e-3
  * Thirty days may have five weekly windows, where the long run has 4.3. If a share w of the downtime is due to
  * something that a trial has g times too often, the long run has 1 − w (1 − 1/g) of it. Where w is not recorded, it is 1.
  */
-export function extraOccurrencesDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+export function extraOccurrencesDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const { scenario, sources, withoutMaintenance } = study.plan
   const { kind, place } = subjectOf(scenario, target)
   if (!OF_SUMS.has(target.metric)) return null
   const s = kind === 'workload' ? scenario.workloads[place].service : place
+  const isRecorded = kind === 'service' && target.metric !== 'outages' && target.metric !== 'nines'
   const shareOf = (cause: number): number => {
     if (kind === 'node' || kind === 'domain')
       return Number(sourcesOfPart(study.plan, { kind, place }).includes(sources[cause]))
@@ -87,7 +88,7 @@ export function extraOccurrencesDoubt(study: StudyTrials, target: Expectation, b
     if (recurs === undefined || (planned && withoutMaintenance)) return []
     const surplus = 1 - (rateOf(recurs) * scenario.horizon) / times.filter(time => time < scenario.horizon).length
     const cause = sources.findIndex(source => source.id === id)
-    return surplus > SAME ? [{ id, less: surplus * (cause < 0 ? 1 : shareOf(cause)), surplus }] : []
+    return surplus > SAME ? [{ id, cause, less: surplus * (cause < 0 ? 1 : shareOf(cause)), surplus }] : []
   })
   const less = Math.min(sum(extra.map(one => one.less)), Math.max(0, ...extra.map(one => one.surplus)))
   if (less === 0) return null
@@ -96,6 +97,7 @@ export function extraOccurrencesDoubt(study: StudyTrials, target: Expectation, b
     ...scaledBounds(target, before, 1 - less, 1),
     method: `${before.method}; without what a trial has more often than the long run`,
     kind: 'horizon',
+    ...(isRecorded && extra.every(({ cause }) => cause >= 0) && { bias: -less * before.value }),
     why: `a trial has more of ${id} than the long run; use a horizon of whole periods`,
   }
 }

@@ -7,7 +7,7 @@ import { mean } from '../../../base/laws/index.js'
 import { log10, pow, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
-import { type Expectation, isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
+import { isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -24,12 +24,12 @@ import {
   type RandomTime,
   randomTimesOf,
 } from '../unseen/index.js'
-import type { RunDoubt } from './run-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
 
 const OF_REQUESTS = ['request-availability', 'latency', 'good-minutes']
 const OF_TIME = ['availability', 'nines', 'downtime']
 
-export function rareDrawDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const { kind, place } = subjectOf(study.plan.scenario, target)
   const shares =
     kind === 'workload' && OF_REQUESTS.includes(target.metric)
@@ -133,7 +133,7 @@ const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
   restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)
 
 /** The bounds of a metric if everything may fail for a further `share` of the time. */
-function widened(study: StudyTrials, target: Expectation, before: Estimate, share: number): Estimate {
+function widened(study: StudyTrials, target: AskedMetric, before: Estimate, share: number): Estimate {
   const { low, high } = before
   if (target.metric === 'downtime') return { ...before, high: high + share * yearLength(study.plan.scenario.calendar) }
   if (target.metric === 'nines') return { ...before, low: Math.max(0, -log10(pow(10, -low) + share)) }

@@ -5,7 +5,7 @@ import { type Measure, type Scenario, stormOf } from '../../../scenario/index.js
  * Chance alone can start a retry storm, once in millions of requests, and it may never end. A sample of the traffic
  * starts from empty queues, so it says nothing about that. Null if no storm can last, or every request is simulated.
  */
-export function unsampledStorm(scenario: Scenario, measure: Measure): string | null {
+function unsampledStorm(scenario: Scenario, measure: Measure): string | null {
   const { traffic, workloads } = scenario
   if (traffic === undefined || !isOfWorkload(measure) || workloads.every(({ retries }) => retries === 0)) return null
   const workload = workloads.find(({ id }) => id === measure.subject)

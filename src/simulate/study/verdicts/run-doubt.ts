@@ -1,7 +1,13 @@
 import type { Estimate, VerdictDoubt } from '../../../results/index.js'
+import type { Measure } from '../../../scenario/index.js'
 import type { MissedCause } from '../unseen/index.js'
 
 export interface RunDoubt extends VerdictDoubt, Estimate {
   /** The largest of the faults behind it. */
   readonly cause?: MissedCause
+  /** The long run minus the trials, if that is known and not only bounded. */
+  readonly bias?: number
 }
+
+/** What doubts need to know of a target. */
+export type AskedMetric = Measure & { readonly level: number; readonly threshold: number }

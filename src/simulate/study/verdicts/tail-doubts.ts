@@ -1,12 +1,11 @@
 /** Doubts about long repairs, which a sample lacks more often than not. */
 import type { Estimate } from '../../../results/index.js'
-import type { Expectation } from '../../../scenario/index.js'
 import { askedBy } from '../../../solve/model/outage-kinds/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { forcedOf } from '../forced/index.js'
 import { type HeavyTail, heavyTailOf, heavyTailOfPart } from '../metrics/heavy-tails.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import type { RunDoubt } from './run-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
 /** The metrics that grow with the lengths of outages. */
@@ -21,7 +20,7 @@ const OF_LENGTHS = new Set([
 ])
 
 /** The heaviest tail among the outages that a target counts. */
-export function heavyTailFor(study: StudyTrials, target: Expectation): HeavyTail | null {
+export function heavyTailFor(study: StudyTrials, target: AskedMetric): HeavyTail | null {
   const { scenario } = study.plan
   const { kind, place } = subjectOf(scenario, target)
   if (kind === 'detector') return null
@@ -38,7 +37,7 @@ export function heavyTailFor(study: StudyTrials, target: Expectation): HeavyTail
   return tails.sort((a, b) => b.factor - a.factor)[0] ?? null
 }
 
-export function tailDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+export function tailDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const tail = OF_LENGTHS.has(target.metric) ? heavyTailFor(study, target) : null
   if (tail === null) return null
   return {

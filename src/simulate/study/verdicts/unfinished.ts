@@ -2,12 +2,12 @@ import { mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { inPercent, SECOND } from '../../../base/units/index.js'
 import { countsFailed, type Estimate } from '../../../results/index.js'
-import { type Expectation, longestRequest, type Measure, type Scenario } from '../../../scenario/index.js'
+import { longestRequest } from '../../../scenario/index.js'
 import type { RetryTally } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import type { RunDoubt } from './run-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
 
 /** Chance leaves the number of arrivals within this many standard deviations. */
 const CHANCE = 4
@@ -17,17 +17,11 @@ const USUAL = 0.01
 const SHORT = 0.25
 
 /** Requests without an outcome can only make a metric worse. Nothing bounds how much, unless they are few. */
-export function unfinishedDoubt(study: StudyTrials, target: Expectation, before: Estimate): RunDoubt | null {
+export function unfinishedDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   if (study.sample !== undefined) return null
-  const [{ scenario }, { trials }] = [study.plan, study]
+  const { scenario } = study.plan
   const { place } = subjectOf(scenario, target)
-  const share = unfinishedShare(
-    scenario,
-    target,
-    () => trials.map(t => t.workloads[place].requests),
-    () => trials.flatMap(t => t.workloads[place].retrying ?? []),
-    trialCount(trials),
-  )
+  const share = unfinishedShare(study, target, place)
   if (share === 0) return null
   // The quantile of a latency stands if the waiting requests fit well above it.
   const tolerated = countsFailed(target.metric) ? (1 - target.quantile) / 2 : target.threshold / 2
@@ -44,28 +38,23 @@ export function unfinishedDoubt(study: StudyTrials, target: Expectation, before:
 /**
  * The share of requests that still waited when the trials ended; 0 unless it is clearly above the usual. They count
  * neither as failed nor as slow. So a time-out near the horizon hides a server that never answers.
- *
- * @param finished for each trial, the number of requests with an outcome
- * @param retrying for each trial, the tally of a workload with a back-off
- * @param trials their number, if those figures are the sums of batches
  */
-export function unfinishedShare(
-  { workloads, horizon }: Scenario,
-  { metric, subject, ofWorkload }: Measure,
-  finished: () => readonly number[],
-  retrying: () => readonly RetryTally[],
-  trials?: number,
-): number {
+function unfinishedShare({ plan, trials }: StudyTrials, { metric, ofWorkload }: AskedMetric, w: number): number {
   if (metric !== 'latency' && metric !== 'request-availability' && !ofWorkload) return 0
-  const workload = workloads.find(({ id }) => id === subject)!
+  const { workloads, horizon } = plan.scenario
+  const workload = workloads[w]
+  const finished = sum(trials.map(t => t.workloads[w].requests))
   const { rate, arrivals, caller, serviceTime } = workload
-  if (workload.backOff !== undefined) return backlogShare(sum(finished()), retrying())
+  if (workload.backOff !== undefined)
+    return backlogShare(
+      finished,
+      trials.flatMap(t => t.workloads[w].retrying ?? []),
+    )
   // Only for these is the number of arrivals known.
   if (caller !== undefined || (arrivals !== undefined && arrivals.kind !== 'regular')) return 0
   if (longestRequest(workload) <= SHORT * horizon) return 0
-  const counts = finished()
-  const expected = ((trials ?? counts.length) * rate * horizon) / SECOND
-  const missing = expected - sum(counts)
+  const expected = (trialCount(trials) * rate * horizon) / SECOND
+  const missing = expected - finished
   const usual = USUAL + (2 * mean(serviceTime)) / horizon
   return missing > usual * expected + CHANCE * Math.sqrt(expected) ? missing / expected : 0
 }

@@ -1,12 +1,20 @@
 /** The result of a target in a run. The judge decides it; this file only collects the evidence and words the answer. */
-import { type Decision, decide, type Estimate, type ExpectationResult, judgedTarget } from '../../../results/index.js'
+import {
+  type Decision,
+  decide,
+  type Estimate,
+  type ExpectationResult,
+  judgedTarget,
+  type MetricBounds,
+  unplannedMark,
+} from '../../../results/index.js'
 import { type Expectation, hasUncertainFaults, missingPeriod } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
 import { trialCount } from '../estimates/batch.js'
-import { subjectOf } from '../estimates/subject.js'
+import { exactly } from '../estimates/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { unplannedStudyOf, withoutMark } from '../run/unplanned.js'
+import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
 import { CERTAIN, type FormulaEvidence, formulaOn } from './exact-formula.js'
 import { type JudgedExpectation, withReasonOfMetric } from './reasons.js'
@@ -22,10 +30,21 @@ export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpect
     study.plan.scenario.nodes.length > FEW_NODES &&
     verdictOn({ ...study, trialsOnly: true }, { ...target, level: CERTAIN }).result.verdict !== 'unknown'
   const byFormula = isClear ? {} : formulaOn(study, target)
-  if (!target.unplanned) return judged(study, target, byFormula)
-  const { place } = subjectOf(study.plan.scenario, target)
-  const { result, open } = judged(unplannedStudyOf(study, place), withoutMark(target), byFormula)
-  return { result: { ...result, unplanned: true }, open }
+  const own = withoutMaintenanceFor(study, target)
+  const { result, open } = judged(own.study, own.measure, byFormula)
+  return { result: { ...result, ...unplannedMark(target) }, open }
+}
+
+/** The verdict on a scenario without trials. */
+export function verdictByFormula(
+  target: Expectation,
+  formula: MetricBounds & { readonly value: number },
+): ExpectationResult {
+  const { unit } = metricNamed(target.metric)
+  const decision = decide({ ...target, unit }, { formula })
+  const context = { unit, trials: 0, why: 'the formula is too near the threshold', moreTrials: null }
+  const result = judgedTarget(target, exactly(formula.value, target.level, 'exact'), decision, context)
+  return { ...result, formula: formula.value, ...unplannedMark(target) }
 }
 
 const TOO_NEAR = 'too near the threshold for the side runs; try --precision 1%'
@@ -44,12 +63,14 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
   const observed = shown === undefined ? null : estimateOf(shown)
   const isForced = sideRunsFor(study, target) !== null
   const isFutile = isForced || byFormula.isContradicted || (doubt !== undefined && !isClosedByTrials(doubt))
-  const more = isFutile ? null : isOpen && observed !== null ? trialsForRareFaults(study, target, doubt) : undefined
   const context = {
     unit: limit.unit,
     trials: trialCount(study.trials),
     why: whyNoData(study, target),
-    moreTrials: more,
+    // Without this field, the width of the interval gives the number.
+    ...(isFutile
+      ? { moreTrials: null }
+      : isOpen && observed !== null && { moreTrials: trialsForRareFaults(study, target, doubt) }),
   }
   const blamed: Decision = doubt === undefined ? decision : { verdict: 'unknown', by: 'doubt', doubt }
   const plain = judgedTarget(target, observed, blamed, context)

@@ -1,0 +1,127 @@
+/** Why one variant is ahead of another, and whether that is worth its price. */
+import {
+  type ComparedVariant,
+  type CompareResult,
+  type Estimate,
+  isAbout,
+  isShownAsDowntime,
+  type PhaseTimes,
+} from '../../index.js'
+import { money } from '../format/money.js'
+import { uncertaintyOf } from '../format/numbers.js'
+import { areCausesOfMetric, causeAmount, causePeriod, causesOf, isUnplanned, partOf, totalOf } from './causes.js'
+import { amountText, isBounded, knownValue, shownMetric } from './numbers.js'
+import { type Pair, pairOf } from './pair.js'
+import { nameIn, type Sentence, sentence } from './sentence.js'
+
+/** Whole sentences, without their full stops. */
+export function reasonsOf(result: CompareResult): Sentence[] {
+  const pair = pairOf(result)
+  return pair === null ? [] : [priceOf(result, pair), sourceOf(result, pair)].filter(reason => reason !== null)
+}
+
+const about = ({ low, high }: Estimate): string => (low < high ? 'about ' : '')
+
+function priceOf(result: CompareResult, { ahead, behind, gap, costGap, isFound }: Pair): Sentence | null {
+  if (ahead.cost === null || behind.cost === null || isAbout(result.by.metric, 'cost')) return null
+  const { currency, running, total } = ahead.cost
+  const more = running - behind.cost.running
+  const price =
+    more === 0 ? 'the same as' : `${money(Math.abs(more), currency)} a month ${more > 0 ? 'more' : 'less'} than`
+  const costs = sentence`${nameIn(ahead.name)} costs ${price} ${nameIn(behind.name)}`
+  const by = shownMetric(result)
+  if (gap === null || !isBounded(gap.high) || !(isShownAsDowntime(by) || by.metric === 'downtime')) return null
+  const time = isFound
+    ? about(gap) + amountText(gap.value, by, uncertaintyOf(gap))
+    : `at most ${amountText(gap.high, by)}`
+  const hasOutages = (total ?? 0) > running || (behind.cost.total ?? 0) > behind.cost.running
+  if (costGap === null || !hasOutages) return sentence`${costs}, and saves ${time}`
+  // The gap of the totals is what the outages save, less the further running cost.
+  const saved = { ...costGap, low: costGap.low + more, value: costGap.value + more, high: costGap.high + more }
+  const worth = money(isFound ? knownValue(saved) : Number(saved.high.toPrecision(2)), currency)
+  return sentence`${costs}, and saves ${time} (${worth})${more > 0 ? paysOff(costGap) : ''}`
+}
+
+function paysOff({ low, high }: Estimate): string {
+  if (low > 0) return ', so it pays for itself'
+  return high < 0 ? ', so it does not pay for itself' : '; whether that pays is too close to say'
+}
+
+/** A part of the figure that causes divide, in the variant behind and in the one ahead. */
+interface Part {
+  readonly words: Sentence
+  readonly before: Estimate
+  readonly after: Estimate
+}
+
+const gainOf = ({ before, after }: Part): number => before.value - after.value
+const largestOf = (parts: readonly Part[]): Part | undefined => parts.toSorted((a, b) => gainOf(b) - gainOf(a))[0]
+
+function byCause(result: CompareResult, { ahead, behind }: Pair): Part[] {
+  const amountIn = (variant: ComparedVariant, key: string): Estimate => {
+    const total = totalOf(result, variant)!
+    const amount = causesOf(result, variant).reduce(
+      (sum, cause) => sum + (cause.key === key ? cause.amount.value : 0),
+      0,
+    )
+    return partOf(total, amount && amount / total.value)
+  }
+  return causesOf(result, behind).map(({ key, words }) => ({
+    words: sentence`"${words}"`,
+    before: amountIn(behind, key),
+    after: amountIn(ahead, key),
+  }))
+}
+
+const PHASES: { readonly [Phase in keyof PhaseTimes]-?: string } = {
+  detect: 'the time to detect failures',
+  spare: 'waiting for spares',
+  crew: 'waiting for a person',
+  decide: 'the time to decide on a failover',
+  restore: 'the time until a successor serves',
+  repair: 'waiting for repairs',
+}
+
+/** Formulas have no phases. The variant ahead needs none if it is hardly ever down. */
+function byPhase({ ahead, behind }: Pair): Part[] {
+  const [before, after] = [behind.unavailability!, ahead.unavailability!]
+  if (behind.phases === undefined || (ahead.phases === undefined && after.value > before.value / SMALL)) return []
+  return (Object.keys(PHASES) as (keyof PhaseTimes)[]).map(phase => ({
+    words: [PHASES[phase]],
+    before: partOf(before, behind.phases![phase] ?? 0),
+    after: partOf(after, ahead.phases?.[phase] ?? 0),
+  }))
+}
+
+/** An amount that is this many times smaller than another is not worth a figure beside it. */
+const SMALL = 100
+
+/**
+ * The cause by which two variants differ most. Where both lose their time to the same cause, or no cause has half of the
+ * difference, the phase of the outages says more. Null if neither tells them apart.
+ */
+function sourceOf(result: CompareResult, pair: Pair): Sentence | null {
+  const { ahead, behind, isFound } = pair
+  const [before, after] = [behind, ahead].map(variant => totalOf(result, variant))
+  if (!isFound || !areCausesOfMetric(result) || !ahead.causes || !before || !after) return null
+  const isMost = (part: Part): boolean => gainOf(part) > (before.value - after.value) / 2
+  const cause = largestOf(byCause(result, pair))
+  const isShared =
+    cause !== undefined &&
+    cause.after.value > after.value / 2 &&
+    cause.before.value > before.value / 2 &&
+    after.value > before.value / SMALL
+  const phase =
+    isAbout(result.causesOf?.metric, 'uptime') && !isUnplanned(result) ? largestOf(byPhase(pair)) : undefined
+  const part =
+    phase && isMost(phase) && (cause === undefined || isShared || !isMost(cause)) ? phase : isShared ? undefined : cause
+  if (part === undefined || !(gainOf(part) > 0)) return null
+  const left =
+    after.high === 0
+      ? 'none'
+      : part.after.value < part.before.value / SMALL
+        ? 'hardly any'
+        : causeAmount(result, part.after)
+  const amounts = sentence`${causeAmount(result, part.before)} ${causePeriod(result)} with ${nameIn(behind.name)}, ${left} with ${nameIn(ahead.name)}`
+  return sentence`${isMost(part) ? 'most' : 'the largest part'} of the difference comes from ${part.words}: ${amounts}`
+}

@@ -1,0 +1,84 @@
+/** The largest causes of each variant: by formula, or as `run` has them. */
+import { groupBy, sum } from '../../base/numerics/index.js'
+import {
+  type ComparedCause,
+  type EqualCauses,
+  type ErasureCause,
+  isAbout,
+  needsRequests,
+  type ServiceResult,
+} from '../../results/index.js'
+import type { Measure, Scenario } from '../../scenario/index.js'
+import { causesOf, type Model, solvedDurability } from '../../solve/model/index.js'
+import { type StudyTrials, workloadResult } from '../study/index.js'
+import { failuresBeside, lostWritesOf } from './measures.js'
+
+const MOST_CAUSES = 8
+
+/** The measure that is divided among causes: failed requests, losses, or else the downtime of the main service. */
+export function blamedMeasure(by: Measure, availability: Measure | null, scenario: Scenario): Measure | null {
+  if (isAbout(by.metric, 'durability')) return by
+  if (isAbout(by.metric, 'lost-data')) return lostWritesOf(by.subject)
+  if (!needsRequests(by)) return availability
+  return failuresBeside(by, scenario)[0] ?? (by.metric === 'request-availability' ? by : null)
+}
+
+/** @param all with shares in any unit */
+function largest(all: readonly ComparedCause[]): ComparedCause[] {
+  const whole = sum(all.map(({ share }) => share))
+  return all
+    .filter(({ share }) => share > 0)
+    .sort((a, b) => b.share - a.share)
+    .slice(0, MOST_CAUSES)
+    .map(cause => ({ ...cause, share: cause.share / whole }))
+}
+
+const ofErasures = (causes: readonly ErasureCause[] = []): ComparedCause[] =>
+  causes.map(({ fault, share }) => ({
+    ids: [`${fault.kind}/${fault.name}`],
+    singlePoint: false,
+    fault,
+    label: fault.name,
+    share,
+  }))
+
+export function causesByFormula(model: Model, { metric, subject }: Measure): ComparedCause[] {
+  const s = model.scenario.services.findIndex(({ id }) => id === subject)
+  if (isAbout(metric, 'durability')) return largest(ofErasures(solvedDurability(model, s)?.causes))
+  const causes = causesOf(model, s, model.ask(model.structure.serviceDown(s)))
+  return largest(causes.map(({ outagesPerYear: _, ...cause }) => cause))
+}
+
+/** @param service the result of the measure's subject; null for a workload */
+export function causesByTrials(
+  study: StudyTrials,
+  { metric, subject }: Measure,
+  service: ServiceResult | null,
+): ComparedCause[] {
+  if (service === null) {
+    const w = study.plan.scenario.workloads.findIndex(({ id }) => id === subject)
+    const { charges = [], equalCauses } = workloadResult(study, w, 0.95)
+    return largest(grouped(charges, equalCauses, ({ requests }) => requests))
+  }
+  if (isAbout(metric, 'durability')) return largest(ofErasures(service.durability?.causes))
+  // Restores lose writes too, and those have no causes.
+  if (isAbout(metric, 'lost-data')) {
+    const { causes = [], lost = 0 } = (service.durability?.restores === undefined && service.replication) || {}
+    return largest(grouped(causes, service.equalCauses, ({ writes, window }) => (lost > 0 ? writes : window)))
+  }
+  const { causes, equalCauses } = service.forcing ?? service
+  return largest(grouped(causes, equalCauses, ({ downtime }) => downtime))
+}
+
+function grouped<C extends Pick<ComparedCause, 'label' | 'planned'> & { readonly id: string }>(
+  causes: readonly C[],
+  equal: readonly EqualCauses[] = [],
+  weightOf: (cause: C) => number,
+): ComparedCause[] {
+  const entries = new Map(equal.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
+  return [...groupBy(causes, ({ id }) => entries.get(id) ?? id).values()].map(members => {
+    const [{ id, label, planned }] = members
+    const entry = entries.get(id) ?? { ids: [id], singlePoint: false }
+    return { ...entry, label, ...(planned && { planned }), share: sum(members.map(weightOf)) }
+  })
+}

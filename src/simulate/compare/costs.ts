@@ -1,0 +1,55 @@
+/** What each variant costs, with its outages. */
+import { type Estimate, isAbout, type VariantCost } from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import type { ComparisonDesign } from './design.js'
+import { TOTAL_COST } from './measures.js'
+import { pairsAmong, pairwiseTest } from './ranking.js'
+
+/** The cost of a month in which the main service is down, if all variants price only that and alike; otherwise null. */
+function onlyPriceOf({ runs, by, availability }: ComparisonDesign): number | null {
+  const prices = runs.map(({ scenario }) => {
+    const [first, second] = outagePrices(scenario)
+    return first && !second && scenario.services[first.s].id === availability?.subject ? first.price : null
+  })
+  return !isAbout(by.metric, 'cost') && prices.every(price => price === prices[0]) ? prices[0] : null
+}
+
+/**
+ * With one price, the cost of outages follows from the availability. That may have side runs, which a sum of costs lacks.
+ *
+ * @param reference the variant to which differences refer, or null
+ */
+export function costsOf(
+  design: ComparisonDesign,
+  estimatesOf: (measure: Measure | null) => readonly (Estimate | null)[],
+  reference: number | null,
+): (VariantCost | null)[] {
+  const { runs, rules, by, availability } = design
+  if (runs[0].cost === null) return runs.map(() => null)
+  const running = runs.map(({ cost }) => cost!.running)
+  const metric = estimatesOf(isAbout(by.metric, 'cost') ? availability : by)
+  const beats = (a: number, b: number): boolean => {
+    const dearer = running[a] - running[b]
+    const worse = rules.sign * ((metric[a]?.value ?? Number.NaN) - (metric[b]?.value ?? Number.NaN))
+    return dearer <= 0 && worse <= 0 && dearer + worse < 0
+  }
+  const price = onlyPriceOf(design)
+  const measure = price === null ? TOTAL_COST : availability!
+  const inMoney = (amount: number, fixed: number): number => (price === null ? amount : fixed + price * amount)
+  const differenceOf = (v: number, other: number): Pick<VariantCost, 'difference'> => {
+    const test = pairwiseTest(runs[v].evidence(measure), runs[other].evidence(measure), pairsAmong(runs.length), rules)
+    if (test === null) return {}
+    const { estimate } = test
+    const [low, value, high] = [estimate.low, estimate.value, estimate.high].map(end =>
+      inMoney(end, running[v] - running[other]),
+    )
+    return { difference: { ...estimate, low, value, high } }
+  }
+  return estimatesOf(measure).map((estimate, v) => ({
+    ...runs[v].cost!,
+    total: estimate && inMoney(estimate.value, running[v]),
+    unbeaten: !runs.some((_, rival) => beats(rival, v)),
+    ...(reference !== null && reference !== v && differenceOf(v, reference)),
+  }))
+}

@@ -1,0 +1,69 @@
+/** The evidence of `run` for the metrics of a comparison, some of which no target can have. */
+import {
+  countsFailed,
+  type Estimate,
+  INFINITE_LATENCY,
+  isAbout,
+  isMaximum,
+  type VerdictDoubt,
+} from '../../results/index.js'
+import type { Measure } from '../../scenario/index.js'
+import { outagePrices } from '../../solve/model/index.js'
+import { type DoubtAmounts, doubtAmountsOn, type StudyTrials } from '../study/index.js'
+import { availabilityOf, failuresOf, isLatency } from './measures.js'
+import type { ComparedSide } from './variant-run.js'
+
+/** Whether a comparison defines a metric as `run` does. docs/method/comparisons.md lists the others. */
+export const isAsInRun = (measure: Measure): boolean =>
+  measure.quantile === 0 &&
+  !isMaximum(measure) &&
+  !isAbout(measure.metric, 'latency', 'balance', 'cost') &&
+  !['mean-up', 'mean-outage'].includes(measure.metric)
+
+/** Null if the trials show too little. */
+export function doubtsOf(study: StudyTrials, measure: Measure): DoubtAmounts | null {
+  if (isAbout(measure.metric, 'cost')) return ofCost(study)
+  if (!isLatency(measure)) return doubtAmountsOn(study, measure)
+  // A latency counts failed requests as infinitely slow. `LatencyEvidence` takes the effects on those to its quantile.
+  const limits = doubtAmountsOn(study, failuresOf(measure.subject))?.limits ?? []
+  const isOfMaximum = countsFailed(measure.metric) && measure.quantile === 1
+  return {
+    effects: (isOfMaximum && doubtAmountsOn(study, measure)?.effects) || [],
+    limits: limits.map(limit => ({
+      ...limit,
+      below: limit.below && INFINITE_LATENCY,
+      above: limit.above && INFINITE_LATENCY,
+    })),
+  }
+}
+
+function ofCost(study: StudyTrials): DoubtAmounts {
+  const { scenario } = study.plan
+  const priced = outagePrices(scenario).map(({ s, price }) => ({
+    price,
+    ...doubtAmountsOn(study, availabilityOf(scenario.services[s].id))!,
+  }))
+  return {
+    effects: priced.flatMap(({ effects, price }) => effects.map(kind => ({ ...kind, effect: price * kind.effect }))),
+    limits: priced.flatMap(({ limits, price }) =>
+      limits.map(limit => ({ ...limit, below: price * limit.below, above: price * limit.above })),
+    ),
+  }
+}
+
+/** A limit of the model, with the variant that meets it. */
+export interface VariantDoubt extends VerdictDoubt {
+  readonly variant: string
+}
+
+/** The bounds of a metric of one variant, or of the first minus the second, with each further limit of the model. */
+export function limitsOn(measure: Measure, sides: readonly ComparedSide[], { low, high }: Estimate): VariantDoubt[] {
+  return sides.flatMap(({ name, evidence }, i) => {
+    const limits = evidence(measure).exact === null ? (evidence(measure).doubts?.limits ?? []) : []
+    return limits.flatMap(({ kind, why, below, above }) => {
+      low -= i === 0 ? below : above
+      high += i === 0 ? above : below
+      return below + above > 0 ? [{ kind, why, low, high, variant: name }] : []
+    })
+  })
+}
