@@ -73,7 +73,7 @@ export {
 } from './metrics/table.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
-export type { CausingFault, EqualCauses } from './run/equal-causes.js'
+export type { CausingFault, EqualCauses, SolvedCause } from './run/equal-causes.js'
 export { notesOnErrors } from './run/error-notes.js'
 export type {
   FailoverData,
@@ -147,7 +147,6 @@ export type {
   GroupImportance,
   Importance,
   NextNine,
-  SolvedCause,
   SolvedExpectation,
   SolvedFailover,
   SolvedFigure,
@@ -173,5 +172,6 @@ export type {
 export type { TraceLine } from './trace/trace-line.js'
 export { tracedService } from './trace/traced-service.js'
 export type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from './trace/traffic-over-time.js'
+export { chosenVariant, variantOption } from './variant-option.js'
 export { exitCode, worst } from './verdict.js'
 export { version } from './version.js'

@@ -51,6 +51,7 @@ const options = z.object({
   fidelity: z.enum(['leap', 'full']).optional(),
   traffic: z.enum(['full', 'sampled']).optional(),
   timeOnly: z.boolean().optional(),
+  variant: z.string().optional(),
   balancers: z.string().optional(),
   vary: z.array(z.string()).optional(),
   points: whole.optional(),

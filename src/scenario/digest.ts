@@ -10,6 +10,8 @@ export function scenarioDigest(scenario: Scenario): string {
   const {
     description: _,
     question: _question,
+    variant: _variant,
+    variants: _variants,
     defaultTrials: _default,
     placeholders: _marks,
     schedule: _steps,

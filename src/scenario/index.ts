@@ -31,11 +31,12 @@ export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-load
 export { runInOf } from './faults/run-in.js'
 export { dependsOnUnrepaired, hasUnrepairedParts } from './faults/unrepaired.js'
 export { handOverOf, preventionOf, warningsOf } from './faults/warnings.js'
+export { headingOf } from './heading.js'
 export { scenarioJsonSchema } from './json-schema.js'
 export { helpAt, keyUses } from './key-help.js'
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
-export { type LoadedScenario, type LoadOptions, loadScenario, variantNamesOf } from './load.js'
+export { type LoadedScenario, type LoadOptions, loadScenario, withVariantName } from './load.js'
 export type { Pager, PageWait } from './monitoring/pagers.js'
 export {
   alertNamesOf,

@@ -13,8 +13,9 @@ import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
 import { placeholdersIn } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
-import { entryOf, type MapTree, withEntry } from './text/tree.js'
+import { type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
+import { variantNamesIn, variantTree } from './variants/choice.js'
 
 export interface LoadOptions {
   /** Overrides the seed in the file, like the next options override theirs. */
@@ -22,6 +23,8 @@ export interface LoadOptions {
   readonly trials?: number
   readonly precision?: number
   readonly fidelity?: Scenario['fidelity']
+  /** Reads this entry of `variants` as if it were written as a file. `base` is the file without them. */
+  readonly variant?: string
   /** Reads the files named by `extends`, `csv` and `rules`. Without it none can be read. */
   readonly readFile?: ReadFile
 }
@@ -67,7 +70,9 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   }
   const parsed = parseTree(source, problems)
   const tree = parsed === null ? null : extend(parsed, { problems, readFile, sources })
-  const asked = tree === null ? null : override(tree, options)
+  const { variant } = options
+  const chosen = tree === null || variant === undefined ? tree : variantTree(tree, variant, problems)
+  const asked = chosen === null ? null : override(chosen, options)
   const tables = new Map<string, string>()
   const readTable = cachedReader(readFile, tables)
   const made = asked === null ? null : readTree(asked, readTable, problems)
@@ -81,7 +86,8 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const whole = asked === parsed ? text.replace(/\r\n?/g, '\n') : printTree(asked)
   const original = { text: whole, tree: asked, readFile: readTable, tables }
   const placeholders = [...sources.values()].reduce((sum, one) => sum + placeholdersIn(one.text), 0)
-  const scenario = placeholders === 0 ? made.scenario : { ...made.scenario, placeholders }
+  const names = variant === undefined ? variantNamesIn(asked) : { variant }
+  const scenario = { ...made.scenario, ...names, ...(placeholders > 0 && { placeholders }) }
   return { ...found, scenario, tree: made.tree, draft: draftOf(made.parsed, asked, readTable), original }
 }
 
@@ -137,8 +143,8 @@ function cachedReader(readFile: ReadFile, tables: Map<string, string>): ReadFile
   }
 }
 
-/** The names under `variants`, without the code that reads them. */
-export function variantNamesOf({ tree }: Original): string[] {
-  const written = entryOf(tree, 'variants')?.value
-  return written?.kind === 'map' ? written.entries.map(({ key }) => key) : []
+/** The stored text of a chosen variant has no `variants`, so its name is added again after reading it. */
+export function withVariantName<T extends LoadedScenario>(loaded: T, variant: string | undefined): T {
+  const { scenario } = loaded
+  return scenario === null || variant === undefined ? loaded : { ...loaded, scenario: { ...scenario, variant } }
 }

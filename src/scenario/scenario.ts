@@ -24,6 +24,10 @@ export interface Scenario {
   readonly name: string
   /** What the author wants to know; absent if the file does not say. */
   readonly question?: string
+  /** The variant that was chosen, or else the one that the file equals. */
+  readonly variant?: string
+  /** The names of the file's variants; absent if it has none, or one was chosen. */
+  readonly variants?: readonly string[]
   /** Description by the author, printed in reports. */
   readonly description: string
   readonly seed: string

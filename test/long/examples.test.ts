@@ -83,7 +83,7 @@ it.each(everyNth(4, Object.entries(ANSWERS)))('the answer of %s is %s with anoth
 })
 
 it.each(everyNth(5, Object.keys(ANSWERS)))('%s meets its targets as it is written, and names its comparison', name => {
-  expect(nines(`run ${name}`)).toMatch(new RegExp(`^PASS[^]*\\nTo compare its \\d variants: nines compare ${name}\\n$`))
+  expect(nines(`run ${name}`)).toMatch(new RegExp(`^PASS[^]*To compare its \\d variants:\\s+nines compare ${name}\\n`))
 })
 
 it('one zone is the cheapest where downtime is cheap', () => {

@@ -31,13 +31,13 @@ export interface ScenarioFile extends LoadedScenario {
 }
 
 /** Reads a scenario with all its problems. Only a file that cannot be read at all ends the command. */
-export async function readScenario(environment: Environment, file: string): Promise<ScenarioFile> {
-  return scenarioFrom(environment, await readInput(environment, file, MOST_READ))
+export async function readScenario(environment: Environment, file: string, variant?: string): Promise<ScenarioFile> {
+  return scenarioFrom(environment, await readInput(environment, file, MOST_READ), variant)
 }
 
 /** Parses the scenario in the content of a file. */
-export function scenarioFrom(environment: Environment, { file, at, bytes }: InputFile): ScenarioFile {
-  return { file, ...scenarioIn(bytes, nameOf(at), environment.files.readNow) }
+export function scenarioFrom(environment: Environment, { file, at, bytes }: InputFile, variant?: string): ScenarioFile {
+  return { file, ...scenarioIn(bytes, nameOf(at), environment.files.readNow, variant) }
 }
 
 /** Reads all scenarios and prints their problems. Ends the command when none can run. */
@@ -45,11 +45,12 @@ export async function loadAll(
   environment: Environment,
   files: readonly string[],
   color: ColorChoice,
+  variant?: string,
 ): Promise<LoadedFiles> {
   const loaded: (RunnableFile | UnusableFile)[] = []
   for (const file of files) {
     try {
-      loaded.push(reportLoaded(environment, await readScenario(environment, file), color))
+      loaded.push(reportLoaded(environment, await readScenario(environment, file, variant), color))
     } catch (error) {
       // The reason has been printed.
       if (!(error instanceof CliExit)) throw error

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { packageRoot } from '../../base/modules/index.js'
+import { chosenVariant } from '../../results/index.js'
 import {
   type Assets,
   calculationPage,
@@ -41,7 +42,8 @@ export function carriedOf(
   // An export of incidents may have columns that the readers of a report should not see.
   const files = scenario.pagers === undefined ? 'the CSV files with all columns' : 'the whole rule and CSV files'
   if (original.tables.size > 0) environment.stderr.write(`note: the page contains ${files}; --light leaves them out\n`)
-  return { file, text: original.text, files: [...original.tables].map(([path, text]) => ({ path, file: path, text })) }
+  const tables = [...original.tables].map(([path, text]) => ({ path, file: path, text }))
+  return { file, text: original.text, files: tables, variant: chosenVariant(scenario) }
 }
 
 interface PageOptions {

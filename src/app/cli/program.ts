@@ -23,6 +23,7 @@ import {
   shard,
   TIME_ONLY,
   traffic,
+  variant,
   workers,
 } from './study-options.js'
 
@@ -140,6 +141,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
       'Simulates each scenario and reports whether it meets its targets, what causes its downtime, and what would help.',
     )
     .argument('<file...>', 'scenario files, or names that `nines init --list` shows; - for standard input')
+    .addOption(variant())
     .option('--seed <text>', 'any text; the same seed gives the same result on every machine')
     .option(
       '--trials <n>',
@@ -172,6 +174,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
       'before',
       `Examples:
   $ nines run shop.yaml --precision 5%
+  $ nines run two-zones-or-three --variant two-zones
   $ nines run shop.yaml -o shop.html
   $ nines run shop.yaml pair.yaml --format junit -o results.xml
 
@@ -192,6 +195,7 @@ function addSolve(program: Command, environment: Environment, report: Report, co
       'Solves scenarios, and fault trees in Open-PSA files, by formula: availability, importance of each component, and improvements.',
     )
     .argument('<file...>', 'scenario files, or the Open-PSA files of one model; - for standard input')
+    .addOption(variant())
     .option('--cut-sets <n>', 'count the minimal cut sets, and list the n most probable ones', listLength)
     .option('--max-order <n>', 'maximum number of events in a cut set', trialCount)
     .option(
@@ -231,6 +235,7 @@ function addTrace(program: Command, environment: Environment, report: Report, co
       'Prints the timeline of an outage: what failed, when it was detected, and what followed. Without --trial, runs all trials to find the worst outage. With --from and --to, prints everything the members of a service did: every message, timer, role and write.',
     )
     .argument('<file>', 'scenario file')
+    .addOption(variant())
     .option(
       '--trial <n>',
       'number of the trial, as reports name it (default: that of the worst outage; with --from and --to: 1)',
@@ -287,6 +292,7 @@ function addScenarioCommands(program: Command, environment: Environment, report:
       'Prints a scenario with every default filled in, and the origin of each value. As SVG or Mermaid, draws its zones, nodes and services for a design document.',
     )
     .argument('<file>', 'scenario file; - for standard input')
+    .addOption(variant())
     .option('--resolved', 'include all defaults and extended scenarios (always on)', true)
     .addOption(format(['yaml', 'svg', 'mermaid']).default('yaml'))
     .addOption(output())

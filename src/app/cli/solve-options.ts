@@ -4,6 +4,7 @@ import type { ColorChoice } from './appearance.js'
 
 export interface SolveCommandOptions {
   readonly color: ColorChoice
+  readonly variant?: string
   readonly cutSets?: number
   readonly maxOrder?: number
   readonly primeImplicants?: boolean
@@ -24,8 +25,9 @@ export function cutSetsAsked({ cutSets, maxOrder }: SolveCommandOptions): CutSet
 }
 
 export function commandOf(files: readonly string[], options: SolveCommandOptions): string {
-  const { cutSets, maxOrder, primeImplicants, top, trials, seed, missionTime, independent } = options
+  const { variant, cutSets, maxOrder, primeImplicants, top, trials, seed, missionTime, independent } = options
   const flags = [
+    ...(variant === undefined ? [] : ['--variant', variant]),
     ...(cutSets === undefined ? [] : ['--cut-sets', `${cutSets}`]),
     ...(cutSets === undefined || maxOrder === undefined ? [] : ['--max-order', `${maxOrder}`]),
     ...(primeImplicants === true ? ['--prime-implicants'] : []),

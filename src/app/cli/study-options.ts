@@ -42,3 +42,6 @@ export const resume = (): Option =>
 export const light = (): Option => new Option('--light', 'leave the simulator and the editor out of the web page')
 
 export const details = (): Option => new Option('--details', 'print all figures, instead of one screen with the answer')
+
+export const variant = (): Option =>
+  new Option('--variant <name>', 'use one of the variants of the file (default: the file without their changes)')

@@ -9,6 +9,8 @@ import { loadFile } from './files/index.js'
 
 export interface RunFileOptions
   extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'onTrialRows' | 'store' | 'text'> {
+  /** Runs this entry of the file's `variants`. If the file lacks it, `problems` has an error. */
+  readonly variant?: string
   /** Number of threads; by default one for each processor. The result does not depend on it. */
   readonly workers?: number
   /** Ends the study after the running trials. The promise is then rejected with the signal's reason. */
@@ -27,6 +29,7 @@ export interface FileRun {
 }
 
 const rules = {
+  variant: text,
   seed: text,
   trials: wholeFrom(1),
   precision: ['a share from 0 to below 1, such as 0.05', share => typeof share === 'number' && share >= 0 && share < 1],
@@ -51,9 +54,9 @@ const rules = {
  */
 export async function runFile(path: string, options: RunFileOptions = {}): Promise<FileRun> {
   checkOptions(options, rules)
-  const { signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
+  const { variant, signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
   signal?.throwIfAborted()
-  const { scenario, problems, sources, original, draft } = await loadFile(path)
+  const { scenario, problems, sources, original, draft } = await loadFile(path, { variant })
   if (scenario === null) return { result: null, downtimes: {}, problems, sources }
   const abort = (): void => {
     stop.requested = true

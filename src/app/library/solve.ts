@@ -1,5 +1,5 @@
 import { operand, plain, shellCommand } from '../../base/diagnostics/index.js'
-import type { SolveResult } from '../../results/index.js'
+import { type SolveResult, variantOption } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
 import { solveScenario } from '../../solve/result/index.js'
 import { checkOptions, type OptionRule, wholeFrom } from './check-options.js'
@@ -41,6 +41,6 @@ export function solve(loaded: Solvable, options: SolveOptions = {}): SolveResult
     file,
     draft,
     cutSets: cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null },
-    reproduce: shellCommand(['nines', 'solve', operand(file), ...flags]),
+    reproduce: shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario), ...flags]),
   })
 }

@@ -1,5 +1,5 @@
 import { operand, shellCommand } from '../../base/diagnostics/index.js'
-import type { CheckResult } from '../../results/index.js'
+import { type CheckResult, variantOption } from '../../results/index.js'
 import type { CheckOptions } from './check.js'
 import type { Target } from './prepare.js'
 
@@ -18,9 +18,10 @@ export function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, 
 }
 
 /** The command that searches for a counterexample to one property. */
-export function propertyCommand(file: string, { scenario: { services }, service }: Target, property: string): string {
+export function propertyCommand(file: string, { scenario, service }: Target, property: string): string {
+  const { services } = scenario
   const which = option('service', services.length > 1 ? services[service].id : undefined)
-  return `${replayCommand(file, {}, [])} ${shellCommand([...which, '--properties', property])}`
+  return `${replayCommand(file, {}, [])} ${shellCommand([...variantOption(scenario), ...which, '--properties', property])}`
 }
 
 /** The command that repeats a search. It has the number of runs or states in place of a time limit. */
@@ -37,6 +38,7 @@ export function searchCommand(
     ...(endedEarly && scope && states <= scope.states && { states: Math.max(1, states - 1) }),
   })
   const words = [
+    ...variantOption(of.scenario),
     ...option('service', services.length > 1 ? services[of.service].id : undefined),
     ...option('strategy', options.strategy),
     ...option('depth', options.depth),

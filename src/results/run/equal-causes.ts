@@ -33,6 +33,18 @@ export interface CausingFault {
   readonly victims?: number | null
 }
 
+/** Equal components, or the failovers of a service. */
+export interface SolvedCause extends EqualCauses {
+  /** Readable name of the first of `ids`. */
+  readonly label: string
+  /** Share of the downtime. Components that must fail together share it equally, so the shares sum to 1. */
+  readonly share: number
+  /** Outages per year that begin with it. */
+  readonly outagesPerYear: number
+  /** Present if it is maintenance. */
+  readonly planned?: true
+}
+
 export const equalCausesSchema = z.array(
   z.strictObject({
     ids: z.array(z.string()),
@@ -49,5 +61,14 @@ export const equalCausesSchema = z.array(
         victims: z.int().positive().nullable().optional(),
       })
       .optional(),
+  }),
+)
+
+export const solvedCausesSchema = z.array(
+  equalCausesSchema.element.extend({
+    label: z.string(),
+    share: z.number().min(0).max(1),
+    outagesPerYear: z.number().nonnegative(),
+    planned: z.literal(true).optional(),
   }),
 )

@@ -13,7 +13,7 @@ export type { Estimate, QuantileTable }
 import type { AsWritten, Unit } from '../comparison.js'
 import type { TraceLine } from '../trace/trace-line.js'
 import type { HealthResult, TrafficResult } from './balancing.js'
-import type { EqualCauses } from './equal-causes.js'
+import type { EqualCauses, SolvedCause } from './equal-causes.js'
 import type { FidelityResult } from './fidelity.js'
 import type { MonthlyDowntime } from './monthly-downtime.js'
 import type { CrewResult, SparesResult } from './queues.js'
@@ -109,6 +109,12 @@ export interface ScenarioSummary {
   readonly calendar: string
   /** The `question` of the file; absent if it has none. */
   readonly question?: string
+  /** The variant that `--variant` chose, or else the one that changes nothing; absent if there is neither. */
+  readonly variant?: string
+  /** Names of the file's variants; absent if it has none, or `--variant` chose one. */
+  readonly variants?: readonly string[]
+  /** Present if the file has a protocol or `replication`, but no fault, workload or target. It is for `nines check`. */
+  readonly forCheck?: true
   /** Number of values that the file marks as placeholders with `FILL IN`; absent if there are none. */
   readonly placeholders?: number
   /** Options of the command line that change the simulation. Every command that the report suggests contains them. */
@@ -134,6 +140,8 @@ export interface ServiceResult {
   readonly forcing?: ForcingResult
   /** The exact unavailability in the long run; present if that decides a target. Reports then show it. */
   readonly formula?: number
+  /** The causes by that formula; present if the trials had too few outages to rank them. Reports then show these. */
+  readonly formulaCauses?: readonly SolvedCause[]
   /** Of a service of services: the ids of its members. */
   readonly of?: readonly string[]
   /** Ids of the services that it depends on, hard or soft; absent without any. */

@@ -6,8 +6,9 @@ import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from '../solve/advice-schema.js'
 import { version } from '../version.js'
 import { durabilitySchema } from './durability-schema.js'
-import { equalCausesSchema } from './equal-causes.js'
+import { equalCausesSchema, solvedCausesSchema } from './equal-causes.js'
 import { failoverFields } from './failover-schema.js'
+import { headingFields } from './heading-schema.js'
 import { UNPLANNED_FIELDS } from './maintenance.js'
 import { monthlyDowntimeSchema } from './monthly-downtime.js'
 import { pagingSchema } from './paging-schema.js'
@@ -30,7 +31,7 @@ export const scenarioSchema = z.strictObject({
   horizon: time,
   start: z.enum(['new', 'steady']),
   calendar: z.string(),
-  question: z.string().optional(),
+  ...headingFields,
   placeholders: count.optional(),
   options: z.array(z.string()),
 })
@@ -130,6 +131,7 @@ const wholeService = z.strictObject({
   unavailability: estimate,
   weakBound: z.literal(true).optional(),
   formula: number.optional(),
+  formulaCauses: solvedCausesSchema.optional(),
   forcing: forcing.optional(),
   of: z.array(z.string()).optional(),
   readsOf: z.string().optional(),

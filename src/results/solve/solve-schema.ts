@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { solvedDurabilitySchema } from '../run/durability-schema.js'
-import { equalCausesSchema } from '../run/equal-causes.js'
+import { solvedCausesSchema } from '../run/equal-causes.js'
+import { headingFields } from '../run/heading-schema.js'
 import { asWrittenSchema } from '../run/schema.js'
 import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from './advice-schema.js'
@@ -89,16 +90,7 @@ const wholeService = z.strictObject({
   outages: z.strictObject({ perYear: rate, meanUp: rate, meanOutage: rate }).nullable(),
   firstOutage: z.strictObject({ mean: figure, ...beside }).optional(),
   monthsBroken: figure.optional(),
-  causes: z
-    .array(
-      equalCausesSchema.element.extend({
-        label: z.string(),
-        share,
-        outagesPerYear: rate,
-        planned: z.literal(true).optional(),
-      }),
-    )
-    .optional(),
+  causes: solvedCausesSchema.optional(),
   components: z.array(component),
   families: z.array(group),
   domains: z.array(group),
@@ -137,7 +129,7 @@ const solveResult = z.strictObject({
     file: z.string(),
     digest: z.string(),
     calendar: z.string(),
-    question: z.string().optional(),
+    ...headingFields,
     placeholders: z.number().optional(),
   }),
   verdict,

@@ -1,5 +1,5 @@
 import type { SolvedDurability } from '../run/durability.js'
-import type { EqualCauses } from '../run/equal-causes.js'
+import type { SolvedCause } from '../run/equal-causes.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
 import type { Tolerance } from '../tolerance.js'
 import type { Advice, LossAdvice } from './advice.js'
@@ -17,7 +17,16 @@ export interface SolveResult {
   /** The solved scenario. */
   readonly scenario: Pick<
     ScenarioSummary,
-    'name' | 'question' | 'description' | 'file' | 'digest' | 'calendar' | 'placeholders'
+    | 'name'
+    | 'question'
+    | 'description'
+    | 'file'
+    | 'digest'
+    | 'calendar'
+    | 'placeholders'
+    | 'variant'
+    | 'variants'
+    | 'forCheck'
   >
   /**
    * The worst verdict of the targets that formulas can check; `unknown` if there are targets and none can be checked.
@@ -178,18 +187,6 @@ export type SolvedUnplanned = Pick<
   | 'changesTruncated'
   | 'advice'
 >
-
-/** Equal components, or the failovers of a service. */
-export interface SolvedCause extends EqualCauses {
-  /** Readable name of the first of `ids`. */
-  readonly label: string
-  /** Share of the downtime. Components that must fail together share it equally, so the shares sum to 1. */
-  readonly share: number
-  /** Outages per year that begin with it. */
-  readonly outagesPerYear: number
-  /** Present if it is maintenance. */
-  readonly planned?: true
-}
 
 /** Failovers: the leader or primary stops, and the service is down until the next one serves. */
 export interface SolvedFailover {

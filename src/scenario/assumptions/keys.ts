@@ -173,6 +173,8 @@ const ofScenario: Rules<keyof Scenario> = {
   trials: null,
   defaultTrials: null,
   placeholders: null,
+  variant: null,
+  variants: null,
   precision: null,
   fidelity: null,
   calendar: null,

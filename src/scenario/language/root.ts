@@ -133,7 +133,11 @@ export const fields = {
   costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', {
     misspellings: ['cost', 'prices'],
   }),
-  variants: preset(variants, {}, 'alternatives for `nines compare`; other commands use the file without them'),
+  variants: preset(
+    variants,
+    {},
+    'alternatives for `nines compare`; other commands use the file without them, or the one that `--variant` names',
+  ),
   schedule: maybe(schedule, 'the steps of one run, which `nines check` writes and plays; other commands ignore them'),
   limits: preset(limits, {}, 'limits of a run'),
 }

@@ -13,6 +13,7 @@ import { breaches } from '../../scenario/assumptions/index.js'
 import {
   type Draft,
   hasUnrepairedParts,
+  headingOf,
   kindOf,
   notesOnProviders,
   plannedCauses,
@@ -108,6 +109,7 @@ export function solveScenario(
     scenario: {
       name,
       ...(question && { question }),
+      ...headingOf(scenario),
       description,
       file,
       digest: scenarioDigest(scenario),

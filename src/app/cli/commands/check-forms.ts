@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Scope } from '../../../results/index.js'
 import type { Environment } from '../environment.js'
 import { positiveInteger, timeLimit } from '../options.js'
-import { format, output, workers } from '../study-options.js'
+import { format, output, variant, workers } from '../study-options.js'
 
 const EXAMPLES = `Examples:
   $ nines check raft-three-or-five --time 60s
@@ -46,6 +46,7 @@ export function addCheck(program: Command, environment: Environment, report: (co
       'Searches for faults and orders of messages that break a property of a protocol, and shortens the counterexample. Plays a scenario that has a schedule. Judges whether recorded histories are linearizable.',
     )
     .argument('<file...>', 'scenario files, protocol modules, or histories; - for standard input')
+    .addOption(variant())
     .option('--service <id>', 'the service to check (default: all with a protocol)')
     .addOption(
       new Option('--strategy <name>', 'how to search (default: guided)').choices([

@@ -4,6 +4,7 @@ import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 
 export interface CheckCommandOptions extends Omit<CheckOptions, 'file'> {
+  readonly variant?: string
   readonly service?: string
   /** Microseconds. */
   readonly time?: number
@@ -28,7 +29,9 @@ export interface CheckCommandOptions extends Omit<CheckOptions, 'file'> {
 const ofSearch = ['service', 'strategy', 'runs', 'seed', 'faults', 'depth', 'scope', 'story', 'mutants'] as const
 
 const unused = {
-  histories: [...ofSearch, 'properties', 'refit', 'mutant'],
+  histories: [...ofSearch, 'properties', 'refit', 'mutant', 'variant'],
+  // It would replace the user's file by the text of one variant.
+  '--refit': ['variant'],
   'a file with a schedule': ['service', 'strategy', 'depth', 'scope', 'mutants', 'initial'],
   'a schedule without `breaks`': ['runs', 'seed', 'faults', 'story'],
   'a file without a schedule': ['refit', 'initial'],

@@ -50,12 +50,13 @@ export async function checkScenarios(
     read.push(
       reportLoaded(
         environment,
-        await watched(`${input.file}: a function of the module`, () => scenarioFrom(environment, input)),
+        await watched(`${input.file}: a function of the module`, () => scenarioFrom(environment, input, given.variant)),
         color,
       ),
     )
   const files = withoutRefused(read)
   refuseUnused(environment, given, `${given.strategy ?? 'guided'} search`)
+  if (given.refit) refuseUnused(environment, given, '--refit')
   if (given.mutants) refuseUnused(environment, given, '--mutants')
   const schedules = files.scenarios.filter(({ scenario }) => scenario.schedule !== undefined).length
   if (schedules === files.scenarios.length) refuseUnused(environment, given, 'a file with a schedule')

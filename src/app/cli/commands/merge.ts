@@ -1,6 +1,6 @@
 import { escapeControls } from '../../../base/diagnostics/index.js'
 import { type Part, partOptions } from '../../../results/index.js'
-import { loadScenario, type ReadFile } from '../../../scenario/index.js'
+import { loadScenario, type ReadFile, withVariantName } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
@@ -44,7 +44,7 @@ export async function merge(
   }
   requireOneVersion(heads, environment)
   const { study, version } = requireWhole(heads, environment)
-  const scenarios = study.files.map(file => restored(file, options.color, environment))
+  const scenarios = study.files.map(file => restored(file, study.options.variant, options.color, environment))
   const understood = partOptions(study.options)
   const ignored = Object.keys(study.options).filter(name => !Object.hasOwn(understood, name))
   const tell = (line: string) => environment.stderr.write(`${escapeControls(line)}\n`)
@@ -81,6 +81,7 @@ function storeOf(known: KnownTrials, version: string, environment: Environment):
 
 function restored(
   { file, text, tables }: Part['study']['files'][number],
+  variant: string | undefined,
   color: ColorChoice,
   environment: Environment,
 ): RunnableFile {
@@ -88,7 +89,8 @@ function restored(
     const found = tables.find(([name]) => name === path)
     return found === undefined ? { reason: 'the part does not contain it' } : { file: path, text: found[1] }
   }
-  const loaded = reportLoaded(environment, { file, ...loadScenario(text, file, { readFile }) }, color)
+  const read = withVariantName(loadScenario(text, file, { readFile }), variant)
+  const loaded = reportLoaded(environment, { file, ...read }, color)
   if ('why' in loaded) throw new CliExit(EXIT.usage)
   return loaded
 }

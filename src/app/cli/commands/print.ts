@@ -8,13 +8,14 @@ import { emit } from '../output.js'
 
 export interface PrintOptions {
   readonly color: ColorChoice
+  readonly variant?: string
   readonly format: 'yaml' | 'svg' | 'mermaid'
   readonly output?: string
 }
 
 /** Prints a scenario with every default filled in, and the origin of each value; or its picture. */
 export async function print(file: string, options: PrintOptions, environment: Environment): Promise<number> {
-  const read = await readScenario(environment, file)
+  const read = await readScenario(environment, file, options.variant)
   showProblems(environment, read, options.color)
   if (read.scenario === null) throw new CliExit(EXIT.usage)
   const { format, output = null } = options

@@ -1,8 +1,8 @@
 import { decodeText, escapeControls, messageOf } from '../../../base/diagnostics/index.js'
-import type { RunResult, SystemView } from '../../../results/index.js'
+import { chosenVariant, type RunResult, type SystemView } from '../../../results/index.js'
 import { articleOf, type PageResult } from '../../../results/report/html/index.js'
 import { featuredVariant } from '../../../results/report/index.js'
-import { loadScenario, scenarioDigest } from '../../../scenario/index.js'
+import { loadScenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
 import { systemOf } from '../../library/system/index.js'
@@ -102,12 +102,14 @@ function placeOf(error: unknown, text: string): string {
 
 /** The scenario in a result, or why it cannot be had. */
 async function scenarioOf(
-  { text, scenario: { file, digest, options }, services }: RunResult,
+  { text, scenario: summary, services }: RunResult,
   environment: Environment,
 ): Promise<ComparedFile | string> {
   if (text === undefined) return 'the result does not contain its scenario'
+  const { file, digest, options } = summary
   const at = shippedNamed(await shippedScenarios(environment), file)?.path ?? file
-  const read = scenarioFrom(environment, { file, at, bytes: new TextEncoder().encode(text) })
+  const bytes = new TextEncoder().encode(text)
+  const read = withVariantName(scenarioFrom(environment, { file, at, bytes }), chosenVariant(summary))
   const { scenario, original } = read
   if (scenario === null || original === undefined)
     return `in its scenario, ${messageOf(read.problems.find(({ severity }) => severity === 'error')!)}`

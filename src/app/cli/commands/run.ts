@@ -1,7 +1,7 @@
-import { escapeControls, operand, shellCommand, suggest } from '../../../base/diagnostics/index.js'
+import { suggest } from '../../../base/diagnostics/index.js'
 import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../../results/index.js'
-import { limitedTo, renderForecast, renderStudies } from '../../../results/report/index.js'
-import { type Scenario, variantNamesOf } from '../../../scenario/index.js'
+import { designName, limitedTo, renderForecast, renderStudies } from '../../../results/report/index.js'
+import type { Scenario } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import { withAdvice } from '../../library/advice/index.js'
 import type { ColorChoice } from '../appearance.js'
@@ -14,7 +14,7 @@ import { listenForInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
 import { type LoadedFiles, loadAll, type RunnableFile, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
-import { announce, checkOutput, emit, lookFor, toFile } from '../output.js'
+import { announce, checkOutput, emit, lookFor } from '../output.js'
 import { secondsFor } from '../probe.js'
 import { type ProgressLine, progressOn } from '../progress.js'
 import { renderResults } from '../run-output.js'
@@ -23,6 +23,7 @@ import { TrialTable } from '../trial-table.js'
 
 export interface RunOptions {
   readonly color: ColorChoice
+  readonly variant?: string
   readonly seed?: string
   readonly trials?: number
   readonly precision?: number
@@ -61,7 +62,7 @@ export async function run(files: readonly string[], options: RunOptions, environ
   if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
     throw usageError(environment, '--shard takes a single scenario, without --dry-run and --trace')
   }
-  return runLoaded(await loadAll(environment, files, options.color), options, environment)
+  return runLoaded(await loadAll(environment, files, options.color, options.variant), options, environment)
 }
 
 /** @param parts the trials of all shards */
@@ -103,8 +104,6 @@ export async function runLoaded(
   )
   await emit(environment, text, options.output ?? null)
   announce(environment, options, look => renderStudies(results, 'text', { ...look, quiet: true }))
-  if (options.format === 'text' && !options.quiet && !toFile(options.output ?? null))
-    for (const loaded of scenarios) environment.stdout.write(comparisonHint(loaded))
   if (full) {
     const done = results.reduce((sum, result) => sum + result.trials.done, 0)
     throw limitReached(environment, {
@@ -114,14 +113,6 @@ export async function runLoaded(
   }
   if (interrupted) return EXIT.interrupted
   return refused.length > 0 ? EXIT.usage : exitCode(worst(results.map(result => result.verdict)))
-}
-
-/** A run leaves out the variants of a file, and often they are what its question is about. */
-function comparisonHint({ file, original }: RunnableFile): string {
-  const variants = variantNamesOf(original)
-  if (variants.length === 0 || file === '-') return ''
-  const command = escapeControls(shellCommand(['nines', 'compare', operand(file)]))
-  return `\nTo compare its ${variants.length === 1 ? 'variant' : `${variants.length} variants`}: ${command}\n`
 }
 
 function requireService({ file, scenario }: RunnableFile, service: string, environment: Environment): void {
@@ -260,7 +251,11 @@ async function dryRun(
     documents.push({ format: 'nines.forecast/1', file, ...forecast, seconds })
     const precision = options.precision ?? scenario.precision
     texts.push(
-      renderForecast(forecast, { name: scenario.name, file, workers: settings.workers, precision, seconds }, look),
+      renderForecast(
+        forecast,
+        { name: designName(scenario), file, workers: settings.workers, precision, seconds },
+        look,
+      ),
     )
   }
   const json = JSON.stringify(documents.length === 1 ? documents[0] : documents, null, 2) + '\n'

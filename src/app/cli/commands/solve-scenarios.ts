@@ -19,7 +19,9 @@ export async function solveScenarios(
     const flag = name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
     throw usageError(environment, `--${flag} applies only to fault trees, and this is a scenario`, 'leave it out')
   }
-  const loaded = inputs.map(input => reportLoaded(environment, scenarioFrom(environment, input), options.color))
+  const loaded = inputs.map(input =>
+    reportLoaded(environment, scenarioFrom(environment, input, options.variant), options.color),
+  )
   const cutSets = cutSetsAsked(options)
   const { scenarios, refused } = withoutRefused(loaded)
   const searches = !(options.quiet && options.format === 'text')

@@ -1,5 +1,6 @@
 import { printDuration } from '../../../base/units/index.js'
 import { dataBlock, html, pageOf, section, timelineFigure, timelineTitle } from '../../../results/report/html/index.js'
+import { designName } from '../../../results/report/index.js'
 import { systemFigure, systemTemplates } from '../../../results/report/system/index.js'
 import { renderPerfetto, renderTimelineSvg, titleOf } from '../../../results/report/timeline/index.js'
 import { recordTimeline, type TimelineOptions, vary } from '../../../simulate/study/index.js'
@@ -28,7 +29,7 @@ export async function tracePicture(
   const carried = carriedOf(loaded, options.light, environment)
   const study = { seed, trials: options.trials ?? scenario.trials, options: vary(scenario, options).options }
   const system = systemOf(scenario)
-  const body = html`<main><article><header><h1>${timelineTitle(timeline)}</h1><p class="aside">${scenario.name}</p></header>
+  const body = html`<main><article><header><h1>${timelineTitle(timeline)}</h1><p class="aside">${designName(scenario)}</p></header>
     ${timelineFigure(timeline, 'timeline')}${systemTemplates(system, [timeline])}${section('The system', systemFigure(system))}
     ${carried !== undefined && dataBlock('scenario', { ...carried, study })}</article></main>`
   await emit(environment, pageOf(titleOf(timeline), body, await assetsOf(carried !== undefined)), output)

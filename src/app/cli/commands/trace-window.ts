@@ -10,6 +10,7 @@ import { emit } from '../output.js'
 /** The options of `nines trace` as written on the command line. */
 export interface TraceCommandOptions {
   readonly color: ColorChoice
+  readonly variant?: string
   readonly trial?: number
   /** Of the run in which the worst outage is looked for. */
   readonly trials?: number

@@ -1,6 +1,6 @@
-import { operand, suggest } from '../../../base/diagnostics/index.js'
+import { operand, shellCommand, suggest } from '../../../base/diagnostics/index.js'
 import { printDuration, SECOND } from '../../../base/units/index.js'
-import { tracedService } from '../../../results/index.js'
+import { tracedService, variantOption } from '../../../results/index.js'
 import { counted, renderStory } from '../../../results/report/index.js'
 import type { Environment } from '../environment.js'
 import { execute } from '../executing.js'
@@ -15,7 +15,7 @@ import { stretchOf, type TraceCommandOptions, traceStretch } from './trace-windo
 export async function trace(file: string, options: TraceCommandOptions, environment: Environment): Promise<number> {
   const {
     scenarios: [loaded],
-  } = await loadAll(environment, [file], options.color)
+  } = await loadAll(environment, [file], options.color, options.variant)
   const { scenario } = loaded
   const { service, traffic, timeOnly } = options
   if (timeOnly) refuseRequests(loaded, environment)
@@ -85,7 +85,8 @@ async function traceWorst(
   const longest = result.services.find(({ id }) => id === service)?.outages.longest
   if (service === null || !longest) {
     const none = service === null ? 'no service has an outage' : `\`${service}\` has no outage`
-    const help = `any stretch of a trial can be shown: nines trace ${operand(file)} --from 0s --to ${printDuration(Math.min(scenario.horizon, 10 * SECOND))}`
+    const command = shellCommand(['nines', 'trace', operand(file), ...variantOption(scenario)])
+    const help = `any stretch of a trial can be shown: ${command} --from 0s --to ${printDuration(Math.min(scenario.horizon, 10 * SECOND))}`
     throw usageError(environment, `${none} in ${counted(result.trials.done, 'trial')}`, help)
   }
   const { trial, start: from, length } = longest

@@ -9,11 +9,11 @@ const MOST_BESIDE = 64 * 1024 * 1024
 type ReadBytes = (path: string, limit: number) => Uint8Array
 
 /** Parses the scenario in the bytes of a file, with the files that it refers to. Their paths are relative to `from`. */
-export function scenarioIn(bytes: Uint8Array, from: string, read: ReadBytes): LoadedScenario {
+export function scenarioIn(bytes: Uint8Array, from: string, read: ReadBytes, variant?: string): LoadedScenario {
   const decoded = decodeScenario(bytes, from)
   if (!decoded.ok)
     return { scenario: null, problems: [decoded.problem], sources: () => undefined, tree: null, draft: null }
-  return loadScenario(decoded.text, from, { readFile: (path, file) => readBeside(path, file, read) })
+  return loadScenario(decoded.text, from, { variant, readFile: (path, file) => readBeside(path, file, read) })
 }
 
 /** A file that a scenario names, relative to the file that names it. */

@@ -1,5 +1,11 @@
 import { hasErrors, operand, renderText, shellCommand } from '../../../base/diagnostics/index.js'
-import { type RunResult, runResultSchema, type ScenarioEdit, solveResultSchema } from '../../../results/index.js'
+import {
+  type RunResult,
+  runResultSchema,
+  type ScenarioEdit,
+  solveResultSchema,
+  variantOption,
+} from '../../../results/index.js'
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted, featuredVariant } from '../../../results/report/index.js'
 import { systemThumbnail } from '../../../results/report/system/index.js'
@@ -95,7 +101,7 @@ export const jobs = {
   },
   solve(carried: EmbeddedScenario): Outcome {
     const { scenario, draft, file, original } = read(carried)
-    const reproduce = shellCommand(['nines', 'solve', operand(file)])
+    const reproduce = shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario)])
     const result = solveResultSchema.parse({
       ...solveScenario(scenario, { file, draft, cutSets: null, reproduce }),
       text: original.text,

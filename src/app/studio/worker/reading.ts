@@ -1,14 +1,14 @@
 import { helpOf, messageOf, plain, renderText } from '../../../base/diagnostics/index.js'
 import type { EmbeddedScenario } from '../../../results/report/html/index.js'
-import { type LoadedScenario, loadScenario, type ReadFile } from '../../../scenario/index.js'
+import { type LoadedScenario, loadScenario, type ReadFile, withVariantName } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 
-function load({ text, file, files }: EmbeddedScenario): LoadedScenario {
+function load({ text, file, files, variant }: EmbeddedScenario): LoadedScenario {
   const readFile: ReadFile = (path, from) =>
     files.find(one => one.path === path && (one.from ?? from) === from) ?? {
       reason: 'the page has only the files that the scenario named on disk',
     }
-  return loadScenario(text, file, { readFile })
+  return withVariantName(loadScenario(text, file, { readFile }), variant)
 }
 
 /** @throws Error with the diagnostics of the command line */

@@ -1,4 +1,5 @@
 import type { Note, Verdict } from '../../index.js'
+import type { Referral } from '../format/heading.js'
 import type { Page } from './page.js'
 
 /** The content of a report as plain text. `toText`, `toMarkdown` and `toHtml` lay it out, and escape every string. */
@@ -39,6 +40,8 @@ export interface Headline {
   readonly name: string
   /** The `question` of the scenario. It stands under the name. */
   readonly question?: string
+  /** Another command that may answer the question. It stands under it. */
+  readonly referral?: Referral
   /** The sentence that a reader came for. */
   readonly answer?: string
   /** The method in a few words. */

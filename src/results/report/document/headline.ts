@@ -1,4 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
+import type { Referral } from '../format/heading.js'
 import { padStart, wrap } from '../format/width.js'
 import type { Headline } from './blocks.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
@@ -23,11 +24,19 @@ export function addHeadline(page: Page, headline: Headline, withDetails = true):
   else page.addTitle(`${figure}  ${name}`, how)
   if (answer !== undefined) page.addText(name, wordOf(headline).length + 2, page.paint.faint)
   if (headline.question) page.addText(headline.question, wordOf(headline).length + 2, page.paint.faint)
+  if (headline.referral) addReferral(page, headline.referral, wordOf(headline).length + 2)
   if (headline.placeholders) page.addText(placeholderText(headline), 6, page.paint.warn)
   for (const { text, strong, warning, detail } of lines) {
     if (text === '' || (detail && !withDetails)) continue
     page.addText(text, 6, warning ? page.paint.warn : strong ? page.paint.strong : page.paint.faint)
   }
+}
+
+function addReferral(page: Page, { text, command }: Referral, indent: number): void {
+  const line = `${text} ${command}`
+  const fits = displayWidth(page.safe(line)) <= COLUMNS - indent
+  page.addText(fits ? line : text, indent)
+  if (!fits) page.addCommand('', command)
 }
 
 export function addVerdict(page: Page, headline: Verdict, title: string, aside = ''): void {

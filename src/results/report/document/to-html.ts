@@ -17,6 +17,7 @@ import { placeholderText } from './headline.js'
 import {
   aside,
   badge,
+  code,
   facts,
   figure,
   folded,
@@ -82,6 +83,7 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
       isFolded ? [] : asides,
       headline.question,
     ),
+    headline.referral !== undefined && [aside(headline.referral.text), code(headline.referral.command)],
     isFolded && report.brief ? summary.map(briefContent) : contentOf(summary),
     notes(headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : []),
     extras.figures ?? null,

@@ -27,10 +27,11 @@ export const SIGN: Readonly<Record<ExpectationRow['verdict'], string>> = {
 
 /** A report as GitHub-flavoured Markdown, for a pull request, a job summary or a committed report. */
 export function toMarkdown({ headline, summary, details = [], notes = [], method = [], reproduce }: Report): string {
-  const { answer, how, lines = [] } = headline
+  const { answer, referral, how, lines = [] } = headline
   const paragraphs = [
     `# ${forMarkdown(titleOf(headline))}`,
     headline.question && forMarkdown(headline.question),
+    referral && `${forMarkdown(referral.text)}\n\n${fenced([referral.command], 'sh')}`,
     answer && `**${forMarkdown(answer)}**`,
     headline.placeholders && `**${placeholderText(headline)}.**`,
     how && forMarkdown(`${capitalized(how)}.`),

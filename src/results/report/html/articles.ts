@@ -9,6 +9,7 @@ import type {
 } from '../../index.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, dataBlock, html, type Markup } from '../drawing/markup.js'
+import { designName } from '../format/heading.js'
 import type { HistoryOutcome } from '../histories/facts.js'
 import { historyReport } from '../histories/report.js'
 import { withExactFigures } from '../run/exact-figures.js'
@@ -36,7 +37,7 @@ export interface PageEntry extends PageExtras {
 }
 
 export function nameOf(result: PageResult): string {
-  if ('scenario' in result) return result.scenario.name
+  if ('scenario' in result) return designName(result.scenario)
   if ('tops' in result) return result.tops.map(({ gate }) => gate).join(', ')
   return 'name' in result ? result.name : result.file
 }

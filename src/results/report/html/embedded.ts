@@ -14,6 +14,8 @@ export interface EmbeddedScenario {
   readonly file: string
   readonly text: string
   readonly files: readonly EmbeddedFile[]
+  /** The variant of the file that `text` is; absent if none was chosen. */
+  readonly variant?: string
   /** The study that the page reports. */
   readonly study?: EmbeddedStudy
 }

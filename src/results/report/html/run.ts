@@ -1,7 +1,6 @@
-import { operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { isAbout, type RunResult } from '../../index.js'
 import { factsIn, type Report } from '../document/blocks.js'
-import { aside, code, folded, named, section } from '../document/html-elements.js'
+import { code, folded, named, section } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { ASSUMED } from '../format/expectation.js'
@@ -40,12 +39,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     isAboutLoss && durability,
     isAboutRequests && section('What users get', requestOverview(subjects.workloads)),
     !isAboutLoss && !isAboutRequests && section('What takes it down', causeTable(subjects, listed)),
-    section(
-      'What to change',
-      adviceFigures(subjects, MOST_ROWS),
-      !isAboutLoss && remedies(report),
-      variantsHint(result),
-    ),
+    section('What to change', adviceFigures(subjects, MOST_ROWS), !isAboutLoss && remedies(report)),
   ]
   const charts = [
     section('Traffic', requestFigures(result, traffic)),
@@ -111,15 +105,4 @@ function remedies({ summary }: Report): Content {
   const all = rows.flatMap(({ blocks = [] }) => factsIn(blocks))
   const found = all.find(({ label, value }) => label === 'would help' && !value.startsWith('no advice'))
   return found !== undefined && [html`<p>${found.value}</p>`, code(found.command)]
-}
-
-/** A run simulates the file without its variants. */
-function variantsHint({ text = '', scenario }: RunResult): Content {
-  const command = shellCommand(['nines', 'compare', operand(scenario.file), '-o', 'variants.html'])
-  return (
-    /^variants:/m.test(text) && [
-      aside('The scenario has variants. This command compares them in charts:'),
-      code(command),
-    ]
-  )
 }

@@ -21,7 +21,16 @@ import {
 import { formulaLines, observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
-import { byUrgency, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsText, withFewPasses } from './brief.js'
+import {
+  byUrgency,
+  FOR_CHECK,
+  firstOf,
+  LIST_COLUMNS,
+  MOST_UNTARGETED,
+  QUALIFYING,
+  targetsText,
+  withFewPasses,
+} from './brief.js'
 import { explainData, holderOf, isReplicated, losesWrites } from './data-facts.js'
 import { explainDurability, lossRisks } from './durability-facts.js'
 import { type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
@@ -45,6 +54,8 @@ const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' i
 
 /** The first screen of a run: each target, the causes of those that are missed, and what would help. */
 export function answerOf(result: RunResult, format: ReportFormat, details: boolean): { blocks: Blocks; brief: Brief } {
+  const isIdle = result.services.every(({ downtime }) => downtime === 0)
+  if (result.scenario.forCheck && isIdle) return { blocks: [], brief: FOR_CHECK }
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
   const rows = explained(entries, { result, format, details }).map((row, i) => {
     const { target } = entries[i]

@@ -1,5 +1,5 @@
 import { type Verdict, worst } from '../../index.js'
-import type { ExpectationRow } from '../document/blocks.js'
+import type { Brief, ExpectationRow } from '../document/blocks.js'
 import { verdictLine } from '../document/headline.js'
 import type { TextOptions } from '../document/page.js'
 import { grouped } from '../format/numbers.js'
@@ -32,6 +32,9 @@ export const QUALIFYING = [
   'R503',
   'R504',
 ]
+
+/** The end of a report on a file in which nothing fails. An availability of 100% would be no finding. */
+export const FOR_CHECK: Brief = { notes: [], closing: 'Nothing to measure; `nines check` answers this' }
 
 const ORDER: readonly ExpectationRow['verdict'][] = ['fail', 'unknown', 'not-solved', 'pass', 'none']
 

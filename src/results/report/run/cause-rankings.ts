@@ -5,13 +5,13 @@ import { causeGroups, requestCauseGroups } from './causes.js'
 
 /** The causes of a service's downtime, in at most `most` rows. */
 export function causeRanking(
-  service: Pick<ServiceResult, 'causes' | 'equalCauses' | 'forcing'>,
+  service: Pick<ServiceResult, 'causes' | 'equalCauses' | 'forcing' | 'formulaCauses'>,
   most: number,
 ): Ranking {
   const all = causeGroups(service).map(group => ({ ...group, amount: group.downtime, count: group.outages }))
   const ranking = rankingOf(all, most, 'outages')
-  // Side runs have no outages to count.
-  return service.forcing === undefined
+  // Side runs and formulas have no outages to count.
+  return service.forcing === undefined && service.formulaCauses === undefined
     ? ranking
     : { ...ranking, titles: ranking.titles.slice(0, 2), rows: ranking.rows.map(row => row.slice(0, 2)) }
 }

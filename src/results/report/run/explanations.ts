@@ -1,4 +1,3 @@
-import { operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
 import {
   type Advice,
@@ -14,6 +13,7 @@ import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '
 import { COLUMNS } from '../document/page.js'
 import { phasesText } from '../format/durations.js'
 import { factor } from '../format/expectation.js'
+import { compareCommand } from '../format/heading.js'
 import { counted, duration, durationValue, grouped, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, adviceRows, inMetricOf, MOST_ROWS, shortensWaits } from './advice.js'
@@ -68,6 +68,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     ...slaLines(service, target, result),
     ...(isRepeated ? [] : [downtimeLine(service, result)]),
     outagesLine(service, result),
+    ...(service.formulaCauses === undefined ? [] : ['the causes come from the formula']),
   ]
   const isBrief = format === 'text' && !details
   const risks = isBrief ? null : riskTableOf(service.id, service, service.unavailability.value, result)
@@ -114,7 +115,7 @@ function outagesLine({ outages, measured, months, forcing }: ServiceResult, resu
   // The causes and lengths of so few outages may be chance, so the reader needs their number.
   const often =
     forcing === undefined && count < FEW_OUTAGES && count < measured / year && !isTrial
-      ? `only ${counted(count, 'outage')} in ${counted(Math.round(measured / year), 'simulated year')}`
+      ? `${count === 0 ? 'no outage' : `only ${counted(count, 'outage')}`} in ${counted(Math.round(measured / year), 'simulated year')}`
       : rate < 0.95
         ? `an outage in ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
         : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`
@@ -158,6 +159,8 @@ function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Bl
   if (isAbout(metric, 'first-outage')) return false
   // A target may also demand that a design is bad, and no remedy helps with that.
   if (!demandsGood({ metric, op })) return false
+  // Formulas give causes, but no phases.
+  if (service.formulaCauses !== undefined && service.outages.count === 0) return false
   // These count outages, so their lengths do not matter.
   if (['outages', 'mean-up', 'degraded', 'imbalance', 'time-to-decide'].includes(metric)) return false
   const phases = CHARGE_PHASES.filter(phase => metric !== 'failover' || (phase !== 'repair' && phase !== 'spare'))
@@ -190,7 +193,7 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
   const isUneven = (imbalanceOf(service) ?? 1) >= UNEVEN
   const balancers = ['--balancers', 'round-robin,least-connections,power-of-two']
   const only = result.services.length > 1 ? ['--service', workload.service] : []
-  const command = shellCommand(['nines', 'compare', operand(result.scenario.file), ...balancers, ...only])
+  const command = compareCommand(result.scenario, [...balancers, ...only])
   return {
     lines: [
       ...ofSla,

@@ -1,27 +1,27 @@
-import type { RunResult } from '../../index.js'
+import { chosenVariant, type RunResult } from '../../index.js'
 import { withPlaceholders } from '../document/headline.js'
 import { OUTCOMES, type RefusedFile, type TestCase, toJunit } from '../document/junit.js'
 import { observed, shortfall } from '../format/expectation.js'
+import { designName } from '../format/heading.js'
 import { withExactFigures } from './exact-figures.js'
 
 /** A suite for each study, and a test case for each expectation. */
 export function renderJunit(results: readonly RunResult[], refused: readonly RefusedFile[] = []): string {
   const seen = new Set<string>()
-  const suites = results
-    .map(withExactFigures)
-    .map(({ scenario: { name, file, seed, placeholders }, expectations, fingerprint, reproduce }) => ({
-      name: withPlaceholders(name, { placeholders }),
-      cases: expectations.map(
-        (e): TestCase => ({
-          file,
-          name: claimName(seen, file, e.name === '' ? e.text : e.name),
-          outcome: OUTCOMES[e.verdict],
-          type: e.verdict === 'fail' ? 'expectation' : 'inconclusive',
-          message: `${e.text}: observed ${observed(e)}; ${shortfall(e)}`,
-        }),
-      ),
-      output: `seed: ${seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
-    }))
+  const suites = results.map(withExactFigures).map(({ scenario, expectations, fingerprint, reproduce }) => ({
+    // CI tracks a suite by its name, so that stays when a file gets variants.
+    name: withPlaceholders(designName({ name: scenario.name, variant: chosenVariant(scenario) }), scenario),
+    cases: expectations.map(
+      (e): TestCase => ({
+        file: scenario.file,
+        name: claimName(seen, scenario.file, e.name === '' ? e.text : e.name),
+        outcome: OUTCOMES[e.verdict],
+        type: e.verdict === 'fail' ? 'expectation' : 'inconclusive',
+        message: `${e.text}: observed ${observed(e)}; ${shortfall(e)}`,
+      }),
+    ),
+    output: `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
+  }))
   return toJunit(suites, refused)
 }
 

@@ -3,6 +3,7 @@ import type { ComponentResult, RunResult, ServiceResult, WorkloadResult } from '
 import { type Block, type Fact, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
 import { phasesText } from '../format/durations.js'
 import { ASSUMED, verdictOf } from '../format/expectation.js'
+import { designName, referralOf } from '../format/heading.js'
 import { availabilityInterval, counted, duration, grouped, percent } from '../format/numbers.js'
 import { kindText } from '../format/service-kind.js'
 import { answerOf, riskLines } from './answer.js'
@@ -45,8 +46,9 @@ export function runReport(stored: RunResult, format: ReportFormat, details = for
   return {
     headline: {
       verdict: verdictOf(result),
-      name: scenario.name,
+      name: designName(scenario),
       question: scenario.question,
+      referral: referralOf(scenario),
       placeholders: scenario.placeholders,
       how: `seed ${scenario.seed} · ${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}`,
       lines: [

@@ -13,6 +13,7 @@ import type { TextOptions } from '../document/page.js'
 import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
 import { decisive, observed, verdictOf } from '../format/expectation.js'
+import { designName } from '../format/heading.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
 import { figureOf, mainSubjects, riskLines, risksText, subjectOf } from './answer.js'
 import { totalLine } from './brief.js'
@@ -78,7 +79,7 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     risks && `with ${risks}`,
     placeholderText(result.scenario),
   ]
-  return verdictLine(verdictOf(result), `${result.scenario.name}  ${parts.filter(Boolean).join('; ')}`, options)
+  return verdictLine(verdictOf(result), `${designName(result.scenario)}  ${parts.filter(Boolean).join('; ')}`, options)
 }
 
 function mainCause(subject: ServiceResult | WorkloadResult, target: ExpectationResult): string {
@@ -110,7 +111,7 @@ function renderSummary(result: RunResult): string {
           rows: decisive(expectations).map(e => [e.verdict, e.text, observed(e)]),
         }
   return toShortMarkdown(
-    { verdict: verdictOf(result), name: scenario.name, placeholders: scenario.placeholders },
+    { verdict: verdictOf(result), name: designName(scenario), placeholders: scenario.placeholders },
     table,
     remark,
   )

@@ -17,6 +17,7 @@ import { shardsText } from '../format/shards.js'
 import { adviceBlock, inMetricOf } from '../run/advice.js'
 import {
   byUrgency,
+  FOR_CHECK,
   firstOf,
   LIST_COLUMNS,
   MOST_UNTARGETED,
@@ -92,6 +93,7 @@ export function answerOf(
   format: ReportFormat,
   details: boolean,
 ): { blocks: Blocks; brief: Brief } {
+  if (result.scenario.forCheck) return { blocks: [], brief: FOR_CHECK }
   const main = mainServices(result)
   const targets = targetsOf(result)
   const isJudged = (id: string): boolean =>

@@ -7,6 +7,7 @@ import { toMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
 import { availabilityAfter } from '../format/exact.js'
 import { ASSUMED, verdictOf } from '../format/expectation.js'
+import { designName, referralOf } from '../format/heading.js'
 import { priceOfChange } from '../format/money.js'
 import { duration, percent } from '../format/numbers.js'
 import { kindText } from '../format/service-kind.js'
@@ -82,7 +83,7 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   ]
   return verdictLine(
     verdictOf(result),
-    `${result.scenario.name}  ${parts.filter(Boolean).join('; ')}`,
+    `${designName(result.scenario)}  ${parts.filter(Boolean).join('; ')}`,
     options,
     isPartial(result),
   )
@@ -103,8 +104,9 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
   return {
     headline: {
       verdict: verdictOf(result),
-      name: scenario.name,
+      name: designName(scenario),
       question: scenario.question,
+      referral: referralOf(scenario),
       placeholders: scenario.placeholders,
       how: services[0]?.withoutRepair ? 'by formulas' : 'by formulas, for the long run',
       ...(unchecked !== '' && { isPartial: true }),

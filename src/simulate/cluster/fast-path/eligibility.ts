@@ -20,7 +20,7 @@ type Keys<T> = readonly (keyof T)[]
 // biome-ignore format: a key on each line would fill pages
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
-  'defaultTrials', 'placeholders', 'question',
+  'defaultTrials', 'placeholders', 'question', 'variant', 'variants',
   'start', 'calendar', 'startDate', 'domains', 'nodes', 'network', 'services', 'faults', 'expectations', 'compared',
   'differences', 'costs', 'uncertain', 'limits', 'warmupWithoutLockDelay',
 ]

@@ -31,6 +31,7 @@ import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
 import { verdictOn } from '../verdicts/verdicts.js'
+import { formulaCausesOf } from './formula-causes.js'
 import { withBatchesNamed, withLooksNamed } from './interval-names.js'
 import { notesOf } from './notes.js'
 import { pagingResult } from './paging-result.js'
@@ -96,7 +97,8 @@ export function collect(
         isDecidedByFormula(expectations[i]),
     )
     const formula = target && formulaOn(study, { ...target, metric: 'availability' }).formula
-    return formula === undefined ? service : { ...service, formula: formula.value }
+    if (formula === undefined) return service
+    return { ...service, formula: formula.value, ...formulaCausesOf(scenario, service) }
   }
   const result: RunResult = {
     format: 'nines.run/1',

@@ -1,5 +1,5 @@
 import type { ScenarioSummary } from '../../../results/index.js'
-import { type Scenario, scenarioDigest } from '../../../scenario/index.js'
+import { headingOf, type Scenario, scenarioDigest } from '../../../scenario/index.js'
 
 /** The scenario's part of a result. The digest changes with anything that can change the result. */
 export function summaryOf(
@@ -10,6 +10,7 @@ export function summaryOf(
   return {
     name,
     ...(question && { question }),
+    ...headingOf(scenario),
     description,
     file,
     digest: scenarioDigest(scenario),

@@ -1,5 +1,5 @@
 import { ownProtocol } from '../../../algorithms/protocols/index.js'
-import { operand } from '../../../results/index.js'
+import { operand, variantOption } from '../../../results/index.js'
 import { hasTooManyRequests, type Scenario, sampledTraffic, timeOnly, unsampled } from '../../../scenario/index.js'
 
 /** Options that are not in the scenario and change the simulation. */
@@ -56,6 +56,7 @@ export function vary(scenario: Scenario, asked: Variation): VariedScenario {
   return {
     scenario: quiet ? timeOnly(varied) : varied,
     options: [
+      ...variantOption(scenario),
       ...modulesOf(scenario),
       ...(other ? ['--fidelity', fidelity] : []),
       ...(traffic !== mode || (isTooLong && !quiet) ? ['--traffic', traffic] : []),
