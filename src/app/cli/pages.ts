@@ -53,6 +53,7 @@ interface PageOptions {
   readonly traffic?: PageEntry['traffic']
   /** For results whose scenario is known, but cannot run again. */
   readonly systems?: readonly PageEntry['system'][]
+  readonly variantSystems?: readonly PageEntry['variantSystems'][]
   readonly light?: boolean
   readonly refused?: readonly UnusableFile[]
 }
@@ -61,7 +62,7 @@ interface PageOptions {
 export async function renderPage(
   environment: Environment,
   results: readonly PageResult[],
-  { files = [], systems = [], traffic, light, refused }: PageOptions = {},
+  { files = [], systems = [], variantSystems = [], traffic, light, refused }: PageOptions = {},
 ): Promise<string> {
   const all: PageEntry[] = []
   for (const [i, given] of results.entries()) {
@@ -70,7 +71,7 @@ export async function renderPage(
     const system = systems[i] ?? (file && systemOf(file.scenario))
     // After Ctrl-C no trial runs again. Trials of another version might run to other events.
     if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy)
-      all.push({ result, system, traffic, carried })
+      all.push({ result, system, variantSystems: variantSystems[i], traffic, carried })
     else {
       const { trafficOfRun, worstTimelines } = await import('../../simulate/study/index.js')
       all.push({

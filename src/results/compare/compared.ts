@@ -108,6 +108,8 @@ export interface ComparedVariant {
   readonly at: readonly number[]
   /** The variant as a scenario file. */
   readonly text: string
+  /** Its values of the keys in which the variants differ, as YAML by path; absent for curves and baselines. */
+  readonly settings?: Readonly<Record<string, string>>
   /** Whether the metric is known by formula. */
   readonly exact: boolean
   /** Number of its trials. */

@@ -20,7 +20,7 @@ import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
 import type { Tally } from './tally.js'
-import type { ComparedSide, VariantRun } from './variant-run.js'
+import { type ComparedSide, isMeasured, type VariantRun } from './variant-run.js'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -200,7 +200,7 @@ function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: 
   for (const measure of [...(availability === null ? [] : [availability]), ...failuresBeside(by, scenario)]) {
     const found = pairs.find(
       sides =>
-        sides.every(({ measures }) => measures.some(one => textOf(one) === textOf(measure))) &&
+        sides.every(side => isMeasured(side, measure)) &&
         pairwiseTest(sides[0].evidence(measure), sides[1].evidence(measure), pairs.length, { ...rules, sign: 1 })
           ?.finding === 'worse',
     )

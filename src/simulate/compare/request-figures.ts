@@ -4,9 +4,9 @@ import type { Measure, Scenario } from '../../scenario/index.js'
 import { BatchRunner, type StudyTrials, trialCount } from '../study/index.js'
 import { shortHorizon } from './balancer-traffic.js'
 import { balancerOf, differ, pathOf } from './changes.js'
-import { failuresOf, latencyOf, textOf } from './measures.js'
+import { failuresOf, latencyOf } from './measures.js'
 import { observerOf } from './observing.js'
-import type { VariantRun } from './variant-run.js'
+import { isMeasured, type VariantRun } from './variant-run.js'
 
 /** The columns of the table that compares balancers. */
 export type RequestMeasures = Readonly<Record<'failed' | 'p50' | 'p99' | 'imbalance', Measure>>
@@ -36,9 +36,6 @@ export function requestMeasuresOf(
     imbalance: { metric: 'imbalance', subject, quantile: 0 },
   }
 }
-
-const isMeasured = ({ measures }: VariantRun, measure: Measure): boolean =>
-  measures.some(one => textOf(one) === textOf(measure))
 
 /** The figures of each variant; empty without any. */
 export function requestFiguresOf(

@@ -10,6 +10,7 @@ import {
   worst,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
+import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
 import { costsOf } from './costs.js'
 import type { ComparisonDesign } from './design.js'
@@ -22,6 +23,7 @@ import { requestFiguresOf } from './request-figures.js'
 import { priceOf, type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
 import { figuresOf } from './variant-figures.js'
+import { isMeasured } from './variant-run.js'
 
 export interface ComparisonEnd {
   readonly stopped: CompareResult['stopped']
@@ -66,11 +68,13 @@ export function resultOf(
   const best = ranked ? selection.leader : order.find(v => selection.meets[v] === 'pass')
   const requests = requestFiguresOf(design.requests, runs, studies, of)
   const traced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
+  const settings = question === 'ranking' || question === 'target' ? differingKeys(runs.map(({ tree }) => tree)) : []
   const variants = order.map((v): ComparedVariant => {
     const [{ name, at, text, evidence }, test, tally] = [runs[v], selection.tests[v], tallies.get(v)]
     return {
       ...{ name, at, text, exact: evidence(by).exact !== null, trials: tally?.trials ?? 0 },
       ...(evidence(by).forced && { sideRuns: evidence(by).forced!.sideRuns }),
+      ...(settings[v] && { settings: settings[v] }),
       estimate: estimates[v],
       ...(failures[v] && { failed: failures[v] }),
       unavailability: unavailabilities[v] ?? null,
@@ -119,25 +123,28 @@ export function resultOf(
   }
 }
 
+/** A value may move by this share of the way to an end of its interval. */
+const MOST_MOVED = 0.8
+
 /**
  * A variant that was dropped early shares the luck of its few trials with the leader. Its value is therefore that of the
- * leader plus their difference, so that a table adds up. It stays within the interval that gave the variant its verdicts.
+ * leader plus their difference, so that a table adds up. It stays inside the interval that gave the variant its verdicts.
  */
 function estimatesOf({ runs, question }: ComparisonDesign, measure: Measure, leader: number): Estimates {
-  const all = runs.map(({ measures, evidence }) =>
-    measures.some(own => textOf(own) === textOf(measure)) ? evidence(measure) : null,
-  )
+  const all = runs.map(run => (isMeasured(run, measure) ? run.evidence(measure) : null))
   const lead = all[leader]
-  const base = question === 'ranking' && lead !== null ? boundsOf(lead, LEVEL) : null
+  const base = question === 'ranking' && lead?.needsTrials ? boundsOf(lead, LEVEL) : null
   return all.map(evidence => {
     const own = evidence && boundsOf(evidence, LEVEL)
-    if (own === null || base === null || !evidence!.needsTrials || Math.max(own.high, base.high) === INFINITE_LATENCY)
-      return own
-    const difference =
-      evidence!.trials === lead!.trials && lead!.needsTrials ? null : differenceBetween(evidence!, lead!)
-    return difference === null
-      ? own
-      : { ...own, value: Math.min(own.high, Math.max(own.low, base.value + difference.value)) }
+    if (own === null || base === null || !evidence!.needsTrials || evidence!.trials === lead!.trials) return own
+    const difference = Math.max(own.high, base.high) < INFINITE_LATENCY ? differenceBetween(evidence!, lead!) : null
+    if (difference === null) return own
+    const moved = base.value + difference.value - own.value
+    return {
+      ...own,
+      value:
+        own.value + Math.min(MOST_MOVED * (own.high - own.value), Math.max(MOST_MOVED * (own.low - own.value), moved)),
+    }
   })
 }
 

@@ -2,8 +2,8 @@ import { sum } from '../../base/numerics/index.js'
 import { type CompareResult, needsRequests, type TrafficOverTime } from '../../results/index.js'
 import { MOST_SERIES, recordTraffic } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
-import { failuresBeside, failuresOf, textOf } from './measures.js'
-import type { VariantRun } from './variant-run.js'
+import { failuresBeside, failuresOf } from './measures.js'
+import { isMeasured, type VariantRun } from './variant-run.js'
 
 /**
  * The traffic of the same trial for each variant, in the order of the result. Of many variants some are taken at equal
@@ -35,12 +35,10 @@ export function trafficOfComparison(
   )
 }
 
-function worstTrialOf(
-  { name, measures, evidence }: VariantRun,
-  workload: string,
-): { name: string; trial: number; failed: number } {
+function worstTrialOf(run: VariantRun, workload: string): { name: string; trial: number; failed: number } {
   const failures = failuresOf(workload)
-  const trials = measures.some(one => textOf(one) === textOf(failures)) ? evidence(failures).observations : []
+  const { name, evidence } = run
+  const trials = isMeasured(run, failures) ? evidence(failures).observations : []
   let worst = { name, trial: 1, failed: 0 }
   for (const [i, [failed]] of trials.entries()) if (failed > worst.failed) worst = { name, trial: i + 1, failed }
   return worst

@@ -39,6 +39,9 @@ export interface VariantTarget {
   readonly formula: ExactBounds | null
 }
 
+export const isMeasured = ({ measures }: ComparedSide, measure: Measure): boolean =>
+  measures.some(own => textOf(own) === textOf(measure))
+
 /** A latency needs the evidence of its failed requests, which therefore comes first. */
 function withFailures(wanted: readonly Measure[]): Measure[] {
   const failures = wanted.flatMap(measure => (isLatency(measure) ? [failuresOf(measure.subject)] : []))
@@ -58,9 +61,9 @@ export function variantRunOf(
 ): VariantRun {
   const needed = withFailures(wanted)
   const simulated = toSimulate(variant.scenario, needed, request)
-  const isMeasured = (measure: Measure): boolean =>
+  const isMeasurable = (measure: Measure): boolean =>
     whyUnmeasured(variant.scenario, measure) === null && (needed.some(needsRequests) || !needsRequests(measure))
-  const measures = withFailures([...needed, ...shown.filter(isMeasured)])
+  const measures = withFailures([...needed, ...shown.filter(isMeasurable)])
   const usesFormulas = !request.simulate && request.trials === undefined
   const model = new Model(variant.scenario)
   const evidence = new Map<string, Evidence>()
@@ -78,7 +81,7 @@ export function variantRunOf(
   const cost = evidence.has('cost') ? runningCost(model) : null
   const targets = variant.scenario.expectations.map(target => ({
     target,
-    isMeasured: isMeasured(target),
+    isMeasured: isMeasurable(target),
     formula: usesFormulas ? exactBoundsIn(model, target) : null,
   }))
   const exact = blamed && evidence.get(textOf(blamed))?.exact

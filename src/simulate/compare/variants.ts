@@ -1,7 +1,7 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import type { ComparedAxis } from '../../results/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
-import { type Patch, patchesOf, printTree, readVariant } from '../../scenario/variants/index.js'
+import { type MapTree, type Patch, patchesOf, printTree, readVariant } from '../../scenario/variants/index.js'
 import { axesOf } from './axes.js'
 import { CannotCompare, type ComparedFile, type ComparisonInput } from './request.js'
 
@@ -12,6 +12,7 @@ export interface Variant {
   /** Index of its value on each axis. */
   readonly at: readonly number[]
   readonly scenario: Scenario
+  readonly tree: MapTree
   readonly text: string
 }
 
@@ -47,7 +48,14 @@ export function variantsOf(input: ComparisonInput): { readonly variants: Variant
         labels.join(' '),
         labels.map((label, a) => `${axes[a].name}=${label}`).join(' '),
       ]
-      return { name, aliases, at: named ? [s, ...at] : at, scenario: read.scenario, text: printTree(read.tree) }
+      return {
+        name,
+        aliases,
+        at: named ? [s, ...at] : at,
+        scenario: read.scenario,
+        tree: read.tree,
+        text: printTree(read.tree),
+      }
     }),
   )
   const twice = variants.find(({ name }, i) => variants.findIndex(other => other.name === name) < i)

@@ -2,7 +2,6 @@ import { escapeControls } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
-  featuredVariant,
   renderCompareMarkdown,
   renderCompareText,
   renderCurveCsv,
@@ -94,9 +93,9 @@ async function openFiles(
 }
 
 /** Only a page draws the system, so other formats do not load its code. */
-async function systemOfAnswer({ runs }: ComparisonDesign, result: CompareResult): Promise<SystemView> {
-  const { systemOf } = await import('../../library/system/index.js')
-  return systemOf(runs.find(({ name }) => name === featuredVariant(result).name)!.scenario)
+async function systemsOf({ runs }: ComparisonDesign, result: CompareResult): Promise<Map<string, SystemView>> {
+  const { variantSystemsOf } = await import('../../library/system/index.js')
+  return variantSystemsOf(result, variant => runs.find(({ name }) => name === variant.name)!.scenario)
 }
 
 const asJson = (result: object): string => `${JSON.stringify(result, null, 2)}\n`
@@ -146,7 +145,7 @@ async function runComparison(
     html: async () =>
       renderPage(environment, [result], {
         files: files.length === 1 ? files : [],
-        systems: [await systemOfAnswer(design, result)],
+        variantSystems: [await systemsOf(design, result)],
         traffic: trafficOfComparison(design, result),
         light: options.light,
       }),

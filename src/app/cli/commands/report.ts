@@ -1,11 +1,10 @@
 import { decodeText, escapeControls, messageOf } from '../../../base/diagnostics/index.js'
 import { chosenVariant, type RunResult, type SystemView } from '../../../results/index.js'
 import { articleOf, type PageResult } from '../../../results/report/html/index.js'
-import { featuredVariant } from '../../../results/report/index.js'
-import { loadScenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
+import { loadScenario, type Scenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
-import { systemOf } from '../../library/system/index.js'
+import { systemOf, variantSystemsOf } from '../../library/system/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { readBytes } from '../input.js'
@@ -44,16 +43,24 @@ export async function drawStored(
     files.push(typeof why === 'string' ? undefined : file)
     systems.push(file === undefined ? storedSystem(result) : systemOf(file.scenario))
   }
-  await emit(environment, await renderPage(environment, results, { files, systems, light }), output ?? null)
+  const variantSystems = results.map(result =>
+    result.format === 'nines.compare/1' ? variantSystemsOf(result, storedScenario) : undefined,
+  )
+  await emit(
+    environment,
+    await renderPage(environment, results, { files, systems, variantSystems, light }),
+    output ?? null,
+  )
   return EXIT.ok
 }
 
-/** The system of a comparison or a solution, unless its scenario needs other files or modules. */
+/** Null if it needs other files or modules. */
+const storedScenario = ({ text }: { readonly text?: string }): Scenario | null =>
+  loadScenario(`${text}`, 'stored.yaml').scenario
+
 function storedSystem(result: PageResult): SystemView | undefined {
-  const { format } = result
-  if (format !== 'nines.compare/1' && format !== 'nines.influence/1' && format !== 'nines.solve/1') return undefined
-  const { text } = format === 'nines.compare/1' ? featuredVariant(result) : result
-  const { scenario } = loadScenario(`${text}`, 'stored.yaml')
+  const scenario =
+    result.format === 'nines.influence/1' || result.format === 'nines.solve/1' ? storedScenario(result) : null
   return scenario === null ? undefined : systemOf(scenario)
 }
 

@@ -7,7 +7,7 @@ import {
   variantOption,
 } from '../../../results/index.js'
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
-import { availabilityInterval, counted, featuredVariant } from '../../../results/report/index.js'
+import { availabilityInterval, counted } from '../../../results/report/index.js'
 import { systemThumbnail } from '../../../results/report/system/index.js'
 import { editedText, helpAt } from '../../../scenario/index.js'
 import {
@@ -21,7 +21,7 @@ import {
 import { runStudy, trafficOfRun, variationIn, worstTimelines } from '../../../simulate/study/index.js'
 import { solveScenario } from '../../../solve/result/index.js'
 import { withAdvice } from '../../library/advice/index.js'
-import { systemOf } from '../../library/system/index.js'
+import { systemOf, variantSystemsOf } from '../../library/system/index.js'
 import { calculate } from './calculation.js'
 import { type Headline, headlinesOf } from './headlines.js'
 import { namedSettingsOf } from './named-settings.js'
@@ -115,8 +115,11 @@ export const jobs = {
     runComparison(carried, request, async input => {
       const design = designOf(input)
       const result = await compare(design, { workers: 1, timelines: true, onProgress })
-      const { scenario } = design.runs.find(({ name }) => name === featuredVariant(result).name)!
-      return { result, system: systemOf(scenario), traffic: trafficOfComparison(design, result) }
+      const variantSystems = variantSystemsOf(
+        result,
+        variant => design.runs.find(({ name }) => name === variant.name)!.scenario,
+      )
+      return { result, variantSystems, traffic: trafficOfComparison(design, result) }
     }),
   matters: (carried: EmbeddedScenario, onProgress: Progress): Promise<Outcome> =>
     runComparison(carried, {}, async input => ({

@@ -23,7 +23,7 @@ import {
   shownMetric,
   withPeriod,
 } from './numbers.js'
-import { laggardsOf, rivalOf } from './pair.js'
+import { isOverpriced, laggardsOf, pairOf, rivalOf } from './pair.js'
 import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
 import { bestMissesTarget, limitOf, namesWith, standingOf, targetAnswer, targetLabel } from './targets.js'
 
@@ -120,7 +120,7 @@ function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
 }
 
 /** Where the variants that lose least data are down longer, neither is best. Null if there is no such choice. */
-function tradeOffOf(result: CompareResult): Sentence | null {
+export function tradeOffOf(result: CompareResult): Sentence | null {
   const { variants, by, best, tied, notes, question } = result
   const isChoice =
     question === 'ranking' && isAbout(by.metric, 'lost-data') && notes.some(({ code }) => code === 'R442')
@@ -167,7 +167,8 @@ function rankingOf(result: CompareResult): Answer {
   const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
   if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
     return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
-  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : 'is best'}${loses}`, figures }
+  const wins = isOverpriced(pairOf(result)!) ? 'is ahead, but does not pay for itself' : 'is best'
+  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : wins}${loses}`, figures }
 }
 
 function againstBaseline(result: CompareResult): Answer {

@@ -35,7 +35,9 @@ export function totalOf(result: CompareResult, variant: ComparedVariant): Estima
 /** A share of a sum of random outages. Its variance is about that share of the variance of the sum. */
 export function partOf(total: Estimate, share: number): Estimate {
   const value = share * total.value
-  const open = Math.sqrt(share) * uncertaintyOf(total)
+  // A sum that is mostly certain, as with a scheduled fault, says little about its random parts.
+  const least = total.low < total.high && share < 0.9 ? value / 10 : 0
+  const open = Math.max(least, Math.sqrt(share) * uncertaintyOf(total))
   return { ...total, value, low: Math.max(0, value - open), high: value + open }
 }
 

@@ -120,6 +120,6 @@ function inputText(x: number, gap: number, unit: string): string {
   return duration(Math.round(x / step) * step * SECOND)
 }
 
-/** The variant that the answer names, or else the first. A page draws its system. */
+/** The variant that the answer names, or else the first. */
 export const featuredVariant = (result: CompareResult): ComparedVariant =>
   cheapestOf(result)?.variant ?? result.variants[0]

@@ -50,3 +50,10 @@ export function pairOf(result: CompareResult): Pair | null {
   const isFound = difference?.finding === 'worse' || difference?.finding === 'better'
   return { ahead, behind, gap: turned(difference?.estimate), costGap: turned(cost?.difference), isFound }
 }
+
+/** Whether outages have a price. A variant that is never down shows none. */
+export const hasOutagePrice = ({ ahead, behind }: Pair): boolean =>
+  [ahead, behind].some(({ cost }) => cost !== null && (cost.total ?? 0) > cost.running)
+
+/** Whether the first variant is shown to cost more than the outages that it prevents. */
+export const isOverpriced = (pair: Pair): boolean => hasOutagePrice(pair) && (pair.costGap?.high ?? 0) < 0

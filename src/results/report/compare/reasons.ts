@@ -11,7 +11,7 @@ import { money } from '../format/money.js'
 import { uncertaintyOf } from '../format/numbers.js'
 import { areCausesOfMetric, causeAmount, causePeriod, causesOf, isUnplanned, partOf, totalOf } from './causes.js'
 import { amountText, isBounded, knownValue, shownMetric } from './numbers.js'
-import { type Pair, pairOf } from './pair.js'
+import { hasOutagePrice, type Pair, pairOf } from './pair.js'
 import { nameIn, type Sentence, sentence } from './sentence.js'
 
 /** Whole sentences, without their full stops. */
@@ -22,9 +22,10 @@ export function reasonsOf(result: CompareResult): Sentence[] {
 
 const about = ({ low, high }: Estimate): string => (low < high ? 'about ' : '')
 
-function priceOf(result: CompareResult, { ahead, behind, gap, costGap, isFound }: Pair): Sentence | null {
+function priceOf(result: CompareResult, pair: Pair): Sentence | null {
+  const { ahead, behind, gap, costGap, isFound } = pair
   if (ahead.cost === null || behind.cost === null || isAbout(result.by.metric, 'cost')) return null
-  const { currency, running, total } = ahead.cost
+  const { currency, running } = ahead.cost
   const more = running - behind.cost.running
   const price =
     more === 0 ? 'the same as' : `${money(Math.abs(more), currency)} a month ${more > 0 ? 'more' : 'less'} than`
@@ -34,8 +35,7 @@ function priceOf(result: CompareResult, { ahead, behind, gap, costGap, isFound }
   const time = isFound
     ? about(gap) + amountText(gap.value, by, uncertaintyOf(gap))
     : `at most ${amountText(gap.high, by)}`
-  const hasOutages = (total ?? 0) > running || (behind.cost.total ?? 0) > behind.cost.running
-  if (costGap === null || !hasOutages) return sentence`${costs}, and saves ${time}`
+  if (costGap === null || !hasOutagePrice(pair)) return sentence`${costs}, and saves ${time}`
   // The gap of the totals is what the outages save, less the further running cost.
   const saved = { ...costGap, low: costGap.low + more, value: costGap.value + more, high: costGap.high + more }
   const worth = money(isFound ? knownValue(saved) : Number(saved.high.toPrecision(2)), currency)
@@ -116,12 +116,8 @@ function sourceOf(result: CompareResult, pair: Pair): Sentence | null {
   const part =
     phase && isMost(phase) && (cause === undefined || isShared || !isMost(cause)) ? phase : isShared ? undefined : cause
   if (part === undefined || !(gainOf(part) > 0)) return null
-  const left =
-    after.high === 0
-      ? 'none'
-      : part.after.value < part.before.value / SMALL
-        ? 'hardly any'
-        : causeAmount(result, part.after)
+  const none = after.high === 0 ? 'none' : after.value === 0 ? 'none seen' : 'hardly any'
+  const left = part.after.value < part.before.value / SMALL ? none : causeAmount(result, part.after)
   const amounts = sentence`${causeAmount(result, part.before)} ${causePeriod(result)} with ${nameIn(behind.name)}, ${left} with ${nameIn(ahead.name)}`
   return sentence`${isMost(part) ? 'most' : 'the largest part'} of the difference comes from ${part.words}: ${amounts}`
 }

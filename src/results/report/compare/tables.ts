@@ -91,7 +91,7 @@ const failedColumn: Column = { title: 'failed', cell: ({ failed }) => (failed ? 
 const available: Column = { title: 'availability', cell: one => pointText(one.unavailability, AVAILABILITY) }
 
 const costColumn = ({ by, question }: CompareResult): Column => ({
-  title: 'cost',
+  title: 'cost/month',
   cell: ({ cost }) => (cost === null || isAbout(by.metric, 'cost') || question === 'curve' ? '' : money(cost.running)),
 })
 

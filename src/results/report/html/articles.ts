@@ -59,7 +59,7 @@ function sectionsOf({ result, ...beside }: PageEntry): Content {
     case 'nines.fault-tree/1':
       return faultTreeSections(result)
     case 'nines.compare/1':
-      return compareSections(result, beside.traffic, beside.system)
+      return compareSections(result, beside.traffic, beside.variantSystems)
     case 'nines.influence/1':
       return influenceSections(result, beside.system)
     case 'nines.check/1':

@@ -120,7 +120,7 @@ export function costChart(result: CompareResult): Content {
       ? sentence`${nameIn(chosen.name)} costs least${isByCost ? ' with its outages' : ''}: ${price}`
       : sentence`${nameIn(chosen.name)} meets ${targetLabel(result)} for ${price}`
   const unit = currency === '' ? '' : ` in ${currency}`
-  const key = 'A star in the table marks the variants that no other beats in both.'
+  const key = 'In the table of this chart, a star marks the variants that no other beats in both.'
   const values = [...dots.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])]
   const costs = dots.map(({ x }) => x)
   const margin = 0.05 * (Math.max(...costs) - Math.min(...costs) || Math.max(1, ...costs))

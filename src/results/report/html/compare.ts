@@ -1,8 +1,10 @@
-import type { CompareResult, SystemView, TrafficOverTime } from '../../index.js'
+import type { CompareResult, TrafficOverTime } from '../../index.js'
 import { answerOf } from '../compare/answer.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
+import { reasonsOf } from '../compare/reasons.js'
+import { recommendationOf, reviewOf } from '../compare/recommendation.js'
 import { compareReport, intervalLines, mainTable } from '../compare/report.js'
 import { boundsOf, waitTable } from '../compare/tables.js'
 import { targetLines } from '../compare/targets.js'
@@ -12,14 +14,22 @@ import { type Content, html } from '../drawing/markup.js'
 import { assumptionsTable, systemFigure } from '../system/index.js'
 import { costChart, curveChart, differenceChart, valueChart } from './compare-charts.js'
 import { dataChart } from './compare-data.js'
+import { designCards, type VariantSystems } from './compare-designs.js'
 import { sentenceContent, variantCells } from './compare-elements.js'
 import { trafficFigures } from './traffic.js'
 
 /** With more variants the table stands only behind the charts. */
 const MOST_LISTED = 12
 
-/** @param system that of `featuredVariant` */
-export function compareSections(result: CompareResult, traffic?: TrafficOverTime, system?: SystemView): Content {
+export function compareSections(
+  result: CompareResult,
+  traffic?: TrafficOverTime,
+  systems: VariantSystems = new Map(),
+): Content {
+  const review = reviewOf(result)
+  const recommendation = recommendationOf(result)
+  const featured = recommendation?.variant ?? featuredVariant(result)
+  const system = systems.get(featured.name)
   const isCurve = result.question === 'curve'
   const isListed = !isCurve && result.variants.length <= MOST_LISTED
   const curve = curveChart(result)
@@ -28,8 +38,8 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
   const hasRanking = curve === null && (cheapestOf(result)?.variant.cost ?? null) === null
   const charts = [
     curve,
-    dataChart(result),
     costChart(result),
+    dataChart(result),
     hasRanking && valueChart(result),
     hasRanking && differenceChart(result),
   ].filter(Boolean)
@@ -38,15 +48,29 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
     { ...report, headline: { ...report.headline, how: briefMethod(result) } },
     {
       answer: [sentenceContent(answerOf(result)), '.'],
-      system: system !== undefined && [
-        aside(html`The variant ${named(featuredVariant(result).name)}.`),
-        systemFigure(system),
-      ],
+      system: review === null &&
+        system !== undefined && [aside(html`The variant ${named(featured.name)}.`), systemFigure(system)],
       figures: [
+        recommendation !== null &&
+          html`<p class="recommendation">${[recommendation.text, ...reasonsOf(result)].map((text, i) =>
+            i === 0 ? html`<b>${sentenceContent(text)}.</b>` : html` ${sentenceContent(text)}.`,
+          )}</p>`,
         isListed && table(variantCells(result, mainTable(result))),
         targetLines(result).map(line => aside(sentenceContent(line))),
       ],
-      overview: section('The variants', charts.slice(0, 1)),
+      overview:
+        review === null
+          ? section('The variants', charts.slice(0, 1))
+          : [
+              section(
+                'The designs',
+                aside(
+                  html`A purple ring marks a part that differs from ${named(review.shown[0].name)}. The bars have one scale.`,
+                ),
+                designCards(result, review, systems),
+              ),
+              section(result.variants[0].cost === null ? 'All variants' : 'What it costs', charts.slice(0, 1)),
+            ],
       charts: [
         section('More charts', grid(charts.slice(1))),
         section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
@@ -55,7 +79,7 @@ export function compareSections(result: CompareResult, traffic?: TrafficOverTime
           'How sure that is',
           [...intervalLines(result), ...boundsOf(result)].map(aside),
           notes(notesForPage(methodNotes(result.notes, result.verdict))),
-          system !== undefined && assumptionsTable(system),
+          system !== undefined && [aside(html`The assumptions of ${named(featured.name)}:`), assumptionsTable(system)],
         ),
       ],
     },

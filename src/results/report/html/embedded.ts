@@ -7,6 +7,8 @@ export interface PageExtras {
   readonly carried?: EmbeddedScenario
   /** Absent without a scenario, as for a stored result that does not contain its file. */
   readonly system?: SystemView
+  /** Of a comparison: by name, the systems of its `drawnVariants`. */
+  readonly variantSystems?: ReadonlyMap<string, SystemView>
 }
 
 /** A scenario that a page carries, with everything that reading it needs. */

@@ -1,6 +1,7 @@
 import type { SystemView } from '../../index.js'
 import { type Content, html, type Markup } from '../drawing/markup.js'
 import { inPage, type Palette } from '../drawing/palette.js'
+import { type ChangedParts, changeShapes } from './changes.js'
 import { descriptionOf, summaryOf } from './description.js'
 import { NOTE } from './geometry.js'
 import { diagramOf } from './layout.js'
@@ -29,6 +30,8 @@ export interface PictureOptions {
   readonly backdrop?: Content
   /** Whether the services stand above the nodes even if there are few. */
   readonly isNarrow?: boolean
+  /** The parts that differ from another variant. */
+  readonly changed?: ChangedParts
 }
 
 /** An SVG element, and its width at a scale of 1. */
@@ -48,6 +51,7 @@ export function systemPicture(
     scale = ENLARGED,
     backdrop = null,
     isNarrow = false,
+    changed,
   }: PictureOptions = {},
 ): Picture {
   const drawn = withPodsAsNodes(system)
@@ -58,7 +62,7 @@ export function systemPicture(
   const height = Math.ceil(diagram.height + legend.height) + 2 * margin
   const svg = html`<svg xmlns="http://www.w3.org/2000/svg" class="system-picture" role="img" width="${Math.round(width * scale)}" height="${Math.round(height * scale)}" viewBox="0 0 ${width} ${height}" font-family="${FONT}" font-size="${NOTE}">
     <title>${system.name}: ${summaryOf(system)}</title><desc>${descriptionOf(drawn, marks)}</desc>${backdrop}
-    <g transform="translate(${margin} ${margin})" fill="${colour('ink')}">${shapesOf(diagram, colour)}${legend.shapes}</g></svg>`
+    <g transform="translate(${margin} ${margin})" fill="${colour('ink')}">${shapesOf(diagram, colour)}${changed !== undefined && changeShapes(diagram, changed, colour)}${legend.shapes}</g></svg>`
   return { svg, width }
 }
 
@@ -69,9 +73,13 @@ export function scrolling({ svg, width }: Picture): Markup {
 }
 
 /** The picture with its caption, for a page. `shares` colour it. */
-export function systemFigure(system: SystemView, shares?: SystemShares): Markup {
-  const wide = systemPicture(system, shares)
-  const narrow = wide.width * FITTED > PHONE ? systemPicture(system, shares, { isNarrow: true }) : wide
+export function systemFigure(system: SystemView, shares?: SystemShares, changed?: ChangedParts): Markup {
+  const wide = systemPicture(system, shares, { changed })
+  // Variants stand side by side, and are easier to compare in the same layout.
+  const narrow =
+    wide.width * FITTED > PHONE || changed !== undefined
+      ? systemPicture(system, shares, { isNarrow: true, changed })
+      : wide
   const pictures =
     narrow.width < wide.width
       ? html`<div class="if-wide">${wide.svg}</div><div class="if-narrow">${narrow.svg}</div>`
