@@ -133,10 +133,16 @@ const MOST_MOVED = 0.8
 function estimatesOf({ runs, question }: ComparisonDesign, measure: Measure, leader: number): Estimates {
   const all = runs.map(run => (isMeasured(run, measure) ? run.evidence(measure) : null))
   const lead = all[leader]
-  const base = question === 'ranking' && lead?.needsTrials ? boundsOf(lead, LEVEL) : null
+  const base = question === 'ranking' && lead !== null ? boundsOf(lead, LEVEL) : null
   return all.map(evidence => {
     const own = evidence && boundsOf(evidence, LEVEL)
-    if (own === null || base === null || !evidence!.needsTrials || evidence!.trials === lead!.trials) return own
+    if (
+      own === null ||
+      base === null ||
+      !evidence!.needsTrials ||
+      (evidence!.trials === lead!.trials && lead!.needsTrials)
+    )
+      return own
     const difference = Math.max(own.high, base.high) < INFINITE_LATENCY ? differenceBetween(evidence!, lead!) : null
     if (difference === null) return own
     const moved = base.value + difference.value - own.value

@@ -73,10 +73,10 @@ describe('a latency in a comparison', () => {
   it('gives no pass to a time-out that ends after the horizon', async () => {
     files['hung.yaml'] = `${queue}faults: { hang: { at: 2s, for: 1h, pause: web } }`
     const result = await json(`compare hung.yaml --vary timeout=1s,1m ${BY}`)
-    expect([result.code, result.notes[0].message]).toEqual([
-      3,
-      expect.stringMatching(/still waited.*\d\d% of timeout=1m/),
-    ])
+    expect(result.code).toBe(3)
+    expect(result.notes.map(({ message }) => message).join()).toMatch(
+      /timeout=1m may be wrong: \d\d% of the requests still waited/,
+    )
   })
 
   it('is left out of a plot where it is infinite', async () => {

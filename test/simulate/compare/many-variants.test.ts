@@ -11,7 +11,7 @@ start: steady
 nodes: { web: { mtbf: 3d, mttr: 1h }, idle: { count: 1 } }
 services: { shop: { on: web } }
 `
-const { json, nines } = folder({
+const { json, nines, files } = folder({
   'a.yaml': text,
   'b.yaml': text.replace('1h', '2h'),
   'c.yaml': `${text.replace('3d', '4d').replaceAll('web', 'app')}faults: [{ at: 1d, for: 1m, crash: app }]`,
@@ -56,7 +56,8 @@ describe('the 5 % of error are divided', () => {
   })
 
   it('between a formula and trials, where the sharper of the two stands for one variant', async () => {
-    const line = `compare a.yaml c.yaml --reference a --max-trials ${TRIALS}`
+    // This metric has the interval of the differences, and not that of a run.
+    const line = `compare a.yaml c.yaml --reference a --max-trials ${TRIALS} --by mean-outage`
     const { estimate, difference } = (await json(line)).variants.find(({ exact }) => !exact)
     expect(difference.pairing).toBeNull()
     const { value } = difference.estimate
@@ -82,14 +83,12 @@ describe('the 5 % of error are divided', () => {
 
   it.each(sized([3], [2, 8]))('among %i variants that are held against a target', async count => {
     const line = `compare a.yaml ${idle(count)} --trials ${TRIALS}`
-    const [{ estimate }] = (await json(line)).variants
-    const { low, value, high } = estimate
-    const [towards, beyond] = value - low < high - value ? [-1, 'fail'] : [1, 'pass']
-    const verdictsAt = async (factor: number) => {
-      const target = 100 * (1 - (value + towards * factor * shortSide(estimate)))
-      return (await json(`${line} --target ${target.toFixed(8)}%`)).variants.map(({ meets }) => meets)
-    }
-    expect(await verdictsAt(0.999 * widening(count, MOST))).toEqual(Array(count).fill('unknown'))
-    expect(await verdictsAt(widening(count, FEWEST))).toEqual(Array(count).fill(beyond))
+    const level = (100 - 5 / count).toFixed(9)
+    files['run.yaml'] = `${text}expect: ["availability(shop) >= 1% at ${level}%"]`
+    const { low } = (await json(`run run.yaml --trials ${TRIALS}`)).expectations[0].observed
+    const verdictsAt = async (allowed: number) =>
+      (await json(`${line} --target ${(100 - 100 * allowed).toFixed(8)}%`)).variants.map(({ meets }) => meets)
+    expect(await verdictsAt(1.0001 * low)).toEqual(Array(count).fill('unknown'))
+    expect(await verdictsAt(0.9999 * low)).toEqual(Array(count).fill('fail'))
   })
 })

@@ -11,6 +11,8 @@ const { nines, json, files } = folder({
     'count: 1, mtbf: 30d, mttr: 1h',
   ),
   'plain.yaml': server(),
+  // A fault at a given time has no formula.
+  'simulated.yaml': server(`${expecting('availability(shop) >= 99.9%')}\nfaults: [{ at: 1d, for: 1s, crash: web }]`),
 })
 const verdicts = async (line: string) =>
   Object.fromEntries(
@@ -24,7 +26,7 @@ describe('the targets of the file', () => {
     ['30m,2h', 'DONE  only mttr=30m meets 99.9%:'],
     ['20m,30m', 'DONE  both meet 99.9%;'],
     ['20m,30m,2h', 'DONE  2 of 3 meet 99.9%;'],
-    ['43m,2h --trials 20', 'DONE  none is known to meet 99.9%;'],
+    ['43m,2h --trials 20', 'DONE  only mttr=43m meets 99.9%:'],
   ])('with repairs of %s lead the answer, and leave the exit code alone', async (repairs, answer) => {
     expect(await nines(`compare one.yaml --vary mttr=${repairs} -q`)).toMatchObject({
       code: 0,
@@ -33,22 +35,27 @@ describe('the targets of the file', () => {
   })
 
   it('mark each row, in text and in Markdown', async () => {
-    const line = 'compare one.yaml --vary mttr=10m,43m,2h --trials 20'
+    const line = 'compare simulated.yaml --vary mttr=10m,43m,2h --trials 20'
     expect((await nines(line)).out).toMatch(/[✓+] mttr=10m.*\n +\? mttr=43m.*\n +[✗x] mttr=2h/)
     expect((await nines(`${line} --format markdown`)).out).toMatch(/✓ met.*\n.*\? undecided.*\n.*✗ missed/)
   })
 
-  it('get the trials of the file while they are undecided', async () => {
-    const { variants, best } = await json('compare one.yaml --vary mttr=1m,43m,9h --simulate')
-    expect([best, ...variants.map(({ trials }) => trials)]).toEqual(['mttr=1m', 30, 30, 20])
+  it('get further trials while those can decide them, also if the variant is behind', async () => {
+    const { variants, best } = await json('compare simulated.yaml --vary mttr=1m,38m,9h')
+    expect([best, ...variants.map(({ targets }) => targets[0].verdict)]).toEqual(['mttr=1m', 'pass', 'pass', 'fail'])
+    expect(variants[1].trials).toBeGreaterThan(30)
+    expect(variants[2].trials).toBe(20)
+    expect(await quiet('simulated.yaml --vary mttr=43m,2h --trials 20')).toContain('none is known to meet 99.9%;')
   })
 
   it('are not met while an outage that could break them is too rare for the trials', async () => {
     files['rare.yaml'] = server(expecting('availability(shop) >= 99.99%'), 'mtbf: 900y, mttr: 1y')
     expect(await verdicts('rare.yaml --vary mttr=1y,2y --trials 2')).toEqual({
-      'mttr=1y': 'unknown',
-      'mttr=2y': 'unknown',
+      'mttr=1y': 'fail',
+      'mttr=2y': 'fail',
     })
+    files['rare.yaml'] += 'faults: [{ at: 1d, for: 1s, crash: web }]'
+    expect(Object.values(await verdicts('rare.yaml --vary mttr=1y,2y --trials 2'))).not.toContain('pass')
   })
 
   it('on a maximum are missed by one trial, whatever the mean of the trials is', async () => {
@@ -59,21 +66,22 @@ describe('the targets of the file', () => {
       'mttr=1m': 'pass',
       'mttr=1h': 'fail',
     })
-    expect(await verdicts('longest.yaml --vary mttr=1m,2m --trials 9')).toEqual({
-      'mttr=1m': 'unknown',
-      'mttr=2m': 'unknown',
-    })
+    const { variants: passing } = await json('compare longest.yaml --vary mttr=1m,9m --by availability --simulate')
+    expect(passing.map(({ trials, targets }) => [trials, targets[0].verdict])).toEqual([
+      [30, 'pass'],
+      [30, 'pass'],
+    ])
   })
 
-  it('cause no simulation, and those without a figure are named', async () => {
+  it('get trials if they have no formula, but no requests, and those without a figure are named', async () => {
     const load = 'workload: { users: { to: shop, arrivals: 900/s } }'
     files['more.yaml'] = server(
       `${load}\n${expecting('availability(shop) >= 99%', 'latency(users, p99) <= 1s', 'longest-outage(shop) <= 1h')}`,
     )
     const line = 'more.yaml --vary mttr=1h,2h'
-    expect((await json(`compare ${line}`)).events).toBe(0)
-    expect((await verdicts(line))['mttr=1h']).toBe('pass,unknown,unknown')
-    expect((await nines(`compare ${line}`)).out).toContain('not checked: latency(users, p99) <= 1s and 1 more target')
+    expect((await json(`compare ${line}`)).events).toBeLessThan(10_000)
+    expect((await verdicts(line))['mttr=1h']).toBe('pass,unknown,fail')
+    expect((await nines(`compare ${line}`)).out).toContain('not checked: latency(users, p99) <= 1s\n')
   })
 
   it('take the green verdict from a difference that holds while the best misses them', async () => {
@@ -128,8 +136,8 @@ it('a report states all downtime for one period', async () => {
     await nines(line),
     await nines(`${line} --expect 'difference(downtime(shop), 20m, 40m) < 0s'`),
   ]
-  expect(monthly.out).toMatch(/down a month[\s\S]*\+20.0m/)
-  expect(yearly.out).toMatch(/down a year[\s\S]*\+4.05h[\s\S]*-4.05h a year/)
+  expect(monthly.out).toMatch(/down a month[\s\S]*\+19m 58s/)
+  expect(yearly.out).toMatch(/down a year[\s\S]*\+4h 3m[\s\S]*-4h 3m a year/)
   expect([monthly.out.includes('a year'), yearly.out.includes('a month')]).toEqual([false, false])
 })
 

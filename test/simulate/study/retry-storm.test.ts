@@ -21,11 +21,11 @@ it.each([
 })
 
 it.each([
-  [100, 'unknown', ['R448']],
-  [5, 'pass', []],
-])('a comparison that a queue of %i wins is judged %s', async (queue, verdict, codes) => {
+  [100, 'unknown', null, ['R448']],
+  [5, 'pass', 'queue=5', []],
+])('a comparison that a queue of %i wins is judged %s', async (queue, verdict, best, codes) => {
   const { json } = folder({ 'a.yaml': `version: 1\nname: a\nhorizon: 1d\n${shop(queue, 4)}` })
   const result = await json(`compare a.yaml --vary services.shop.queue=0,${queue} --trials 5`)
-  expect(result).toMatchObject({ best: `queue=${queue}`, verdict })
+  expect(result).toMatchObject({ best, verdict })
   expect(result.notes.map(({ code }) => code).filter(code => code === 'R448')).toEqual(codes)
 })

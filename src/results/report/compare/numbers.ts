@@ -184,10 +184,10 @@ export function periodOfValue({ metric }: Metric): string {
 /** What follows a difference of the metric. Differences of availability are downtime. */
 export const periodOf = (by: ShownMetric): string => (isShownAsDowntime(by) ? ` ${by.period}` : periodOfValue(by))
 
-/** The size of a difference, with two digits unless it is uncertain by more: `24s a month`. */
-export function amountText(size: number, by: ShownMetric, open = 0): string {
+/** The size of a difference, with two digits unless `open` says how uncertain it is: `24s a month`. */
+export function amountText(size: number, by: ShownMetric, open = size / 20): string {
   const scale = timeScaleOf(by, by.length)
-  if (scale > 0) return timeText(size * scale, Math.max(open, size / 20) * scale) + periodOf(by)
+  if (scale > 0) return timeText(size * scale, open * scale) + periodOf(by)
   const [unit, name] = unitOf(by)
   return `${withDigits(Math.abs(size / unit), 2)}${name}${periodOf(by)}`
 }

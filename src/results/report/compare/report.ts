@@ -137,9 +137,10 @@ function briefBlocks(result: CompareResult): Blocks {
   // Several targets leave no room for these.
   const bounds = chosen === undefined && targets.length < 2 ? boundsOf(result).slice(0, 2) : []
   const more = hidden > 0 ? [`${counted(hidden, 'more variant')} (--details)`] : []
+  const lines = [...more, ...targets, ...bounds]
   return [
     { kind: 'table', ...(tables.find(table => widthOf(table) <= COLUMNS) ?? tables.at(-1)!) },
-    { kind: 'list', items: [...more, ...targets, ...bounds] },
+    lines.length > 0 ? { kind: 'list', items: lines } : { kind: 'plot', draw: page => page.addGap() },
     (areCausesOfMetric(result) || isAbout(result.by.metric, 'outages')) && factsBlock(causeFacts(result, blamed)),
     { kind: 'list', items: reasonLines(result) },
   ]
