@@ -60,13 +60,6 @@ ${rest}`)
     expectBound(shareOf(outagesOf(shop(rest, on), 0).filter(({ exact }) => exact)), truth, 1.1),
   )
 
-  it('has a stalled disk that meets a crash', () => {
-    const node = 'mtbf: 1000h, mttr: 1h, disk: { stall-every: 1000h, stall: 1h }'
-    const causes = outagesOf(planOf(replicated('acks: 2', [], { count: 3, host: 'queue: 9', node, horizon: '10y' })), 0)
-    // Six ordered pairs of a stall and a crash, and three pairs of stalls.
-    expectBound(shareOf(causes.filter(({ label }) => label.includes('further'))), 9e-6)
-  })
-
   it('is not replaced by an exact figure of formulas that know no stall', async () => {
     const node = 'disk: { stall-every: 10d, stall: 1d }'
     files['a.yaml'] = `version: 1\nname: A\n${replicated('acks: all', [], { host: 'queue: 9', node })}

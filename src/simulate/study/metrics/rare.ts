@@ -46,7 +46,8 @@ export function rareAmong(study: StudyTrials, missed: readonly MissedCause[], s 
  * parts of that kind contributed to it. Outages without a record are short and many, and stay as they are.
  */
 export function withoutRare(plan: Plan, summaries: readonly ServiceOrBatch[], { common }: RareCauses): DowntimeData[] {
-  const lengthOf = commonLengths(plan, common)
+  // Formulas do not say how often a pod stays pending, so none of that downtime is known to be rare.
+  const lengthOf = plan.scenario.kubernetes === undefined ? commonLengths(plan, common) : downtimeOf
   const few = summaries.length < manyTrials
   return summaries.map(summary => {
     let { downtime, outages } = summary

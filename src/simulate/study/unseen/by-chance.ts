@@ -1,24 +1,7 @@
-/** The rates of faults with `probability` or `hits`, for the harm that formulas do not know. */
-import { exponential } from '../../../base/laws/index.js'
-import { meanRepair } from '../../../base/laws/renewal/index.js'
 import { tailsOf } from '../../../base/numerics/index.js'
-import { isUncertain, thinned } from '../../../scenario/index.js'
+import { thinned } from '../../../scenario/index.js'
 import { type ShareAndRate, victimsLeft } from '../../../solve/model/outage-kinds/index.js'
-import type { Plan } from '../../cluster/index.js'
 import type { FaultProcess } from './fault-process.js'
-
-/** Faults at given times that happen by chance, with their rate in a trial. */
-export function scheduledByChance({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
-  return sources.flatMap((source): FaultProcess[] => {
-    const { id, times, probability } = source
-    if (!isUncertain(source)) return []
-    const ended = (probability ?? 1) * times.filter(time => time < horizon).length
-    if (ended === 0) return []
-    const cycle = { life: exponential(horizon / ended), repair: source.repair.map(({ law }) => law) }
-    const trials = { rate: ended / horizon, share: Math.min(1, (ended * meanRepair(cycle)) / horizon) }
-    return [{ source, cycle, trials, longRun: trials, ended, kind: `scheduled ${id}` }]
-  })
-}
 
 /** Up to this number of victims, each number is a size of its own. */
 const FEW = 8

@@ -12,10 +12,9 @@ import {
   type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { ofControlledNodes } from './controlled.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
-import type { FaultProcess } from './fault-process.js'
+import { type FaultProcess, labelOfEqual } from './fault-process.js'
 import { faultProcessesOf, never } from './fault-timings.js'
 import type { FaultImpact, HarmBound } from './harm.js'
 import { type Harms, harms } from './harms.js'
@@ -34,6 +33,7 @@ import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
 import { hasQueues, ofLongWaits, ofWaitingFault, ofWaitingPart } from './waits/long-waits.js'
+import { mayLackSuccessor, ofCombinations, withoutFormula } from './without-formula.js'
 
 type Source = Plan['sources'][number]
 
@@ -214,13 +214,6 @@ function together(a: HarmBound, b: HarmBound): HarmBound {
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
-/** The name of so many equal faults. */
-export function labelOfEqual({ scenario }: Plan, { source, label }: FaultProcess, count: number): string {
-  if (count === 1) return label ?? source.label
-  const owner = source.node >= 0 ? scenario.nodes[source.node].group : scenario.domains[source.domain]?.kind
-  return `${owner}${source.label.slice(source.label.lastIndexOf(': '))}`
-}
-
 function causeOf(plan: Plan, { timed, harm, sources }: Pool): OutageCause {
   const { scenario } = plan
   const count = harm.ofLeader === true ? 1 : sources.length
@@ -286,31 +279,10 @@ const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
   })
 const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
 
-const controlled = (plan: Plan, places: readonly number[]): MissedCause[] =>
-  ofControlledNodes(plan, faultProcessesOf(plan), places, (fault, count) => labelOfEqual(plan, fault, count))
-
 const restored = (plan: Plan, places: readonly number[]): MissedCause[] =>
   [...new Set(places.map(s => writtenIndex(plan.scenario, s)))].flatMap(s =>
     restoresOf(plan, faultProcessesOf(plan), s, 'downtime'),
   )
-
-/**
- * Kafka's brokers are down for at most an outage of their controllers. Its cause may strike a broker too, so each rare one
- * counts in full. Otherwise a broker must be down when it begins or fail during it, with at most the sum of these chances.
- */
-function withoutControllers(plan: Plan, places: readonly number[]): MissedCause[] {
-  return places.flatMap(s => {
-    const quorum = plan.scenario.services[s].replication?.controllers
-    if (quorum === undefined) return []
-    const own = faultProcessesOf(plan).filter(({ source }) => source.services.includes(s))
-    return causes.outages(plan, quorum).flatMap((outage): MissedCause[] => {
-      const alone = { ...outage, exact: false, parts: [] }
-      const chance = Math.min(1, sum(own.map(({ trials }) => trials.share + trials.rate * outage.longest)))
-      const scaled = { rate: chance * outage.rate, share: chance * outage.share, perTrial: chance * outage.perTrial }
-      return chance === 0 ? [alone] : [alone, { ...alone, ...scaled, label: `a broker's fault with ${outage.label}` }]
-    })
-  })
-}
 
 /** The services that a service needs. What harms a primary harms the reads that depend on it. */
 const harmedBy = ({ scenario }: Plan, s: number): number[] =>
@@ -332,8 +304,7 @@ export const causes = {
     ),
     ...bounded(plan, harming(plan, 'downtime', harmedBy(plan, s))),
     ...lateOperations(plan, harmedBy(plan, s), 'downtime'),
-    ...controlled(plan, harmedBy(plan, s)),
-    ...withoutControllers(plan, harmedBy(plan, s)),
+    ...withoutFormula(plan, harmedBy(plan, s)),
     ...restored(plan, harmedBy(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */
@@ -348,6 +319,7 @@ export const causes = {
   failovers: listed('failovers', (plan, s) => [
     ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
     ...bounded(plan, harming(plan, 'downtime', [s])),
+    ...(mayLackSuccessor(plan.scenario.services[s]) ? ofCombinations(plan, [s]) : []),
   ]),
   /** Outages of the soft dependencies of a service. */
   degrading: listed('degrading', (plan, s): MissedCause[] =>
@@ -371,8 +343,7 @@ export const causes = {
       ...bounded(plan, [...pools, ...harming(plan, 'downtime', uncalled)]),
       ...overlaps(plan, pools),
       ...lateOperations(plan, asked, 'requests'),
-      ...controlled(plan, asked),
-      ...withoutControllers(plan, asked),
+      ...withoutFormula(plan, asked),
       ...restored(plan, asked),
       ...peaksOn(plan.scenario, called),
     ]

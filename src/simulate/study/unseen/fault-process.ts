@@ -15,3 +15,10 @@ export interface FaultProcess {
   /** Its name, if it stands for only some faults of its source. */
   readonly label?: string
 }
+
+/** The name of so many equal faults. */
+export function labelOfEqual({ scenario }: Plan, { source, label }: FaultProcess, count: number): string {
+  if (count === 1) return label ?? source.label
+  const owner = source.node >= 0 ? scenario.nodes[source.node].group : scenario.domains[source.domain]?.kind
+  return `${owner}${source.label.slice(source.label.lastIndexOf(': '))}`
+}

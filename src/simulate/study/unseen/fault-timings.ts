@@ -1,5 +1,6 @@
+import { constant, exponential } from '../../../base/laws/index.js'
 import { failuresBy, meanRepair } from '../../../base/laws/renewal/index.js'
-import { thinned } from '../../../scenario/index.js'
+import { isUncertain, thinned } from '../../../scenario/index.js'
 import {
   chanceOf,
   lackingLife,
@@ -8,7 +9,7 @@ import {
   shareOfHoursIn,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { bySize, scheduledByChance } from './by-chance.js'
+import { bySize } from './by-chance.js'
 import { byWarning } from './by-warning.js'
 import type { FaultProcess } from './fault-process.js'
 import { remembered } from './missed.js'
@@ -49,6 +50,24 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
       }
       return [{ source, cycle, kind, ...known.get(kind)! }]
     })
-    return [...withRates, ...scheduledByChance(plan)].flatMap(bySize).flatMap(byWarning(plan))
+    return [...withRates, ...atGivenTimes(plan).filter(({ source }) => isUncertain(source))]
+      .flatMap(bySize)
+      .flatMap(byWarning(plan))
+  })
+}
+
+/** Faults that are certain to come at given times. They may meet those that strike by chance. */
+export const scheduledFaultsOf = (plan: Plan): FaultProcess[] =>
+  atGivenTimes(plan).filter(({ source }) => !isUncertain(source))
+
+/** n times in a trial, each with the probability p, count as the rate n p / horizon. */
+function atGivenTimes({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
+  return sources.flatMap((source): FaultProcess[] => {
+    const ended = (source.probability ?? 1) * source.times.filter(time => time < horizon).length
+    if (ended === 0) return []
+    const life = (isUncertain(source) ? exponential : constant)(horizon / ended)
+    const cycle = { life, repair: source.repair.map(({ law }) => law) }
+    const trials = { rate: ended / horizon, share: Math.min(1, (ended * meanRepair(cycle)) / horizon) }
+    return [{ source, cycle, trials, longRun: trials, ended, kind: `scheduled ${source.id}` }]
   })
 }

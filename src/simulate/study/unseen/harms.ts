@@ -10,12 +10,10 @@ import {
   onMembers,
   preempting,
   slowMembers,
-  staleStandby,
   steppedClock,
   unevenCut,
   unwatchedProcess,
 } from './of-protocols.js'
-import { unelectableMaster } from './of-redis.js'
 import { optionalErrors, requestsHit } from './of-requests.js'
 
 /** What a fault can do beyond the outages and failovers that formulas know. Null if it cannot. */
@@ -59,12 +57,11 @@ const nothing: Harms = {
 const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
 const stop: Harms = {
   ...onNodes,
-  downtime: impact => staleStandby(impact) ?? unelectableMaster(impact),
   twoLeaders: preempting,
   suspicions: returningNodes,
 }
 const pause: Harms = { ...stop, twoLeaders: ifUnfenced(heldUp) }
-const endOfProcess: Harms = { ...stop, downtime: impact => unwatchedProcess(impact) ?? staleStandby(impact) }
+const endOfProcess: Harms = { ...stop, downtime: unwatchedProcess }
 
 const ofLinks = (downtime: HarmRule): Harms => ({
   downtime,
@@ -75,7 +72,7 @@ const ofLinks = (downtime: HarmRule): Harms => ({
   detection: onHeartbeats,
 })
 
-const cut = ofLinks(impact => unevenCut(impact) ?? unelectableMaster(impact))
+const cut = ofLinks(unevenCut)
 
 /** Each kind of fault, and what it can change. A kind without an entry does not compile. */
 export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
@@ -88,7 +85,7 @@ export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
   'hang-process': { ...pause, downtime: unwatchedProcess },
   network: cut,
   partition: cut,
-  'one-way': ofLinks(unevenCut),
+  'one-way': cut,
   loss: ofLinks(lossy),
   delay: ofLinks(badLinks),
   slow: { ...onNodes, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },

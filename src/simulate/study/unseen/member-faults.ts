@@ -1,5 +1,5 @@
 import { mean, variance } from '../../../base/laws/index.js'
-import { longRepair, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
+import { longRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   hasPrimary,
@@ -8,17 +8,17 @@ import {
   messagesHit,
   natureOf,
   nodesByMember,
-  rateOf,
   replicationOf,
   waitLimitsOf,
 } from '../../../scenario/index.js'
-import { absencesOf, machineOf, neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
+import { neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { causes, labelOfEqual } from './causes.js'
-import type { FaultProcess } from './fault-process.js'
-import { faultProcessesOf } from './fault-timings.js'
+import { causes } from './causes.js'
+import { type FaultProcess, labelOfEqual } from './fault-process.js'
+import { faultProcessesOf, scheduledFaultsOf } from './fault-timings.js'
 import { type Disturbance, isDisturbance, latenessOf } from './lateness.js'
 import { remembered } from './missed.js'
+import { operationsTaking } from './operations.js'
 
 /** Equal faults that keep members of a service from copying writes. */
 export interface MemberFault {
@@ -57,7 +57,7 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
   const members = nodesByMember(plan.scenario.services, s)
   const own = new Set(plan.scenario.services[s].of === undefined ? [s] : neededBy(plan.scenario, s))
   const pools = new Map<string, { readonly timed: FaultProcess; readonly reach: Reach; count: number }>()
-  for (const timed of [...faultProcessesOf(plan), ...scheduledOf(plan)]) {
+  for (const timed of [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]) {
     const { source } = timed
     const reach = source.services.some(one => own.has(one)) ? reachOf(plan, s, source, members) : null
     if (reach === null) continue
@@ -112,35 +112,14 @@ function reachOf(
     : { nature: 'cut', members: Math.max(struck, apart) }
 }
 
-function ofOperations({ scenario }: Plan, s: number): MemberFault[] {
-  const machines = new Set(scenario.services[s].members.map(n => machineOf(scenario, n)))
-  return absencesOf(scenario).flatMap(({ id, times, recurs, batches }): MemberFault[] => {
-    const struck = batches.map(({ nodes }) => nodes.filter(n => machines.has(n)).length)
-    const lengths = batches.filter((_, i) => struck[i] > 0).map(({ length }) => length)
-    const at = (rate: number): ShareAndRate => ({
-      rate: rate * lengths.length,
-      share: Math.min(1, rate * sum(lengths)),
-    })
-    const trials = at(times.filter(time => time < scenario.horizon).length / scenario.horizon)
-    const longRun = recurs === undefined ? trials : at(rateOf(recurs))
-    if (longRun.rate === 0) return []
-    const longest = Math.max(...lengths)
-    const size = { members: Math.max(...struck), age: longest / 2, longest }
-    return [{ label: id, count: 1, trials, longRun, ...size, nature: 'stop', hasTimes: true, isScheduled: true }]
-  })
-}
-
-/** Faults at given times, as if those were random. They may meet faults that strike by chance. */
-function scheduledOf({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
-  return sources.flatMap((source): FaultProcess[] => {
-    const ended = source.times.filter(time => time < horizon).length
-    if (source.lifetime !== null || isUncertain(source) || ended === 0) return []
-    const repair = source.repair.map(({ law }) => law)
-    const cycle = { life: { kind: 'constant' as const, value: horizon / ended }, repair }
-    const trials = { rate: ended / horizon, share: Math.min(1, (ended * meanRepair(cycle)) / horizon) }
-    return [{ source, cycle, trials, longRun: trials, ended, kind: `scheduled ${source.id}` }]
-  })
-}
+const ofOperations = ({ scenario }: Plan, s: number): MemberFault[] =>
+  operationsTaking(scenario, scenario.services[s].members).map(operation => ({
+    ...operation,
+    age: operation.longest / 2,
+    nature: 'stop',
+    hasTimes: true,
+    isScheduled: true,
+  }))
 
 /** The mean of the backward recurrence time of renewal theory. It may be infinite. */
 function ageOf(cycle: RenewalCycle): number {

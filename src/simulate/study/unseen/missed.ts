@@ -56,6 +56,9 @@ export interface OutageCause
   readonly ended: number
 }
 
+/** The fields of a cause that no formula describes. */
+export const unknownEffect = { events: 1, exact: false, parts: [], assumed: 0 } as const
+
 /** Lengths and times of results are finite. */
 export const FOREVER = Number.MAX_SAFE_INTEGER
 

@@ -1,5 +1,5 @@
 import { ADDRESS_OWNER, protocolFor } from '../../../algorithms/protocols/index.js'
-import { mean, quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/laws/index.js'
 import {
   hasLeader,
   isProtocol,
@@ -125,23 +125,6 @@ export const unwatchedProcess: HarmRule = impact => {
   const isProlonged = isCluster || (redundancy.kind === 'redis-sentinel' && redundancy.config.load !== undefined)
   const after = isProlonged ? failoverBound(impact.plan, impact.place) : 0
   return { ...throughout, after, ofLeader: leaderStruck(impact.effect) < 0 && !isCluster }
-}
-
-/**
- * A standby that refuses stale copies cannot take over while it is down or copies. The service then waits for the
- * repair of the primary.
- */
-export const staleStandby: HarmRule = impact => {
-  const { redundancy } = serviceOf(impact)
-  if (!onMembers(impact) || redundancy.kind !== 'standby' || redundancy.config.stale !== 'refuse') return null
-  const unready = impact.plan.sources.reduce((sum, { lifetime, repair, services, times }) => {
-    if (!services.includes(impact.place)) return sum
-    const down = repair.reduce((length, { law }) => length + mean(law), 0)
-    const rate = lifetime === null ? times.length / impact.plan.scenario.horizon : 1 / (mean(lifetime) + down)
-    return rate > 0 ? sum + rate * (down + mean(redundancy.config.resync)) : sum
-  }, 0)
-  const chance = Math.min(1, unready)
-  return chance > 0 ? { chance, part: chance, after: 0, events: chance, ofLeader: true } : null
 }
 
 /** A node that returns and preempts takes the address before the other has heard of it. */

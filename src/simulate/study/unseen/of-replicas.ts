@@ -16,8 +16,9 @@ import type { Plan } from '../../cluster/index.js'
 import { causes } from './causes.js'
 import { addedLagOf, type Disturbance, latenessOf, linksOf, writesIn } from './lateness.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
-import { FOREVER, type MissedCause, missedOf, remembered } from './missed.js'
+import { FOREVER, type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
 import { lackingShare } from './start.js'
+import { ofCombinations } from './without-formula.js'
 
 const lists = remembered<readonly MissedCause[]>()
 
@@ -41,19 +42,16 @@ function waitsOf(plan: Plan, s: number): MissedCause[] {
   return [...waits, ...ofFirstCopies(plan, s, true)]
 }
 
-const bound = { events: 1, exact: false, parts: [], assumed: 0 }
-
 /** Smaller shares of time are dropped. */
 const NEGLIGIBLE = 1e-15
 
 /** A cause of which trials have nothing. */
 function leftOut(label: string, why: string, longRun: ShareAndRate, longest: number): MissedCause[] {
   const none = { trials: { rate: 0, share: 0 }, begun: 0, ended: 0 }
-  return longRun.share > NEGLIGIBLE ? missedOf({ ...bound, ...none, label, longRun, longest, leftOut: why }) : []
+  return longRun.share > NEGLIGIBLE
+    ? missedOf({ ...unknownEffect, ...none, label, longRun, longest, leftOut: why })
+    : []
 }
-
-const groupsOf = (faults: readonly MemberFault[], view: 'trials' | 'longRun') =>
-  faults.map(fault => ({ chance: fault[view], count: fault.count }))
 
 /** The replicas that may be silent while writes go on. */
 function spareOf({ scenario }: Plan, s: number): number {
@@ -88,32 +86,10 @@ function isAlwaysLate({ scenario }: Plan, s: number, { disturbance }: MemberFaul
 
 /** Formulas know members that stop, and cuts between nodes. They do not know the others, alone or with further faults. */
 function ofSilentReplicas(plan: Plan, s: number): MissedCause[] {
-  const { horizon, services } = plan.scenario
+  const isOfServices = plan.scenario.services[s].of !== undefined
   const isUnknown = (fault: MemberFault): boolean =>
-    fault.nature === 'stall' || (fault.nature === 'cut' && services[s].of !== undefined) || isAlwaysLate(plan, s, fault)
-  const faults = memberFaultsOf(plan, s)
-  const [unknown, known] = [faults.filter(isUnknown), faults.filter(one => !isUnknown(one) && !one.disturbance)]
-  const causeOf = (label: string, longest: number, chanceIn: (view: 'trials' | 'longRun') => ShareAndRate) => {
-    const [trials, longRun] = [chanceIn('trials'), chanceIn('longRun')]
-    const begun = trials.rate * horizon
-    return missedOf({ ...bound, label, trials, longRun, begun, ended: longest < horizon ? begun : 0, longest })
-  }
-  return unknown.flatMap(fault => {
-    const { label, count, longest, isScheduled } = fault
-    const others = [...unknown, ...known]
-      .filter(other => !(isScheduled && other.isScheduled))
-      .map(other => (other === fault ? { ...other, count: count - 1 } : other))
-    const widest = Math.max(1, ...others.map(({ members }) => members))
-    const withFurther = (further: number) => (view: 'trials' | 'longRun') => {
-      const [own, rest] = [fault[view], atLeast(further, groupsOf(others, view))]
-      const rate = count * (own.rate * rest.share + own.share * Math.max(0, rest.rate))
-      return { rate, share: Math.min(1, count * own.share * rest.share) }
-    }
-    const lacking = spareOf(plan, s) + 1 - fault.members
-    if (lacking > 0) return causeOf(`${label} with further faults`, longest, withFurther(Math.ceil(lacking / widest)))
-    // A single stall is among the harms of faults.
-    return isScheduled || fault.nature === 'stall' ? [] : causeOf(label, longest, withFurther(0))
-  })
+    fault.nature === 'stall' || (fault.nature === 'cut' && isOfServices) || isAlwaysLate(plan, s, fault)
+  return memberFaultsOf(plan, s).some(isUnknown) ? ofCombinations(plan, [s]) : []
 }
 
 const lateByChance = (label: string): string => `trials leave out how ${label} holds up the replicas`
@@ -130,7 +106,8 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
     const others = memberFaultsOf(plan, s).filter(other => other !== fault || fault.count > 1)
     const lacking = spareOf(plan, s) + 1 - fault.members
     const isMet = lacking <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
-    const matters = isMet ? 1 : atLeast(1, groupsOf(others, 'longRun')).share
+    const groups = others.map(({ longRun, count }) => ({ chance: longRun, count }))
+    const matters = isMet ? 1 : atLeast(1, groups).share
     const share = Math.min(1, fault.count * fault.longRun.share * late * matters)
     const wait = Math.min(fallBack, timeout, fault.longest)
     const longest = late < 0.5 ? wait : fault.longest

@@ -1,4 +1,6 @@
+import { sum } from '../../../base/numerics/index.js'
 import { hasLeader, rateOf, type Scenario } from '../../../scenario/index.js'
+import { absencesOf, machineOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type MissedCause, missedOf } from './missed.js'
 
@@ -21,5 +23,33 @@ export function lateOperations(plan: Plan, places: readonly number[], harm: 'dow
       ...{ label: id, trials: { rate: 0, share: 0 }, longRun: { rate, share: 1 }, begun: 0, ended: 0 },
       ...{ events: scenario.nodes.length, longest: 1 / rate, exact: false, parts: [], assumed: 0 },
     })
+  })
+}
+
+/** An operation as a fault that occurs once for each batch. */
+interface OperationAsFault {
+  readonly label: string
+  readonly count: 1
+  readonly trials: ShareAndRate
+  readonly longRun: ShareAndRate
+  readonly longest: number
+  /** The most machines of a batch. */
+  readonly members: number
+}
+
+/** The operations that take away the machines of these nodes. */
+export function operationsTaking(scenario: Scenario, among: readonly number[]): OperationAsFault[] {
+  const machines = new Set(among.map(n => machineOf(scenario, n)))
+  return absencesOf(scenario).flatMap(({ id, times, recurs, batches }): OperationAsFault[] => {
+    const struck = batches.map(({ nodes }) => nodes.filter(n => machines.has(n)).length)
+    const lengths = batches.filter((_, i) => struck[i] > 0).map(({ length }) => length)
+    const at = (rate: number): ShareAndRate => ({
+      rate: rate * lengths.length,
+      share: Math.min(1, rate * sum(lengths)),
+    })
+    const trials = at(times.filter(time => time < scenario.horizon).length / scenario.horizon)
+    const longRun = recurs === undefined ? trials : at(rateOf(recurs))
+    if (longRun.rate === 0) return []
+    return [{ label: id, count: 1, trials, longRun, longest: Math.max(...lengths), members: Math.max(...struck) }]
   })
 }

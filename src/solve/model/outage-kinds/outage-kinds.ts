@@ -28,7 +28,6 @@ import { leaderlessOf, strikesOnLeaders } from './leaders.js'
 import { activeAtMost, anyDown, diagramKinds, lossesOfMembers, standbyKinds } from './nested.js'
 import type { OutageKind } from './outage-kind.js'
 import { type PartKinds, partKindsOf } from './part-kinds.js'
-import { type PodHarm, pendingKinds } from './pending-pods.js'
 import { scheduledOf } from './scheduled.js'
 import { type IdentifiedKind, Series } from './series.js'
 import { stallKinds } from './stalls.js'
@@ -67,9 +66,9 @@ const partly = (kind: OutageKind, time: number, failing: number): OutageKind => 
 
 /** The outages of a scenario by formula: every kind, its rate and its share of time. */
 export class OutageKinds {
+  /** Recurring faults that meet more often in the long run than in a trial. */
+  readonly lateCoincidences: readonly Component[]
   readonly #scenario: Scenario
-  /** The services before their pods were replaced by nodes. */
-  readonly #written: Scenario['services']
   readonly #view: TimeView
   readonly #layout: Layout
   /** With faults that strike the current leader. */
@@ -96,7 +95,6 @@ export class OutageKinds {
   readonly #ofFailovers: OutageKind[][] = []
   #ofNodes: OutageKind[][] | null = null
   readonly #ofStalls: OutageKind[][] = []
-  readonly #ofPending = { downtime: [] as OutageKind[][], requests: [] as OutageKind[][] }
   #series: Series | null = null
   /** The failing components with their rates in the time in question. */
   #timed: readonly Component[] | null = null
@@ -104,7 +102,6 @@ export class OutageKinds {
   /** @param isPrepared whether the scenario comes from another `OutageKinds` */
   constructor(written: Scenario, view: TimeView = 'trials', isPrepared = false) {
     const scenario = isPrepared ? written : prepared(written, view)
-    this.#written = written.services
     this.#view = view
     this.#scenario = scenario
     this.#layout = layoutOf(scenario)
@@ -118,8 +115,8 @@ export class OutageKinds {
     // They matter only beside faults that strike by chance.
     const scheduled = this.#failing.length === 0 ? [] : scheduledOf(random, this.#layout)
     const coincidences = coincidencesOf(scenario, this.#layout)
-    const lacking = view === 'trials' ? [] : lackingCoincidences(scenario, this.#layout)
-    const overlaps = [...coincidences, ...overrunsOf(scenario, this.#layout), ...lacking]
+    this.lateCoincidences = view === 'trials' ? [] : lackingCoincidences(scenario, this.#layout)
+    const overlaps = [...coincidences, ...overrunsOf(scenario, this.#layout), ...this.lateCoincidences]
     const cycles = [...joined.cycles, ...[...overlaps, ...scheduled].map(() => null)]
     this.#joined = { ...joined, components: [...joined.components, ...overlaps, ...scheduled], cycles }
     this.#stretches = stretchesOf(scenario, this.#joined, view)
@@ -163,7 +160,7 @@ export class OutageKinds {
 
   /** The same, with those of all services that its requests need. */
   ofRequests(s: number): readonly OutageKind[] {
-    this.#ofRequests[s] ??= this.#kindsAmong(askedBy(this.#scenario, s), neededBy(this.#scenario, s), 'requests')
+    this.#ofRequests[s] ??= this.#kindsAmong(askedBy(this.#scenario, s), neededBy(this.#scenario, s))
     return this.#ofRequests[s]
   }
 
@@ -248,25 +245,16 @@ export class OutageKinds {
   }
 
   /** @param once the services that a request passes only once. It may call the others often, and then fails for sure. */
-  #kindsAmong(services: readonly number[], once = services, harm: PodHarm = 'downtime'): OutageKind[] {
+  #kindsAmong(services: readonly number[], once = services): OutageKind[] {
     const [failovers, stalls]: OutageKind[][] = [[], []]
     for (const s of services) {
       this.#ofStalls[s] ??= stallKinds(this.#scenario, s, other => this.#cutsIn(other, s))
       for (const kind of this.failoversOf(s)) failovers.push(kind)
       for (const kind of this.#ofStalls[s]) stalls.push(kind)
-      stalls.push(...this.#pending(s, harm))
     }
     return [...this.#cuts(services), ...this.#errors(services, once), ...failovers, ...stalls].sort(
       (a, b) => b.unavailability - a.unavailability,
     )
-  }
-
-  #pending(s: number, harm: PodHarm): OutageKind[] {
-    if (this.#written[s].pods === undefined) return []
-    this.#ofPending[harm][s] ??= pendingKinds(this.#scenario, s, this.#written[s], harm, other =>
-      this.#cutsIn(other, s),
-    )
-    return this.#ofPending[harm][s]
   }
 
   /** The outages of the structure of a service in a changed scenario, without those of its dependencies. */

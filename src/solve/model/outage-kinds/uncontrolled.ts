@@ -56,7 +56,7 @@ function onFirstNodes(service: Service, nodes: readonly ClusterNode[]): Service 
 }
 
 /** The number of places that a service needs, if they have so many pods each and the fullest fail first. */
-export function placesNeeded({ redundancy }: Service, counts: readonly number[]): number {
+function placesNeeded({ redundancy }: Service, counts: readonly number[]): number {
   const ascending = counts.toSorted((a, b) => a - b)
   let missing = isProtocol(redundancy) ? Math.floor(sum(counts) / 2) + 1 : redundancy.needs
   let needs = 0

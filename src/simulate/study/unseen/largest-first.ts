@@ -3,8 +3,8 @@
  * a cause. But trials can lack only about ten occurrences, and those are at most the ten largest that the figures allow.
  * So the occurrences are ranked by their size, and cut into causes of which each is rare until trials reach its rank.
  */
-import type { Scenario } from '../../../../scenario/index.js'
-import { enoughOutages, type MissedCause, missedOf, type OutageCause } from '../missed.js'
+import type { Scenario } from '../../../scenario/index.js'
+import { enoughOutages, type MissedCause, missedOf, type OutageCause } from './missed.js'
 
 /** Occurrences of about equal size. */
 export interface Occurrences extends Omit<OutageCause, 'trials' | 'longRun' | 'begun' | 'ended'> {

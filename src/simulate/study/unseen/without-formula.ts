@@ -1,0 +1,174 @@
+/**
+ * The general rule for faults whose effect no formula knows: each counts as an outage that lasts as long as the fault,
+ * a restart and a failover.
+ *
+ * Where one fault decides what happens, that holds until trials have seen ten of its kind. Where an outage may need
+ * several faults, ten harmless ones prove little: any part of them may meet the others. Trials then lack at most about
+ * ten outages of each kind of fault, so the bound falls with the length of the run.
+ */
+import { constant, mean, quantile } from '../../../base/laws/index.js'
+import { longRepair } from '../../../base/laws/renewal/index.js'
+import { groupBy } from '../../../base/numerics/index.js'
+import { breaches } from '../../../scenario/assumptions/index.js'
+import {
+  type ClusterNode,
+  constraintsOf,
+  isUncertain,
+  type PodSet,
+  type Scenario,
+  type Service,
+  timeToStart,
+} from '../../../scenario/index.js'
+import { neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { failoverBound } from './failover-bound.js'
+import { type FaultProcess, labelOfEqual } from './fault-process.js'
+import { faultProcessesOf, never, scheduledFaultsOf } from './fault-timings.js'
+import { largestFirst } from './largest-first.js'
+import { longRunKindsOf, type MissedCause, missedOf, type OutageCause, remembered, unknownEffect } from './missed.js'
+import { lateOperations, operationsTaking } from './operations.js'
+import { ofWaitingFault } from './waits/long-waits.js'
+
+/** The outages of these services that the general rule stands for. */
+export function withoutFormula(plan: Plan, places: readonly number[]): MissedCause[] {
+  const combining = places.filter(s => mayFailByCombination(plan, s))
+  const others = places.filter(s => !combining.includes(s))
+  const controllers = places.flatMap(s => controllersOfKafka(plan.scenario, s))
+  return [
+    ...ofControlledNodes(plan, others),
+    ...ofCombinations(plan, combining),
+    ...lateOperations(plan, controllers, 'downtime'),
+  ]
+}
+
+const mayFailByCombination = (plan: Plan, s: number): boolean =>
+  mayLackSuccessor(plan.scenario.services[s]) ||
+  controllersOfKafka(plan.scenario, s).length > 0 ||
+  podSetsOf(plan.scenario, s).some(set => mayStayPending(plan, set))
+
+/** Whether a member that is up may be unable to take over, because it copies or loads, or other masters do not vote. */
+export const mayLackSuccessor = ({ redundancy }: Service): boolean =>
+  (redundancy.kind === 'standby' && redundancy.config.stale === 'refuse') ||
+  (redundancy.kind === 'redis-sentinel' && redundancy.config.load !== undefined) ||
+  redundancy.kind === 'redis-cluster'
+
+function controllersOfKafka(scenario: Scenario, s: number): number[] {
+  const quorum = scenario.services[s].replication?.controllers
+  return quorum === undefined ? [] : neededBy(scenario, quorum)
+}
+
+const podSetsOf = ({ kubernetes, services }: Scenario, s: number): PodSet[] =>
+  kubernetes?.sets.filter(({ slots }) => slots.some(n => services[s].members.includes(n))) ?? []
+
+/** The formulas put each pod on its first node. They know no control plane, no zone that binds it, and no container. */
+const mayStayPending = ({ scenario, sources }: Plan, set: PodSet): boolean =>
+  scenario.kubernetes!.controlPlane !== undefined ||
+  constraintsOf(set).some(({ over }) => over !== 'node') ||
+  isKilledByProbe(scenario, set) ||
+  sources.some(({ nodes, link }) => !link && nodes.some(n => set.slots.includes(n)))
+
+/** Whether most new containers start too slowly for their probe. */
+const isKilledByProbe = ({ nodes }: Scenario, set: PodSet): boolean =>
+  quantile(nodes[set.slots[0]].process!.start, 0.5) > timeToStart(set)
+
+const restartOf = ({ boot, process }: ClusterNode): number =>
+  mean(boot) + (process === undefined ? 0 : mean(process.start) + (process.supervisor?.delay ?? 0))
+
+/** The longest time from the end of a fault until one of these services is up again. */
+function recoveryOf(plan: Plan, places: readonly number[]): number {
+  const { scenario } = plan
+  return places.reduce((most, s) => {
+    const restart = scenario.services[s].members.reduce((all, n) => Math.max(all, restartOf(scenario.nodes[n])), 0)
+    // Such a pod stays lost for the rest of the trial, which is half of it on average.
+    const lost = podSetsOf(scenario, s).some(set => isKilledByProbe(scenario, set)) ? scenario.horizon / 2 : 0
+    return Math.max(most, restart + failoverBound(plan, s) + lost)
+  }, 0)
+}
+
+type EqualFaults = Pick<OutageCause, 'label' | 'trials' | 'longRun' | 'ended' | 'longest'> & { readonly count: number }
+
+const byKind = (plan: Plan, faults: readonly FaultProcess[]): (FaultProcess & EqualFaults)[] =>
+  [...groupBy(faults, ({ kind }) => kind).values()].map(equal => ({
+    ...equal[0],
+    label: labelOfEqual(plan, equal[0], equal.length),
+    count: equal.length,
+    longest: longRepair(equal[0].cycle),
+  }))
+
+/** n faults of rate λ and share u, each followed by a time r, take n (u + λ r) of the time. */
+function asOutages({ scenario }: Plan, faults: EqualFaults, recovery: number): MissedCause[] {
+  const { label, count, ended, longest } = faults
+  const withRecovery = ({ rate, share }: ShareAndRate): ShareAndRate => ({
+    rate: count * rate,
+    share: rate === 0 ? 0 : Math.min(1, count * share + count * rate * recovery),
+  })
+  const trials = withRecovery(faults.trials)
+  const counts = { begun: trials.rate * scenario.horizon, ended: count * ended }
+  const longRun = withRecovery(faults.longRun)
+  return missedOf({ ...unknownEffect, ...counts, label, trials, longRun, longest: longest + recovery })
+}
+
+const controlledNodes = remembered<ReadonlySet<number>>()
+
+/** Under Kubernetes, a supervisor, a replacement or a pager. The formulas have what the horizon cuts off. */
+function ofControlledNodes(plan: Plan, places: readonly number[]): MissedCause[] {
+  const nodes = controlledNodes(plan, '', () => new Set(breaches(plan.scenario, 'rare-outages').flatMap(b => b.nodes)))
+  if (nodes.size === 0) return []
+  const faults = faultProcessesOf(plan).filter(
+    ({ source }) => source.nodes.some(n => nodes.has(n)) && source.services.some(s => places.includes(s)),
+  )
+  const recovery = recoveryOf(plan, places)
+  return byKind(plan, faults).flatMap(kind => asOutages(plan, { ...kind, longRun: kind.trials }, recovery))
+}
+
+/** The faults and operations of the members of these services, and of what elects or schedules those. */
+export function ofCombinations(plan: Plan, places: readonly number[]): MissedCause[] {
+  if (places.length === 0) return []
+  const { scenario } = plan
+  const { services, kubernetes, crews, horizon } = scenario
+  const involved = places.flatMap(s => [
+    ...(services[s].of === undefined ? [s] : neededBy(scenario, s)),
+    ...controllersOfKafka(scenario, s),
+  ])
+  const hosts = involved.flatMap(s => podSetsOf(scenario, s)).flatMap(({ hosts }) => hosts)
+  const controlPlane = hosts.length === 0 ? [] : (kubernetes!.controlPlane?.nodes ?? [])
+  const isInvolved = ({ source }: FaultProcess): boolean =>
+    source.services.some(s => involved.includes(s)) || source.nodes.some(n => controlPlane.includes(n))
+  const faults = byKind(plan, [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(isInvolved))
+  const operations = operationsTaking(scenario, [
+    ...involved.flatMap(s => services[s].members),
+    ...hosts,
+    ...controlPlane,
+  ])
+  const recovery = recoveryOf(plan, involved)
+  const all = [
+    ...faults.flatMap(kind =>
+      asOutages(plan, kind, recovery + mean(crews?.[kind.source.crew ?? -1]?.response ?? constant(0))),
+    ),
+    ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
+  ]
+  // A script of certain faults has its combinations in every trial.
+  const inTrials = faults.every(isScripted) ? [] : all.filter(({ cutOff }) => !cutOff)
+  return [
+    // One outage may take two faults of a kind.
+    ...inTrials.flatMap(cause => largestFirst([{ ...cause, occasions: cause.rate / 2, inTrials: 1 }], scenario)),
+    ...all.filter(({ cutOff }) => cutOff),
+    ...faults.flatMap(({ source, label, count, longRun }) =>
+      ofWaitingFault(plan, source.id, label, count * longRun.rate),
+    ),
+    ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
+  ]
+}
+
+const isScripted = ({ source }: FaultProcess): boolean =>
+  source.lifetime === null && !isUncertain(source) && source.repair.every(({ law }) => law.kind === 'constant')
+
+/** A weekly and a monthly window may first meet after the horizon. */
+function ofLateCoincidences(plan: Plan, longest: number): MissedCause[] {
+  return longRunKindsOf(plan).lateCoincidences.flatMap(({ label, rate }) => {
+    const longRun = { rate, share: Math.min(1, rate * longest) }
+    return longest === 0
+      ? []
+      : missedOf({ ...unknownEffect, label, trials: never, longRun, begun: 0, ended: 0, longest })
+  })
+}
