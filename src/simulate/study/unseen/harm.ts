@@ -25,6 +25,8 @@ export interface HarmBound {
   readonly events: number
   /** The longest that the harm lasts, if that does not depend on the length of the fault. */
   readonly longest?: number
+  /** The members that it strikes. Trials that show a fault of a few say nothing of a fault of many. */
+  readonly members?: number
   /** True if it does so only to a leader, so that equal members count once. */
   readonly ofLeader?: boolean
 }

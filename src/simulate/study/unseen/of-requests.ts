@@ -53,41 +53,16 @@ function membersHit(impact: FaultImpact): number {
   return members.filter(n => peers.some(peer => peer !== n && (hits(peer, n) || hits(n, peer)))).length
 }
 
-/** Requests that a fault fails or delays: at most all of them while it lasts, and until their queues have emptied. */
+/** Every request may fail while a fault lasts, and until the queues have emptied. */
 export const requestsHit: HarmRule = impact => {
   const { plan, effect, place } = impact
-  const hit = membersHit(impact)
-  if (hit === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
-  const service = plan.scenario.services[place]
-  const asked = plan.scenario.workloads.filter(w => w.service === place)
-  const { balancer, members, pods } = service
-  // Health checks may take out more members than the fault strikes, and a call may go to all of them.
-  const isPlain =
-    balancer !== null &&
-    balancer.monitor === null &&
-    balancer.check === undefined &&
-    pods === undefined &&
-    service.sharding === undefined &&
-    service.replication === undefined &&
-    !isProtocol(service.redundancy) &&
-    asked.every(w => w.caller === undefined && w.retries === 0)
-  const part = isPlain
-    ? shareOfMembers(impact, hit / members.length) * (effect.kind === 'loss' ? 2 * effect.loss : 1)
-    : 1
-  return { ...throughout, part: Math.min(1, part), after: Math.min(1, part) * aftermath(impact, service) }
+  const members = membersHit(impact)
+  if (members === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
+  return { ...throughout, members, after: aftermath(impact, plan.scenario.services[place]) }
 }
 
 /** Errors of a service that requests can do without may still delay them, by retries. */
 export const optionalErrors: HarmRule = impact => (onMembers(impact) ? throughout : null)
-
-/** Only these balancers give each member its share whatever it does. */
-function shareOfMembers({ plan, place }: FaultImpact, share: number): number {
-  const { services, operations = [] } = plan.scenario
-  const { config } = services[place].balancer!
-  const isBlind =
-    'policy' in config && config.weights === undefined && ['round-robin', 'random'].includes(config.policy)
-  return isBlind && operations.every(({ service }) => service !== place) ? share : 1
-}
 
 /** Failed requests are charged to a fault for as many timeouts after its end. */
 export const TIMEOUTS = 10
