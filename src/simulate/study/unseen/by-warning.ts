@@ -5,7 +5,7 @@ import type { FaultProcess } from './fault-process.js'
 
 /**
  * Announced failures that trials show say nothing of the others, so those are a fault of their own. So are the false
- * alarms of a member that is drained, which harm requests at most as a failure of the same length does.
+ * alarms of a member that is drained, which fail requests at most as a failure of the same length does.
  */
 export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultProcess) => FaultProcess[] {
   const ofSources = new Map([...warnings].map(([s, warning]) => [sources[s], warning]))

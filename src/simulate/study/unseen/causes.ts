@@ -12,12 +12,12 @@ import {
   type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import type { ConsequenceBound, FaultImpact } from './consequence.js'
+import { type Consequences, consequences } from './consequences.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
 import { type FaultProcess, labelOfEqual } from './fault-process.js'
 import { faultProcessesOf, never } from './fault-timings.js'
-import type { FaultImpact, HarmBound } from './harm.js'
-import { type Harms, harms } from './harms.js'
 import {
   enoughOutages,
   longRunKindsOf,
@@ -71,7 +71,7 @@ const commonTermsOf = (plan: Plan) =>
 
 /** Many services have the kinds of one that they need. */
 const missedOfKinds =
-  remembered<Map<OutageKind, { readonly twin?: OutageKind | undefined; readonly missed: MissedCause[] }>>()
+  remembered<Map<OutageKind, { readonly inTrials?: OutageKind | undefined; readonly missed: MissedCause[] }>>()
 
 function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   const { horizon } = plan.scenario
@@ -93,10 +93,10 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   }
   const known = missedOfKinds(plan, '', () => new Map())
   const found: MissedCause[] = []
-  for (const [twin, kind] of paired(short, long)) {
+  for (const [inTrials, kind] of paired(short, long)) {
     let one = known.get(kind)
-    if (one === undefined || one.twin !== twin) {
-      one = { twin, missed: missedOfPair(twin, kind) }
+    if (one === undefined || one.inTrials !== inTrials) {
+      one = { inTrials, missed: missedOfPair(inTrials, kind) }
       known.set(kind, one)
     }
     for (const cause of one.missed) found.push(cause)
@@ -112,40 +112,40 @@ function paired(
   if (short === long) return short.map(kind => [kind, kind])
   const byKey = groupBy([...short].reverse(), ({ key }) => key)
   const pairs = long.map(kind => [byKey.get(kind.key)?.pop(), kind] as const)
-  const matched = new Set(pairs.map(([twin]) => twin))
+  const matched = new Set(pairs.map(([inTrials]) => inTrials))
   return [...pairs, ...short.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]
 }
 
 /** A fault whose lives vary less is in every trial or in none, like a scheduled one. */
 const REGULAR = 0.3
 
-/** The faults that can do one kind of harm to any of these services or groups of detectors. Equal ones are joined. */
-function harming(
+/** The faults that can have a consequence for any of these services or groups of detectors. Equal ones are joined. */
+function faultsWith(
   plan: Plan,
-  harm: keyof Harms,
+  consequence: keyof Consequences,
   places: readonly number[],
   skip?: (impact: FaultImpact) => boolean,
-): Pool[] {
+): FaultGroup[] {
   const timed = faultProcessesOf(plan)
-  const found = new Map<number, { readonly at: number; readonly harm: HarmBound }[]>()
+  const found = new Map<number, { readonly at: number; readonly bound: ConsequenceBound }[]>()
   for (const [at, place] of places.entries()) {
-    for (const [first, done] of harmsAt(plan, harm, place)) {
+    for (const [first, done] of consequencesAt(plan, consequence, place)) {
       if (!found.has(first)) found.set(first, [])
-      found.get(first)!.push({ at, harm: done })
+      found.get(first)!.push({ at, bound: done })
     }
   }
-  const pools = new Map<
+  const groups = new Map<
     string,
-    { readonly timed: FaultProcess; readonly harm: HarmBound; readonly all: (readonly number[])[] }
+    { readonly timed: FaultProcess; readonly bound: ConsequenceBound; readonly all: (readonly number[])[] }
   >()
   for (const [first, each] of [...found].sort(([a], [b]) => a - b)) {
     if (skip !== undefined && places.some(place => skip(impactOf(plan, timed[first], place)))) continue
     const key = `${timed[first].kind} ${JSON.stringify(each)}`
-    if (!pools.has(key))
-      pools.set(key, { timed: timed[first], harm: each.map(one => one.harm).reduce(together), all: [] })
-    pools.get(key)!.all.push(equalFaultsOf(plan).alike.get(first)!)
+    if (!groups.has(key))
+      groups.set(key, { timed: timed[first], bound: each.map(one => one.bound).reduce(together), all: [] })
+    groups.get(key)!.all.push(equalFaultsOf(plan).alike.get(first)!)
   }
-  return [...pools.values()].map(({ all, ...pool }) => ({ ...pool, sources: all.flat().map(i => timed[i].source) }))
+  return [...groups.values()].map(({ all, ...group }) => ({ ...group, sources: all.flat().map(i => timed[i].source) }))
 }
 
 const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): FaultImpact => ({
@@ -158,7 +158,7 @@ const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): F
 
 /** Indices into `faultProcessesOf`. */
 interface EqualFaults {
-  /** Faults that do equal harm, by the first of them. */
+  /** Faults with equal consequences, by the first of them. */
   readonly alike: ReadonlyMap<number, readonly number[]>
   /** For each service, those first ones that reach it. */
   readonly onService: readonly (readonly number[])[]
@@ -166,7 +166,7 @@ interface EqualFaults {
 
 const equalFaults = remembered<EqualFaults>()
 
-/** Equal nodes of the same services and detectors do equal harm, so a fleet is evaluated once. */
+/** Equal nodes of the same services and detectors have equal consequences, so a fleet is evaluated once. */
 function equalFaultsOf(plan: Plan): EqualFaults {
   return equalFaults(plan, '', () => {
     const timed = faultProcessesOf(plan)
@@ -183,56 +183,57 @@ function equalFaultsOf(plan: Plan): EqualFaults {
   })
 }
 
-type HarmsAtPlace = readonly (readonly [first: number, harm: HarmBound])[]
+type ConsequencesAtPlace = readonly (readonly [first: number, bound: ConsequenceBound])[]
 
-const harmsOfPlaces = remembered<HarmsAtPlace[]>()
+const consequencesOfPlaces = remembered<ConsequencesAtPlace[]>()
 
 /** What faults do to one service or group of detectors. */
-function harmsAt(plan: Plan, harm: keyof Harms, place: number): HarmsAtPlace {
-  const known = harmsOfPlaces(plan, harm, () => [])
+function consequencesAt(plan: Plan, consequence: keyof Consequences, place: number): ConsequencesAtPlace {
+  const known = consequencesOfPlaces(plan, consequence, () => [])
   if (known[place] !== undefined) return known[place]
   const { alike, onService } = equalFaultsOf(plan)
   // A service of services has no nodes, but links between those of its members matter.
-  const isOnNodes = harm !== 'suspicions' && harm !== 'detection' && plan.scenario.services[place].of === undefined
+  const isOnNodes =
+    consequence !== 'suspicions' && consequence !== 'detection' && plan.scenario.services[place].of === undefined
   known[place] = (isOnNodes ? onService[place] : [...alike.keys()]).flatMap(first => {
     const timed = faultProcessesOf(plan)[first]
-    const done = harms[timed.source.effect.kind][harm]?.(impactOf(plan, timed, place)) ?? null
+    const done = consequences[timed.source.effect.kind][consequence]?.(impactOf(plan, timed, place)) ?? null
     return done === null ? [] : [[first, done] as const]
   })
   return known[place]
 }
 
-/** Equal faults with equal harm. */
-interface Pool {
+/** Equal faults with equal consequences. */
+interface FaultGroup {
   readonly timed: FaultProcess
-  readonly harm: HarmBound
+  readonly bound: ConsequenceBound
   readonly sources: Source[]
 }
 
-function together(a: HarmBound, b: HarmBound): HarmBound {
+function together(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound {
   const [chance, part] = [Math.min(1, a.chance + b.chance), Math.min(1, a.part + b.part)]
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
-function causeOf(plan: Plan, { timed, harm, sources }: Pool): OutageCause {
+function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause {
   const { scenario } = plan
-  const count = harm.ofLeader === true ? 1 : sources.length
-  const harmful = ({ rate, share }: ShareAndRate): ShareAndRate => ({
-    rate: count * rate * harm.chance,
-    share: rate === 0 ? 0 : Math.min(1, count * (share * harm.part + rate * harm.after)),
+  const count = bound.ofLeader === true ? 1 : sources.length
+  const affected = ({ rate, share }: ShareAndRate): ShareAndRate => ({
+    rate: count * rate * bound.chance,
+    share: rate === 0 ? 0 : Math.min(1, count * (share * bound.part + rate * bound.after)),
   })
-  const trials = harmful(timed.trials)
+  const trials = affected(timed.trials)
   const { cycle } = timed
-  const isRegular = timed.ended > 0.999 && harm.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR
+  const isRegular = timed.ended > 0.999 && bound.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR
   const seen = (occurrences: number): number => (isRegular ? Math.max(enoughOutages, occurrences) : occurrences)
   return {
     label: labelOfEqual(plan, timed, sources.length),
     trials,
-    longRun: harmful(timed.longRun),
+    longRun: affected(timed.longRun),
     begun: seen(trials.rate * scenario.horizon),
-    ended: seen(count * timed.ended * harm.chance),
-    events: Math.max(1, harm.events / harm.chance),
-    longest: harm.longest ?? longRepair(cycle) + harm.after / harm.chance,
+    ended: seen(count * timed.ended * bound.chance),
+    events: Math.max(1, bound.events / bound.chance),
+    longest: bound.longest ?? longRepair(cycle) + bound.after / bound.chance,
     exact: false,
     parts: [],
     assumed: 0,
@@ -243,15 +244,15 @@ function causeOf(plan: Plan, { timed, harm, sources }: Pool): OutageCause {
 const ALWAYS_RARE = 1e-7
 
 /** Faults that are each seen often may meet too seldom, and overload what is left only then. */
-function overlaps({ scenario }: Plan, pools: readonly Pool[]): MissedCause[] {
-  const groups = pools.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
+function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): MissedCause[] {
+  const chances = groups.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
   // The sum is the mean number of faults under way. One more than that is either common, or rare only because a single
   // fault is, and single faults have their own bound. So the overlaps begin two above the mean.
-  const least = Math.floor(sum(groups.map(({ chance, count }) => chance.share * count))) + 2
+  const least = Math.floor(sum(chances.map(({ chance, count }) => chance.share * count))) + 2
   const causes: MissedCause[] = []
   // Each number includes all higher ones, so the list may end with one that always counts as missed.
   for (let count = least, begun = Infinity; count <= least + 1 || begun > ALWAYS_RARE; count++) {
-    const trials = atLeast(count, groups)
+    const trials = atLeast(count, chances)
     begun = trials.rate * scenario.horizon
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
     const label = `${['two', 'three'][count - 2] ?? count} faults at once`
@@ -268,24 +269,25 @@ const listed =
   (plan: Plan, place: number): readonly MissedCause[] =>
     lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
 
-const bounded = (plan: Plan, pools: readonly Pool[]): MissedCause[] =>
-  pools.flatMap(pool => {
-    const cause = causeOf(plan, pool)
-    const { timed, harm, sources } = pool
+const bounded = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
+  groups.flatMap(group => {
+    const cause = causeOf(plan, group)
+    const { timed, bound, sources } = group
     const waits = mayWait(timed.source)
-      ? ofWaitingFault(plan, timed.source.id, cause.label, sources.length * timed.longRun.rate * harm.part)
+      ? ofWaitingFault(plan, timed.source.id, cause.label, sources.length * timed.longRun.rate * bound.part)
       : []
     return [...missedOf(cause), ...waits]
   })
-const ofHarm = (harm: keyof Harms) => listed(harm, (plan, place) => bounded(plan, harming(plan, harm, [place])))
+const ofConsequence = (consequence: keyof Consequences) =>
+  listed(consequence, (plan, place) => bounded(plan, faultsWith(plan, consequence, [place])))
 
 const restored = (plan: Plan, places: readonly number[]): MissedCause[] =>
   [...new Set(places.map(s => writtenIndex(plan.scenario, s)))].flatMap(s =>
     restoresOf(plan, faultProcessesOf(plan), s, 'downtime'),
   )
 
-/** The services that a service needs. What harms a primary harms the reads that depend on it. */
-const harmedBy = ({ scenario }: Plan, s: number): number[] =>
+/** The services that a service needs. What stops a primary stops the reads that depend on it. */
+const servicesBehind = ({ scenario }: Plan, s: number): number[] =>
   neededBy(scenario, followsPrimary(scenario, s) ? writtenIndex(scenario, s) : s)
 
 /** The causes behind each kind of subject, by its index. The largest share of time is first. */
@@ -302,10 +304,10 @@ export const causes = {
         ofFormulas(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
       ),
     ),
-    ...bounded(plan, harming(plan, 'downtime', harmedBy(plan, s))),
-    ...lateOperations(plan, harmedBy(plan, s), 'downtime'),
-    ...withoutFormula(plan, harmedBy(plan, s)),
-    ...restored(plan, harmedBy(plan, s)),
+    ...bounded(plan, faultsWith(plan, 'downtime', servicesBehind(plan, s))),
+    ...lateOperations(plan, servicesBehind(plan, s), 'downtime'),
+    ...withoutFormula(plan, servicesBehind(plan, s)),
+    ...restored(plan, servicesBehind(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */
   shards: listed('shards', (plan, s) =>
@@ -318,7 +320,7 @@ export const causes = {
   /** Changes of the leader of a service. */
   failovers: listed('failovers', (plan, s) => [
     ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
-    ...bounded(plan, harming(plan, 'downtime', [s])),
+    ...bounded(plan, faultsWith(plan, 'downtime', [s])),
     ...(mayLackSuccessor(plan.scenario.services[s]) ? ofCombinations(plan, [s]) : []),
   ]),
   /** Outages of the soft dependencies of a service. */
@@ -329,7 +331,7 @@ export const causes = {
   requests: listed('requests', (plan, s) => {
     const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]
     const series = inSeries(plan.scenario, asked)
-    const pools = harming(plan, 'requests', called, impact => series.includes(impact.place) && takesDown(impact))
+    const groups = faultsWith(plan, 'requests', called, impact => series.includes(impact.place) && takesDown(impact))
     const uncalled = asked.filter(other => !called.includes(other))
     return [
       ...withPlacements(
@@ -340,16 +342,16 @@ export const causes = {
           ofFormulas(plan, kinds => kinds.ofRequests(s)),
         ),
       ),
-      ...bounded(plan, [...pools, ...harming(plan, 'downtime', uncalled)]),
-      ...overlaps(plan, pools),
+      ...bounded(plan, [...groups, ...faultsWith(plan, 'downtime', uncalled)]),
+      ...overlaps(plan, groups),
       ...lateOperations(plan, asked, 'requests'),
       ...withoutFormula(plan, asked),
       ...restored(plan, asked),
       ...peaksOn(plan.scenario, called),
     ]
   }),
-  twoLeaders: ofHarm('twoLeaders'),
-  decisions: ofHarm('decisions'),
-  suspicions: ofHarm('suspicions'),
-  detection: ofHarm('detection'),
+  twoLeaders: ofConsequence('twoLeaders'),
+  decisions: ofConsequence('decisions'),
+  suspicions: ofConsequence('suspicions'),
+  detection: ofConsequence('detection'),
 }

@@ -3,8 +3,8 @@ import { failuresBy, meanRepair } from '../../../base/laws/renewal/index.js'
 import { isUncertain, thinned } from '../../../scenario/index.js'
 import {
   chanceOf,
-  lackingLife,
   lateLife,
+  lifeBeyondTrials,
   type ShareAndRate,
   shareOfHoursIn,
 } from '../../../solve/model/outage-kinds/index.js'
@@ -35,7 +35,7 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
       const repair = source.repair.map(({ law }) => law)
       const length = (lifetime === null && durations.get(id)) || repair[0]
       const life =
-        lifetime ?? (recurs ? lackingLife({ times, recurs }, length, horizon) : lateLife(times, length, horizon))
+        lifetime ?? (recurs ? lifeBeyondTrials({ times, recurs }, length, horizon) : lateLife(times, length, horizon))
       if (life === null) return []
       const cycle = { life: thinned(life, source.probability), repair, hours: source.begins?.hours }
       const owner = node >= 0 ? 'node' : domain >= 0 ? 'domain' : `fault ${id}`

@@ -56,36 +56,36 @@ export const memberFaultsOf = (plan: Plan, s: number): readonly MemberFault[] =>
 function ofSources(plan: Plan, s: number): MemberFault[] {
   const members = nodesByMember(plan.scenario.services, s)
   const own = new Set(plan.scenario.services[s].of === undefined ? [s] : neededBy(plan.scenario, s))
-  const pools = new Map<string, { readonly timed: FaultProcess; readonly reach: Reach; count: number }>()
+  const groups = new Map<string, { readonly timed: FaultProcess; readonly hindrance: Hindrance; count: number }>()
   for (const timed of [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]) {
     const { source } = timed
-    const reach = source.services.some(one => own.has(one)) ? reachOf(plan, s, source, members) : null
-    if (reach === null) continue
-    const key = `${timed.kind} ${reach.members} ${source.erases}`
-    const pool = pools.get(key) ?? { timed, reach, count: 0 }
-    pools.set(key, pool)
-    pool.count++
+    const hindrance = source.services.some(one => own.has(one)) ? hindranceOf(plan, s, source, members) : null
+    if (hindrance === null) continue
+    const key = `${timed.kind} ${hindrance.members} ${source.erases}`
+    const group = groups.get(key) ?? { timed, hindrance, count: 0 }
+    groups.set(key, group)
+    group.count++
   }
-  return [...pools.values()].map(({ timed, reach, count }) => {
+  return [...groups.values()].map(({ timed, hindrance, count }) => {
     const { source, trials, longRun, cycle } = timed
     const hasTimes = source.lifetime === null
     return {
-      ...{ label: labelOfEqual(plan, timed, count), count, trials, longRun, ...reach },
+      ...{ label: labelOfEqual(plan, timed, count), count, trials, longRun, ...hindrance },
       ...{ age: ageOf(cycle), longest: longRepair(cycle), hasTimes, isScheduled: hasTimes && !isUncertain(source) },
       ...(isDisturbance(source.effect) && { disturbance: source.effect }),
     }
   })
 }
 
-type Reach = Pick<MemberFault, 'nature' | 'members'>
+type Hindrance = Pick<MemberFault, 'nature' | 'members'>
 
 /** Null for a fault that does not hinder the copying between these members. */
-function reachOf(
+function hindranceOf(
   plan: Plan,
   s: number,
   source: FaultProcess['source'],
   members: readonly (readonly number[])[],
-): Reach | null {
+): Hindrance | null {
   const { scenario } = plan
   const { effect, erases } = source
   const service = scenario.services[s]

@@ -25,7 +25,7 @@ import { FOREVER, type MissedCause, missedOf, remembered } from './missed.js'
 import { lossesToLateReplicas } from './of-replicas.js'
 import { lateOperations } from './operations.js'
 import { maySuspectWrongly } from './silences.js'
-import { lackingShare } from './start.js'
+import { startUpShare } from './start.js'
 
 type View = 'trials' | 'longRun'
 
@@ -127,14 +127,14 @@ function boundOf(
   { window, longest, hasTimes }: { readonly window: number; readonly longest: number; readonly hasTimes: boolean },
 ): MissedCause[] {
   const whole = Math.min(window, FOREVER)
-  const lacking = hasTimes ? 0 : lackingShare(whole, horizon)
+  const atStart = hasTimes ? 0 : startUpShare(whole, horizon)
   const [trials, longRun] = (['trials', 'longRun'] as const).map((view): ShareAndRate => {
     const rate = rateIn(view)
-    return { rate, share: Math.min(1, rate * (view === 'trials' ? Math.min(horizon, whole * (1 - lacking)) : whole)) }
+    return { rate, share: Math.min(1, rate * (view === 'trials' ? Math.min(horizon, whole * (1 - atStart)) : whole)) }
   })
   const begun = trials.rate * horizon
   const figures = { trials, longRun, begun, ended: longest < horizon ? begun : 0, longest }
-  const reason = !hasTimes && (start === 'steady' || lacking > 0.01) && { leftOut: EQUAL_AT_FIRST }
+  const reason = !hasTimes && (start === 'steady' || atStart > 0.01) && { leftOut: EQUAL_AT_FIRST }
   return missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures, ...reason })
 }
 
@@ -226,10 +226,10 @@ function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const service = plan.scenario.services[s]
   const { copies, minAcks, fallBack } = replicationOf(service)
   const faults = memberFaultsOf(plan, s)
-  const isGuarded = refusesStale(service) || whyFailoversKeepWrites(service) !== null
+  const skipsStaleMembers = refusesStale(service) || whyFailoversKeepWrites(service) !== null
   // A member that has stopped passes for in sync until the fall-back.
   const unnoticed = fallBack === undefined ? 0 : quantile(fallBack, 0.999)
-  const most = isGuarded && !mayErase(plan, s) && !mayFallSilent(plan, s) ? unnoticed : Infinity
+  const most = skipsStaleMembers && !mayErase(plan, s) && !mayFallSilent(plan, s) ? unnoticed : Infinity
   if (most === 0) return []
   const needed = minAcks > 1 ? minAcks : copies
   const resync = resyncOf(service)

@@ -1,6 +1,6 @@
 import { cdf, mean, quantile } from '../../../base/laws/index.js'
 import { horizonOf, messagesHit, natureOf } from '../../../scenario/index.js'
-import { type FaultImpact, type HarmRule, throughout } from './harm.js'
+import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { outlasts, patienceOf, silencesOf, slackOf } from './silences.js'
 
 const groupOf = ({ plan, place }: FaultImpact) => plan.scenario.detectors[place]
@@ -13,7 +13,7 @@ function pairsHit(impact: FaultImpact): number {
 }
 
 /** Each silence on a link is a false suspicion. */
-export const silentLinks: HarmRule = impact => {
+export const silentLinks: ConsequenceRule = impact => {
   const { effect } = impact
   const pairs = pairsHit(impact)
   const each = pairs === 0 ? 0 : silencesOf(impact, patienceOf(groupOf(impact).monitor), 1)
@@ -27,7 +27,7 @@ export const silentLinks: HarmRule = impact => {
  * The suspicion of a node that is down or paused is right. It is false if it begins after the node's return, before its
  * first heartbeat. Nodes that wake from one pause also suspect each other.
  */
-export const returningNodes: HarmRule = impact => {
+export const returningNodes: ConsequenceRule = impact => {
   const { plan, source, effect } = impact
   const { members, monitor } = groupOf(impact)
   const struck = members.filter(n => source.nodes.includes(n))
@@ -44,7 +44,7 @@ export const returningNodes: HarmRule = impact => {
 }
 
 /** A crash during the fault may be suspected sooner or later than usual. */
-export const onHeartbeats: HarmRule = impact => {
+export const onHeartbeats: ConsequenceRule = impact => {
   if (pairsHit(impact) === 0) return null
   const late = impact.effect.kind === 'delay' ? quantile(impact.effect.by, 0.99) : 0
   return { ...throughout, after: horizonOf(groupOf(impact).monitor) + late }

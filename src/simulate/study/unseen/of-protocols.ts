@@ -11,8 +11,8 @@ import {
   presetOf,
   type Service,
 } from '../../../scenario/index.js'
+import { type ConsequenceBound, type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
-import { type FaultImpact, type HarmBound, type HarmRule, throughout } from './harm.js'
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
 const serviceOf = ({ plan, place }: FaultImpact): Service => plan.scenario.services[place]
@@ -32,7 +32,7 @@ function linksHit(impact: FaultImpact): number {
 }
 
 /** A fault that makes members lose each other `times` times. Each time the leader may change. */
-function unsettled(impact: FaultImpact, times: number): HarmBound | null {
+function unsettled(impact: FaultImpact, times: number): ConsequenceBound | null {
   if (times === 0) return null
   const chance = Math.min(1, times)
   return { chance, part: 1, after: chance * failoverBound(impact.plan, impact.place), events: times }
@@ -45,7 +45,7 @@ function flapping(impact: FaultImpact): number {
 }
 
 /** Lost or late messages between members can depose a leader, and hinder the next one. */
-export const badLinks: HarmRule = impact => {
+export const badLinks: ConsequenceRule = impact => {
   const links = runsProtocol(impact) ? linksHit(impact) : 0
   if (links === 0) return null
   const patience = patienceOfMembers(serviceOf(impact))
@@ -54,15 +54,15 @@ export const badLinks: HarmRule = impact => {
   // A delay or a loss of everything is one silence, which may last.
   const { effect, plan, place, length } = impact
   const isPartial = effect.kind === 'loss' && effect.loss < 1
-  const harm = unsettled(impact, isPartial ? silences : Math.min(1, silences) * flapping(impact))
-  if (harm === null) return null
+  const bound = unsettled(impact, isPartial ? silences : Math.min(1, silences) * flapping(impact))
+  if (bound === null) return null
   const part = isPartial
     ? (silences * failoverBound(plan, place)) / length
     : longerPart(impact, silences, slackOf(patience))
-  return { ...harm, chance: Math.min(1, silences), part: Math.min(1, part) }
+  return { ...bound, chance: Math.min(1, silences), part: Math.min(1, part) }
 }
 
-/** Only occurrences that outlast `time` do harm, and they are longer than the others. */
+/** Only occurrences that outlast `time` matter, and they are longer than the others. */
 const longerPart = ({ length }: FaultImpact, chance: number, time: number): number =>
   length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
 
@@ -70,7 +70,7 @@ const longerPart = ({ length }: FaultImpact, chance: number, time: number): numb
  * Formulas know cuts that split members and clients into closed groups. Across any other cut a protocol may keep a
  * leader that clients cannot reach, or find none, for as long as it lasts.
  */
-export const unevenCut: HarmRule = impact => {
+export const unevenCut: ConsequenceRule = impact => {
   const hits = messagesHit(impact.effect, impact.plan.nodesOfDomain)
   if (hits === null || !needsPeers(impact.plan.scenario, impact.place) || !onMembers(impact)) return null
   const { members, sharding } = serviceOf(impact)
@@ -87,24 +87,24 @@ export const unevenCut: HarmRule = impact => {
 }
 
 /** Loss of everything is a cut. */
-export const lossy: HarmRule = impact =>
+export const lossy: ConsequenceRule = impact =>
   impact.effect.kind === 'loss' && impact.effect.loss === 1 ? unevenCut(impact) : badLinks(impact)
 
 /** Members that are paused, or wait for their disks, cannot vote, lead or follow. */
-export const heldUp: HarmRule = impact => {
+export const heldUp: ConsequenceRule = impact => {
   if (!runsProtocol(impact) || !onMembers(impact)) return null
   const patience = patienceOfMembers(serviceOf(impact))
   const slack = patience === null ? 0 : slackOf(patience)
   const chance = outlasts(impact, slack)
-  const harm = unsettled(impact, chance * flapping(impact))
-  return harm && { ...harm, chance, part: longerPart(impact, chance, slack), ofLeader: true }
+  const bound = unsettled(impact, chance * flapping(impact))
+  return bound && { ...bound, chance, part: longerPart(impact, chance, slack), ofLeader: true }
 }
 
 /** An election takes a few syncs in a row. */
 const SYNCS = 4
 
 /** Slowness reaches a protocol through its disks. */
-export const slowMembers: HarmRule = impact => {
+export const slowMembers: ConsequenceRule = impact => {
   if (!onMembers(impact) || impact.effect.kind !== 'slow' || impact.effect.factor <= 1) return null
   const service = serviceOf(impact)
   if (!runsProtocol(impact)) return null
@@ -116,7 +116,7 @@ export const slowMembers: HarmRule = impact => {
 }
 
 /** A product may not watch the process that fails, and then keeps its leader. */
-export const unwatchedProcess: HarmRule = impact => {
+export const unwatchedProcess: ConsequenceRule = impact => {
   const service = serviceOf(impact)
   if (!onMembers(impact) || presetOf(service) === null || service.pods !== undefined) return null
   const { redundancy } = service
@@ -128,7 +128,7 @@ export const unwatchedProcess: HarmRule = impact => {
 }
 
 /** A node that returns and preempts takes the address before the other has heard of it. */
-export const preempting: HarmRule = impact => {
+export const preempting: ConsequenceRule = impact => {
   const { redundancy } = serviceOf(impact)
   if (!onMembers(impact) || redundancy.kind !== 'keepalived') return null
   if (!redundancy.config.preempt && !redundancy.config.priorities.includes(ADDRESS_OWNER)) return null
@@ -137,7 +137,7 @@ export const preempting: HarmRule = impact => {
 }
 
 /** Only protocols of users read the wall clock. A step is never taken back, so nothing bounds its effect. */
-export const steppedClock: HarmRule = impact =>
+export const steppedClock: ConsequenceRule = impact =>
   onMembers(impact) && serviceOf(impact).redundancy.kind === 'own' ? { ...throughout, after: Infinity } : null
 
 /** Whether a leader that has lost the others may go on answering while they choose the next one. */
@@ -155,6 +155,6 @@ function mayServeAlone(impact: FaultImpact): boolean {
 
 /** The same rule, for services that can have two leaders. */
 export const ifUnfenced =
-  (rule: HarmRule): HarmRule =>
+  (rule: ConsequenceRule): ConsequenceRule =>
   impact =>
     mayServeAlone(impact) ? rule(impact) : null

@@ -17,7 +17,7 @@ import { causes } from './causes.js'
 import { addedLagOf, type Disturbance, latenessOf, linksOf, writesIn } from './lateness.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
 import { FOREVER, type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
-import { lackingShare } from './start.js'
+import { startUpShare } from './start.js'
 import { ofCombinations } from './without-formula.js'
 
 const lists = remembered<readonly MissedCause[]>()
@@ -104,8 +104,8 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
     const chanceOf = (limit: number): number => latenessOf(scenario, s, fault.disturbance, limit).chance
     const late = Math.min(1, chanceOf(timeout) + (chanceOf(fallBack) * writesIn(replication, fallBack) || 0))
     const others = memberFaultsOf(plan, s).filter(other => other !== fault || fault.count > 1)
-    const lacking = spareOf(plan, s) + 1 - fault.members
-    const isMet = lacking <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
+    const further = spareOf(plan, s) + 1 - fault.members
+    const isMet = further <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
     const groups = others.map(({ longRun, count }) => ({ chance: longRun, count }))
     const matters = isMet ? 1 : atLeast(1, groups).share
     const share = Math.min(1, fault.count * fault.longRun.share * late * matters)
@@ -158,7 +158,7 @@ function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCaus
   const widest = Math.max(1, ...faults.map(({ members }) => members))
   const spare = isNeeded ? spareOf(plan, s) + acks - minAcks : copies
   const fatal = 1 + (refusesStale(services[s]) ? Math.min(1, spare) : spare)
-  const [whole, seen] = [1, 1 - lackingShare(resync, horizon)].map(part =>
+  const [whole, seen] = [1, 1 - startUpShare(resync, horizon)].map(part =>
     atLeast(Math.ceil(fatal / widest), away(part * resync)),
   )
   const why = 'trials begin without a member in its `resync`; use a horizon that is many times as long'

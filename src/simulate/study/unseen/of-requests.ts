@@ -10,8 +10,8 @@ import {
   type Service,
   type Workload,
 } from '../../../scenario/index.js'
+import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
-import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onMembers } from './of-protocols.js'
 
 /** A service, and all that its requests call, also by optional calls. */
@@ -54,7 +54,7 @@ function membersHit(impact: FaultImpact): number {
 }
 
 /** Every request may fail while a fault lasts, and until the queues have emptied. */
-export const requestsHit: HarmRule = impact => {
+export const requestsHit: ConsequenceRule = impact => {
   const { plan, effect, place } = impact
   const members = membersHit(impact)
   if (members === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
@@ -62,7 +62,7 @@ export const requestsHit: HarmRule = impact => {
 }
 
 /** Errors of a service that requests can do without may still delay them, by retries. */
-export const optionalErrors: HarmRule = impact => (onMembers(impact) ? throughout : null)
+export const optionalErrors: ConsequenceRule = impact => (onMembers(impact) ? throughout : null)
 
 /** Failed requests are charged to a fault for as many timeouts after its end. */
 export const TIMEOUTS = 10

@@ -3,7 +3,7 @@ import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { mean, survival } from '../../../base/laws/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import { isProtocol, type Monitor, type Service } from '../../../scenario/index.js'
-import type { FaultImpact } from './harm.js'
+import type { FaultImpact } from './consequence.js'
 import { linksOf } from './lateness.js'
 
 /** Heartbeats, and the shortest silence after which their receiver acts. */

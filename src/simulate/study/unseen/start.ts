@@ -2,6 +2,6 @@
 import { expm1 } from '../../../base/numerics/index.js'
 
 /** The share by which a trial falls short of the long run, for a state that takes an exponential `time` to build up. */
-export function lackingShare(time: number, horizon: number): number {
+export function startUpShare(time: number, horizon: number): number {
   return time === 0 ? 0 : time === Infinity ? 1 : (time / horizon) * -expm1(-horizon / time)
 }

@@ -14,7 +14,7 @@ function lifeFor(lacking: number, rate: number, duration: Law): Law | null {
 }
 
 /** The same for recurring times. One that the horizon cuts off counts in part. */
-export function lackingLife({ times, recurs }: Timetable, duration: Law, horizon: number): Law | null {
+export function lifeBeyondTrials({ times, recurs }: Timetable, duration: Law, horizon: number): Law | null {
   if (recurs === undefined) return null
   const length = mean(duration)
   const seen = times.reduce((sum, time) => sum + (time + length <= horizon ? 1 : (horizon - time) / length), 0)
@@ -23,20 +23,20 @@ export function lackingLife({ times, recurs }: Timetable, duration: Law, horizon
 
 /**
  * For each recurring fault of which trials lack occurrences, another with just those. They come at random, because equal
- * periods do not make two windows meet. `lackingCoincidences` has the windows that do.
+ * periods do not make two windows meet. `lateCoincidencesOf` has the windows that do.
  */
-export function lackingFaults({ faults, horizon }: Scenario): Fault[] {
+export function faultsBeyondTrials({ faults, horizon }: Scenario): Fault[] {
   return faults.flatMap(fault => {
-    const law = fault.when.kind === 'at' ? lackingLife(fault.when, fault.duration, horizon) : null
+    const law = fault.when.kind === 'at' ? lifeBeyondTrials(fault.when, fault.duration, horizon) : null
     return law === null
       ? []
-      : [{ ...fault, id: fault.id + LACKING, when: { kind: 'law', law: exponential(mean(law)) } as const }]
+      : [{ ...fault, id: fault.id + BEYOND_TRIALS, when: { kind: 'law', law: exponential(mean(law)) } as const }]
   })
 }
 
 /** Each component needs an id of its own, but readers know the lacking occurrences by the name of their fault. */
-const LACKING = ' (lacking)'
-export const asWritten = (label: string): string => label.replaceAll(LACKING, '')
+const BEYOND_TRIALS = ' (lacking)'
+export const asWritten = (label: string): string => label.replaceAll(BEYOND_TRIALS, '')
 
 /** A trial may have fewer of the hours than the long run has. This is the share that it has, at most 1. */
 export function shareOfHoursIn(horizon: number, hours: Hours | undefined): number {

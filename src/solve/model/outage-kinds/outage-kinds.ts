@@ -32,13 +32,13 @@ import { scheduledOf } from './scheduled.js'
 import { type IdentifiedKind, Series } from './series.js'
 import { stallKinds } from './stalls.js'
 import { uncontrolled } from './uncontrolled.js'
-import { lackingCoincidences, overrunsOf } from './windows.js'
+import { lateCoincidencesOf, overrunsOf } from './windows.js'
 import {
   type Ageing,
   chancesWithin,
   cyclesOf,
   type HorizonSegment,
-  stretchesOf,
+  segmentsOf,
   type TimeView,
   withLateFaults,
 } from './within-horizon.js'
@@ -75,7 +75,7 @@ export class OutageKinds {
   readonly #failing: readonly Component[]
   readonly #chances: readonly ShareAndRate[]
   readonly #joined: JoinedComponents
-  readonly #stretches: readonly HorizonSegment[]
+  readonly #segments: readonly HorizonSegment[]
   /** Of the joined components. */
   readonly #partKinds: PartKinds
   readonly #parts: FailingParts
@@ -115,11 +115,11 @@ export class OutageKinds {
     // They matter only beside faults that strike by chance.
     const scheduled = this.#failing.length === 0 ? [] : scheduledOf(random, this.#layout)
     const coincidences = coincidencesOf(scenario, this.#layout)
-    this.lateCoincidences = view === 'trials' ? [] : lackingCoincidences(scenario, this.#layout)
+    this.lateCoincidences = view === 'trials' ? [] : lateCoincidencesOf(scenario, this.#layout)
     const overlaps = [...coincidences, ...overrunsOf(scenario, this.#layout), ...this.lateCoincidences]
     const cycles = [...joined.cycles, ...[...overlaps, ...scheduled].map(() => null)]
     this.#joined = { ...joined, components: [...joined.components, ...overlaps, ...scheduled], cycles }
-    this.#stretches = stretchesOf(scenario, this.#joined, view)
+    this.#segments = segmentsOf(scenario, this.#joined, view)
     const longOfJoined = longRepairs(this.#joined)
     this.#partKinds = partKindsOf(scenario, this.#joined.components, longOfJoined)
     this.#parts = failingPartsOf(scenario, this.#joined.components, this.#partKinds)
@@ -328,7 +328,7 @@ export class OutageKinds {
 
   #kindsOf(cutsOf: CutFinder): IdentifiedKind[] {
     const merged = new Map<string, IdentifiedKind>()
-    for (const { weight, chances } of this.#stretches) {
+    for (const { weight, chances } of this.#segments) {
       for (const cut of cutsOf(chances)) {
         const all = [...new Set([...cut.shared, ...cut.ofNodes])].sort((a, b) => a - b)
         const parts = all.flatMap(kind => this.#coinciding.get(kind) ?? (this.#scheduled.has(kind) ? [] : [kind]))

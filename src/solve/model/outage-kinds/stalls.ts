@@ -18,10 +18,10 @@ export function stallKinds(scenario: Scenario, s: number, cutsIn: (changed: Scen
   const usual = cutsIn(scenario)
   const beyond = (kinds: readonly OutageKind[], tag: string, how: string, factor = 1): OutageKind[] =>
     kinds.flatMap(kind => {
-      const twin = usual.find(({ key }) => key === kind.key)
-      const unavailability = factor * (kind.unavailability - (twin?.unavailability ?? 0))
+      const same = usual.find(({ key }) => key === kind.key)
+      const unavailability = factor * (kind.unavailability - (same?.unavailability ?? 0))
       const variant = variantOf(kind, `${tag}:${service.id}`, `, while ${service.id} ${how}`)
-      // Outages that only last longer are seen as often as their twins.
+      // Outages that only last longer are seen as often as the usual ones.
       return unavailability > 0 ? [{ ...variant, unavailability, rate: factor * kind.rate }] : []
     })
   const resync = resyncOf(service)

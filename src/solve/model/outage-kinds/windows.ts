@@ -31,7 +31,7 @@ const MOST_TIMES = 20_000
 const SAME = 1e-3
 
 /** What the long run has of windows that meet, beyond a trial. A weekly and a monthly one may first meet after months. */
-export function lackingCoincidences(scenario: Scenario, layout: Layout): Component[] {
+export function lateCoincidencesOf(scenario: Scenario, layout: Layout): Component[] {
   const indices = windowsOf(scenario, layout)
   if (indices.length < 2) return []
   const windows = indices.map(f => scenario.faults[f] as Window)

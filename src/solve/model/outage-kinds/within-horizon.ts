@@ -3,7 +3,7 @@ import { downtimeBy, failuresBy, meanRepair, type RenewalCycle } from '../../../
 import { type Hours, YEAR } from '../../../base/units/index.js'
 import { repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
-import { lackingFaults, shareOfHoursIn } from './calendar.js'
+import { faultsBeyondTrials, shareOfHoursIn } from './calendar.js'
 import type { ShareAndRate } from './chance.js'
 
 /** `trials`: the time from the start to the horizon. `long run`: the worse of that and an endless operation. */
@@ -80,7 +80,7 @@ export function withLateFaults(scenario: Scenario): Scenario {
     const law = when.kind === 'at' && !when.recurs ? lateLife(when.times, fault.duration, scenario.horizon) : null
     return law === null ? fault : { ...fault, when: { kind: 'law', law } as const }
   })
-  const faults = [...late, ...lackingFaults(scenario)]
+  const faults = [...late, ...faultsBeyondTrials(scenario)]
   return faults.every((fault, f) => fault === scenario.faults[f]) ? scenario : { ...scenario, faults }
 }
 
@@ -129,7 +129,7 @@ export function chancesWithin(timing: Timing, ageing: Ageing, view: TimeView): S
  * The same for successive parts of the horizon. Mean shares do not determine how often many parts are down together:
  * half of a fleet may be down for months, though on average over the year a smaller part is down.
  */
-export function stretchesOf(timing: Timing, ageing: Ageing, view: TimeView): HorizonSegment[] {
+export function segmentsOf(timing: Timing, ageing: Ageing, view: TimeView): HorizonSegment[] {
   const { start, horizon } = timing
   const longest = ageing.components.reduce((most, one) => Math.max(most, one.probability && one.meanDown), 0)
   const settled = Math.min(longest, horizon)

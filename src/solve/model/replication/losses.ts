@@ -139,8 +139,8 @@ function ofStaleMembers(model: Model, s: number, failover: FailoverDowntime): St
   const service = model.scenario.services[s]
   const { acks, fallBack } = replicationOf(service)
   // Kafka counts a member as in sync for some time after it has stopped.
-  const isGuarded = refusesStale(service) ? acks > 1 || fallBack === undefined : keepsLog(service) && acks === 1
-  if (isGuarded && !isErasable(model.scenario, s)) return { estimate: 0, least: 0, most: 0, rate: 0 }
+  const skipsStaleMembers = refusesStale(service) ? acks > 1 || fallBack === undefined : keepsLog(service) && acks === 1
+  if (skipsStaleMembers && !isErasable(model.scenario, s)) return { estimate: 0, least: 0, most: 0, rate: 0 }
   const stale = stalePromotionsOf(model, s, failover)
   return refusesStale(service) ? { ...stale, estimate: 0, least: 0, most: 2 * stale.most } : stale
 }

@@ -1,7 +1,7 @@
 import type { FaultEffect } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 
-/** A fault, and the service or group of detectors that it may harm. */
+/** A fault, and the service or group of detectors that it may affect. */
 export interface FaultImpact {
   readonly plan: Plan
   readonly effect: FaultEffect
@@ -14,7 +14,7 @@ export interface FaultImpact {
 }
 
 /** An upper bound for what one occurrence of a fault does, on average. */
-export interface HarmBound {
+export interface ConsequenceBound {
   /** Probability that it does anything. */
   readonly chance: number
   /** Share of its length, or of the requests in that time, that it affects. */
@@ -23,7 +23,7 @@ export interface HarmBound {
   readonly after: number
   /** Number of outages, failovers or false suspicions. */
   readonly events: number
-  /** The longest that the harm lasts, if that does not depend on the length of the fault. */
+  /** The longest that the consequence lasts, if that does not depend on the length of the fault. */
   readonly longest?: number
   /** The members that it strikes. Trials that show a fault of a few say nothing of a fault of many. */
   readonly members?: number
@@ -31,7 +31,7 @@ export interface HarmBound {
   readonly ofLeader?: boolean
 }
 
-/** Null if the fault cannot do this harm. */
-export type HarmRule = (impact: FaultImpact) => HarmBound | null
+/** Null if the fault cannot have this consequence. */
+export type ConsequenceRule = (impact: FaultImpact) => ConsequenceBound | null
 
-export const throughout: HarmBound = { chance: 1, part: 1, after: 0, events: 1 }
+export const throughout: ConsequenceBound = { chance: 1, part: 1, after: 0, events: 1 }

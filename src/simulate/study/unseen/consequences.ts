@@ -1,6 +1,6 @@
 import { type FaultEffect, isProtocol } from '../../../scenario/index.js'
+import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
-import { type FaultImpact, type HarmRule, throughout } from './harm.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
   badLinks,
@@ -17,26 +17,26 @@ import {
 import { optionalErrors, requestsHit } from './of-requests.js'
 
 /** What a fault can do beyond the outages and failovers that formulas know. Null if it cannot. */
-export interface Harms {
+export interface Consequences {
   /** Keep a service down, or change its leader, while enough members are up. */
-  readonly downtime: HarmRule | null
+  readonly downtime: ConsequenceRule | null
   /** Let two members serve at once. */
-  readonly twoLeaders: HarmRule | null
+  readonly twoLeaders: ConsequenceRule | null
   /** Fail or delay requests while their service is up, and shift work between members. */
-  readonly requests: HarmRule | null
+  readonly requests: ConsequenceRule | null
   /** Delay a decision. */
-  readonly decisions: HarmRule | null
+  readonly decisions: ConsequenceRule | null
   /** Make a group of detectors suspect live nodes. */
-  readonly suspicions: HarmRule | null
+  readonly suspicions: ConsequenceRule | null
   /** Change the time in which they detect a crash. */
-  readonly detection: HarmRule | null
+  readonly detection: ConsequenceRule | null
 }
 
-const ifOnMembers: HarmRule = impact =>
+const ifOnMembers: ConsequenceRule = impact =>
   onMembers(impact) ? { ...throughout, after: failoverBound(impact.plan, impact.place) } : null
 
 const ifWritesToDisk =
-  (rule: HarmRule): HarmRule =>
+  (rule: ConsequenceRule): ConsequenceRule =>
   impact => {
     const { redundancy, replication } = impact.plan.scenario.services[impact.place]
     return !isProtocol(redundancy) && replication === undefined ? null : rule(impact)
@@ -45,7 +45,7 @@ const ifWritesToDisk =
 const awaitsReplicas = ({ plan, place }: FaultImpact): boolean =>
   (plan.scenario.services[place].replication?.acks ?? 1) > 1
 
-const nothing: Harms = {
+const nothing: Consequences = {
   downtime: null,
   twoLeaders: null,
   requests: null,
@@ -54,16 +54,16 @@ const nothing: Harms = {
   detection: null,
 }
 
-const onNodes: Harms = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
-const stop: Harms = {
+const onNodes: Consequences = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
+const stop: Consequences = {
   ...onNodes,
   twoLeaders: preempting,
   suspicions: returningNodes,
 }
-const pause: Harms = { ...stop, twoLeaders: ifUnfenced(heldUp) }
-const endOfProcess: Harms = { ...stop, downtime: unwatchedProcess }
+const pause: Consequences = { ...stop, twoLeaders: ifUnfenced(heldUp) }
+const endOfProcess: Consequences = { ...stop, downtime: unwatchedProcess }
 
-const ofLinks = (downtime: HarmRule): Harms => ({
+const ofLinks = (downtime: ConsequenceRule): Consequences => ({
   downtime,
   twoLeaders: ifUnfenced(badLinks),
   requests: requestsHit,
@@ -75,7 +75,7 @@ const ofLinks = (downtime: HarmRule): Harms => ({
 const cut = ofLinks(unevenCut)
 
 /** Each kind of fault, and what it can change. A kind without an entry does not compile. */
-export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
+export const consequences: { readonly [K in FaultEffect['kind']]: Consequences } = {
   crash: stop,
   power: stop,
   pause,
@@ -109,7 +109,7 @@ export const harms: { readonly [K in FaultEffect['kind']]: Harms } = {
 }
 
 /** Formulas count a crash loop as one outage. Each start that serves for a while begins another. */
-function crashLoop(impact: FaultImpact): ReturnType<HarmRule> {
+function crashLoop(impact: FaultImpact): ReturnType<ConsequenceRule> {
   const { effect, length } = impact
   if (effect.kind !== 'crash-loop' || effect.after === 0 || !onMembers(impact)) return unwatchedProcess(impact)
   return { ...(unwatchedProcess(impact) ?? { ...throughout, part: 0 }), events: 1 + length / effect.after }
