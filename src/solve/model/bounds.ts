@@ -5,7 +5,7 @@ import type { Component } from './components/component.js'
 import { domainUnavailability } from './components/domains.js'
 import { earlyFactors } from './components/early-failures.js'
 import { marginOfStoppedParts, marginsOfGroups } from './dependent/bounds.js'
-import { type FailoverDowntime, TRUST } from './failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from './failover/failover.js'
 import { memberMargin } from './failover/member-shares.js'
 import { overPageDelays } from './failover/page-delays.js'
 import { isLeftOut, leftOutOf, omissionsOf } from './left-out.js'
@@ -44,7 +44,7 @@ export function serviceBounds(
   // What is left out may change who leads, and periodic faults may share their failovers.
   const periodic = topEvent.components.filter(c => model.periodic.has(model.components[c].id))
   const isUnsure = periodic.length > 1 || leftOutOf(model, s, topEvent).length > 0
-  const sure = isUnsure ? 0 : sumOf(failovers.map(({ least }) => least)) / TRUST + ofMembers.least
+  const sure = isUnsure ? 0 : sumOf(failovers.map(({ least }) => least)) / ASSUMED_FAILOVER_ERROR + ofMembers.least
   const { estimate, most } = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
   const recoveries = failovers.length === 0 ? 0 : recoveriesOf(model, topEvent, failovers, periodic)
   const boots = bootError(model, s)
@@ -54,7 +54,7 @@ export function serviceBounds(
     [
       'failovers',
       usual + ofMembers.estimate - sure + estimate,
-      (TRUST - 1) * usual + most - estimate + recoveries + ofMembers.most - ofMembers.estimate,
+      (ASSUMED_FAILOVER_ERROR - 1) * usual + most - estimate + recoveries + ofMembers.most - ofMembers.estimate,
     ],
     [
       'waits for replicas',
@@ -64,7 +64,7 @@ export function serviceBounds(
     ['the members that answer', sumOf(model.needed(s).map(n => overcountOf(model, n))), 0],
     ['the members that get the requests', ...memberMargin(model, s)],
     ['omitted events', 0, sumOf(omissionsOf(model, s).map(omission => omission.most))],
-    ...ofComponents(model, topEvent, TRUST * usual + stalled('most') + ofMembers.most),
+    ...ofComponents(model, topEvent, ASSUMED_FAILOVER_ERROR * usual + stalled('most') + ofMembers.most),
     ...(boots > TOLERANCE * total ? [['boots', boots, boots] as const] : []),
     [PERIODIC, excluded.high - excluded.value, excluded.value - excluded.low],
   ]
@@ -102,7 +102,7 @@ function recoveriesOf(
   const byChance = sumOf(componentImportances(topEvent, components, probabilities).map(({ rate }) => rate))
   const inStep = periodic.length > 1 ? sumOf(periodic.map(c => components[c].rate)) : 0
   const longest = Math.max(...failovers.map(({ terms }) => sumOf(terms.map(term => term.mean))))
-  return TRUST * longest * (inStep + Math.max(0, byChance - sumOf(failovers.map(({ rate }) => rate))))
+  return ASSUMED_FAILOVER_ERROR * longest * (inStep + Math.max(0, byChance - sumOf(failovers.map(({ rate }) => rate))))
 }
 
 /** The unavailability of a node or a domain. */

@@ -3,7 +3,7 @@ import { hasLeader, type Service, serviceStruck, writtenIndex } from '../../scen
 import { NEAR } from './calendar/periodic.js'
 import type { Component } from './components/component.js'
 import { uncountedGroups, waitingShocks } from './dependent/notes.js'
-import { type OmittedCause, TRUST } from './failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR, type OmittedCause } from './failover/failover.js'
 import { omittedBySettings } from './failover/protocol-keys.js'
 import type { Model } from './model.js'
 import { omittedLinks, omittedStalls } from './replication/uncounted.js'
@@ -21,7 +21,7 @@ export function leftOutOf(model: Model, s: number, asked?: CompiledTopEvent): st
   const topEvent = asked ?? model.ask(model.structure.serviceDown(s))
   const { reason } = model.structural(topEvent)
   // Upper bounds of failovers are that much above their estimates.
-  const negligible = TRUST * NEAR * model.total(s, topEvent)
+  const negligible = ASSUMED_FAILOVER_ERROR * NEAR * model.total(s, topEvent)
   const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
   const listed = all.filter(({ most }) => matters && most > negligible / all.length)
   const uncounted = [...uncountedShocks(model, topEvent), ...uncountedGroups(model, topEvent)]

@@ -29,7 +29,7 @@ import {
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { isOfShock } from '../components/component.js'
 import { earlyFactors } from '../components/early-failures.js'
-import { TRUST } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import type { Model } from '../model.js'
 import { resyncOf } from '../replication/awaited.js'
 import { guaranteeOf, lossFor } from '../replication/losses.js'
@@ -141,7 +141,7 @@ function behindPrimary(model: Model, s: number, absences: readonly Absence[], { 
   if (replication.readFrom === 'primary') return { estimate: 0, least: 0, most: ofLost }
   const apart = sum(absences.map(({ members, share }) => (members === null ? share : 0)))
   const copying = resyncOf(service) * sum(absences.map(({ rate, members }) => rate * (members ?? replication.copies)))
-  const afterFailovers = resyncOf(service) * TRUST * failover.estimate.rate
+  const afterFailovers = resyncOf(service) * ASSUMED_FAILOVER_ERROR * failover.estimate.rate
   const most = ofLost + apart + copying + afterFailovers + (serviceBounds(model, s).high ?? Infinity)
   // A member that catches up lacks the keys that were written while it was away.
   const lackingAfter = (T: number): number =>

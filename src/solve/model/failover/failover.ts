@@ -76,7 +76,7 @@ export interface OmittedCause {
 export type FailoverEstimate = { readonly estimate: FailoverDowntime } | { readonly why: string }
 
 /** The maximum factor by which a first-order failover is assumed to be wrong. */
-export const TRUST = 2
+export const ASSUMED_FAILOVER_ERROR = 2
 
 /**
  * First-order estimate: one stop at a time, all others healthy, no simultaneous candidates. Null for services without a
@@ -118,7 +118,7 @@ export function failoverOf(
   const isUnknown = unknownLeader(succession, leaderFaults)
   const { usual, other, least, omissions } = weighed(leadership, isUnknown, scenario.horizon)
   const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
-  const upset = TRUST * (whole + handBack)
+  const upset = ASSUMED_FAILOVER_ERROR * (whole + handBack)
   const resync = copiesNeeded(service) > 1 ? resyncOf(service) : 0
   const partial = leaderFaults.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
     // The leader may change when the cut begins, and again when it ends.
@@ -161,7 +161,8 @@ export function failoverOf(
 
 /** The oldest member may be the next to fail every time. Other leaders fail at most twice as often as any member. */
 function ofOldest({ redundancy, members }: Service, faults: readonly LeaderFault[], length: number): OmittedCause[] {
-  if (redundancy.kind !== 'standby' || redundancy.config.elect !== 'oldest' || members.length <= TRUST) return []
+  if (redundancy.kind !== 'standby' || redundancy.config.elect !== 'oldest' || members.length <= ASSUMED_FAILOVER_ERROR)
+    return []
   const rate = faults.reduce((sum, fault) => sum + (isMemoryless(fault) ? 0 : fault.rate), 0)
   return rate === 0 ? [] : [{ reason: 'its oldest member leads, and its members age', most: rate * length }]
 }
@@ -228,7 +229,7 @@ function weighed(
     usual,
     other,
     least: Math.min(downtimeOf(usual), downtimeOf(other)),
-    omissions: more > 0 ? [{ reason, most: TRUST * more }] : [],
+    omissions: more > 0 ? [{ reason, most: ASSUMED_FAILOVER_ERROR * more }] : [],
   }
 }
 

@@ -18,7 +18,7 @@ import {
 import { type Component, failoverFactor, type Tuning } from '../components/component.js'
 import { neededBy } from '../structure/needed.js'
 import type { Delay, DelaysOf } from './delays.js'
-import { type FailoverDowntime, type FailoverEstimate, TRUST } from './failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime, type FailoverEstimate } from './failover.js'
 
 const AT_ONCE: readonly Delay[] = [{ chance: 1, time: 0 }]
 
@@ -65,7 +65,7 @@ export function withManual(
     Math.max(0, serving * (one.unavailability - automatic.estimate.unavailability))
   const length = sum(times.map(({ chance, time }) => chance * time))
   const reason = busy > 0 ? 'its crew may be busy with other work' : 'its crew responds by the hour'
-  const queueing = { reason, most: TRUST * (worst - unavailability) }
+  const queueing = { reason, most: ASSUMED_FAILOVER_ERROR * (worst - unavailability) }
   return {
     estimate: {
       ...usual,

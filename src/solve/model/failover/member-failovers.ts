@@ -8,7 +8,7 @@ import type { Component, Tuning } from '../components/component.js'
 import { componentsNear } from '../components/components-by-node.js'
 import { Structure } from '../structure/structure.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
-import { type FailoverDowntime, type FailoverEstimate, TRUST } from './failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime, type FailoverEstimate } from './failover.js'
 import { unelectableTimeOf } from './unelectable.js'
 
 /** What the failovers among services need of a model. */
@@ -113,7 +113,7 @@ export function withFailovers(model: NestedModel, services: readonly number[]): 
     }
     probabilities[c] = share
     const stalled = sum(stalls.map(stall => stall.most))
-    return { s, c, failover, most: Math.min(1, TRUST * failover.unavailability + most + stalled) }
+    return { s, c, failover, most: Math.min(1, ASSUMED_FAILOVER_ERROR * failover.unavailability + most + stalled) }
   })
   return { components, probabilities, structure, events }
 }
@@ -166,8 +166,14 @@ export function memberFailoversOf(model: NestedModel, s: number): MemberFailover
   const parts = events.map(({ c }, i) => probabilities[c] * weights[i])
   return {
     estimate: apart + STRIKES_LEADER * byCommonCause,
-    least: together.length + withSharedMember.length > 0 ? 0 : added(({ failover }) => failover.least / TRUST),
-    most: added(({ most }) => most) + TRUST * byCommonCause + sum(withSharedMember.map(({ most }) => most)),
+    least:
+      together.length + withSharedMember.length > 0
+        ? 0
+        : added(({ failover }) => failover.least / ASSUMED_FAILOVER_ERROR),
+    most:
+      added(({ most }) => most) +
+      ASSUMED_FAILOVER_ERROR * byCommonCause +
+      sum(withSharedMember.map(({ most }) => most)),
     each: events.map((event, i) => ({
       s: event.s,
       share:

@@ -10,7 +10,7 @@ import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
 import { type Component, failoverFactor } from '../components/component.js'
 import { componentImportances } from '../structure/importance.js'
 import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
-import { type FailoverDowntime, type FailoverEstimate, type OmittedCause, TRUST } from './failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime, type FailoverEstimate, type OmittedCause } from './failover.js'
 import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
 /** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */
@@ -67,7 +67,10 @@ export function nestedFailoverOf(
   const worst = Math.max(usual.most, ...others.map(({ most }) => most))
   const detection = (times.earliest + latest) / 2
   const omissions: OmittedCause[] = [
-    { reason: 'outages of its members may outlast the detection', most: usual.most - TRUST * usual.estimate },
+    {
+      reason: 'outages of its members may outlast the detection',
+      most: usual.most - ASSUMED_FAILOVER_ERROR * usual.estimate,
+    },
     { reason: 'its members fail at different rates, and the first is active at the start', most: worst - usual.most },
     { reason: 'with `stale: refuse`, no member takes over that was down', most: waitsForActive(members, standby) },
   ]
@@ -157,7 +160,7 @@ const exponentially = (length: number) => (t: number) =>
 function ofRepair({ cycle, meanDown }: Component, times: Times): Losses {
   const boot = cycle === undefined ? meanDown : meanDown - cycle.meanRepair || 0
   const cost = costOf(t => Math.min(t, boot) + (t > boot && cycle ? cycle.repairWithin(t - boot) : 0), times)
-  return { ...cost, least: cost.estimate, most: TRUST * cost.estimate }
+  return { ...cost, least: cost.estimate, most: ASSUMED_FAILOVER_ERROR * cost.estimate }
 }
 
 /** An outage that needs several components ends with the first repair. Only its mean length is roughly known. */
@@ -165,11 +168,12 @@ function ofOverlap(meanDown: number, times: Times): Losses {
   const cost = costOf(exponentially(meanDown / 2), times)
   const waiting = sum(
     times.delays.map(
-      ({ chance, time, holdsRepair }) => chance * (holdsRepair ? time : Math.min(time, TRUST * meanDown)),
+      ({ chance, time, holdsRepair }) =>
+        chance * (holdsRepair ? time : Math.min(time, ASSUMED_FAILOVER_ERROR * meanDown)),
     ),
   )
   const whole = (times.earliest + times.latest) / 2 + times.switching + waiting
-  return { ...cost, least: 0, most: Math.max(whole, TRUST * cost.estimate) }
+  return { ...cost, least: 0, most: Math.max(whole, ASSUMED_FAILOVER_ERROR * cost.estimate) }
 }
 
 /** Many short hand-overs and a few long failovers are noticed otherwise than outages of their mean length. */
@@ -198,9 +202,14 @@ function withFailed(failover: FailoverDowntime, { fails, unavailability }: Manua
 
 /** A failover within a member may take twice its estimate, or vary as an exponential time does. */
 function ofFailover(length: number, times: Times): Losses {
-  const costs = [constantly(length), constantly(length / TRUST), constantly(TRUST * length), exponentially(length)]
+  const costs = [
+    constantly(length),
+    constantly(length / ASSUMED_FAILOVER_ERROR),
+    constantly(ASSUMED_FAILOVER_ERROR * length),
+    exponentially(length),
+  ]
   const [usual, short, long, varied] = costs.map(within => costOf(within, times))
-  const most = Math.max(long.estimate, varied.estimate, TRUST * usual.estimate)
+  const most = Math.max(long.estimate, varied.estimate, ASSUMED_FAILOVER_ERROR * usual.estimate)
   return { ...usual, least: Math.min(short.estimate, varied.estimate), most }
 }
 
@@ -258,7 +267,7 @@ function waitsForActive(members: readonly Member[], { stale }: NestedStandby): n
   if (stale !== 'refuse') return 0
   const leastReady = (m: number): number =>
     Math.max(...members.map(({ unready }, other) => (other === m ? 0 : unready)))
-  return TRUST * Math.max(...members.map(({ replaced }, m) => replaced * leastReady(m)))
+  return ASSUMED_FAILOVER_ERROR * Math.max(...members.map(({ replaced }, m) => replaced * leastReady(m)))
 }
 
 /** The shares of time in which each member of a standby is active, in the long run and in other cases. */

@@ -1,7 +1,7 @@
 /** The failovers of a service and of what it needs, with the distributions of their lengths. */
 import { constant, type Law, mean, mixture, quantile, uniform } from '../../../base/laws/index.js'
 import { handOverOf, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
-import { type FailoverDowntime, TRUST } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import type { Model } from '../model.js'
 import { TotalLength } from './total-length.js'
@@ -55,7 +55,14 @@ function streamOf(
       rate,
       length: new TotalLength([constant(factor * (usual + mean(back)))]),
     })
-    return { service, estimate, usual: of(1), least: of(1 / TRUST), most: of(TRUST), isKnown: false }
+    return {
+      service,
+      estimate,
+      usual: of(1),
+      least: of(1 / ASSUMED_FAILOVER_ERROR),
+      most: of(ASSUMED_FAILOVER_ERROR),
+      isKnown: false,
+    }
   }
   const length = new TotalLength([...steps, back])
   // A primary that returns early ends some failovers, and those may be all the long ones.
@@ -65,8 +72,8 @@ function streamOf(
     service,
     estimate,
     usual: of(whole),
-    least: of(whole < 0.9 ? 0 : whole / TRUST),
-    most: of(TRUST),
+    least: of(whole < 0.9 ? 0 : whole / ASSUMED_FAILOVER_ERROR),
+    most: of(ASSUMED_FAILOVER_ERROR),
     isKnown: true,
   }
 }

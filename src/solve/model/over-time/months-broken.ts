@@ -6,7 +6,7 @@ import { monthLength, YEAR } from '../../../base/units/index.js'
 import { periodBoundaries, writtenIndex } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { errorsOf } from '../components/component.js'
-import { TRUST } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import type { Model } from '../model.js'
 import { componentImportances } from '../structure/importance.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
@@ -130,10 +130,10 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
   const margin =
     (u.high ?? u.observed) -
     model.structural(weighted).value -
-    TRUST * model.failoverShare(s) -
-    TRUST * after * total.rate
+    ASSUMED_FAILOVER_ERROR * model.failoverShare(s) -
+    ASSUMED_FAILOVER_ERROR * after * total.rate
   const isSmall = margin < 0.1 * u.observed
-  const uncounted = TRUST * unknown + (isSmall ? 0 : margin)
+  const uncounted = ASSUMED_FAILOVER_ERROR * unknown + (isSmall ? 0 : margin)
   const overlaps =
     plain.total.share * (1 - (plain.total.ofLargest / rest.rate || 0)) +
     2 * sum(partial.map(one => one.rate * one.length.mean))

@@ -19,7 +19,7 @@ import {
 import { type BoundedEstimate, exactly, serviceBounds, widened } from '../bounds.js'
 import type { Component } from '../components/component.js'
 import { earlyFactors } from '../components/early-failures.js'
-import { type FailoverDowntime, TRUST } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from '../failover/failover.js'
 import { faultsOnMembers } from '../failover/leader-faults.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import { overPageDelays } from '../failover/page-delays.js'
@@ -118,7 +118,7 @@ function estimated(model: Model, s: number): Losses {
   ])
   const others =
     stale.rate + unawaited + sum(cuts.map(({ rate }) => 2 * rate)) + (mistaken && mistaken / lengthOf(failover))
-  const changes = TRUST * together + others + Math.max(promotions.most, failover.rate * (1 + error))
+  const changes = ASSUMED_FAILOVER_ERROR * together + others + Math.max(promotions.most, failover.rate * (1 + error))
   return {
     ...{ share, stale: stale.estimate, choice, harmless: 1 - (fewest / changes || 0) + changes * mean(lag) },
     larger: Math.min(1, (early * (others + (acks > 1 || choice[0] > 1 ? together : 0))) / fewest || 0),
@@ -151,14 +151,18 @@ function promotionsOf(
   error: number,
 ): Pick<Promotions, 'usual' | 'least' | 'most'> {
   if (promotions === undefined)
-    return { usual: rate, least: 0, most: omissions.length > 0 ? 2 * TRUST * rate : TRUST * rate }
+    return {
+      usual: rate,
+      least: 0,
+      most: omissions.length > 0 ? 2 * ASSUMED_FAILOVER_ERROR * rate : ASSUMED_FAILOVER_ERROR * rate,
+    }
   const { usual, least, most } = promotions
   return { usual, least: Math.max(0, least * (1 - error)), most: most * (1 + error) }
 }
 
 /** A primary on the wrong side of a cut loses all that it takes meanwhile. */
 const ofCut = ({ unavailability, rate }: Component, failover: FailoverDowntime, lag: Law): number =>
-  unavailability + rate * (TRUST * lengthOf(failover) + mean(lag))
+  unavailability + rate * (ASSUMED_FAILOVER_ERROR * lengthOf(failover) + mean(lag))
 
 /** A standby that loses its primary promotes itself, and the primary steps down when the cut ends. */
 function ofSplitBrains(service: Service, cuts: readonly Component[], failover: FailoverDowntime): number {

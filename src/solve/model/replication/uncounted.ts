@@ -3,7 +3,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { hasPrimary, nodesByMember, replicationOf, standbyOf, writtenIndex } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
-import { type OmittedCause, TRUST } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR, type OmittedCause } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import { omittedBySettings } from '../failover/protocol-keys.js'
 import type { Model } from '../model.js'
@@ -60,5 +60,8 @@ export function overcountOf(model: Model, s: number): number {
   const { rate, omissions, stalls = [] } = failover.estimate
   const cuts = components.flatMap(({ effect, unavailability }) => (effect.kind === 'cut' ? [unavailability] : []))
   const waits = [...omissions, ...omittedBySettings(model, written), ...stalls.filter(({ kind }) => kind === 'in-sync')]
-  return Math.min(alone, TRUST * rate * lengthOf(failover.estimate) + sum(cuts) + sum(waits.map(({ most }) => most)))
+  return Math.min(
+    alone,
+    ASSUMED_FAILOVER_ERROR * rate * lengthOf(failover.estimate) + sum(cuts) + sum(waits.map(({ most }) => most)),
+  )
 }
