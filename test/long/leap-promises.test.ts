@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import {
-  certificatesHold,
   simulatedIsFull,
   snapshotsOfRandomHold,
+  steadyMembersStay,
   sumsHold,
 } from '../simulate/cluster/support/leap-promises.js'
 import { sized } from '../support/effort.js'
@@ -12,7 +12,7 @@ const seeds = Array.from({ length: sized(10, 200) }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {
   it('what is certified as steady does not change before the boundary, in full simulation', () => {
-    expect(seeds.reduce((sum, seed) => sum + certificatesHold(seed).certified, 0)).toBeGreaterThan(25 * seeds.length)
+    expect(seeds.reduce((sum, seed) => sum + steadyMembersStay(seed).certified, 0)).toBeGreaterThan(25 * seeds.length)
   })
 
   it('a leapt trial ends, and what it reports adds up', () => {

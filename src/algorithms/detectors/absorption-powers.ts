@@ -57,9 +57,9 @@ export function invertPassage(powers: AbsorptionPowers, run: number, u: number):
 }
 
 function oneBeat(law: BeatLaw): { step: Float64Array; absorbed: Float64Array } {
-  const { needed, mild, grave } = law
+  const { needed, mild, veryLate } = law
   const step = new Float64Array(needed * needed)
-  const absorbed = new Float64Array(needed).fill(grave)
+  const absorbed = new Float64Array(needed).fill(veryLate)
   absorbed[needed - 1] += mild
   for (let r = 0; r < needed; r++) {
     step[r * needed] = good(law)

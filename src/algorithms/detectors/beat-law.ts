@@ -1,5 +1,5 @@
 /**
- * A beat is good (0), mild (1: harmful only as one of several in a row) or grave (2: harmful alone). Beats are
+ * A beat is good (0), mild (1: harmful only as one of several in a row) or very late (2: harmful alone). Beats are
  * independent.
  */
 export type Beat = 0 | 1 | 2
@@ -7,14 +7,14 @@ export type Beat = 0 | 1 | 2
 export interface BeatLaw {
   /** The number of mild beats in a row that make a candidate; 1 to 64. */
   readonly needed: number
-  /** The probabilities of a mild beat and of a grave one. */
+  /** The probabilities of a mild beat and of a very late one. */
   readonly mild: number
-  readonly grave: number
+  readonly veryLate: number
 }
 
 /** The probability of a good beat; exactly zero if the other two add up to one in floating point. */
-export function good({ mild, grave }: BeatLaw): number {
-  return 1 - (mild + grave)
+export function good({ mild, veryLate }: BeatLaw): number {
+  return 1 - (mild + veryLate)
 }
 
 /** 2^-60: less than any uniform number of 53 bits can distinguish from zero. */

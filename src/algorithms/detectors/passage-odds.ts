@@ -18,8 +18,8 @@ const ALIKE = 1 / 562949953421312
  * row are equal as the recurrence looks back, because the odds have then converged, or until no run lasts that long.
  */
 export function passageOdds(law: BeatLaw): PassageOdds {
-  const { needed, mild, grave } = law
-  const f = new Float64Array(needed).fill(grave)
+  const { needed, mild, veryLate } = law
+  const f = new Float64Array(needed).fill(veryLate)
   f[needed - 1] += mild
   const alive = new Float64Array(needed).fill(1)
   const odds: number[] = []

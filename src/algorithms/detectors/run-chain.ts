@@ -5,7 +5,7 @@ import { type PassageOdds, passageOdds } from './passage-odds.js'
 
 /**
  * The Markov chain of runs of mild beats. Its state, a *run*, is the number of mild beats in a row so far, from 0 to
- * needed - 1. A *candidate* for a false suspicion is a grave beat, or a mild one that completes a run of the needed
+ * needed - 1. A *candidate* for a false suspicion is a very late beat, or a mild one that completes a run of the needed
  * length. After a candidate the chain is in the longest run, so each further mild beat is a candidate again (success
  * runs; Feller, An Introduction to Probability Theory and Its Applications I, 3rd edition, XIII.7).
  *
@@ -27,13 +27,15 @@ const MOST_NEEDED = 64
  * @throws {RangeError} unless `needed` is a whole number from 1 to 64, and the probabilities are not negative and add
  *   up to at most 1.
  */
-export function runChain(needed: number, mild: number, grave: number): RunChain {
+export function runChain(needed: number, mild: number, veryLate: number): RunChain {
   requireWhole('runChain', 'needed', needed, 1)
   if (needed > MOST_NEEDED) throw new RangeError(`runChain: needed must be at most ${MOST_NEEDED}, not ${needed}`)
-  if (!(mild >= 0 && grave >= 0 && mild + grave <= 1)) {
-    throw new RangeError(`runChain: mild and grave must be probabilities of at most 1 together, not ${mild}, ${grave}`)
+  if (!(mild >= 0 && veryLate >= 0 && mild + veryLate <= 1)) {
+    throw new RangeError(
+      `runChain: mild and veryLate must be probabilities of at most 1 together, not ${mild}, ${veryLate}`,
+    )
   }
-  const law = { needed, mild, grave }
+  const law = { needed, mild, veryLate }
   return { ...law, powers: absorptionPowers(law), odds: passageOdds(law) }
 }
 
@@ -62,9 +64,9 @@ export function nextBeat(chain: RunChain, run: number, left: number, u: number):
   return u < odds.mild[row * needed + run] ? 1 : 0
 }
 
-function candidate({ needed, mild, grave }: RunChain, run: number, u: number): Beat {
+function candidate({ needed, mild, veryLate }: RunChain, run: number, u: number): Beat {
   const ripe = run === needed - 1 ? mild : 0
-  if (ripe + grave > 0) return u * (ripe + grave) < ripe ? 1 : 2
+  if (ripe + veryLate > 0) return u * (ripe + veryLate) < ripe ? 1 : 2
   throw new RangeError(`nextBeat: with ${run} mild beats in a row of ${needed} the next one cannot be a candidate`)
 }
 
@@ -76,22 +78,22 @@ export function runAfter(chain: RunChain, run: number, beat: Beat): number {
 
 /** The long-run number of candidates per beat, from the stationary distribution of the chain. */
 export function candidateRate(chain: RunChain): number {
-  const { mild, grave } = chain
-  const longest = (good(chain) * geometric(chain).last + grave) / (1 - mild)
-  return mild === 1 ? 1 : grave + mild * longest
+  const { mild, veryLate } = chain
+  const longest = (good(chain) * geometric(chain).last + veryLate) / (1 - mild)
+  return mild === 1 ? 1 : veryLate + mild * longest
 }
 
 /**
- * The mean of `firstPassage`. Without grave beats it is (1 - q^m) / ((1 - q) q^m) from an empty run (Feller,
+ * The mean of `firstPassage`. Without very late beats it is (1 - q^m) / ((1 - q) q^m) from an empty run (Feller,
  * XIII.7.7).
  */
 export function meanPassage(chain: RunChain, run: number): number {
-  const { needed, mild, grave } = chain
+  const { needed, mild, veryLate } = chain
   const { sum, last } = geometric(chain)
   const back = good(chain)
   if (back === 0) return geometric(chain, needed - run).sum
   // From an empty run: the mean length of a run, over the probability that it ends in a candidate.
-  const fromNone = (sum * (back + grave)) / (grave + back * last * mild)
+  const fromNone = (sum * (back + veryLate)) / (veryLate + back * last * mild)
   return geometric(chain, needed - run).sum * (1 + back * fromNone)
 }
 

@@ -149,7 +149,7 @@ export type Reply =
   /** Not carried out, and a repeated request would fail for the same reason. */
   | { readonly kind: 'refused'; readonly why: string }
 
-/** Facts about a process, from which availability, certificates of the leap and traces are computed. */
+/** Facts about a process, from which availability, the steady members of a leap and traces are computed. */
 export interface Status {
   /** Role in the protocol's own words: follower, candidate, leader; primary, backup; … */
   readonly role: string

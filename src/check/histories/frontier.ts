@@ -22,7 +22,7 @@ export class Frontier implements Position {
   // Two rings in the order of calls: required operations that are not placed, and kinds of optional ones that are left.
   private readonly next: Int32Array
   private readonly previous: Int32Array
-  private readonly twins = new Map<number, { readonly ops: readonly number[]; used: number }>()
+  private readonly equalOps = new Map<number, { readonly ops: readonly number[]; used: number }>()
 
   /** Entries are in the order of their calls. `ops` are those that take part. */
   constructor(entries: readonly Entry[], ops: readonly number[]) {
@@ -38,7 +38,7 @@ export class Frontier implements Position {
       ops.filter(op => entries[op].end === Infinity),
       op => entries[op].kind,
     )
-    for (const [kind, same] of optional) this.twins.set(kind, { ops: same, used: 0 })
+    for (const [kind, same] of optional) this.equalOps.set(kind, { ops: same, used: 0 })
     this.link([length, ...required])
     this.link([length + 1, ...[...optional.values()].map(same => same[0])])
     this.returns = required.sort((a, b) => entries[a].end - entries[b].end)
@@ -69,7 +69,7 @@ export class Frontier implements Position {
     const { entries, next } = this
     const found: number[] = []
     for (let op = next[entries.length + 1]; op < entries.length && entries[op].start < this.now; op = next[op]) {
-      const { ops, used } = this.twins.get(entries[op].kind)!
+      const { ops, used } = this.equalOps.get(entries[op].kind)!
       if (entries[ops[used]].start < this.now) found.push(ops[used])
     }
     return found
@@ -77,9 +77,9 @@ export class Frontier implements Position {
 
   place(op: number): void {
     this.placed[op] = 1
-    const twins = this.entries[op].end === Infinity ? this.twins.get(this.entries[op].kind) : undefined
-    if (twins !== undefined && ++twins.used < twins.ops.length) return
-    const node = twins?.ops[0] ?? op
+    const equalOps = this.entries[op].end === Infinity ? this.equalOps.get(this.entries[op].kind) : undefined
+    if (equalOps !== undefined && ++equalOps.used < equalOps.ops.length) return
+    const node = equalOps?.ops[0] ?? op
     this.next[this.previous[node]] = this.next[node]
     this.previous[this.next[node]] = this.previous[node]
     this.advance()
@@ -87,10 +87,10 @@ export class Frontier implements Position {
 
   takeBack(op: number): void {
     this.placed[op] = 0
-    const twins = this.entries[op].end === Infinity ? this.twins.get(this.entries[op].kind) : undefined
-    if (twins === undefined) this.settled = Math.min(this.settled, this.ranks[op])
-    else if (twins.used-- < twins.ops.length) return
-    const node = twins?.ops[0] ?? op
+    const equalOps = this.entries[op].end === Infinity ? this.equalOps.get(this.entries[op].kind) : undefined
+    if (equalOps === undefined) this.settled = Math.min(this.settled, this.ranks[op])
+    else if (equalOps.used-- < equalOps.ops.length) return
+    const node = equalOps?.ops[0] ?? op
     this.next[this.previous[node]] = node
     this.previous[this.next[node]] = node
     this.advance()

@@ -14,8 +14,8 @@ import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
 import { everyNth } from '../../support/effort.js'
 import { ksOneSample } from '../../support/ks.js'
 
-/** needed, mild, grave. */
-type Law = readonly [needed: number, mild: number, grave: number]
+/** needed, mild, very late. */
+type Law = readonly [needed: number, mild: number, veryLate: number]
 
 const laws: readonly Law[] = [
   [1, 0.2, 0.1],
@@ -31,13 +31,15 @@ const laws: readonly Law[] = [
 ]
 
 /** The probability of absorption at exactly the n-th beat, [n][r], by one beat after another, straight from the model. */
-function exactly([needed, mild, grave]: Law, most: number): number[][] {
+function exactly([needed, mild, veryLate]: Law, most: number): number[][] {
   const f = [
     Array<number>(needed).fill(0),
-    Array.from({ length: needed }, (_, r) => grave + (r === needed - 1 ? mild : 0)),
+    Array.from({ length: needed }, (_, r) => veryLate + (r === needed - 1 ? mild : 0)),
   ]
   for (let n = 2; n <= most; n++) {
-    f.push(f[n - 1].map((_, r) => (1 - (mild + grave)) * f[n - 1][0] + (r + 1 < needed ? mild * f[n - 1][r + 1] : 0)))
+    f.push(
+      f[n - 1].map((_, r) => (1 - (mild + veryLate)) * f[n - 1][0] + (r + 1 < needed ? mild * f[n - 1][r + 1] : 0)),
+    )
   }
   return f
 }
@@ -81,7 +83,7 @@ function withRareTogether(cells: readonly Cell[]): Cell[] {
 }
 
 describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law) => {
-  const [needed, mild, grave] = law
+  const [needed, mild, veryLate] = law
   const chain = runChain(...law)
   const f = exactly(law, 600)
   const runs = [...new Set([0, Math.min(1, needed - 1), needed >> 1, needed - 1])]
@@ -125,14 +127,14 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
     expect(wrong).toEqual([])
   })
 
-  it('makes the last beat a candidate, mild or grave in proportion', () => {
+  it('makes the last beat a candidate, mild or very late in proportion', () => {
     for (let run = 0; run < needed; run++) {
       const ripe = run === needed - 1 ? mild : 0
-      if (ripe + grave === 0) {
+      if (ripe + veryLate === 0) {
         expect(() => nextBeat(chain, run, 1, 0.5)).toThrow('cannot be a candidate')
         continue
       }
-      const odds = ripe / (ripe + grave)
+      const odds = ripe / (ripe + veryLate)
       if (odds > 0) expect(nextBeat(chain, run, 1, odds * (1 - 1e-15))).toBe(1)
       if (odds < 1) expect(nextBeat(chain, run, 1, odds * (1 + 1e-15))).toBe(2)
     }
@@ -142,7 +144,7 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
     const { beats, misplaced, candidates } = drawn(chain, 400_000, new SeedTree('beat-runs').stream(...law.map(String)))
     expect(misplaced).toBe(0)
     // Four beats in a row, in blocks that do not overlap: expected by multiplication.
-    const classes = [1 - (mild + grave), mild, grave]
+    const classes = [1 - (mild + veryLate), mild, veryLate]
     const blocks = new Float64Array(81)
     for (let i = 0; i < beats.length; i += 4) {
       blocks[27 * beats[i] + 9 * beats[i + 1] + 3 * beats[i + 2] + beats[i + 3]]++
@@ -171,13 +173,13 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
     for (let i = 0; i < 20_000; i++) {
       const next = place.map(() => 0)
       place.forEach((p, r) => {
-        next[0] += p * (1 - (mild + grave))
+        next[0] += p * (1 - (mild + veryLate))
         next[Math.min(r + 1, needed - 1)] += p * mild
-        next[needed - 1] += p * grave
+        next[needed - 1] += p * veryLate
       })
       place = next
     }
-    expect(candidateRate(chain) / (grave + mild * place[needed - 1])).toBeCloseTo(1, 9)
+    expect(candidateRate(chain) / (veryLate + mild * place[needed - 1])).toBeCloseTo(1, 9)
   })
 })
 
@@ -226,9 +228,9 @@ describe('rare candidates', () => {
     [8, 0.02, 1e-15, 0, 10_000_000_000_000, 0.22962664112823047],
     [2, 1e-8, 0, 0, 3_000_000_000_000_000, 0.25918177709582746],
     [20, 0.3, 1e-13, 0, 10_000_000_000, 0.21735409018975746],
-  ])('of %d at %d and %d from %d come within %d beats with probability %d', (needed, mild, grave, run, n, p) => {
+  ])('of %d at %d and %d from %d come within %d beats with probability %d', (needed, mild, veryLate, run, n, p) => {
     // By the n-th, p is reached; it is passed by the one after it.
-    const passage = firstPassage(runChain(needed, mild, grave), run, p)
+    const passage = firstPassage(runChain(needed, mild, veryLate), run, p)
     expect(Math.abs(passage - n)).toBeLessThan(1.5 + 1e-13 * n)
   })
 
@@ -238,8 +240,8 @@ describe('rare candidates', () => {
     [3, 1e-4, 0],
     [12, 0.1, 0],
     [3, 0.01, 1e-12],
-  ])('of %d at %d and %d come as if by radioactive decay', (needed, mild, grave) => {
-    const chain = runChain(needed, mild, grave)
+  ])('of %d at %d and %d come as if by radioactive decay', (needed, mild, veryLate) => {
+    const chain = runChain(needed, mild, veryLate)
     const mean = meanPassage(chain, 0)
     // Aldous: the passage is exponential but for the order of a run over the mean, here below 1e-5.
     for (const u of [1e-12, 1e-9, 1e-5, 0.01, 0.3, 0.5, 0.7, 0.99, 1 - 2 ** -40, 1 - 2 ** -53]) {
@@ -252,13 +254,13 @@ describe('rare candidates', () => {
   it('are counted right however rare', () => {
     expect(candidateRate(runChain(3, 1e-100, 0)) / 1e-300).toBeCloseTo(1, 12)
     expect(candidateRate(runChain(2, 1e-9, 3e-20)) / (1e-18 + 3e-20)).toBeCloseTo(1, 8)
-    // With nothing grave a beat is a candidate when it is the last of as many mild ones as needed.
+    // With nothing very late a beat is a candidate when it is the last of as many mild ones as needed.
     expect(candidateRate(runChain(5, 0.01, 0)) / 1e-10).toBeCloseTo(1, 12)
   })
 })
 
 describe('a chain at its ends', () => {
-  it('with nothing mild or grave never has a candidate', () => {
+  it('with nothing mild or very late never has a candidate', () => {
     for (const needed of [1, 3, 64]) {
       const never = runChain(needed, 0, 0)
       expect([firstPassage(never, 0, 0), firstPassage(never, 0, 1 - 2 ** -53)]).toEqual([Infinity, Infinity])
@@ -309,7 +311,7 @@ describe('a chain at its ends', () => {
     [2, -0.1, 0, 'probabilities'],
     [2, 0.6, 0.6, 'probabilities'],
     [2, Number.NaN, 0, 'probabilities'],
-  ])('refuses %d, %d, %d', (needed, mild, grave, word) => {
-    expect(() => runChain(needed, mild, grave)).toThrow(word)
+  ])('refuses %d, %d, %d', (needed, mild, veryLate, word) => {
+    expect(() => runChain(needed, mild, veryLate)).toThrow(word)
   })
 })

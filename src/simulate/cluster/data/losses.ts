@@ -5,14 +5,19 @@ import { hasJob } from '../services/manual-failover.js'
 import { hasBit } from '../services/views.js'
 import type { MemberIndex } from '../world/indices.js'
 import { fixPositions, positionOf } from './positions.js'
-import type { Stretch } from './primary-state.js'
+import type { WriteRange } from './primary-state.js'
 import { electsByVotes, keepsWrites, membersIn, nameOf, type ReplicaSet } from './replica-set.js'
 import { rivalsOf } from './replicas.js'
 import { countLost } from './state.js'
 import { candidatesOf, hasCandidates } from './succession.js'
 
 /** Loses the stretches that `isLost` selects, as one event. An unplanned change of primary is one even without any. */
-export function loseWrites(set: ReplicaSet, isLost: (one: Stretch) => boolean, by: number, isFailover: boolean): void {
+export function loseWrites(
+  set: ReplicaSet,
+  isLost: (one: WriteRange) => boolean,
+  by: number,
+  isFailover: boolean,
+): void {
   const { world, s, state, tally, service } = set
   const lost = state.stretches.filter(isLost)
   if (lost.length === 0 && !isFailover) return

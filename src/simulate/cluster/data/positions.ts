@@ -6,14 +6,14 @@ import { isCut } from '../network/cuts.js'
 import { hasBit } from '../services/views.js'
 import type { MemberIndex } from '../world/indices.js'
 import { receivedUpTo } from './delays.js'
-import type { PrimaryState, Stretch } from './primary-state.js'
+import type { PrimaryState, WriteRange } from './primary-state.js'
 import { awaitedOf } from './queries.js'
 import { maskOf, membersIn, type ReplicaSet, streamOf } from './replica-set.js'
 import { endsOf } from './trips.js'
 import { writesBetween } from './write-rate.js'
 
 /** Above this number, stretches are joined across gaps and primaries. A position inside one is then approximate. */
-const mostStretches = 64
+const mostWriteRanges = 64
 
 /** Draws of the lag end here, so that a streaming replica certainly has all older writes. */
 const longestLag = ({ replication }: ReplicaSet): number => Math.ceil(survivalQuantile(replication.lag, 1e-9))
@@ -70,7 +70,7 @@ export function giveUpTo({ world, state, replication }: ReplicaSet, members: num
     if (one.to > time) {
       const start = world.plan.from
       const writes = Math.min(one.writes, one.share * writesBetween(replication.load, time - start, one.to - start))
-      const rest: Stretch = { ...one, from: time, writes, window: Math.min(one.window, one.to - time) }
+      const rest: WriteRange = { ...one, from: time, writes, window: Math.min(one.window, one.to - time) }
       Object.assign(one, { to: time, writes: one.writes - writes, window: one.window - rest.window })
       stretches.splice(++i, 0, rest)
     }
@@ -96,12 +96,12 @@ export function positionOf(state: PrimaryState, m: MemberIndex): number {
 }
 
 /** Forgets the stretches that all members have, and joins neighbours that the same members have. */
-export function tidyStretches(set: ReplicaSet): void {
+export function tidyWriteRanges(set: ReplicaSet): void {
   const { state, world } = set
   const received = state.members.reduce((least, one) => Math.min(least, receivedUpTo(one, world.now)), world.now)
   const settled = received - longestLag(set)
-  const isCrowded = state.stretches.length > mostStretches
-  const kept: Stretch[] = []
+  const isCrowded = state.stretches.length > mostWriteRanges
+  const kept: WriteRange[] = []
   for (const one of state.stretches) {
     if (one.to <= settled && one.has !== 0) one.has |= state.streaming
     if (one.has === state.holders || (one.window === 0 && one.writes === 0)) continue
@@ -122,7 +122,7 @@ export function tidyStretches(set: ReplicaSet): void {
  * Destroys the writes that only erased members had. A rebuild restores the others. That all members are erased is a
  * matter of `durability`.
  */
-export function eraseStretches({ world, s, state, live }: ReplicaSet): void {
+export function eraseWriteRanges({ world, s, state, live }: ReplicaSet): void {
   const nodes = world.plan.replicaNodes![s]
   const isEmpty = (m: MemberIndex): boolean =>
     !hasBit(live, m) && nodes[m].length > 0 && nodes[m].every(n => isErased(world, n))

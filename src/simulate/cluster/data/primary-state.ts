@@ -31,7 +31,7 @@ export interface PrimaryState {
   /** The writes that are being acknowledged. Every update ends one flow and may begin the next. */
   readonly flow: { since: number; share: number; copies: number; wait: number }
   /** The acknowledged writes that some member may lack, oldest first. Those of the current flow are not among them. */
-  stretches: Stretch[]
+  stretches: WriteRange[]
   readonly members: ReplicaState[]
   /** With `maxLag`: when the primary last published its position; null while it does. */
   publishedAt: number | null
@@ -65,7 +65,7 @@ export interface ReplicaState {
 }
 
 /** The writes that were acknowledged after `from`, up to and including `to`. */
-export interface Stretch {
+export interface WriteRange {
   /** The primary that acknowledged them; -1 for several. */
   by: number
   readonly from: number

@@ -10,11 +10,11 @@ import { loseErased, loseWrites } from './losses.js'
 import {
   copyFrom,
   deliverWrites,
-  eraseStretches,
+  eraseWriteRanges,
   fixPositions,
   giveUpTo,
   lacksWrites,
-  tidyStretches,
+  tidyWriteRanges,
 } from './positions.js'
 import { noteEligible, notePublished } from './products.js'
 import { causeOf, electsByVotes, faultsOf, keepsWrites, membersIn, type ReplicaSet } from './replica-set.js'
@@ -39,7 +39,7 @@ export function updatePrimary(set: ReplicaSet): void {
   state.serving = set.serving
   if (set.replication.maxLag !== undefined) notePublished(set)
   noteEligible(set, inSync)
-  tidyStretches(set)
+  tidyWriteRanges(set)
   setTimer(set)
   if (picture !== null) traceChanges(set, picture)
   if (primary !== state.primary || mode !== state.mode || inSync !== state.inSync || streaming !== state.streaming)
@@ -63,8 +63,8 @@ function endConnections(set: ReplicaSet): void {
   state.heirs |= heirs
   state.streaming &= followers
   state.isClosing = service.of === undefined && isClosing(set, service.members[state.primary])
-  tidyStretches(set)
-  eraseStretches(set)
+  tidyWriteRanges(set)
+  eraseWriteRanges(set)
 }
 
 const isClosing = ({ world }: ReplicaSet, n: number): boolean =>

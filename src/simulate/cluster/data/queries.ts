@@ -4,14 +4,14 @@ import { replicationOf } from '../../../scenario/index.js'
 import { bitCount, hasBit } from '../services/views.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import type { PrimaryState, Stretch } from './primary-state.js'
+import type { PrimaryState, WriteRange } from './primary-state.js'
 
 declare module '../world/part.js' {
   interface Hooks {
     /** The primary of service `s`, what it does with writes, the in-sync set or the streaming replicas changed. */
     replicasChanged(world: World, s: ServiceIndex): void
     /** The writes of a stretch are lost. One failover may lose several. */
-    writesLost(world: World, s: ServiceIndex, stretch: Stretch, cause: number): void
+    writesLost(world: World, s: ServiceIndex, stretch: WriteRange, cause: number): void
   }
 }
 

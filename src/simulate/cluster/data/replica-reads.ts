@@ -8,7 +8,7 @@ import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { relaxed, shareWrittenIn } from './decay.js'
 import { loadRatesOf, tripBetween } from './load-rates.js'
-import type { Stretch } from './primary-state.js'
+import type { WriteRange } from './primary-state.js'
 import { awaitedOf } from './queries.js'
 import { membersIn, type ReplicaSet } from './replica-set.js'
 import { requestsBetween } from './write-rate.js'
@@ -126,7 +126,7 @@ function exposureOf({ plan }: World, s: ServiceIndex, writes: number): number {
 }
 
 /** A read misses a lost write until its key is written again. */
-export function noteLostKeys(world: World, s: ServiceIndex, { writes }: Stretch): void {
+export function noteLostKeys(world: World, s: ServiceIndex, { writes }: WriteRange): void {
   const { reads } = world.state.data![s]!
   if (reads === undefined) return
   endReads(world, s, world.now)

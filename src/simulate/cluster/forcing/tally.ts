@@ -21,7 +21,7 @@ export interface SideTally {
 }
 
 /** The state of the goal from one stop of a path to the next. */
-export interface Stretch {
+export interface PathSegment {
   readonly from: number
   readonly sets: ChargeSets
   readonly failing: FailingShares
@@ -54,7 +54,7 @@ export class Tallying {
     this.#wasDown = !world.state.services[goal.service].up
   }
 
-  begin(): Stretch {
+  begin(): PathSegment {
     const { now, state } = this.#world
     const { charges, partial } = state.services[this.#service]
     const lostBy = this.#store < 0 ? null : (state.dataStores![this.#store].loss?.cause ?? null)
@@ -67,7 +67,7 @@ export class Tallying {
    * @param weight at its beginning
    * @param rate at which the weight has grown since then
    */
-  end({ from, sets, failing, lostBy }: Stretch, weight: number, rate: number): void {
+  end({ from, sets, failing, lostBy }: PathSegment, weight: number, rate: number): void {
     const { tally } = this
     const length = this.#world.now - from
     if (length === 0) return

@@ -7,10 +7,10 @@ import { hasOpenRequests } from '../traffic/log-clients.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
-import { isDisturbed } from './certificate.js'
-import { freeze, processesOf } from './freeze.js'
 import type { LeapGroup } from './group.js'
 import { isIsolated } from './sides.js'
+import { processesOf, standStill } from './standstill.js'
+import { isDisturbed } from './steady-members.js'
 
 /**
  * So many of their longest timeouts are simulated first, and time is skipped in multiples of as many. By then back-offs
@@ -69,7 +69,7 @@ export function skipElections(world: World, g: GroupIndex, group: LeapGroup, str
   const isBusy = hasOpenRequests(world, group.index) || processes.some(({ unsynced }) => unsynced.length > 0)
   if (isBusy || isDisturbed(world, group) || group.nodes.some(n => isPaused(world, n))) return soon
   const steps = Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / step)
-  if (steps > 0) freeze(world, g, stranded, steps * step)
+  if (steps > 0) standStill(world, g, stranded, steps * step)
   state.stranded = 0
   return Math.max(soon, Math.min(later, boundary))
 }

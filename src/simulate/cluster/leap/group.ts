@@ -12,11 +12,11 @@ import {
 import type { Source } from '../faults/source.js'
 import {
   type BeatModel,
-  type BeatWay,
-  type KnownWays,
+  type BeatReliability,
+  type KnownReliabilities,
+  reliabilitiesOf,
   type SilenceCheck,
   shortest,
-  waysOfBeats,
 } from '../network/beat-model.js'
 import { classBetween } from '../network/links.js'
 import { linksAmong } from '../network/links-among.js'
@@ -25,7 +25,7 @@ import { configOf, protocolOf } from '../services/protocols.js'
 import type { Watch } from '../watches/plan.js'
 import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
-import { guardOf, guardOfLinks, usualGuard } from './guard.js'
+import { finalBeatsOf, finalBeatsOfLinks, usualFinalBeats } from './final-beats.js'
 import { expectedStepDowns } from './leader-patience.js'
 
 /**
@@ -62,12 +62,12 @@ export interface LeapGroup {
    * Number of heartbeat intervals that are simulated between the end of a leap and the next fault or other boundary. So
    * the heartbeats missed just before the boundary have their exact distribution.
    */
-  readonly guard: number
+  readonly finalBeats: number
   /**
-   * For each link class, the maximum difference in delay between two heartbeats that are not grave, in microseconds.
+   * For each link class, the most by which the delays of two heartbeats differ, unless one is over a period late.
    */
   readonly spreads: readonly number[]
-  /** Of a group that may stand still as a whole (`freeze.ts`): the quiet time before it does. */
+  /** Of a group that may stand still as a whole (`standstill.ts`): the quiet time before it does. */
   readonly settles?: number
   /** What its protocol lets it skip in addition to the heartbeats of a settled leader. */
   readonly skips?: 'waits' | 'elections' | 'timers'
@@ -83,7 +83,7 @@ const maxTrialsFactor = 100
 /** Suspicions are ignored when fewer than this number are expected in a whole study. */
 const negligible = 1e-6
 /** The same for the planned trials of a group that cannot draw its suspicions ahead. */
-const negligibleIfFrozen = 0.01
+const negligibleInStandstill = 0.01
 /** Minimum average number of heartbeat intervals between two requests for a group to leap. */
 const minQuietIntervals = 10
 
@@ -92,7 +92,7 @@ type Compiled = Pick<Plan, 'scenario' | 'domainsOfNode' | 'sources' | 'watches'>
 /** Returns the groups of a plan: services that run a protocol, in their order, then watches. */
 export function groupsOf(plan: Compiled): LeapGroup[] {
   const groups: LeapGroup[] = []
-  const known: KnownWays = new Map()
+  const known: KnownReliabilities = new Map()
   for (const [s, service] of plan.scenario.services.entries()) {
     if (isProtocol(service.redundancy)) groups.push(ofService(plan, known, s, service))
   }
@@ -100,7 +100,7 @@ export function groupsOf(plan: Compiled): LeapGroup[] {
   return groups
 }
 
-function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: Service): LeapGroup {
+function ofService(plan: Compiled, known: KnownReliabilities, s: ServiceIndex, service: Service): LeapGroup {
   const { members, id } = service
   const nodes = [...members].sort((a, b) => a - b)
   const named = { id, label: id, kind: 'service' as const, index: s, channel: s, nodes }
@@ -110,7 +110,7 @@ function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: S
     const treated = withoutModels('simulated', 'its protocol has no `advance`', 0, plan.scenario)
     return { ...alwaysSimulated(plan, named, true), ...treated }
   }
-  if (quiet !== undefined) return withRequests(plan, s, frozen(plan, named, quiet))
+  if (quiet !== undefined) return withRequests(plan, s, withStandstill(plan, named, quiet))
   if (silenceCheck === null) return alwaysSimulated(plan, named, hasLeader(service))
   const { skips } = protocolOf(service)
   const beating = finish(plan, known, silenceCheck, members, named)
@@ -120,19 +120,19 @@ function ofService(plan: Compiled, known: KnownWays, s: ServiceIndex, service: S
   return withLeaderPatience(plan, service, withRequests(plan, s, group))
 }
 
-function frozen(plan: Compiled, named: Named, { period, settles, silences }: Quiet): LeapGroup {
+function withStandstill(plan: Compiled, named: Named, { period, settles, silences }: Quiet): LeapGroup {
   const { scenario } = plan
   const links = linksAmong(plan, named.nodes)
   const rate = silences.reduce((sum, one) => sum + Math.max(0, ...links.map(link => mistakeRate(one, link))), 0)
   const expected = rate * (scenario.warmup + scenario.horizon)
   const treated =
-    expected * scenario.trials > negligibleIfFrozen
+    expected * scenario.trials > negligibleInStandstill
       ? withoutModels('simulated', 'lost or late messages may start a failover', 0, scenario)
       : withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
   return { ...alwaysSimulated(plan, named, true), ...treated, period, shortest: period, settles, notesChanges: true }
 }
 
-function ofWatch(plan: Compiled, known: KnownWays, w: WorkloadIndex, watch: Watch): LeapGroup {
+function ofWatch(plan: Compiled, known: KnownReliabilities, w: WorkloadIndex, watch: Watch): LeapGroup {
   const { members, observers, id, monitor } = watch
   return finish(plan, known, silenceCheckOfMonitor(monitor), observers, {
     id: watch.service < 0 ? id : `${id}/health`,
@@ -182,7 +182,7 @@ function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Serv
   if (group.treatment === 'simulated') return group
   const { nodes } = group
   const drift = Math.max(0, ...nodes.map(n => scenario.nodes[n].clock.drift))
-  const counts = countWays({ scenario, domainsOfNode }, nodes, nodes)
+  const counts = countLinks({ scenario, domainsOfNode }, nodes, nodes)
   const classes = scenario.network.classes.filter((_, c) => counts[c] > 0)
   const rounds = (scenario.warmup + scenario.horizon) / listening.period
   const expected = expectedStepDowns(classes, nodes.length, commit, listening, drift, rounds)
@@ -227,7 +227,7 @@ type Named = Pick<LeapGroup, 'id' | 'label' | 'kind' | 'index' | 'channel' | 'no
 
 function finish(
   plan: Compiled,
-  known: KnownWays,
+  known: KnownReliabilities,
   silenceCheck: SilenceCheck,
   listeners: readonly number[],
   named: Named,
@@ -241,31 +241,31 @@ function finish(
     period,
     shortest: shortest(period, drift),
   }
-  const counts = countWays(plan, named.nodes, listeners)
-  const ways = waysOfBeats(scenario.network.classes, counts, silenceCheck, drift, known)
-  const unknown = ways.find(way => way !== null && way.why !== '')
-  const spreads = ways.map(way => way?.spread ?? 0)
+  const counts = countLinks(plan, named.nodes, listeners)
+  const reliabilities = reliabilitiesOf(scenario.network.classes, counts, silenceCheck, drift, known)
+  const unknown = reliabilities.find(ofClass => ofClass !== null && ofClass.why !== '')
+  const spreads = reliabilities.map(ofClass => ofClass?.spread ?? 0)
   if (unknown) return { ...rest, ...withoutModels('simulated', unknown.why, 0, scenario), spreads }
-  const expected = expectedSuspicions(ways, counts, (scenario.warmup + scenario.horizon) / silenceCheck.period)
+  const expected = expectedSuspicions(reliabilities, counts, (scenario.warmup + scenario.horizon) / silenceCheck.period)
   if (expected * scenario.trials * maxTrialsFactor <= negligible) {
     const links = scenario.network.classes.filter((_, c) => counts[c] > 0)
     const treated = withoutModels(expected === 0 ? 'certain' : 'neglected', '', expected, scenario)
-    return { ...rest, ...treated, guard: guardOfLinks(links, silenceCheck), spreads }
+    return { ...rest, ...treated, finalBeats: finalBeatsOfLinks(links, silenceCheck), spreads }
   }
-  const models = ways.map(way => way?.model ?? null)
+  const models = reliabilities.map(ofClass => ofClass?.model ?? null)
   return {
     ...rest,
     treatment: 'drawn',
     why: '',
     neglected: 0,
     models,
-    guard: Math.max(...models.map(guardOf)),
+    finalBeats: Math.max(...models.map(finalBeatsOf)),
     spreads,
   }
 }
 
 /** Counts, for each link class, the links from one of `nodes` to another listener. */
-function countWays(
+function countLinks(
   plan: Pick<Plan, 'scenario' | 'domainsOfNode'>,
   nodes: readonly number[],
   listeners: readonly number[],
@@ -280,13 +280,17 @@ function withoutModels(
   why: string,
   neglected: number,
   scenario: Scenario,
-): Pick<LeapGroup, 'treatment' | 'why' | 'neglected' | 'models' | 'guard'> {
-  return { treatment, why, neglected, models: scenario.network.classes.map(() => null), guard: usualGuard }
+): Pick<LeapGroup, 'treatment' | 'why' | 'neglected' | 'models' | 'finalBeats'> {
+  return { treatment, why, neglected, models: scenario.network.classes.map(() => null), finalBeats: usualFinalBeats }
 }
 
-function expectedSuspicions(ways: readonly (BeatWay | null)[], counts: readonly number[], beats: number): number {
+function expectedSuspicions(
+  reliabilities: readonly (BeatReliability | null)[],
+  counts: readonly number[],
+  beats: number,
+): number {
   let expected = 0
-  for (const [c, way] of ways.entries()) expected += counts[c] * (way?.rate ?? 0) * beats
+  for (const [c, ofClass] of reliabilities.entries()) expected += counts[c] * (ofClass?.rate ?? 0) * beats
   return expected
 }
 

@@ -6,11 +6,11 @@ import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { type Cadence, cadencesOf } from './cadence.js'
-import { steadyMembers } from './certificate.js'
 import { skipElections, strandedMembers } from './elections.js'
-import { checkToFreeze } from './freeze.js'
 import type { LeapGroup } from './group.js'
 import { moveCadences } from './move.js'
+import { checkStandstill } from './standstill.js'
+import { steadyMembers } from './steady-members.js'
 import { endOfWait } from './waits.js'
 import { eachWay } from './ways.js'
 
@@ -52,7 +52,7 @@ export function onCheck(world: World, g: GroupIndex): void {
   const group = world.plan.groups[g]
   if (group.settles !== undefined && (group.skips !== 'timers' || steadyMembers(world, group) === null)) {
     world.state.groups[g].steady = 0
-    return scheduleCheck(world, g, checkToFreeze(world, g, group, group.settles))
+    return scheduleCheck(world, g, checkStandstill(world, g, group, group.settles))
   }
   if (group.skips !== 'elections') return scheduleCheck(world, g, skipHeartbeats(world, g, group))
   const state = world.state.groups[g]
@@ -104,11 +104,12 @@ function leap(world: World, g: GroupIndex, group: LeapGroup, mask: number, end: 
   const cadences = cadencesOf(world, group, mask)
   if (cadences === null || !hasFreshHeartbeats(world, g, group, cadences)) return world.now
   const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit, end)
-  const before = Math.min(boundary, world.tools.leapsUntil) - group.guard * group.period
+  const before = Math.min(boundary, world.tools.leapsUntil) - group.finalBeats * group.period
   const until = Math.min(before, limitOfBeats(world, g, group, cadences))
   const rounds: number[] = []
-  // Without a guard, the present state itself is moved, and not beyond the boundary.
-  for (const { tick, period } of cadences) rounds.push(roundsUntil(group.guard === 0 ? world.now : tick, period, until))
+  // Without final beats, the present state itself is moved, and not beyond the boundary.
+  for (const { tick, period } of cadences)
+    rounds.push(roundsUntil(group.finalBeats === 0 ? world.now : tick, period, until))
   if (rounds.some(count => count >= minRounds)) {
     const seen = world.tools.leapWatcher?.wants(g, until) ? world.snapshot() : null
     const by = moveCadences(world, g, group, mask, cadences, rounds)

@@ -24,9 +24,9 @@ export function leapPlan(plan: Plan): Groups {
 }
 
 export function firstGroup(plan: Plan, group: LeapGroup): GroupState {
-  const ways = plan.scenario.fidelity === 'leap' && group.treatment !== 'simulated' ? waysOf(plan, group) : 0
+  const pairs = plan.scenario.fidelity === 'leap' && group.treatment !== 'simulated' ? pairsOf(plan, group) : 0
   const none = (length: number) => new Array<number>(length).fill(0)
-  const drawn = group.treatment === 'drawn' ? ways : 0
+  const drawn = group.treatment === 'drawn' ? pairs : 0
   return {
     steady: 0,
     leapt: 0,
@@ -36,14 +36,14 @@ export function firstGroup(plan: Plan, group: LeapGroup): GroupState {
     strandedSince: 0,
     run: none(drawn),
     left: none(drawn),
-    firstGoodAt: none(ways),
+    firstGoodAt: none(pairs),
     lastArrival: 0,
     changedUntil: 0,
   }
 }
 
 /** Returns the number of directed pairs of a group. */
-function waysOf(plan: Plan, { kind, index }: LeapGroup): number {
+function pairsOf(plan: Plan, { kind, index }: LeapGroup): number {
   if (kind === 'watch') return plan.watches[index].observers.length * plan.watches[index].members.length
   const { members } = plan.scenario.services[index]
   return members.length * members.length

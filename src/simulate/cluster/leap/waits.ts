@@ -4,8 +4,8 @@ import { isCut } from '../network/cuts.js'
 import { deadline, monitorOf } from '../processes/peers.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { isCorrect, isDisturbed } from './certificate.js'
 import type { LeapGroup } from './group.js'
+import { isCorrect, isDisturbed } from './steady-members.js'
 
 /**
  * With `replication`, who may take over depends on two heartbeats of listening, and a member asks at its next own one.

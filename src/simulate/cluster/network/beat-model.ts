@@ -15,9 +15,9 @@ export type SilenceCheck =
 
 /**
  * The possible outcomes of a heartbeat on a class of links. A *good* heartbeat arrives within `patience`. A *mild* one
- * is lost, or late by less than a period. A *grave* one is late by more than a period: on a link that keeps order, it
- * would delay good heartbeats behind it. The detector's chain gives the number of mild heartbeats in a row that makes a
- * suspicion possible.
+ * is lost, or late by less than a period. A *very late* one is late by more than a period: on a link that keeps order,
+ * it would delay good heartbeats behind it. The detector's chain gives the number of mild heartbeats in a row that makes
+ * a suspicion possible.
  */
 export interface BeatModel {
   readonly chain: RunChain
@@ -34,7 +34,7 @@ export interface BeatModel {
 }
 
 /** The reliability of heartbeats on a class of links. */
-export interface BeatWay {
+export interface BeatReliability {
   /** Why the probability of a suspicion cannot be computed; empty when it can. */
   readonly why: string
   /** Long-run number of times that suspicion becomes possible, per heartbeat. */
@@ -48,41 +48,41 @@ const maxInARow = 64
 const unobservable = 1e-30
 
 /** Results that are already computed, by all their inputs. Many groups have the same inputs. */
-export type KnownWays = Map<string, BeatWay>
+export type KnownReliabilities = Map<string, BeatReliability>
 
 /**
  * Returns the reliability of heartbeats for each link class that connects members of the group, and null for other
  * classes.
  */
-export function waysOfBeats(
+export function reliabilitiesOf(
   classes: readonly LinkClass[],
   counts: readonly number[],
   silenceCheck: SilenceCheck,
   drift: number,
-  known: KnownWays,
-): (BeatWay | null)[] {
+  known: KnownReliabilities,
+): (BeatReliability | null)[] {
   return classes.map((linkClass, c) => {
     if (counts[c] === 0) return null
     const key = JSON.stringify([c, silenceCheck, drift])
-    const way = known.get(key) ?? wayOf(linkClass, silenceCheck, drift)
-    known.set(key, way)
-    return way
+    const found = known.get(key) ?? reliabilityOf(linkClass, silenceCheck, drift)
+    known.set(key, found)
+    return found
   })
 }
 
-function wayOf(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number): BeatWay {
+function reliabilityOf(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number): BeatReliability {
   const { loss, overtaking } = linkClass
   if (linkClass.reorder > 0) return notComputable('its links reorder messages')
   if (linkClass.duplicate > 0) return notComputable('its links duplicate messages')
   const choice = best(linkClass, silenceCheck, drift)
   if (choice === null) return notComputable(tooShort(silenceCheck, linkClass))
   const { needed, patience } = choice
-  const { late, gone, mild, grave } = oddsOf(linkClass, patience, silenceCheck.period)
+  const { late, gone, mild, veryLate } = oddsOf(linkClass, patience, silenceCheck.period)
   const spread = spreadOf(linkClass, patience, silenceCheck.period)
-  if (mild === 0 && grave === 0) return { why: '', rate: 0, model: null, spread }
+  if (mild === 0 && veryLate === 0) return { why: '', rate: 0, model: null, spread }
   if (overtaking && learns(silenceCheck) && spread > silenceCheck.period)
     return notComputable('its heartbeats overtake each other')
-  const chain = runChain(needed, mild, grave)
+  const chain = runChain(needed, mild, veryLate)
   const lost = mild > 0 ? loss / mild : 0
   const model = { chain, margin: needed + 2, patience, lost, late, gone }
   return { why: '', rate: candidateRate(chain), model, spread }
@@ -91,7 +91,7 @@ function wayOf(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number):
 export const learns = (silenceCheck: SilenceCheck): boolean =>
   silenceCheck.kind === 'detector' && detectorFor(silenceCheck.detector).memory(silenceCheck.detector) > 0
 
-const notComputable = (why: string): BeatWay => ({ why, rate: 0, model: null, spread: 0 })
+const notComputable = (why: string): BeatReliability => ({ why, rate: 0, model: null, spread: 0 })
 
 function tooShort(silenceCheck: SilenceCheck, { latency }: LinkClass): string {
   const least = quantile(latency, 0)
@@ -122,11 +122,11 @@ function best(
   for (let needed = 1; needed <= maxInARow && lowest > unobservable; needed++) {
     const patience = Math.min(greatest, patienceFor(linkClass, silenceCheck, drift, needed * slowest - least + slack))
     if (!(patience >= least)) break
-    const { mild, grave } = oddsOf(linkClass, patience, silenceCheck.period)
+    const { mild, veryLate } = oddsOf(linkClass, patience, silenceCheck.period)
     let run = 1 - mild
     for (let i = 0; i < needed; i++) run *= mild
-    if (run + grave < lowest) {
-      lowest = run + grave
+    if (run + veryLate < lowest) {
+      lowest = run + veryLate
       found = { needed, patience }
     }
   }
@@ -158,21 +158,21 @@ function slackOf(silenceCheck: SilenceCheck, latency: Law, drift: number): numbe
 }
 
 /**
- * Returns the probabilities of mild and grave heartbeats, and the survival probabilities that bound the delays of late
- * ones.
+ * Returns the probabilities of mild and very late heartbeats, and the survival probabilities that bound the delays of
+ * late ones.
  */
 function oddsOf(linkClass: LinkClass, patience: number, period: number) {
   const { loss, latency } = linkClass
   const late = survival(latency, patience)
   const gone = survival(latency, patience + period)
-  return { late, gone, mild: loss + (1 - loss) * (late - gone), grave: (1 - loss) * gone }
+  return { late, gone, mild: loss + (1 - loss) * (late - gone), veryLate: (1 - loss) * gone }
 }
 
 /** Returns the shortest heartbeat period that a receiver can measure when both clocks drift. */
 export const shortest = (period: number, drift: number): number => (period * (1 - drift)) / (1 + drift)
 
 /**
- * Returns the maximum difference between the delays of two received heartbeats, with rounding. Grave heartbeats are
+ * Returns the maximum difference between the delays of two received heartbeats, with rounding. Very late heartbeats are
  * excluded.
  */
 function spreadOf({ latency }: LinkClass, patience: number, period: number): number {
@@ -181,12 +181,12 @@ function spreadOf({ latency }: LinkClass, patience: number, period: number): num
   return most - least + 2
 }
 
-/** Returns the delay of a late heartbeat that is not grave, from a uniform draw. */
+/** Returns the delay of a late heartbeat that is not very late, from a uniform draw. */
 export function lateDelay(model: BeatModel, latency: Law, u: number): number {
   return survivalQuantile(latency, model.gone + u * (model.late - model.gone))
 }
 
-/** Returns the delay of a grave heartbeat, from a uniform draw. */
-export function graveDelay(model: BeatModel, latency: Law, u: number): number {
+/** Returns the delay of a very late heartbeat, from a uniform draw. */
+export function veryLateDelay(model: BeatModel, latency: Law, u: number): number {
   return survivalQuantile(latency, u * model.gone)
 }

@@ -5,7 +5,7 @@ import { isLive } from '../fleet/nodes.js'
 import type { GroupIndex, NodeIndex } from '../world/indices.js'
 import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
-import { type BeatModel, graveDelay, lateDelay } from './beat-model.js'
+import { type BeatModel, lateDelay, veryLateDelay } from './beat-model.js'
 import type { BeatsAhead } from './beats-ahead.js'
 import { isCut, linkFault } from './cuts.js'
 import { affects } from './link-faults.js'
@@ -20,8 +20,8 @@ const maxBeats = 2 ** 52
 
 /**
  * Sends a heartbeat of a group. For some groups it is drawn ahead after how many heartbeats a suspicion becomes
- * possible. The outcome of each heartbeat (good, mild or grave) is then drawn under this condition, so that outcomes
- * remain independent draws. `way` is `to * members + from`, by position in the group.
+ * possible. The outcome of each heartbeat (good, mild or very late) is then drawn under this condition, so that
+ * outcomes remain independent draws. `way` is `to * members + from`, by position in the group.
  *
  * @returns the arrival time, or -1 when the heartbeat is lost
  */
@@ -110,7 +110,7 @@ function drawOutcome(model: BeatModel, ahead: BeatsAhead, way: number, stream: S
 function delayOf(model: BeatModel, link: LinkState, stream: Stream, beat: number): number {
   const { latency } = link.class
   if (beat === good) return goodDelay(model, latency, link.stream)
-  if (beat !== mild) return graveDelay(model, latency, stream.openUnit())
+  if (beat !== mild) return veryLateDelay(model, latency, stream.openUnit())
   return stream.unit() < model.lost ? -1 : lateDelay(model, latency, stream.openUnit())
 }
 

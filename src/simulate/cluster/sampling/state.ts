@@ -43,7 +43,7 @@ export interface Span {
 }
 
 /** Steady time under one load, and its windows. */
-export interface Stretch {
+export interface SteadyPeriod {
   readonly to: number
   readonly stratum: number
   readonly isOverloaded: boolean
@@ -80,7 +80,7 @@ export interface SamplingState {
   isDrawn: boolean
   /** After a change: when the current part ends. */
   partEnd: number
-  stretch: Stretch | null
+  stretch: SteadyPeriod | null
   /** What has changed since the last decision: a fault or an outage, or only a node. */
   change: 'major' | 'minor' | null
   changedAt: number

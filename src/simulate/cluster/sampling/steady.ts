@@ -2,7 +2,7 @@
 import type { World } from '../world/world.js'
 import { bandKey, type Rates } from './load-profile.js'
 import { beginSpan } from './spans.js'
-import { planOf, type Stretch, stateOf } from './state.js'
+import { planOf, type SteadyPeriod, stateOf } from './state.js'
 import { claimSamples, drawUnit, stratumOf } from './strata.js'
 
 /** A load is told apart in this many levels up to its peak. */
@@ -34,7 +34,7 @@ export function continueSteady(world: World, limit: number): void {
   // A random window counts for the stratum that it was drawn for, also if it has found an overload.
   const isDrawn = old !== null && old.left > 0 && old.next <= now
   const goesOn = old !== null && now < old.to && (isDrawn || old.isOverloaded === state.queues.isOverloaded)
-  const stretch = goesOn ? old : planStretch(world, limit)
+  const stretch = goesOn ? old : planSteadyPeriod(world, limit)
   state.stretch = stretch
   const { stratum, isOwed, left, next } = stretch
   const to = Math.min(stretch.to, limit)
@@ -58,7 +58,7 @@ export function continueSteady(world: World, limit: number): void {
 }
 
 /** Draws the windows up to the next change of the load. They are evenly spaced from a random start. */
-function planStretch(world: World, limit: number): Stretch {
+function planSteadyPeriod(world: World, limit: number): SteadyPeriod {
   const { now, plan } = world
   const { strata, queues } = stateOf(world)
   const { leadIn, window, windows, quota } = planOf(world)

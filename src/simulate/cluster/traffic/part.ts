@@ -32,7 +32,7 @@ import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed }
 import { channelsOf, trafficOf } from './plan.js'
 import { countEjections, startBalancers } from './policy-host.js'
 import { onProbeAnswer, onProbed } from './probes.js'
-import { closeCounts, countLostStretch } from './replicated/counts.js'
+import { closeCounts, countLostWriteRange } from './replicated/counts.js'
 import { noteChange, replicatedEvents, settleRounds } from './replicated/events.js'
 import { beginRoundOfServices } from './replicated/rounds.js'
 import { firstStores } from './replicated/state.js'
@@ -115,7 +115,7 @@ export const traffic: Part = {
     faultApplied: noteChange,
     replicasChanged: noteChange,
     settle: settleRounds,
-    writesLost: countLostStretch,
+    writesLost: countLostWriteRange,
     memberSuspected: (world, service, member, suspected) => setEligible(world, service, member, !suspected),
     replied: answerClient,
     forward,

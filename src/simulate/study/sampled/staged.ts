@@ -50,7 +50,7 @@ export function staged(
       .flatMap(m => faultsOf(m, steps, horizon, plan))
       .concat(
         needed.flatMap((_, d) =>
-          stretches(steps, horizon, ({ dependencies }) => (dependencies[d] ? [] : ['down'])).map(stretch =>
+          intervalsOf(steps, horizon, ({ dependencies }) => (dependencies[d] ? [] : ['down'])).map(stretch =>
             fault(`needed ${d + 1}`, stretch, { kind: 'crash', nodes: [members.length + d] }),
           ),
         ),
@@ -98,16 +98,20 @@ function standIn(id: string, node: number): Service {
 
 type Step = ServiceConfiguration & { readonly at: number }
 
-interface Stretch {
+interface WordInterval {
   readonly word: string
   readonly from: number
   readonly to: number
 }
 
 /** The intervals in which each word of the steps applies without a break. */
-function stretches(steps: readonly Step[], horizon: number, wordsOf: (step: Step) => readonly string[]): Stretch[] {
+function intervalsOf(
+  steps: readonly Step[],
+  horizon: number,
+  wordsOf: (step: Step) => readonly string[],
+): WordInterval[] {
   const open = new Map<string, number>()
-  const done: Stretch[] = []
+  const done: WordInterval[] = []
   for (const step of steps) {
     const words = wordsOf(step)
     for (const [word, from] of open) {
@@ -125,12 +129,12 @@ function faultsOf(m: number, steps: readonly Step[], horizon: number, plan: Plan
   const atSteps = steps.map(({ members }) => memberFaultsOf(members[m], m, plan))
   const effects = new Map(atSteps.flat())
   const words = new Map(steps.map((step, i) => [step, atSteps[i].map(([word]) => word)]))
-  return stretches(steps, horizon, step => words.get(step) as string[]).map(stretch =>
+  return intervalsOf(steps, horizon, step => words.get(step) as string[]).map(stretch =>
     fault(`${m + 1}`, stretch, effects.get(stretch.word) as FaultEffect),
   )
 }
 
-function fault(of: string, { word, from, to }: Stretch, effect: FaultEffect): Fault {
+function fault(of: string, { word, from, to }: WordInterval, effect: FaultEffect): Fault {
   return {
     id: `${of} ${word} at ${from}`,
     when: { kind: 'at', times: [from] },

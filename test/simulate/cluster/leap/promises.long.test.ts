@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { sized } from '../../../support/effort.js'
 import { casesOfFaults, casesOfLoss, type LeapCase } from '../support/leap-cases.js'
 import {
-  certificatesHold,
   simulatedIsFull,
   snapshotsHold,
   snapshotsOfRandomHold,
+  steadyMembersStay,
   sumsHold,
 } from '../support/leap-promises.js'
 
@@ -16,7 +16,7 @@ describe('in systems put together by chance', () => {
     let certified = 0
     let periods = 0
     for (const seed of seeds(sized(4, 10))) {
-      const held = certificatesHold(seed)
+      const held = steadyMembersStay(seed)
       certified += held.certified
       periods += held.periods
     }

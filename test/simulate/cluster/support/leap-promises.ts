@@ -9,8 +9,8 @@ import {
   type WorldSnapshot,
 } from '../../../../src/simulate/cluster/index.js'
 import { nextBoundary } from '../../../../src/simulate/cluster/leap/boundary.js'
-import { steadyMembers } from '../../../../src/simulate/cluster/leap/certificate.js'
 import type { LeapGroup } from '../../../../src/simulate/cluster/leap/group.js'
+import { steadyMembers } from '../../../../src/simulate/cluster/leap/steady-members.js'
 import { hasBit } from '../../../../src/simulate/cluster/services/views.js'
 import { SeedTree } from '../../../support/seed-tree.js'
 import { randomSystem } from './random-systems.js'
@@ -44,7 +44,7 @@ const looks = 3
  *
  * @returns how often it was certified, and for how many periods in all
  */
-export function certificatesHold(seed: string): { certified: number; periods: number } {
+export function steadyMembersStay(seed: string): { certified: number; periods: number } {
   const one = systemOf(seed, true)
   const plan = compile(one)
   const count = { certified: 0, periods: 0 }

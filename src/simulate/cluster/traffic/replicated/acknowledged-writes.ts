@@ -1,6 +1,6 @@
 /** The writes that a primary has acknowledged: which member has them, and how many a lost stretch contains. */
 import { lowerBound } from '../../../../base/numerics/index.js'
-import type { Stretch } from '../../data/primary-state.js'
+import type { WriteRange } from '../../data/primary-state.js'
 import { behindSince } from '../../data/queries.js'
 import type { MemberIndex } from '../../world/indices.js'
 import { putKey } from './key-table.js'
@@ -44,7 +44,7 @@ function acknowledgedUpTo({ history: { times, totals } }: Counts, time: number):
 }
 
 /** Marks the writes of a lost stretch, and returns their number. */
-export function loseStretch(counts: Counts, { from, to }: Stretch): number {
+export function loseWriteRange(counts: Counts, { from, to }: WriteRange): number {
   const { entries } = counts.latest
   for (const [key, write] of Object.entries(entries))
     if (write.at > from && write.at <= to) entries[key] = { ...write, isLost: true }

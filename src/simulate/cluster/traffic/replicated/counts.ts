@@ -2,12 +2,12 @@
 
 import { replicationOf } from '../../../../scenario/index.js'
 import type { ReplicationTally } from '../../../tallies/index.js'
-import type { Stretch } from '../../data/primary-state.js'
+import type { WriteRange } from '../../data/primary-state.js'
 import { countLost } from '../../data/state.js'
 import { writesBetween } from '../../data/write-rate.js'
 import type { ServiceIndex } from '../../world/indices.js'
 import type { World } from '../../world/world.js'
-import { loseStretch } from './acknowledged-writes.js'
+import { loseWriteRange } from './acknowledged-writes.js'
 import { closeConflicts } from './conflicts.js'
 import { peersOf } from './peers.js'
 import type { Counts } from './state.js'
@@ -21,10 +21,10 @@ function shareOfFlow({ plan }: World, s: ServiceIndex, from: number, to: number)
   return all > 0 ? writesBetween(flow, from - plan.from, to - plan.from) / all : 0
 }
 
-export function countLostStretch(world: World, s: ServiceIndex, stretch: Stretch, cause: number): void {
+export function countLostWriteRange(world: World, s: ServiceIndex, stretch: WriteRange, cause: number): void {
   const counts = world.state.stores?.[s]?.counts
   if (counts === undefined || counts === null) return
-  const writes = loseStretch(counts, stretch) + stretch.writes * shareOfFlow(world, s, stretch.from, stretch.to)
+  const writes = loseWriteRange(counts, stretch) + stretch.writes * shareOfFlow(world, s, stretch.from, stretch.to)
   counts.lost.push({ at: world.now - world.plan.from, cause, writes })
 }
 

@@ -9,10 +9,10 @@ import { MESSAGE, REFUSAL, TIMER } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
-import { isDisturbed } from './certificate.js'
+import { usualFinalBeats } from './final-beats.js'
 import type { LeapGroup } from './group.js'
-import { usualGuard } from './guard.js'
 import { moveLastArrivals } from './move.js'
+import { isDisturbed } from './steady-members.js'
 
 /**
  * Checks a group whose members may have any number of periods. Once it only repeats itself, its timers and messages are
@@ -20,7 +20,7 @@ import { moveLastArrivals } from './move.js'
  *
  * @returns the time of the next check
  */
-export function checkToFreeze(world: World, g: GroupIndex, group: LeapGroup, settles: number): number {
+export function checkStandstill(world: World, g: GroupIndex, group: LeapGroup, settles: number): number {
   const { now } = world
   const state = world.state.groups[g]
   const { period } = group
@@ -35,9 +35,9 @@ export function checkToFreeze(world: World, g: GroupIndex, group: LeapGroup, set
     // The first `settles` lets a change set its timers. The second tells them from those that are set again and again.
     if (isBusy || now - state.changedUntil < (serves ? 1 : 2) * settles) return soon
     boundary = Math.min(boundary, endOfWaits(world, group, settles))
-    const by = (Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / period) - usualGuard) * period
+    const by = (Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / period) - usualFinalBeats) * period
     if (by <= 0) return soon
-    freeze(world, g, maskOfAll(group.nodes.length), by)
+    standStill(world, g, maskOfAll(group.nodes.length), by)
   }
   // The members need time to notice what happens at the boundary.
   state.changedUntil = Math.max(soon, boundary)
@@ -73,7 +73,7 @@ function endOfWaits(world: World, group: LeapGroup, settles: number): number {
  * Moves the messages of the members in the mask by the same time, and their timers except those that they wait for. No
  * other member may have a link to them.
  */
-export function freeze(world: World, g: GroupIndex, mask: number, by: number): void {
+export function standStill(world: World, g: GroupIndex, mask: number, by: number): void {
   const group = world.plan.groups[g]
   const { settles = Number.POSITIVE_INFINITY } = group
   const seen = world.tools.leapWatcher?.wants(g, world.now + by) ? world.snapshot() : null

@@ -21,12 +21,12 @@ it.each([
   ['Raft of 3, each-reset', { latency: constant(1000), loss: 1e-12 }, 3],
   ['Detector timeout', { latency: constant(1000) }, 0],
   ['Detector phi, normal', { latency: constant(1000) }, 3],
-])('%s with links of %j has a guard of %i', (name, link, guard) => {
+])('%s with links of %j has %i final beats', (name, link, finalBeats) => {
   const { scenario } = cases.find(one => one.name === name)
-  expect(compile(withLinks(scenario, link)).groups[0].guard).toBe(guard)
+  expect(compile(withLinks(scenario, link)).groups[0].finalBeats).toBe(finalBeats)
 })
 
-/** A random system whose latencies reach the limit for leaps without a guard. */
+/** A random system whose latencies reach the limit for leaps without final beats. */
 function systemOf(seed) {
   const random = new SeedTree('guard').stream(String(seed))
   for (let tries = 0; tries < 100; tries++) {
@@ -36,9 +36,9 @@ function systemOf(seed) {
       latency: uniform(most * random.unit(), most),
       overtaking: random.below(2) === 0,
     })
-    if (compile(system).groups.every(({ guard }) => guard === 0)) return system
+    if (compile(system).groups.every(({ finalBeats }) => finalBeats === 0)) return system
   }
-  throw new Error('every system has a guard')
+  throw new Error('every system has final beats')
 }
 
 const seeds = Array.from({ length: sized(1, 8) }, (_, seed) => seed)
@@ -46,7 +46,7 @@ const trials = sized(12, 40)
 // A system has about 20 comparisons at most, and all together have a level of 0.001.
 const alpha = 0.001 / (20 * seeds.length)
 
-it.each(seeds)('a leap without a guard agrees with full simulation in system %i', seed => {
+it.each(seeds)('a leap without final beats agrees with full simulation in system %i', seed => {
   const system = systemOf(seed)
   const [full, leap] = ['full', 'leap'].map(fidelity => observeTrials(system, fidelity, trials))
   const all = compareFidelities(full, leap, alpha, studentQuantile(1 - alpha / 2, trials - 1))
