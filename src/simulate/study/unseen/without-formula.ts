@@ -132,8 +132,10 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
   ])
   const hosts = involved.flatMap(s => podSetsOf(scenario, s)).flatMap(({ hosts }) => hosts)
   const controlPlane = hosts.length === 0 ? [] : (kubernetes!.controlPlane?.nodes ?? [])
-  const isInvolved = ({ source }: FaultProcess): boolean =>
-    source.services.some(s => involved.includes(s)) || source.nodes.some(n => controlPlane.includes(n))
+  const isInvolved = ({ source: { effect, nodes, services: struck } }: FaultProcess): boolean =>
+    // Errors of the service itself stop no member.
+    !(effect.kind === 'errors' && places.includes(effect.service)) &&
+    (struck.some(s => involved.includes(s)) || nodes.some(n => controlPlane.includes(n)))
   const faults = byKind(plan, [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(isInvolved))
   const operations = operationsTaking(scenario, [
     ...involved.flatMap(s => services[s].members),
