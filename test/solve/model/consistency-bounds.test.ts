@@ -19,6 +19,9 @@ it('bounds stale reads by the time in which a member is away', () => {
   const low = (steady + lacking / 3) * (1 - 3 * DOWN)
   const high = (steady + DOWN * 0.01 + lacking / 3 + 2 * DOWN * lacking) / (1 - DOWN)
   expectEnds(bareTargetOf(file(FAILING, 'replication: { lag: 1s }'), STALE), [low, high], 4)
+  const verdictAt = most =>
+    bareTargetOf(file(FAILING, 'replication: { lag: 1s }'), `stale-reads(users) <= ${(100 * most).toFixed(6)}%`).verdict
+  expect([0.999 * low, 1.001 * low, 1.001 * high].map(verdictAt)).toEqual(['fail', 'unknown', 'pass'])
 })
 
 const CUTS = ['partition: [[db-1], [db-2]]', 'one-way: { from: db, to: db }']

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { SECOND } from '../../../src/base/units/index.js'
+import { HOUR, SECOND } from '../../../src/base/units/index.js'
 import { bareTargetOf, boundsOf, expectEnds, modelOf, sumOf } from './bounded.js'
 
 const pair = (node, block, standby = '') => `nodes: { db: { count: 2, ${node} } }
@@ -88,5 +88,13 @@ describe('the losses of an asynchronous pair with a lag of up to 2 s', () => {
     // Of the changes of the primary, at least this share loses its lag, to first order in U.
     const losing = (1 - error) / (modes * (1 + error + 4 * U))
     expectEnds(of(node, 'data-loss(db, p90) <= 1s'), [2 * SECOND * (1 - 0.1 / losing), 1.8 * SECOND], 3)
+  })
+
+  it('have a quantile that allows for terms which are shorter than the lag', () => {
+    const lagging = target => bareTargetOf(pair('mtbf: 10000h, mttr: { constant: 1m }', 'lag: 0h..200h'), target)
+    // One change in a hundred comes within the mean lag of the last, and may lose nothing.
+    expectEnds(lagging('data-loss(db, p50) <= 1s'), [(200 * HOUR * (0.5 - 0.01)) / (1 - 0.01), 100 * HOUR], 3)
+    const verdicts = ['98h', '99.5h', '101h'].map(most => lagging(`data-loss(db, p50) <= ${most}`).verdict)
+    expect(verdicts).toEqual(['fail', 'unknown', 'pass'])
   })
 })

@@ -36,6 +36,13 @@ import { guaranteeOf, lossFor } from '../replication/losses.js'
 import { type Absence, type Addition, absencesOf, conflictsAfter, staleAfter } from './absences.js'
 import { type Asked, mostOnItsWay, steadySharesOf } from './steady.js'
 
+/**
+ * The figures hold if no further member is away at three moments: when an absence begins, when it ends, and at the request
+ * that reveals what was missed. Each fails with a chance of at most `down`, so all hold with at least 1 − 3 `down`. The
+ * lower end counts nothing otherwise. This is first order: an absence wholly between two of the moments is ignored.
+ */
+const MOMENTS = 3
+
 /** The figure, or why there is no formula; null for another metric. */
 export function consistencyFor(model: Model, measure: Measure): BoundedEstimate | string | null {
   const { scenario } = model
@@ -77,7 +84,8 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
   // A share of the reads, or the writes of a year.
   const [all, scale] = ofReads ? [1, 1] : [writes * yearLength(scenario.calendar), yearLength(scenario.calendar)]
   const [least, most] = [Math.min(...steady), Math.max(...steady)]
-  const low = (least * all + added.least * scale) * Math.max(0, 1 - 3 * down - (ofReads ? 0 : blocked))
+  const undisturbed = Math.max(0, 1 - MOMENTS * down - (ofReads ? 0 : blocked))
+  const low = (least * all + added.least * scale) * undisturbed
   const high = (most + down * mostOnItsWay(model, s, asked)) * all + early * early * added.most * scale
   const answered = ofReads ? 1 - down : 1
   const observed = Math.min(all, (sum(steady) / steady.length) * all + added.estimate * scale)

@@ -75,7 +75,10 @@ export interface OmittedCause {
 /** The estimate, or the reason why there is none. */
 export type FailoverEstimate = { readonly estimate: FailoverDowntime } | { readonly why: string }
 
-/** The maximum factor by which a first-order failover is assumed to be wrong. */
+/**
+ * An assumption, not a bound: the true time and rate of failovers are between half and twice their first-order estimate.
+ * Nothing derives the factor. It is a wide margin on the differences that were measured against simulation.
+ */
 export const ASSUMED_FAILOVER_ERROR = 2
 
 /**

@@ -37,13 +37,13 @@ interface Losses {
   /** The part of its estimate that stale members lose. */
   readonly stale: number
   /** Of all changes of primary, the largest shares that lose less than the lag, and more. */
-  readonly harmless: number
+  readonly smaller: number
   readonly larger: number
   /** The fewest and the most replicas of which the newest takes over. */
   readonly choice: readonly [number, number]
 }
 
-const NOTHING: Losses = { share: exactly(0), stale: 0, harmless: 1, larger: 0, choice: [1, 1] }
+const NOTHING: Losses = { share: exactly(0), stale: 0, smaller: 1, larger: 0, choice: [1, 1] }
 
 /** Why a service can lose no acknowledged write, whatever fails; null if it can. */
 export function guaranteeOf(scenario: Scenario, s: number): string | null {
@@ -119,8 +119,11 @@ function estimated(model: Model, s: number): Losses {
   const others =
     stale.rate + unawaited + sum(cuts.map(({ rate }) => 2 * rate)) + (mistaken && mistaken / lengthOf(failover))
   const changes = ASSUMED_FAILOVER_ERROR * together + others + Math.max(promotions.most, failover.rate * (1 + error))
+  // At most `changes` happen, and at least `fewest` of them are plain promotions, which lose the lag. Even those lose less
+  // if the last change was less than a lag ago, which has a chance of at most its rate times the mean lag.
+  const smaller = 1 - (fewest / changes || 0) + changes * mean(lag)
   return {
-    ...{ share, stale: stale.estimate, choice, harmless: 1 - (fewest / changes || 0) + changes * mean(lag) },
+    ...{ share, stale: stale.estimate, choice, smaller },
     larger: Math.min(1, (early * (others + (acks > 1 || choice[0] > 1 ? together : 0))) / fewest || 0),
   }
 }
@@ -221,14 +224,15 @@ function rpoOf(model: Model, s: number, p: number): BoundedEstimate | string {
   if (typeof losses === 'string') return losses
   if (losses.share.high === 0) return exactly(0)
   const { acks, lag } = replicationOf(model.scenario.services[s])
-  const { harmless, larger, choice } = losses
+  const { smaller, larger, choice } = losses
   const at = (level: number, replicas: number): number => {
     if (acks > 1 || level <= 0) return 0
     return level >= 1 ? quantile(lag, 1) : survivalQuantile(lag, pow(1 - level, 1 / replicas))
   }
   const isCovered = larger === 0 || p + larger < 1
   const [observed, high] = [at(p, choice[0]), isCovered ? at(p + larger, choice[0]) : Infinity]
-  const low = harmless < 1 ? at((p - harmless) / (1 - harmless), choice[1]) : 0
+  // If a share s of the changes loses nothing, the p-quantile of all is the (p − s) / (1 − s)-quantile of the others.
+  const low = smaller < 1 ? at((p - smaller) / (1 - smaller), choice[1]) : 0
   if (!(observed < NO_UPPER_BOUND)) return 'its lag has no maximum; ask for a quantile such as `p99`'
   if (low === high) return exactly(low)
   return {
