@@ -6,7 +6,7 @@ import type { BalancerTally, WorkloadSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
 import { sampledLatency, sampledUnavailability, withErrorOfWindows } from '../sampled/index.js'
-import { causes } from '../unseen/index.js'
+import { causes, ofPlacedClients } from '../unseen/index.js'
 import { rareAmong, withRare } from './rare.js'
 import { unavailability } from './unavailability.js'
 
@@ -17,7 +17,7 @@ export function requestUnavailability(study: StudyTrials, w: number, level: numb
   const { service } = plan.scenario.workloads[w]
   const services = trials.map(t => t.services[service])
   if (sample === undefined) return failedShare(study, w, summaries, level)
-  return failedTogether(study, service, sampledUnavailability(summaries, services, sample, w, level).estimate)
+  return failedTogether(study, w, sampledUnavailability(summaries, services, sample, w, level).estimate)
 }
 
 /** @param counts those of workload `w` in each trial, or of one of its classes */
@@ -32,21 +32,22 @@ export function failedShare(
   const seen = estimates.requestUnavailability(counts, level, services)
   if (seen === null) return null
   const samples = study.plan.sampling === null ? [] : study.trials.flatMap(t => t.workloads[w].sample ?? [])
-  return failedTogether(study, s, samples.length === 0 ? seen : withErrorOfWindows(seen, counts, samples))
+  return failedTogether(study, w, samples.length === 0 ? seen : withErrorOfWindows(seen, counts, samples))
 }
 
 /**
  * Requests fail together, in outages. If none failed, a further outage might still fail some. The bound follows from
  * the number of outages without failures, and from faults that are too rare for the study.
  */
-function failedTogether(study: StudyTrials, s: number, seen: Estimate): Estimate {
+function failedTogether(study: StudyTrials, w: number, seen: Estimate): Estimate {
+  const { service: s } = study.plan.scenario.workloads[w]
   const { level } = seen
   const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
   const harmless = seen.value === 0 && outages > 0
   const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
   const bounded =
     inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
-  const rare = rareAmong(study, causes.requests(study.plan, s), s)
+  const rare = rareAmong(study, [...causes.requests(study.plan, s), ...ofPlacedClients(study.plan, w)], s)
   // A rare fault adds only the requests that would not have failed without it.
   return withRare(bounded, bounded.high, { ...rare, unavailability: (1 - bounded.high) * rare.unavailability })
 }

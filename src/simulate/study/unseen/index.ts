@@ -12,6 +12,7 @@ export {
   remembered,
   trialsToSee,
 } from './missed.js'
+export { ofPlacedClients } from './of-clients.js'
 export {
   failoverLossesBesideBackup,
   lossesOf,
