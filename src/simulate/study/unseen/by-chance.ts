@@ -8,7 +8,10 @@ const FEW = 8
 /** Sizes that are less probable are left out. */
 const NEGLIGIBLE = 1e-15
 
-/** Small shocks that trials show say nothing of large ones. So a shock is one fault for each least number of victims. */
+/**
+ * Small shocks that trials show say nothing of large ones. So a shock is one fault for each least number of victims k, with
+ * its rate times the chance of k or more. A size that is more than half as likely as the last one is seen with it.
+ */
 export function bySize(timed: FaultProcess): FaultProcess[] {
   const { source, cycle } = timed
   if (source.hits === undefined || !('nodes' in source.effect)) return [timed]

@@ -215,6 +215,10 @@ function together(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound {
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
+/**
+ * A fault of rate λ and share u has a consequence with some chance, for a part of its length and a time after it. So n
+ * of them have it at the rate n λ chance, and for n (u part + λ after) of the time.
+ */
 function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause {
   const { scenario } = plan
   const count = bound.ofLeader === true ? 1 : sources.length
@@ -243,7 +247,10 @@ function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause
 /** No affordable number of trials sees ten of a cause that begins less often in each. */
 const ALWAYS_RARE = 1e-7
 
-/** Faults that are each seen often may meet too seldom, and overload what is left only then. */
+/**
+ * Faults that are each seen often may meet too seldom, and overload what is left only then. Every request may fail while
+ * k or more are under way, until trials have seen that. Faults are independent, so the share of that time is binomial.
+ */
 function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): MissedCause[] {
   const chances = groups.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
   // The sum is the mean number of faults under way. One more than that is either common, or rare only because a single

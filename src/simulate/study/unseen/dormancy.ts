@@ -1,7 +1,11 @@
 /**
- * The formulas behind the bound on rare outages treat every standby as hot. Dormant members are down together less
- * often, so trials see fewer such outages. But a cold member is promoted while it is new, and may fail early.
- * The factors for both are a heuristic.
+ * The formulas behind the bound on rare outages treat every standby as hot. With k members waiting at the speed s, the
+ * next failure comes at 1 + k s times the rate of one member, not 1 + k. So trials see fewer outages, by the product of
+ * (1 + k s) / (1 + k): half as many for a cold pair.
+ *
+ * A cold member is also promoted while it is new. With wear that makes outages rarer still, and with early failures more
+ * likely. The factors for that are a heuristic: the chance that a new member fails during a repair, over that of a member
+ * of a random age.
  */
 import { cdf, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'

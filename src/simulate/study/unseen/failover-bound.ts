@@ -8,7 +8,7 @@ import { remembered } from './missed.js'
 /**
  * The downtime that is assumed for a change of leader without a formula. It is the time in which the protocol settles,
  * or all of its waits twice, as after a failed attempt or with a failback. Waits such as `promotion` and
- * `clients-learn` can be far longer than the time-outs.
+ * `clients-learn` can be far longer than the time-outs. A change that needs a third attempt takes longer.
  */
 export function failoverBound(plan: Plan, s: number): number {
   return ownBound(plan, s) + (ofStandbys(plan, '', () => standbyBounds(plan))[s] ?? 0)

@@ -51,6 +51,7 @@ export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, l
       chance: Math.min(1, ways * survival(effect.by, each)),
       isCertain: (effect.both === true ? 2 : 1) * quantile(effect.by, 0) > afterLag,
     }
+  // The timer doubles, so k losses in a row take (2ᵏ − 1) retransmission times. They have the chance lossᵏ.
   const losses = each < 0 ? 0 : Math.floor(log(1 + each / RETRANSMISSION) / log(2)) + 1
   return { chance: Math.min(1, ways * pow(effect.loss, losses)), isCertain: false }
 }
@@ -60,7 +61,8 @@ const RARE = 1e-6
 
 /**
  * Upper bounds for what a replica lacks at a moment, beyond its lag and the least of a delay: the chance that it is
- * anything, its mean, and a long value. A late write holds up those behind it.
+ * anything, its mean, and a long value. A late write holds up those behind it. It is still unsent in its k-th wait with
+ * the chance lossᵏ, and any write of that much time may be the one.
  */
 export function addedLagOf(
   replication: Replication,

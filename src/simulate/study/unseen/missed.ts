@@ -2,7 +2,10 @@ import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kind
 import type { Plan } from '../../cluster/index.js'
 import { withLeastWaits } from './waits/stand-in.js'
 
-/** A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. */
+/**
+ * A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. From ten on, a
+ * run has none of them with a chance of e⁻¹⁰, which is 1 in 22,000, and its own interval is trusted.
+ */
 export const enoughOutages = 10
 
 /** What trials may lack of one cause. Rates are per microsecond. */

@@ -116,7 +116,7 @@ const EQUAL_AT_FIRST =
   'trials begin with equal replicas, and are short beside the time for which these differ; use a longer horizon'
 
 /**
- * Occurrences at these rates, each of which affects the writes of `window`.
+ * Occurrences at these rates, each of which affects the writes of `window`. That is rate × window of all writes.
  *
  * @param hasTimes false if such a window may have begun before a trial, which then lacks that part
  */
@@ -221,6 +221,7 @@ const FURTHER = ['', 'another fault', 'two more faults', 'three more faults', 'f
 /**
  * A member falls behind during one fault, further faults take the members that have the writes, and it takes over. All
  * writes since the first fault are lost. A member that is in sync is preferred, so one copy is enough while it is up.
+ * The rate is the share of time for which a member is behind, u + λ resync, times the rate of the further faults.
  */
 function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const service = plan.scenario.services[s]

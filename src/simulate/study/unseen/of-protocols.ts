@@ -44,7 +44,10 @@ function flapping(impact: FaultImpact): number {
   return 1 + (least > 0 ? impact.length / least : 0)
 }
 
-/** Lost or late messages between members can depose a leader, and hinder the next one. */
+/**
+ * Lost or late messages between members can depose a leader, and hinder the next one. That takes a silence on one of the
+ * links, so its chance is at most their mean number. Under a partial loss, each silence costs one failover.
+ */
 export const badLinks: ConsequenceRule = impact => {
   const links = runsProtocol(impact) ? linksHit(impact) : 0
   if (links === 0) return null
@@ -62,7 +65,10 @@ export const badLinks: ConsequenceRule = impact => {
   return { ...bound, chance: Math.min(1, silences), part: Math.min(1, part) }
 }
 
-/** Only occurrences that outlast `time` matter, and they are longer than the others. */
+/**
+ * Only occurrences that outlast `time` matter. With an exponential length, they last `time` and a mean length more. So
+ * they have chance × (length + time) / length of all time.
+ */
 const longerPart = ({ length }: FaultImpact, chance: number, time: number): number =>
   length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
 
@@ -90,7 +96,10 @@ export const unevenCut: ConsequenceRule = impact => {
 export const lossy: ConsequenceRule = impact =>
   impact.effect.kind === 'loss' && impact.effect.loss === 1 ? unevenCut(impact) : badLinks(impact)
 
-/** Members that are paused, or wait for their disks, cannot vote, lead or follow. */
+/**
+ * Members that are paused, or wait for their disks, cannot vote, lead or follow. That counts as an outage, unless it ends
+ * before a heartbeat is missed.
+ */
 export const heldUp: ConsequenceRule = impact => {
   if (!runsProtocol(impact) || !onMembers(impact)) return null
   const patience = patienceOfMembers(serviceOf(impact))
@@ -103,7 +112,7 @@ export const heldUp: ConsequenceRule = impact => {
 /** An election takes a few syncs in a row. */
 const SYNCS = 4
 
-/** Slowness reaches a protocol through its disks. */
+/** Slowness reaches a protocol through its disks. It counts as a stall, unless an election still fits between timeouts. */
 export const slowMembers: ConsequenceRule = impact => {
   if (!onMembers(impact) || impact.effect.kind !== 'slow' || impact.effect.factor <= 1) return null
   const service = serviceOf(impact)

@@ -1,6 +1,6 @@
 /**
  * Upper bounds on what replicas that answer late, or still copy, do to the writes of a service. Trials show a replica
- * that is always too late. They leave out one that is late by chance.
+ * that is always too late. They leave out one that is late by chance, so no number of them replaces these bounds.
  */
 import { sum } from '../../../base/numerics/index.js'
 import {
@@ -94,7 +94,11 @@ function ofSilentReplicas(plan: Plan, s: number): MissedCause[] {
 
 const lateByChance = (label: string): string => `trials leave out how ${label} holds up the replicas`
 
-/** A late write fails at its time-out, or stalls the writes behind it until the fall-back. */
+/**
+ * A late write fails at its time-out, or stalls the writes behind it until the fall-back. If a share c of the writes is
+ * that late, stalls take at most c times the writes in one fall-back time, as a share of the fault. While enough other
+ * replicas answer, that matters only during a further fault.
+ */
 function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
   const replication = replicationOf(scenario.services[s])
@@ -115,7 +119,10 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   })
 }
 
-/** A failover loses more if messages are being sent again, or if a late answer has caused a fall-back. */
+/**
+ * A failover loses more if messages are being sent again, or if a late answer has caused a fall-back. The bound is the rate
+ * of failovers during the fault, times the mean time of writes that the replica then lacks.
+ */
 export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
   const service = scenario.services[s]
@@ -142,7 +149,11 @@ export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
   })
 }
 
-/** A steady start finds members that are down, but none that has returned and still copies. */
+/**
+ * A steady start finds members that are down, but none that has returned and still copies. In the long run each is away for
+ * u + λ r of the time, with the resync r. A trial has less of λ r, and the bound is the difference in the time for which too
+ * many are away.
+ */
 function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCause[] {
   const { start, horizon, services } = plan.scenario
   const resync = resyncOf(services[s])

@@ -22,6 +22,8 @@ const LONG = 0.999
 
 /**
  * The restores of service `s`. Their rate follows from the formula for durability, and is at most that of all erasures.
+ * A chance p of a loss in a year is the rate λ = −ln(1 − p) a year, and restores of length r take λ r of the time. The
+ * higher p gives that share, and the lower p the number that trials see.
  *
  * @param of whether a restore counts with its downtime, or with the time whose writes it loses
  */

@@ -13,7 +13,7 @@ function operationsOn(scenario: Scenario, places: readonly number[], consequence
   return [...[...operations, ...restarts].filter(disturbs), ...(hasPods ? (kubernetes?.orders ?? []) : [])]
 }
 
-/** Recurring operations that no trial reaches. No formula says what they do, so nothing bounds it. */
+/** Recurring operations that no trial reaches. No formula says what they do, so they may take all of the time. */
 export function lateOperations(
   plan: Plan,
   places: readonly number[],

@@ -5,7 +5,10 @@ import { type MissedCause, missedOf } from './missed.js'
 /** One exponential length in twenty exceeds this many means. */
 const LONG = 3
 
-/** Phases of arrivals above the usual rate may overload these services. Trials may lack them as they lack a fault. */
+/**
+ * Phases of arrivals above the usual rate may overload these services. Trials may lack them as they lack a fault. All
+ * requests of such a phase may fail: its share of time, times its rate over the mean rate.
+ */
 export function peaksOn({ workloads, horizon }: Scenario, services: readonly number[]): MissedCause[] {
   return workloads.flatMap(({ id, service, arrivals, rate: usual }) => {
     if (arrivals?.kind !== 'phases' || !services.includes(service)) return []

@@ -3,6 +3,15 @@
  * many times. So it is the number of those trials that says whether a run has seen them.
  */
 
+/**
+ * A trial keeps its random placement. Faults that strike often may take a shard down only in a few trials, and then
+ * many times. So it is the number of those trials that says whether a run has seen them. The general rule cannot do
+ * that, because it counts faults.
+ *
+ * If a share q of the placements is vulnerable to some faults, n trials have n q occasions to see the outage. Until those
+ * are ten, its mean downtime over all placements counts: by formula for random faults, and as q times their time for
+ * scheduled ones.
+ */
 import { mean } from '../../../base/laws/index.js'
 import { sum, sweep } from '../../../base/numerics/index.js'
 import { natureOf } from '../../../scenario/index.js'

@@ -71,7 +71,8 @@ export function silencesOf(impact: FaultImpact, patience: SilenceLimit, ways: 1 
   }
   const lasting = outlasts(impact, slack)
   if (effect.kind !== 'loss' || effect.loss === 1) return lasting
-  // A run of lost heartbeats begins with the fault, or after one that arrived.
+  // A silence is a run of lost heartbeats that fills the slack, and m in a row have the chance lostᵐ. A run begins with
+  // the fault, or after one that arrived.
   const lost = 1 - pow(1 - effect.loss, ways)
   const run = pow(lost, Math.max(1, Math.ceil(slack / patience.period)))
   return lasting === 0 ? 0 : run * (lasting + beats * (1 - effect.loss))

@@ -1,6 +1,10 @@
 /**
- * What trials may lack of the downtime that queues, closed hours and empty stocks add. Given the hold-up, repairs count
- * as independent. So the kinds of outages are computed for a series of fixed waits, and weighted by their probabilities.
+ * What trials may lack of the downtime that queues, closed hours and empty stocks add. The general rule does not cover
+ * it: a failure may be common, and its long wait rare.
+ *
+ * Given the hold-up w, repairs count as independent, so the formulas give the unavailability U(w) of each kind of outage.
+ * Waits then add the sum of P(w) (U(w) − U(0)) over a series of levels w, to which each hold-up is rounded up. The
+ * outages within one hold-up are one occasion to see it, and `largestFirst` keeps those that trials may lack.
  */
 import { constant, exponential, PER_OCTAVE } from '../../../../base/laws/index.js'
 import { sum, tailsOf } from '../../../../base/numerics/index.js'
@@ -167,7 +171,7 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
   return [...largestFirst(all, plan.scenario), ...failovers]
 }
 
-/** The same for a cause that lasts as long as one fault, which has this rate. */
+/** The same for a cause that lasts as long as one fault of rate λ. A hold-up of w then takes λ w of the time. */
 export function ofWaitingFault(plan: Plan, id: string, label: string, rate: number): MissedCause[] {
   const load = levelsOf(plan).ofCause.get(id)
   return load === undefined ? [] : ofLoad(plan, load, rate).map(cause => ({ ...cause, label: labelOf(label) }))
