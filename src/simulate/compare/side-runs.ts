@@ -4,7 +4,6 @@ import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import { isAbout, type Note } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import {
-  areApart,
   type BatchRunner,
   effortFor,
   forcedValueOf,
@@ -12,7 +11,6 @@ import {
   rareShareOf,
   type SideRunResults,
   type StudyTrials,
-  SURE,
   sideRunsKeyOf,
 } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
@@ -156,44 +154,26 @@ export class SideRuns {
       this.#tried.set(id, precision)
       const { name } = this.#design.runs[wanted.v]
       this.#onProgress(name)
-      const found = await this.#batches.force(wanted.v, wanted.measure, effort, { stop: this.#stop, workShare })
+      const { study } = this.#tallies.get(wanted.v)!
+      const found = await this.#batches.force(wanted.v, study, wanted.measure, effort, { stop: this.#stop, workShare })
       this.isInterrupted = found === null
       if (found === null) return
-      const why = typeof found === 'string' ? found : this.#keep(wanted, found)
-      if (why === null) continue
-      this.#refused.set(why, (this.#refused.get(why) ?? new Set()).add(name))
+      if (typeof found === 'string') this.#refused.set(found, (this.#refused.get(found) ?? new Set()).add(name))
       // Weights that turn out uneven in a larger sample were so in the smaller one too.
-      this.#kept.delete(id)
-      for (const measure of this.#sharing(wanted)) this.#evidenceOf(wanted, measure).forced = null
+      this.#kept.set(id, typeof found === 'string' ? {} : found)
+      this.#addToEvidence(wanted)
     }
   }
 
-  readonly #evidenceOf = ({ v }: Wanted, measure: Measure) => this.#design.runs[v].evidence(measure)
-
-  /** The metrics without a formula that the same side runs give. */
-  #sharing(wanted: Wanted): Measure[] {
-    return this.#design.runs[wanted.v].measures.filter(
-      measure =>
-        this.#evidenceOf(wanted, measure).exact === null && this.#idOf({ ...wanted, measure }) === this.#idOf(wanted),
-    )
-  }
-
-  /** Returns why the values cannot be used, or null. */
-  #keep(wanted: Wanted, found: SideRunResults): string | null {
-    this.#kept.set(this.#idOf(wanted)!, found)
-    const study = (): StudyTrials => ({ ...this.#tallies.get(wanted.v)!.study, ...found })
-    for (const measure of this.#sharing(wanted)) {
-      const evidence = this.#evidenceOf(wanted, measure)
-      evidence.forced = null
-      const seen = estimateOf(evidence, SURE)
-      evidence.forced = {
-        ...forcedValueOf(study(), measure),
-        kinds: doubtsOf(study(), measure)!.effects,
-        interval: level => intervalOn(study(), measure, level),
-      }
-      if (seen !== null && seen.value > 0 && areApart(seen, estimateOf(evidence, SURE)!))
-        return 'its side runs contradict the trials'
+  /** For all metrics without a formula that the same side runs give. */
+  #addToEvidence({ v, measure: asked }: Wanted): void {
+    const { measures, evidence } = this.#design.runs[v]
+    const study = (): StudyTrials => this.studyOf(v, asked)!
+    for (const measure of measures) {
+      if (evidence(measure).exact !== null || this.#idOf({ v, measure }) !== this.#idOf({ v, measure: asked })) continue
+      const value = forcedValueOf(study(), measure)
+      const interval = (level: number) => intervalOn(study(), measure, level)
+      evidence(measure).forced = value && { ...value, kinds: doubtsOf(study(), measure)!.effects, interval }
     }
-    return null
   }
 }

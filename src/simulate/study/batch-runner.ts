@@ -1,7 +1,7 @@
 import type { Measure, Scenario } from '../../scenario/index.js'
 import type { TrialSummary } from '../tallies/index.js'
-import type { Effort } from './passes/first-events-pass.js'
 import { forceMeasure } from './passes/forced-measures.js'
+import type { Effort } from './passes/forcing-pass.js'
 import { type SideRunResults, sideRunsAfter } from './passes/side-runs.js'
 import { beginStudy } from './run/event-budget.js'
 import { Plans } from './run/plans.js'
@@ -116,12 +116,13 @@ export class BatchRunner {
   /** Estimates a metric of a variant by importance sampling, as `forceMeasure` does; null if it was stopped. */
   async force(
     variant: number,
+    study: StudyTrials,
     measure: Measure,
     effort: Effort,
     limits: SideRunLimits,
   ): Promise<SideRunResults | string | null> {
     try {
-      return await forceMeasure({ ...this.#passOf(variant, limits.stop), ...limits }, measure, effort)
+      return await forceMeasure({ ...this.#passOf(variant, limits.stop), ...limits }, study, measure, effort)
     } catch (error) {
       if (error instanceof Stopped) return null
       throw error

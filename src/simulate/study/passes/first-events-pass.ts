@@ -20,13 +20,10 @@ import { type PassContext, Stopped, workOf } from '../run/second-pass.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { durabilityByFormula, enoughOutages } from '../unseen/index.js'
 import { verdictOn } from '../verdicts/verdicts.js'
-import { effortFor, STRICT } from './forcing-pass.js'
+import { type Effort, effortFor, STRICT } from './forcing-pass.js'
 
 /** Two estimates contradict each other if their intervals at this level are apart. */
-export const SURE = 0.9999
-
-/** The relative half-width that is aimed at, and the most work for it. */
-export type Effort = ReturnType<typeof effortFor>
+const SURE = 0.9999
 
 /**
  * Null if it was stopped.
@@ -51,10 +48,7 @@ export async function firstEventsPass(
         )
         .every(({ result }) => result.verdict !== 'unknown')
     try {
-      const found = await forceFirst(pass, target, effortFor(precision, trialCount(study.trials)), decidesAll)
-      const seen = measured(study, { ...target, level: SURE })
-      const isAtOdds = typeof found === 'object' && seen !== null && areApart(seen, forcedFirst(study, found, SURE))
-      firsts.set(key, isAtOdds ? 'its side runs contradict the trials' : found)
+      firsts.set(key, await forceFirst(pass, study, target, effortFor(precision, trialCount(study.trials)), decidesAll))
     } catch (error) {
       if (error instanceof Stopped) return null
       throw error
@@ -89,16 +83,19 @@ function isLeftOpen(study: StudyTrials, target: Expectation): boolean {
  */
 export async function forceFirst(
   pass: PassContext,
+  study: StudyTrials,
   measure: Measure,
   effort: Effort,
   isEnough: (found: ForcedFirst) => boolean = () => true,
 ): Promise<ForcedFirst | string> {
-  const { plan } = pass.plans.of(pass.variant)
+  const { plan } = study
   const mostWork = effort.mostWork * (pass.workShare ?? 1)
   const found = await sampleFirst(plan, measure, { ...effort, mostWork, run: workOf(pass), isEnough })
-  if (typeof found === 'string' || found.goal.of !== 'losses') return found
+  if (typeof found === 'string') return found
+  const estimate = forcedFirst(study, found, SURE)
   // A cause that the side runs have missed would not show in their weights.
-  const least = durabilityByFormula(plan, found.goal.service)?.loss.low ?? 0
-  const isShort = forcedFirst({}, found, SURE).high < least
-  return isShort ? 'its side runs found fewer losses than the formulas prove' : found
+  const least = found.goal.of === 'losses' ? (durabilityByFormula(plan, found.goal.service)?.loss.low ?? 0) : 0
+  if (estimate.high < least) return 'its side runs found fewer losses than the formulas prove'
+  const seen = measured(study, { ...measure, level: SURE })
+  return seen !== null && areApart(seen, estimate) ? 'its side runs contradict the trials' : found
 }

@@ -1,31 +1,20 @@
-/** Importance sampling for a metric by itself, without trials beside it. Comparisons use it. */
+/** Importance sampling for a metric that need not have a target. Comparisons use it. */
 import { normalQuantile, sum } from '../../../base/numerics/index.js'
-import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import { isAbout } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { subjectOf } from '../estimates/subject.js'
-import {
-  FORCED_METRICS,
-  type ForcedSample,
-  firstKeyOf,
-  firstPlanOf,
-  forcedShare,
-  isAboutFirstEvent,
-  sampleByForcing,
-  totalOf,
-  unreachedBy,
-} from '../forced/index.js'
+import { FORCED_METRICS, firstKeyOf, firstPlanOf, isAboutFirstEvent, totalOf } from '../forced/index.js'
 import { failingOfService } from '../metrics/determined.js'
 import { measured } from '../metrics/metric-values.js'
-import { type PassContext, workOf } from '../run/second-pass.js'
+import type { PassContext } from '../run/second-pass.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { causes, durabilityByFormula, enoughOutages, isRare, type MissedCause } from '../unseen/index.js'
 import { sideRunsFor } from '../verdicts/evidence.js'
 import { obstacleOf } from '../verdicts/needs-forcing.js'
-import { type Effort, forceFirst, mayForceFirst } from './first-events-pass.js'
-import { whyNot } from './forcing-pass.js'
+import { forceFirst, mayForceFirst } from './first-events-pass.js'
+import { type Effort, forceOutages } from './forcing-pass.js'
 import type { SideRunResults } from './side-runs.js'
 
 /** Equal for metrics that the same side runs give; null if none give it. */
@@ -60,38 +49,34 @@ export function rareShareOf(plan: Plan, measure: Measure, trials: number): numbe
 }
 
 /**
- * The side runs for all metrics with the key of `measure`, or why they do not give it.
+ * The side runs for all metrics with the key of `measure`, or why they do not give it. Empty if the trials are better.
  *
  * @throws Stopped
  */
 export async function forceMeasure(
   pass: PassContext,
+  study: StudyTrials,
   measure: Measure,
   effort: Effort,
 ): Promise<SideRunResults | string> {
-  const { plan } = pass.plans.of(pass.variant)
-  const s = subjectOf(plan.scenario, measure).place
   if (isAboutFirstEvent(measure)) {
-    const first = await forceFirst(pass, measure, effort)
+    const first = await forceFirst(pass, study, measure, effort)
     return typeof first === 'string' ? first : { firsts: new Map([[firstKeyOf(measure), first]]) }
   }
-  const obstacle = obstacleOf(plan, s)
-  if (obstacle !== null) return obstacle
-  const isEnough = (sample: ForcedSample): boolean =>
-    whyNot(sample) === null &&
-    relativeHalfWidth(forcedShare({ plan }, { sample, unreached: [] }, 0.95)) <= effort.precision
-  const mostWork = effort.mostWork * (pass.workShare ?? 1)
-  const sample = await sampleByForcing(plan, { service: s, of: 'outages' }, { mostWork, run: workOf(pass), isEnough })
-  return whyNot(sample) ?? { forced: new Map([[s, { sample, unreached: unreachedBy(plan, s, sample) }]]) }
+  const s = subjectOf(study.plan.scenario, measure).place
+  const outages = await forceOutages(pass, study, s, effort)
+  return typeof outages === 'string' ? outages : { forced: new Map(outages === null ? [] : [[s, outages]]) }
 }
 
 /** What the side runs of a study say about a metric. The standard error is from the longer side of the interval. */
-export function forcedValueOf(study: StudyTrials, measure: Measure): ForcedValue {
+export function forcedValueOf(study: StudyTrials, measure: Measure): ForcedValue | null {
+  const found = sideRunsFor(study, measure)
+  if (found === null) return null
   const { low, value, high } = measured({ ...study, seenOnly: true }, { ...measure, level: 0.95 })!
   return {
     value,
     standardError: Math.max(high - value, value - low) / normalQuantile(0.975),
-    sideRuns: totalOf(sideRunsFor(study, measure)!.sample, 'sideRuns'),
+    sideRuns: totalOf(found.sample, 'sideRuns'),
   }
 }
 

@@ -34,11 +34,14 @@ export const STRICT = 0.998
 /** Fewer trials than this ask for a quick answer, and get fewer side runs in proportion. */
 const FULL_EFFORT = 20
 
+/** The relative half-width that is aimed at, and the most work for it. */
+export interface Effort {
+  readonly precision: number
+  readonly mostWork: number
+}
+
 /** @param requested the requested relative half-width, or 0 */
-export const effortFor = (
-  requested: number,
-  trials = FULL_EFFORT,
-): { readonly precision: number; readonly mostWork: number } =>
+export const effortFor = (requested: number, trials = FULL_EFFORT): Effort =>
   requested > 0
     ? { precision: requested, mostWork: PATIENCE * MOST_WORK }
     : { precision: PRECISION.cheap, mostWork: MOST_WORK * Math.min(1, trials / FULL_EFFORT) }
@@ -56,7 +59,7 @@ export async function forcingPass(
   const forced = new Map<number, ForcedOutages | string>()
   try {
     for (const s of servicesToForce(study, precision)) {
-      const found = obstacleOf(study.plan, s) ?? (await force(pass, study, s, precision))
+      const found = await forceOutages(pass, study, s, { ...effortFor(precision, trialCount(study.trials)), precision })
       if (found !== null) forced.set(s, found)
     }
   } catch (error) {
@@ -82,14 +85,21 @@ function servicesToForce(study: StudyTrials, precision: number): number[] {
   return watchedServices(scenario).filter(s => hasRareOutages(study, s) && isWanted(s))
 }
 
-/** Null if the trials give the better estimate. */
-async function force(
+/**
+ * The side runs for the outages of a service, or why they give nothing; null if the trials give the better estimate.
+ * A precision of 0 is the usual one.
+ *
+ * @throws Stopped
+ */
+export async function forceOutages(
   pass: PassContext,
   study: StudyTrials,
   s: number,
-  precision: number,
+  { precision, mostWork }: Effort,
 ): Promise<ForcedOutages | string | null> {
   const { plan } = study
+  const obstacle = obstacleOf(plan, s)
+  if (obstacle !== null) return obstacle
   const outagesOf = (sample: ForcedSample): ForcedOutages => ({ sample, unreached: unreachedBy(plan, s, sample) })
   const sample = await sampleByForcing(
     plan,
@@ -97,7 +107,7 @@ async function force(
     {
       run: workOf(pass),
       isEnough: sample => whyNot(sample) === null && isEnough(study, s, outagesOf(sample), precision || aimOf(sample)),
-      mostWork: effortFor(precision, trialCount(study.trials)).mostWork * (pass.workShare ?? 1),
+      mostWork: mostWork * (pass.workShare ?? 1),
     },
   )
   const why = whyNot(sample)
@@ -111,7 +121,7 @@ async function force(
   return widthOf(forcedShare(study, found, 0.95)) < widthOf(downShare(study, s, 0.95)) ? found : null
 }
 
-export const whyNot = (sample: ForcedSample): string | null =>
+const whyNot = (sample: ForcedSample): string | null =>
   whyUntrusted(sample, 'downtime') ?? whyUntrusted(sample, 'outages')
 
 const aimOf = (sample: ForcedSample): number => PRECISION[totalOf(sample, 'work') < MOST_WORK / 6 ? 'cheap' : 'later']
