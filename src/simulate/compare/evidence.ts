@@ -222,15 +222,15 @@ export const trialsToSee = ({ perTrial, cutOff }: DoubtEffect): number =>
   cutOff === true ? Number.MAX_SAFE_INTEGER : Math.ceil(enoughOutages / perTrial)
 
 /** The fault that these trials lack and that widens an interval most, if it does so more than chance does. */
-export function largestLacking(all: readonly Evidence[]): DoubtEffect | null {
-  const lacking = all.flatMap(evidence => {
+export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
+  const unseen = all.flatMap(evidence => {
     const difference = evidence.exact === null ? differenceBetween(evidence, ZERO) : null
     if (difference === null) return []
     return difference.kinds.filter(
       kind => trialsToSee(kind) > difference.trials && Math.abs(kind.effect) > halfWidth(difference, 0.95),
     )
   })
-  return lacking.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
+  return unseen.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
 }
 
 /** The interval of a difference. Outages that are too rare for the trials widen it by their effect. */

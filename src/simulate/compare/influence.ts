@@ -6,7 +6,7 @@ import type { Measure, Scenario } from '../../scenario/index.js'
 import { readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
 import { formulaFor, Model, outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
-import { BatchRunner, eventsOfPiece, exposureOf, isRare, largestOf, turn } from '../study/index.js'
+import { BatchRunner, eventsOfPiece, isRare, largestOf, turn, unseenFaultsOf } from '../study/index.js'
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
 import { capped } from './latencies.js'
@@ -258,6 +258,6 @@ function largestCauseOf(plan: Plan, by: Measure) {
   const [priced] = isAbout(by.metric, 'cost') ? outagePrices(plan.scenario).sort((a, b) => b.price - a.price) : []
   const measure = priced === undefined ? by : availabilityOf(plan.scenario.services[priced.s].id)
   if (isAbout(measure.metric, 'cost', 'latency') || (measure.quantile > 0 && measure.quantile < 1)) return null
-  const exposure = exposureOf(plan, measure)
-  return exposure.missed.length === 0 ? null : largestOf(exposure, exposure.missed)
+  const unseen = unseenFaultsOf(plan, measure)
+  return unseen.missed.length === 0 ? null : largestOf(unseen, unseen.missed)
 }

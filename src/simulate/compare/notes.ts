@@ -14,7 +14,7 @@ import { outagePrices } from '../../solve/model/index.js'
 import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import type { VariantDoubt } from './doubts.js'
-import { largestLacking, trialsToSee } from './evidence.js'
+import { largestUnseen, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
@@ -85,7 +85,7 @@ function* onTrials(
     variants.map(v => runs[v].evidence(countsFailed(measure.metric) ? failuresOf(measure.subject) : measure))
   const unseen =
     selection.unseen ??
-    largestLacking([
+    largestUnseen([
       ...(question === 'target' ? behind(open, by) : []),
       ...checks.flatMap(({ expectation }) => behind(unjudged, expectation)),
     ])

@@ -110,7 +110,7 @@ describe('a ranking', () => {
   })
 })
 
-describe('the guard', () => {
+describe('the rule on rare outages', () => {
   it.each(['', '--matters 10m/year'])('waits for ten of the rare outages %s', async matters => {
     const { best, variants } = await json(`compare trap.yaml --simulate ${matters}`)
     expect(best).toBe('often')

@@ -18,7 +18,7 @@ describe('variants that cannot win get further trials', () => {
     expect(trialsOf(result)[1]).toBeGreaterThan(20)
   })
 
-  it('until the guard holds against the reference', async () => {
+  it('until rare outages are seen against the reference', async () => {
     const fire = '{ nodes.web.mttr: 2h, nodes.web.failures.fire: { mtbf: 5y, mttr: { constant: 50h } } }'
     const text = server(`variants: { best: { nodes.web.mttr: 1m }, usual: {}, fire: ${fire} }`)
     const result = await compared(text, { simulate: true, reference: 'usual', matters: '1h/year' })

@@ -4,7 +4,7 @@ import { dependenciesOf, hasPrimary, horizonOf, isProtocol, needsAll, standbyOf 
 import type { Source } from '../faults/source.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
-import { type ForcingGoal, servicesBehind, takesNodes } from './goal.js'
+import { type ForcedEvent, servicesBehind, takesNodes } from './top-event.js'
 
 export interface Failover {
   /** The chance that the fault strikes the member that serves. */
@@ -30,16 +30,16 @@ export const failbackBy = (failovers: readonly Failover[]): number =>
     Number.POSITIVE_INFINITY,
   )
 
-/** The failovers that a fault alone can start in services without which the goal is down. */
-export function failoversBy(plan: Plan, goal: ForcingGoal, source: Source): Failover[] {
+/** The failovers that a fault alone can start in services without which the top event is down. */
+export function failoversBy(plan: Plan, topEvent: ForcedEvent, source: Source): Failover[] {
   const { services } = plan.scenario
-  if (goal.of === 'losses' || !takesNodes(goal, source)) return []
+  if (topEvent.of === 'losses' || !takesNodes(topEvent, source)) return []
   const isFatal = (s: ServiceIndex): boolean => {
     const { redundancy, members } = services[s]
     const struck = source.nodes.filter(n => members.includes(n)).length
     return struck > 0 && !isProtocol(redundancy) && members.length - struck < redundancy.needs
   }
-  return inSeries(plan, goal.service).flatMap(s => {
+  return inSeries(plan, topEvent.service).flatMap(s => {
     const { standby, of = [], members, redundancy, manual } = services[s]
     const isStruck =
       standby === undefined
@@ -57,8 +57,8 @@ export function failoversBy(plan: Plan, goal: ForcingGoal, source: Source): Fail
   })
 }
 
-/** A service whose failovers matter to a goal only together with other faults. The guide does not know such outages. */
-export function hiddenFailoverOf(plan: Plan, { service, of }: ForcingGoal): string | undefined {
+/** A service whose failovers matter to a top event only together with other faults. The guide does not know such outages. */
+export function hiddenFailoverOf(plan: Plan, { service, of }: ForcedEvent): string | undefined {
   const needed = inSeries(plan, service)
   const others = of === 'losses' ? [] : servicesBehind(plan, service).filter(s => !needed.includes(s))
   return others.map(s => plan.scenario.services[s]).find(hasPrimary)?.id

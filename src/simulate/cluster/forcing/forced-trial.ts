@@ -11,12 +11,12 @@ import { KernelLimitError } from '../../kernel/index.js'
 import { withoutLosses } from '../services/sharded-service.js'
 import { forkWorld, startWorld } from '../trial.js'
 import type { SourceIndex } from '../world/indices.js'
-import { type ForcingGoal, scenarioFor } from './goal.js'
 import { Guide } from './guide.js'
 import { Path } from './path.js'
 import { type ForcingPlan, forcingPlanOf } from './plan.js'
 import { nextFailureOf, pick, SideRun } from './side-run.js'
 import { emptyTally, type SideTally, Tallying } from './tally.js'
+import { type ForcedEvent, scenarioFor } from './top-event.js'
 
 /** The sums of its tallies are estimates for one horizon. Those of different trials are independent. */
 export interface ForcedTrial {
@@ -48,8 +48,8 @@ export class Forcing {
   readonly #firstLives: readonly { readonly life: Law; readonly chance: number }[]
 
   /** @param scenario one for which `obstacleToForcing` is null */
-  constructor(scenario: Scenario, goal: ForcingGoal) {
-    const forcing = (this.#forcing = forcingPlanOf(scenarioFor(scenario, goal), goal))
+  constructor(scenario: Scenario, topEvent: ForcedEvent) {
+    const forcing = (this.#forcing = forcingPlanOf(scenarioFor(scenario, topEvent), topEvent))
     this.#guide = new Guide(forcing)
     this.#shares = this.#guide.firstShares()
     const { horizon, start } = forcing.plan.scenario

@@ -3,7 +3,7 @@ import { breaches, type FaultEffect, standbyOf, touches } from '../../../scenari
 import type { Source } from '../faults/source.js'
 import type { Plan } from '../world/plan.js'
 import { hiddenFailoverOf } from './failovers.js'
-import { type ForcingGoal, gatesOf, servicesBehind, sourcesOf, treeOf } from './goal.js'
+import { type ForcedEvent, gatesOf, servicesBehind, sourcesOf, treeOf } from './top-event.js'
 
 /**
  * `forced`: side runs make such faults likely. `left`: they take no member away, and occur at their own rate.
@@ -34,23 +34,23 @@ const MOST_AT_ONCE = 3
 /** Each side run copies and weighs all services. With more, the work that is allowed gives too few side runs. */
 const MOST_SERVICES = 100
 
-/** Says why side runs cannot be relied on to find what leads to a goal; null if they can. */
-export function obstacleToForcing(plan: Plan, goal: ForcingGoal): string | null {
+/** Says why side runs cannot be relied on to find what leads to a top event; null if they can. */
+export function obstacleToForcing(plan: Plan, topEvent: ForcedEvent): string | null {
   const { scenario } = plan
   if (scenario.services.length > MOST_SERVICES) return `the scenario has more than ${MOST_SERVICES} services`
-  const gates = gatesOf(treeOf(plan, goal))
-  const forced = sourcesOf(plan, goal, gates).map(s => plan.sources[s])
+  const gates = gatesOf(treeOf(plan, topEvent))
+  const forced = sourcesOf(plan, topEvent, gates).map(s => plan.sources[s])
   const nodes = [...gates.flatMap(gate => gate.nodes), ...forced.flatMap(source => source.nodes)]
   const [breach] = breaches(scenario, 'forcing').filter(one => one.nodes.length === 0 || touches(one, nodes))
   if (breach !== undefined) return breach.reason
-  for (const s of servicesBehind(plan, goal.service)) {
+  for (const s of servicesBehind(plan, topEvent.service)) {
     const { id, redundancy, replication, readsOf } = scenario.services[s]
     if (redundancy.kind === 'own') return `${id} runs a protocol of your own`
-    if (goal.of === 'losses') continue
+    if (topEvent.of === 'losses') continue
     if (replication !== undefined || readsOf !== undefined) return `${id} copies writes between members`
     if (standbyOf(scenario.services[s])?.stale === 'refuse') return `${id} refuses stale members`
   }
-  const hidden = hiddenFailoverOf(plan, goal)
+  const hidden = hiddenFailoverOf(plan, topEvent)
   if (hidden !== undefined) return `${hidden} has failovers inside a redundant service`
   const among = new Set(nodes)
   const refused = plan.sources.find(

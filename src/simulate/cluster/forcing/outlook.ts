@@ -1,10 +1,10 @@
-/** What is likely to lead from some faults to the goal, and how fast. */
+/** What is likely to lead from some faults to the top event, and how fast. */
 import { pow } from '../../../base/numerics/index.js'
 import { GRID } from './grid.js'
 import type { ForcingPlan } from './plan.js'
 import { type Counts, Risk } from './risk.js'
 
-/** Further faults of a class on the way to the goal. */
+/** Further faults of a class on the way to the top event. */
 interface Lead {
   readonly of: number
   /** Their mean number. */
@@ -22,7 +22,7 @@ export interface Outlook {
   course?: Course
 }
 
-/** By the grid: the probability that the goal is down after a time for which the counts last, and its integral. */
+/** By the grid: the probability that the top event is down after a time for which the counts last, and its integral. */
 export interface Course {
   readonly leads: readonly Lead[]
   readonly down: readonly number[]
@@ -88,7 +88,7 @@ export class Outlooks {
     const { classes, units } = this.#forcing
     const { counts, risk } = outlook
     if (risk === 0) return []
-    // How many more of each unit are out while the goal is down than at other times.
+    // How many more of each unit are out while the top event is down than at other times.
     const excess = units.map(({ kind }, u) =>
       kind === 'crew' ? 0 : (this.#risk.load(counts, u) * Math.max(0, this.with(outlook, u).risk - risk)) / risk,
     )

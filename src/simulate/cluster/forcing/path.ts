@@ -48,7 +48,7 @@ export class Path {
   }
 
   /**
-   * Runs until `time`, or until something changes that concerns the goal. Returns whether a fault or a repair has
+   * Runs until `time`, or until something changes that concerns the top event. Returns whether a fault or a repair has
    * changed. No group skips its heartbeats beyond such a change, or beyond `time`.
    */
   advance(time: number): boolean {
@@ -56,7 +56,7 @@ export class Path {
     const until = this.#settlesAt > world.now ? Math.min(time, this.#settlesAt) : time
     const visit = world.plan.groups.length === 0 ? until : Math.min(until, this.#nextChange())
     world.tools.nextVisit = visit
-    const service = world.state.services[this.forcing.goal.service]
+    const service = world.state.services[this.forcing.topEvent.service]
     const { charges, partial } = service
     const speeds = world.state.ageingSpeeds?.slice()
     this.#hasChanged = this.#isInterrupted = false
@@ -106,7 +106,7 @@ export class Path {
     const { world, forcing } = this
     if (!this.isBusy || this.isStriking || this.#hasWork()) return
     if (this.#settlesAt < 0) this.#settlesAt = world.now + forcing.aftermath
-    const isFailing = forcing.goal.of === 'outages' && failingShare(world, forcing.goal.service) > 0
+    const isFailing = forcing.topEvent.of === 'outages' && failingShare(world, forcing.topEvent.service) > 0
     if (this.#settlesAt > world.now || isFailing) return
     this.isBusy = false
     this.#settlesAt = -1

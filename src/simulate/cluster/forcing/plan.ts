@@ -9,8 +9,8 @@ import { invert } from '../world/invert.js'
 import { merged } from '../world/merged.js'
 import type { Plan } from '../world/plan.js'
 import { type Failover, failoversBy } from './failovers.js'
-import { type ForcingGoal, type Gate, gatesOf, servicesBehind, sourcesOf, takesNodes, treeOf } from './goal.js'
 import { GRID } from './grid.js'
+import { type ForcedEvent, type Gate, gatesOf, servicesBehind, sourcesOf, takesNodes, treeOf } from './top-event.js'
 
 /**
  * Something of which the guide counts how many are out: equal nodes that are down, the faults of one source that has
@@ -51,7 +51,7 @@ export interface SourceClass {
 export interface ForcingPlan {
   /** The world of the side runs. */
   readonly plan: Plan
-  readonly goal: ForcingGoal
+  readonly topEvent: ForcedEvent
   /** The end of the horizon. After a steady start, side runs go on beyond it. */
   readonly end: number
   /** Inputs first. */
@@ -73,15 +73,15 @@ const OVERTIME = 100 * YEAR
 const LIMITS = { eventsPerTrial: 1_000_000, outagesKept: 1 }
 
 /** @param scenario one for which `obstacleToForcing` is null */
-export function forcingPlanOf(scenario: Scenario, goal: ForcingGoal): ForcingPlan {
+export function forcingPlanOf(scenario: Scenario, topEvent: ForcedEvent): ForcingPlan {
   const quiet = { ...scenario, expectations: [], compared: [], detectors: [], traffic: undefined }
   const compiled = compile(timeOnly({ ...quiet, fidelity: 'leap', limits: LIMITS }))
-  const hasOvertime = goal.first?.hasOvertime ?? scenario.start !== 'new'
+  const hasOvertime = topEvent.first?.hasOvertime ?? scenario.start !== 'new'
   const to = hasOvertime ? Math.min(Number.MAX_SAFE_INTEGER, compiled.to + OVERTIME) : compiled.to
   const plan = merged<Plan>([compiled, { to, windows: [] }])
-  const gates = gatesOf(treeOf(plan, goal))
-  const forced = sourcesOf(plan, goal, gates)
-  const { units, unitOfNode, unitOf } = unitsOf(plan, goal, gates, forced)
+  const gates = gatesOf(treeOf(plan, topEvent))
+  const forced = sourcesOf(plan, topEvent, gates)
+  const { units, unitOfNode, unitOf } = unitsOf(plan, topEvent, gates, forced)
   const unitFor = (kind: 'crew' | 'stock', index: number | undefined): number => {
     if (index === undefined) return -1
     const known = units.findIndex(unit => unit.kind === kind && unit.index === index)
@@ -94,20 +94,20 @@ export function forcingPlanOf(scenario: Scenario, goal: ForcingGoal): ForcingPla
     const quick = lengthsOf(steps)
     const slow = source.spares === undefined ? quick : lengthsOf([...steps, scenario.spares![source.spares].restock])
     const [crew, stock] = [unitFor('crew', source.crew), unitFor('stock', source.spares)]
-    const [rate, failovers] = [rateOf(scenario, source.lifetime!), failoversBy(plan, goal, source)]
+    const [rate, failovers] = [rateOf(scenario, source.lifetime!), failoversBy(plan, topEvent, source)]
     return { sources, rate, failovers, unit: unitOf(sources[0]), crew, stock, quick, slow }
   })
   const classOf = plan.sources.map(() => -1)
   for (const [c, { sources }] of classes.entries()) for (const s of sources) classOf[s] = c
-  const aftermath = aftermathOf(plan, goal)
-  return { plan, goal, end: compiled.to, gates, units, unitOfNode, classes, forced, classOf, aftermath }
+  const aftermath = aftermathOf(plan, topEvent)
+  return { plan, topEvent, end: compiled.to, gates, units, unitOfNode, classes, forced, classOf, aftermath }
 }
 
 const keyOf = ({ lifetime, repair, crew, spares, aging }: Source): string =>
   JSON.stringify([lifetime, repair, crew, spares, aging])
 
 /** Nodes are one unit if they have equal faults of their own, and the same gates and other faults. */
-function unitsOf(plan: Plan, goal: ForcingGoal, gates: readonly Gate[], forced: readonly SourceIndex[]) {
+function unitsOf(plan: Plan, topEvent: ForcedEvent, gates: readonly Gate[], forced: readonly SourceIndex[]) {
   const { sources, scenario } = plan
   const gatesOfNode = invert(
     gates.map(gate => gate.nodes),
@@ -115,7 +115,7 @@ function unitsOf(plan: Plan, goal: ForcingGoal, gates: readonly Gate[], forced: 
   )
   const errors = new Set(gates.flatMap(gate => gate.errors))
   const struck = sources.map(source =>
-    takesNodes(goal, source) ? source.nodes.filter(n => gatesOfNode[n].length > 0) : [],
+    takesNodes(topEvent, source) ? source.nodes.filter(n => gatesOfNode[n].length > 0) : [],
   )
   const sourcesOfNode = invert(struck, scenario.nodes.length)
   const isOwn = (s: SourceIndex): boolean => struck[s].length === 1
@@ -164,7 +164,7 @@ function rateOf({ start, horizon }: Scenario, lifetime: Law): number {
   return start === 'new' && inTrial < 0.5 ? Math.max(inTrial / horizon, 1e-6 / mean(lifetime)) : 1 / mean(lifetime)
 }
 
-function aftermathOf(plan: Plan, { service, of }: ForcingGoal): number {
+function aftermathOf(plan: Plan, { service, of }: ForcedEvent): number {
   const times = (of === 'losses' ? [] : servicesBehind(plan, service)).map(s => {
     const standby = standbyOf(plan.scenario.services[s])
     return plan.settle[s] + (standby?.failback === true ? survivalQuantile(standby.resync, 1e-4) + 1 : 0)

@@ -1,6 +1,7 @@
-/** A rough probability that the goal is down, if some units are out for certain and all others by chance. */
-import { takesNodes } from './goal.js'
+/** A rough probability that the top event is down, if some units are out for certain and all others by chance. */
+
 import type { ForcingPlan, SourceClass } from './plan.js'
+import { takesNodes } from './top-event.js'
 
 /** So many of each unit are out. */
 export type Counts = readonly number[]
@@ -26,7 +27,7 @@ export class Risk {
   readonly #depth: number
 
   constructor(forcing: ForcingPlan) {
-    const { units, gates, unitOfNode, classes, classOf, plan, goal } = forcing
+    const { units, gates, unitOfNode, classes, classOf, plan, topEvent } = forcing
     const ofKind = (kind: string): number[] => [...units.keys()].filter(u => units[u].kind === kind)
     const places = new Map(gates.map((gate, g) => [gate, g]))
     this.#forcing = forcing
@@ -41,7 +42,7 @@ export class Risk {
     this.#shared = units.map(({ node = -1 }) =>
       faults.filter(u => {
         const source = plan.sources[units[u].source!]
-        return takesNodes(goal, source) && source.nodes.includes(node)
+        return takesNodes(topEvent, source) && source.nodes.includes(node)
       }),
     )
     this.#common = [...ofKind('stock'), ...faults]

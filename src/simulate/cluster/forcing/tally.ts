@@ -1,9 +1,9 @@
-/** What a side run, or a trial between its faults, has seen of the goal. Every figure is weighted. */
+/** What a side run, or a trial between its faults, has seen of the top event. Every figure is weighted. */
 import { expm1 } from '../../../base/numerics/index.js'
 import { type Charge, type ChargeSets, chargeKey, type FailingShares, splitDowntime } from '../../tallies/index.js'
 import type { World } from '../world/world.js'
-import type { ForcingGoal } from './goal.js'
 import type { ForcingPlan } from './plan.js'
+import type { ForcedEvent } from './top-event.js'
 
 export interface SideTally {
   /** Microseconds. */
@@ -14,13 +14,13 @@ export interface SideTally {
   /** The same for losses of data. */
   losses: number
   lostData: number
-  /** Downtime by `chargeKey`. If the goal is losses, the first by the fault that completed it. */
+  /** Downtime by `chargeKey`. If the top event is losses, the first by the fault that completed it. */
   readonly charges: Map<number, number>
   /** False if it was given up before all was repaired. */
   isComplete: boolean
 }
 
-/** The state of the goal from one stop of a path to the next. */
+/** The state of the top event from one stop of a path to the next. */
 export interface PathSegment {
   readonly from: number
   readonly sets: ChargeSets
@@ -39,19 +39,19 @@ export class Tallying {
   readonly tally = emptyTally()
   /** True once the first outage or loss has come, if no other counts. */
   isOver = false
-  readonly #goal: ForcingGoal
+  readonly #topEvent: ForcedEvent
   readonly #world: World
   readonly #service: number
   readonly #store: number
   #wasDown: boolean
   #wasLost = false
 
-  constructor(world: World, { goal }: ForcingPlan) {
-    this.#goal = goal
+  constructor(world: World, { topEvent }: ForcingPlan) {
+    this.#topEvent = topEvent
     this.#world = world
-    this.#service = goal.service
-    this.#store = world.plan.dataStores.findIndex(({ service }) => service === goal.service)
-    this.#wasDown = !world.state.services[goal.service].up
+    this.#service = topEvent.service
+    this.#store = world.plan.dataStores.findIndex(({ service }) => service === topEvent.service)
+    this.#wasDown = !world.state.services[topEvent.service].up
   }
 
   begin(): PathSegment {
@@ -73,8 +73,8 @@ export class Tallying {
     if (length === 0) return
     const isDown = sets.length > 0 || failing.length > 0
     const isLost = lostBy !== null
-    const isOnLosses = this.#goal.of === 'losses'
-    if (this.#goal.first !== undefined) this.isOver ||= isOnLosses ? isLost : isDown && !this.#wasDown
+    const isOnLosses = this.#topEvent.of === 'losses'
+    if (this.#topEvent.first !== undefined) this.isOver ||= isOnLosses ? isLost : isDown && !this.#wasDown
     if (isDown && !this.#wasDown) {
       tally.outages += weight
       tally.wentDown ||= weight

@@ -7,7 +7,7 @@ import { type Estimate, isAbout } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import {
   compile,
-  type ForcingGoal,
+  type ForcedEvent,
   obstacleToForcing,
   type Plan,
   questionOf,
@@ -20,7 +20,7 @@ import type { ForcedFigure } from './task.js'
 import { unreachedBy } from './unreached.js'
 
 export interface ForcedFirst extends ForcedOutages {
-  readonly goal: Required<ForcingGoal>
+  readonly topEvent: Required<ForcedEvent>
 }
 
 /** By `firstKeyOf`: the side runs of a metric, or why they have not given it. */
@@ -43,10 +43,10 @@ const REPAIRS = { wanted: 1000, least: 100 }
 /** With a higher chance in that period, the time from a first fault to its outage is a notable part of the mean. */
 const LIKELIEST = 0.1
 
-const figureOf = ({ of }: ForcingGoal): ForcedFigure => (of === 'losses' ? 'lostData' : 'wentDown')
+const figureOf = ({ of }: ForcedEvent): ForcedFigure => (of === 'losses' ? 'lostData' : 'wentDown')
 
-/** The goal of the side runs, or why they cannot give the metric. */
-function goalOf(plan: Plan, measure: Measure): Required<ForcingGoal> | string {
+/** The top event of the side runs, or why they cannot give the metric. */
+function goalOf(plan: Plan, measure: Measure): Required<ForcedEvent> | string {
   const { calendar, horizon, spares = [], crews = [] } = plan.scenario
   const service = subjectOf(plan.scenario, measure).place
   if (isAbout(measure.metric, 'durability'))
@@ -70,11 +70,11 @@ function goalOf(plan: Plan, measure: Measure): Required<ForcingGoal> | string {
 export function firstPlanOf(
   given: Plan,
   measure: Measure,
-): { readonly plan: Plan; readonly goal: Required<ForcingGoal> } | string {
-  const goal = goalOf(given, measure)
-  if (typeof goal === 'string') return goal
-  const plan = compile(scenarioFor(given.scenario, goal))
-  return obstacleToForcing(plan, goal) ?? { plan, goal }
+): { readonly plan: Plan; readonly topEvent: Required<ForcedEvent> } | string {
+  const topEvent = goalOf(given, measure)
+  if (typeof topEvent === 'string') return topEvent
+  const plan = compile(scenarioFor(given.scenario, topEvent))
+  return obstacleToForcing(plan, topEvent) ?? { plan, topEvent }
 }
 
 /** Samples until `isEnough` holds and the chance has this relative half-width. Returns why not, if that fails. */
@@ -85,32 +85,32 @@ export async function sampleFirst(
 ): Promise<ForcedFirst | string> {
   const planned = firstPlanOf(given, measure)
   if (typeof planned === 'string') return planned
-  const { plan, goal } = planned
-  const figure = figureOf(goal)
+  const { plan, topEvent } = planned
+  const figure = figureOf(topEvent)
   const isEnough = (sample: ForcedSample): boolean =>
     whyUntrusted(sample, figure) === null &&
     relativeHalfWidth(estimateOf(sample, figure, 1, 0.95)!) <= sampling.precision &&
-    sampling.isEnough({ goal, sample, unreached: [] })
-  const sample = await sampleByForcing(plan, goal, { ...sampling, isEnough })
+    sampling.isEnough({ topEvent, sample, unreached: [] })
+  const sample = await sampleByForcing(plan, topEvent, { ...sampling, isEnough })
   const why = whyUntrusted(sample, figure)
   if (why !== null) return why
-  if (goal.first.hasOvertime && estimateOf(sample, figure, 1, 0.95)!.value > LIKELIEST)
+  if (topEvent.first.hasOvertime && estimateOf(sample, figure, 1, 0.95)!.value > LIKELIEST)
     return 'an outage comes after few repairs'
-  return { goal, sample, unreached: goal.of === 'losses' ? [] : unreachedBy(plan, goal.service, sample) }
+  return { topEvent, sample, unreached: topEvent.of === 'losses' ? [] : unreachedBy(plan, topEvent.service, sample) }
 }
 
 /** The metric: the chance of a loss, that of no outage, or the mean time to one. */
 export function forcedFirst(
   { seenOnly }: { readonly seenOnly?: boolean },
-  { goal, sample, unreached }: ForcedFirst,
+  { topEvent, sample, unreached }: ForcedFirst,
   level: number,
 ): Estimate {
-  const { period, hasOvertime } = goal.first
-  const found = estimateOf(sample, figureOf(goal), 1, level)!
+  const { period, hasOvertime } = topEvent.first
+  const found = estimateOf(sample, figureOf(topEvent), 1, level)!
   const more = seenOnly === true ? 0 : period * sum(unreached.map(({ rate }) => rate))
   const [low, value, high] = [found.low, found.value, found.high + more].map(chance => Math.min(1, chance))
   const method = more === 0 ? found.method : `${found.method}; with faults too rare to be seen`
-  if (goal.of === 'losses') return { value, low, high, level, method }
+  if (topEvent.of === 'losses') return { value, low, high, level, method }
   // Without memory, a rare outage comes after an exponential time.
   const of = (chance: number): number => (hasOvertime ? period / -log1p(-chance) : 1 - chance)
   return { value: of(value), low: of(high), high: of(low), level, method }

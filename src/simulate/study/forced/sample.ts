@@ -2,7 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { positiveMeanInterval, relativeHalfWidth } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import type { ForcingGoal, Plan } from '../../cluster/index.js'
+import type { ForcedEvent, Plan } from '../../cluster/index.js'
 import { outageKindsOf } from '../unseen/index.js'
 import type { ForcedFigure, ForcedTask, ForcedTrials } from './task.js'
 
@@ -31,7 +31,11 @@ export const valuesOf = (sample: ForcedSample, figure: ForcedFigure): number[] =
   sample.flatMap(({ figures }) => figures[figure])
 
 /** @param plan one for which `obstacleToForcing` is null */
-export async function sampleByForcing(plan: Plan, goal: ForcingGoal, sampling: ForcedSampling): Promise<ForcedSample> {
+export async function sampleByForcing(
+  plan: Plan,
+  topEvent: ForcedEvent,
+  sampling: ForcedSampling,
+): Promise<ForcedSample> {
   const { run, isEnough, mostWork = MOST_WORK } = sampling
   const kinds = outageKindsOf(plan)
   const partOf = plan.causes.map(({ id }) => kinds.partKind(id) ?? -1)
@@ -39,7 +43,7 @@ export async function sampleByForcing(plan: Plan, goal: ForcingGoal, sampling: F
   for (let [done, more, size] = [0, 1, 1]; more > 0; ) {
     const tasks: ForcedTask[] = []
     for (let at = 0; at < more; at += size)
-      tasks.push({ kind: 'forced', goal, first: done + at + 1, count: Math.min(size, more - at), partOf })
+      tasks.push({ kind: 'forced', topEvent, first: done + at + 1, count: Math.min(size, more - at), partOf })
     sample.push(...(await run(tasks)))
     done += more
     const [work, sideRuns] = [totalOf(sample, 'work'), totalOf(sample, 'sideRuns')]

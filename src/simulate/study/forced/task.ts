@@ -1,13 +1,13 @@
 import { awaitsRepair } from '../../../base/units/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { Forcing, type ForcingGoal, type Plan, type SideTally } from '../../cluster/index.js'
+import { type ForcedEvent, Forcing, type Plan, type SideTally } from '../../cluster/index.js'
 import { chargeOfKey } from '../../tallies/index.js'
 import { remembered } from '../unseen/index.js'
 
 /** Some trials with their side runs. Numbers count from 1. */
 export interface ForcedTask {
   readonly kind: 'forced'
-  readonly goal: ForcingGoal
+  readonly topEvent: ForcedEvent
   readonly first: number
   readonly count: number
   /** For each cause, its kind of part in the formulas, or -1. */
@@ -46,9 +46,9 @@ const forcings = remembered<Forcing>()
 export function runForced(
   { scenario, plan }: { readonly scenario: Scenario; readonly plan: Plan },
   seed: string,
-  { goal, first, count, partOf }: ForcedTask,
+  { topEvent, first, count, partOf }: ForcedTask,
 ): ForcedTrials {
-  const forcing = forcings(plan, JSON.stringify(goal), () => new Forcing(scenario, goal))
+  const forcing = forcings(plan, JSON.stringify(topEvent), () => new Forcing(scenario, topEvent))
   const trials = Array.from({ length: count }, (_, i) => forcing.run(seed, first + i))
   const all = trials.flatMap(({ tallies }) => tallies)
   const charges = new Map<number, number>()

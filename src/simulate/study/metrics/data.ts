@@ -147,13 +147,13 @@ const largestOf = (values: readonly number[]): number => values.reduce((most, on
 /** The causes that these trials should have met often enough. Their bounds on rates may be far too high. */
 function commonAmong(study: StudyTrials, causes: readonly MissedCause[]): MissedCause[] {
   if (study.seenOnly === true) return []
-  return causes.filter(cause => !cause.cutOff && !isRare(cause, study.asIf ?? trialCount(study.trials)))
+  return causes.filter(cause => !cause.cutOff && !isRare(cause, study.assumedTrials ?? trialCount(study.trials)))
 }
 
 function sizesOf(study: StudyTrials, s: number): number[] {
   const service = study.plan.scenario.services[s]
   // The question is then which faults stay rare, and one more loss weighs little among so many trials.
-  if (study.asIf !== undefined) return []
+  if (study.assumedTrials !== undefined) return []
   return commonAmong(study, lossesOf(study.plan, s)).map(cause => writesAffectedBy(cause, service) / cause.rate)
 }
 

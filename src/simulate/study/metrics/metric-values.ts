@@ -11,7 +11,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { forcedFirst, forcedFirstOf, forcedOf, forcedRate } from '../forced/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { causes, exposureOf, isLacking, mayLoseBesideBackup, reachOf } from '../unseen/index.js'
+import { causes, isUnseen, mayLoseBesideBackup, rangeWith, unseenFaultsOf } from '../unseen/index.js'
 import { conflicts, dataLoss, lostWrites, staleReads } from './data.js'
 import { lossOfData } from './durability.js'
 import { firstOutage } from './first-outage.js'
@@ -136,14 +136,14 @@ function withUnseenFaults(study: StudyTrials, expectation: MeasureAtLevel, place
   const exact = expectation.ofWorkload ? undefined : exactOf[metric]
   const seen = estimate && (exact?.(study, place, estimate) ?? estimate)
   if (seen === null || study.seenOnly === true) return seen
-  const exposure = exposureOf(plan, expectation)
-  const count = study.asIf ?? trialCount(trials)
-  const missed = exposure.missed.filter(
+  const unseen = unseenFaultsOf(plan, expectation)
+  const count = study.assumedTrials ?? trialCount(trials)
+  const missed = unseen.missed.filter(
     cause =>
-      isLacking(cause, count) && (cause.cutOff ? study.longRun === true : forced === null && !knowsRare.has(metric)),
+      isUnseen(cause, count) && (cause.cutOff ? study.longRun === true : forced === null && !knowsRare.has(metric)),
   )
   if (missed.length === 0) return seen
-  const { low, high } = reachOf(exposure, missed, {
+  const { low, high } = rangeWith(unseen, missed, {
     ...seen,
     trials: count,
     counted: true,
@@ -154,9 +154,9 @@ function withUnseenFaults(study: StudyTrials, expectation: MeasureAtLevel, place
   })
   if (low === seen.low && high === seen.high) return seen
   const { unit } = metrics.find(({ name }) => name === metric)!
-  const lacking = missed.some(({ cutOff }) => cutOff) ? 'that the horizon cuts off' : 'too rare to be seen'
+  const which = missed.some(({ cutOff }) => cutOff) ? 'that the horizon cuts off' : 'too rare to be seen'
   const most = unit === 'share' || unit === 'unavailability' ? 1 : Number.MAX_VALUE
-  return { ...seen, low, high: Math.min(most, high), method: `${seen.method}; with faults ${lacking}` }
+  return { ...seen, low, high: Math.min(most, high), method: `${seen.method}; with faults ${which}` }
 }
 
 /** The number of lengths behind a mean or a quantile of a service. */

@@ -26,7 +26,7 @@ type Parts = Pick<MissedCause, 'parts'>
 export function rareAmong(study: StudyTrials, missed: readonly MissedCause[], s = -1): RareCauses {
   if (study.seenOnly === true) return { kinds: [], unavailability: 0, common: [] }
   const all = missed.filter(({ cutOff }) => !cutOff)
-  const trials = study.asIf ?? trialCount(study.trials)
+  const trials = study.assumedTrials ?? trialCount(study.trials)
   const rare = all.filter(cause => isRare(cause, trials))
   const failovers =
     s < 0 || rare.every(({ assumed }) => assumed === 0) ? [] : pooled(summariesOf(study.trials, s).map(failoversOf))

@@ -94,7 +94,7 @@ export async function forceFirst(
   if (typeof found === 'string') return found
   const estimate = forcedFirst(study, found, SURE)
   // A cause that the side runs have missed would not show in their weights.
-  const least = found.goal.of === 'losses' ? (durabilityByFormula(plan, found.goal.service)?.loss.low ?? 0) : 0
+  const least = found.topEvent.of === 'losses' ? (durabilityByFormula(plan, found.topEvent.service)?.loss.low ?? 0) : 0
   if (estimate.high < least) return 'its side runs found fewer losses than the formulas prove'
   const seen = measured(study, { ...measure, level: SURE })
   return seen !== null && areApart(seen, estimate) ? 'its side runs contradict the trials' : found

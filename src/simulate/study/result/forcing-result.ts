@@ -44,7 +44,7 @@ export function firstEventNotes({ plan, firsts }: StudyTrials): Note[] {
     if (typeof found === 'string')
       return { code: 'R504', severity: 'note', message: `no importance sampling for ${name}: ${found}`, services }
     const runs = grouped(totalOf(found.sample, 'sideRuns'))
-    const message = `the trials had too few ${found.goal.of}, so ${name} comes from ${runs} side runs with forced failures (importance sampling)`
+    const message = `the trials had too few ${found.topEvent.of}, so ${name} comes from ${runs} side runs with forced failures (importance sampling)`
     return { code: 'R503', severity: 'note', message, services }
   })
 }

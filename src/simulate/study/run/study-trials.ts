@@ -23,7 +23,7 @@ export interface StudyTrials {
   /** True for the confidence intervals of services even where nothing is random. */
   readonly asRandom?: boolean
   /** Faults count as rare as if there were this many trials. */
-  readonly asIf?: number
+  readonly assumedTrials?: number
   /** True to allow also for what the horizon cuts off. */
   readonly longRun?: boolean
 }

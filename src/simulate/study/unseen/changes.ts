@@ -199,7 +199,7 @@ const ofPagers: { readonly [metric: string]: Change } = {
 }
 
 /** What trials may lack of a metric, whatever their number. */
-export interface MetricExposure {
+export interface UnseenFaults {
   readonly missed: readonly MissedCause[]
   readonly form: ChangeForm
   readonly target: TargetMetric
@@ -207,7 +207,7 @@ export interface MetricExposure {
   readonly quantile: number
 }
 
-export function exposureOf(whole: Plan, measure: Measure): MetricExposure {
+export function unseenFaultsOf(whole: Plan, measure: Measure): UnseenFaults {
   const plan = measure.unplanned ? unplannedPlanOf(whole) : whole
   const subject = subjectOf(plan.scenario, measure)
   const isPager = subject.kind === 'detector' && pagerAt(plan.scenario, subject.place) !== undefined

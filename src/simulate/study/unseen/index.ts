@@ -1,12 +1,13 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
 export { causes } from './causes.js'
-export { exposureOf, type MetricExposure } from './changes.js'
+export { type UnseenFaults, unseenFaultsOf } from './changes.js'
 export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
+export { largestOf, rangeWith } from './metric-range.js'
 export {
   enoughOutages,
   FOREVER,
-  isLacking,
   isRare,
+  isUnseen,
   type MissedCause,
   outageKindsOf,
   remembered,
@@ -25,5 +26,4 @@ export {
 export { outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
-export { largestOf, reachOf } from './reach.js'
 export { maySuspectWrongly } from './silences.js'

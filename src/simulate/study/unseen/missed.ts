@@ -41,7 +41,7 @@ export interface MissedCause extends ShareAndRate {
 export const isRare = ({ perTrial }: MissedCause, trials: number): boolean => perTrial * trials < enoughOutages
 
 /** Whether this many trials cannot be trusted to contain it. */
-export const isLacking = (cause: MissedCause, trials: number): boolean => cause.cutOff || isRare(cause, trials)
+export const isUnseen = (cause: MissedCause, trials: number): boolean => cause.cutOff || isRare(cause, trials)
 
 /** The number of trials in which a cause is not rare. */
 export const trialsToSee = ({ perTrial }: MissedCause): number => Math.ceil(enoughOutages / perTrial)

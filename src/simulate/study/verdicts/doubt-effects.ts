@@ -9,7 +9,7 @@ import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { exposureOf, FOREVER, type MetricExposure, type MissedCause } from '../unseen/index.js'
+import { FOREVER, type MissedCause, type UnseenFaults, unseenFaultsOf } from '../unseen/index.js'
 import { evidenceOn, isOfInterval, sideRunsFor } from './evidence.js'
 import type { RunDoubt } from './run-doubt.js'
 
@@ -71,7 +71,7 @@ function effectsOf(study: StudyTrials, measure: Measure, step: RunDoubt & ModelL
   const { kind, cause, below, above, bias } = step
   const isUnreached = kind === 'rare-fault' && sideRunsFor(study, measure) !== null
   const isOfFaults = kind === 'rare-fault' ? !isUnreached : cause !== undefined
-  const each = isOfFaults ? effectsOfFaults(exposureOf(study.plan, measure), kind === 'horizon') : null
+  const each = isOfFaults ? effectsOfFaults(unseenFaultsOf(study.plan, measure), kind === 'horizon') : null
   if (each !== null) {
     // `faultsCutOff` may have found a tighter bound than the sum of the rates.
     const part = kind === 'horizon' ? (below + above) / sum(each.map(({ effect }) => Math.abs(effect))) : 1
@@ -89,7 +89,7 @@ function effectsOf(study: StudyTrials, measure: Measure, step: RunDoubt & ModelL
 }
 
 /** An effect for each fault, so that those which two variants have alike can cancel; null if they do not add up. */
-function effectsOfFaults({ missed, form, target, quantile }: MetricExposure, cutOff: boolean): DoubtEffect[] | null {
+function effectsOfFaults({ missed, form, target, quantile }: UnseenFaults, cutOff: boolean): DoubtEffect[] | null {
   const { horizon } = target.scenario
   const each = (amountsOf: (cause: MissedCause) => number[]): DoubtEffect[] =>
     missed

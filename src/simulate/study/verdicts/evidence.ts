@@ -7,7 +7,7 @@ import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { exposureOf, isRare, largestOf, type MissedCause } from '../unseen/index.js'
+import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
@@ -79,21 +79,21 @@ export function estimateOf(doubt: Estimate | RunDoubt): Estimate {
 
 /** The side runs behind the estimate of a target; null if it comes from the trials. */
 export function sideRunsFor(study: StudyTrials, target: Measure) {
-  const { kind, place } = exposureOf(study.plan, target).target
+  const { kind, place } = unseenFaultsOf(study.plan, target).target
   const isForcible = FORCED_METRICS.has(target.metric) && kind === 'service'
   return forcedFirstOf(study, target) ?? (isForcible ? forcedOf(study, place) : null)
 }
 
 /** The causes of which fewer than ten are expected in all trials. */
 export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Measure): MissedCause[] =>
-  exposureOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
+  unseenFaultsOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
 
 function rareFaults(study: StudyTrials, target: AskedMetric): RunDoubt {
   const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
   const unreached = sideRunsFor(study, target)?.unreached
   const rare = unreached ?? rareCausesOf(study, target)
   if (rare.length === 0) return { ...widened, why: 'the interval straddles the threshold' }
-  const cause = largestOf(exposureOf(study.plan, target), rare)
+  const cause = largestOf(unseenFaultsOf(study.plan, target), rare)
   if (unreached !== undefined) return { ...widened, why: `the side runs did not reach ${cause.label}` }
   return { ...widened, why: `${cause.label} is too rare for these trials`, cause }
 }
@@ -107,11 +107,11 @@ function ofScenario(find: typeof presetDoubt): DoubtFinder {
 }
 
 function faultsCutOff(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
-  const exposure = exposureOf(study.plan, target)
-  const cutOff = exposure.missed.filter(cause => cause.cutOff)
+  const unseen = unseenFaultsOf(study.plan, target)
+  const cutOff = unseen.missed.filter(cause => cause.cutOff)
   if (cutOff.length === 0) return null
   const [short, long] = [false, true].map(longRun => measured({ ...study, longRun }, target)!)
-  const cause = largestOf(exposure, cutOff)
+  const cause = largestOf(unseen, cutOff)
   return {
     ...long,
     low: Math.max(0, long.low - (short.low - before.low)),

@@ -11,7 +11,7 @@ import { measured } from '../metrics/metric-values.js'
 import { unavailability } from '../metrics/unavailability.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
 import { unplannedStudyOf } from '../run/unplanned.js'
-import { exposureOf, isRare, outageKindsOf } from '../unseen/index.js'
+import { isRare, outageKindsOf, unseenFaultsOf } from '../unseen/index.js'
 import { awaitsSecondPass } from './continuation.js'
 import { leavesToForcing, targetsToForce } from './needs-forcing.js'
 import { verdictOn } from './verdicts.js'
@@ -38,7 +38,7 @@ function awaitsFault(study: StudyTrials, maxTrials: number, forced: readonly Exp
   const { plan, trials } = study
   return plan.scenario.expectations.some(expectation => {
     if (forced.includes(expectation)) return false
-    const { missed } = exposureOf(plan, expectation)
+    const { missed } = unseenFaultsOf(plan, expectation)
     if (!missed.some(cause => !cause.cutOff && isRare(cause, trialCount(trials)) && !isRare(cause, maxTrials)))
       return false
     if (awaitsSecondPass(plan, expectation)) return true

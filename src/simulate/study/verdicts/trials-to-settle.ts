@@ -11,7 +11,7 @@ import { measured } from '../metrics/metric-values.js'
 import { type RareCauses, rareAmong } from '../metrics/rare.js'
 import { commonUnavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { exposureOf, isRare, type MissedCause, trialsToSee } from '../unseen/index.js'
+import { isRare, type MissedCause, trialsToSee, unseenFaultsOf } from '../unseen/index.js'
 import { rareCausesOf } from './evidence.js'
 import type { RunDoubt } from './run-doubt.js'
 
@@ -31,7 +31,7 @@ export function trialsForRareFaults(
   const rare = rareCausesOf(study, target)
   const settling = rare.length === 0 ? undefined : trialsToSettle(study, target)
   if (settling !== undefined || doubt?.cause === undefined) return settling
-  return untilSeen(rare, trialCount(study.trials), asIf => isDecidedIn({ ...study, asIf }, target))
+  return untilSeen(rare, trialCount(study.trials), assumedTrials => isDecidedIn({ ...study, assumedTrials }, target))
 }
 
 export const isDecidedIn = (study: StudyTrials, target: Expectation): boolean =>
@@ -59,7 +59,7 @@ function untilSeen(rare: readonly MissedCause[], done: number, isDecided: (trial
 function trialsToSettle(study: StudyTrials, expectation: Expectation): number | null | undefined {
   const { metric, threshold } = expectation
   if (!Object.hasOwn(asShare, metric)) return undefined
-  const { missed, target } = exposureOf(study.plan, expectation)
+  const { missed, target } = unseenFaultsOf(study.plan, expectation)
   const rare = rareAmong(study, missed, target.kind === 'service' && !ofOtherTime.has(metric) ? target.place : -1)
   const ofTime = isAbout(metric, 'uptime')
   const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
@@ -96,8 +96,8 @@ const asShare: { readonly [metric: string]: (threshold: number, year: number) =>
 
 function furtherTrials({ trials }: StudyTrials, { seen, common, rare }: Known, allowed: number): number | null {
   const done = trialCount(trials)
-  const reach = normalQuantile((1 + common.level) / 2)
-  const deviation = common.value > 0 ? (common.value * log(common.high / common.value)) / reach : 0
+  const z = normalQuantile((1 + common.level) / 2)
+  const deviation = common.value > 0 ? (common.value * log(common.high / common.value)) / z : 0
 
   const untilSeen = done + (moreTrialsNeeded(seen, allowed, done) ?? Number.POSITIVE_INFINITY)
 
@@ -120,7 +120,7 @@ function furtherTrials({ trials }: StudyTrials, { seen, common, rare }: Known, a
       }
     }
     if (value === 0) return above < allowed
-    const factor = exp(((reach + normalQuantile(power)) * Math.sqrt(variance)) / value)
+    const factor = exp(((z + normalQuantile(power)) * Math.sqrt(variance)) / value)
     return value * factor + above < allowed || value / factor > allowed
   }
 

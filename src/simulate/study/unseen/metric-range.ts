@@ -1,6 +1,6 @@
 import { sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
-import type { Mean, MetricExposure, Sum, Values } from './changes.js'
+import type { Mean, Sum, UnseenFaults, Values } from './changes.js'
 import { isRare, type MissedCause } from './missed.js'
 
 export interface MetricRange {
@@ -26,29 +26,24 @@ export interface SeenMetric extends MetricRange {
  * A cause that the horizon cuts off in part has a second bound if trials show the rest of it often enough. At worst it
  * is behind everything that they measured, and that grows as the cause does. The tighter bound counts.
  */
-export function reachOf(exposure: MetricExposure, missed: readonly MissedCause[], seen: SeenMetric): MetricRange {
+export function rangeWith(unseen: UnseenFaults, missed: readonly MissedCause[], seen: SeenMetric): MetricRange {
   const known = missed.filter(cause => cause.cutOff && !isRare(cause, seen.trials))
-  const byRates = reach(exposure, missed, 0, seen)
+  const byRates = rangeBy(unseen, missed, 0, seen)
   if (known.length === 0) return byRates
   const growth = known.reduce((most, cause) => Math.max(most, cause.growth), 0)
   const others = missed.filter(cause => !known.includes(cause))
-  const byGrowth = reach(exposure, others, growth, seen)
+  const byGrowth = rangeBy(unseen, others, growth, seen)
   return { low: Math.max(byRates.low, byGrowth.low), high: Math.min(byRates.high, byGrowth.high) }
 }
 
-function reach(
-  exposure: MetricExposure,
-  missed: readonly MissedCause[],
-  growth: number,
-  seen: SeenMetric,
-): MetricRange {
-  const { form } = exposure
+function rangeBy(unseen: UnseenFaults, missed: readonly MissedCause[], growth: number, seen: SeenMetric): MetricRange {
+  const { form } = unseen
   const { low, high } =
     form.kind === 'sum'
-      ? ofSum(exposure, form, missed, growth, seen)
+      ? ofSum(unseen, form, missed, growth, seen)
       : form.kind === 'mean'
-        ? ofMean(exposure, form, missed, growth, seen)
-        : ofValues(exposure, form, missed, growth, seen)
+        ? ofMean(unseen, form, missed, growth, seen)
+        : ofValues(unseen, form, missed, growth, seen)
   return { low: Math.max(0, Math.min(seen.low, low)), high: Math.max(seen.high, high) }
 }
 
@@ -56,7 +51,7 @@ function reach(
 const isSingle = (cause: MissedCause, { counted }: SeenMetric): boolean => counted && cause.exact && !cause.cutOff
 
 function ofSum(
-  { target }: MetricExposure,
+  { target }: UnseenFaults,
   form: Sum,
   missed: readonly MissedCause[],
   growth: number,
@@ -78,7 +73,7 @@ function ofSum(
 }
 
 function ofMean(
-  { target }: MetricExposure,
+  { target }: UnseenFaults,
   { of }: Mean,
   weighted: readonly MissedCause[],
   growth: number,
@@ -107,7 +102,7 @@ function ofMean(
 /** Any outage occurs at some time. One that is rarer than this does not count for a maximum. */
 const NEVER = 1 / (10_000 * YEAR)
 
-const longestOf = ({ target }: MetricExposure, form: Values, cause: MissedCause): number =>
+const longestOf = ({ target }: UnseenFaults, form: Values, cause: MissedCause): number =>
   Math.max(cause.rate, cause.share / cause.longest) >= NEVER ? form.largest(cause, target) : 0
 
 /** The number of values that a cause adds in a microsecond. One that is cut short adds the values that it completes. */
@@ -116,15 +111,15 @@ const valuesOf = ({ rate, share, longest, events, cutOff }: MissedCause): number
 
 /** If a share w of all values may be anywhere, the p-quantile lies between those at (p − w) / (1 − w) and p / (1 − w). */
 function ofValues(
-  exposure: MetricExposure,
+  unseen: UnseenFaults,
   form: Values,
   missed: readonly MissedCause[],
   growth: number,
   seen: SeenMetric,
 ): MetricRange {
-  const { target, quantile: p } = exposure
+  const { target, quantile: p } = unseen
   const most = (pick: (cause: MissedCause) => number): number => missed.reduce((a, b) => Math.max(a, pick(b)), 0)
-  if (p === 1) return { low: seen.low, high: most(cause => longestOf(exposure, form, cause)) }
+  if (p === 1) return { low: seen.low, high: most(cause => longestOf(unseen, form, cause)) }
   const { share } = form
   // Ranks hold for any mixture of single lengths, whatever the rates of its parts.
   const added = sum(missed.map(cause => (seen.counted && !cause.cutOff && cause.events === 1 ? 0 : valuesOf(cause))))
@@ -147,13 +142,13 @@ function ofValues(
 }
 
 /** The size of a cause's effect on a metric, for comparison with other causes. */
-function weightOf(exposure: MetricExposure, cause: MissedCause): number {
-  const { form, target, quantile } = exposure
+function weightOf(unseen: UnseenFaults, cause: MissedCause): number {
+  const { form, target, quantile } = unseen
   if (form.kind === 'sum') return Math.abs(form.adds(cause, target))
   if (form.kind === 'mean') return form.of === 'up' ? cause.rate * cause.events : cause.share
-  if (quantile === 1) return longestOf(exposure, form, cause)
+  if (quantile === 1) return longestOf(unseen, form, cause)
   return form.share?.(cause, target) ?? valuesOf(cause)
 }
 
-export const largestOf = (exposure: MetricExposure, causes: readonly MissedCause[]): MissedCause =>
-  causes.reduce((most, cause) => (weightOf(exposure, cause) > weightOf(exposure, most) ? cause : most))
+export const largestOf = (unseen: UnseenFaults, causes: readonly MissedCause[]): MissedCause =>
+  causes.reduce((most, cause) => (weightOf(unseen, cause) > weightOf(unseen, most) ? cause : most))

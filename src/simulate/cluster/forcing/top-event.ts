@@ -17,7 +17,7 @@ import type { NodeIndex, ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 
 /** The outages of a service, or the losses of its data. */
-export interface ForcingGoal {
+export interface ForcedEvent {
   readonly service: ServiceIndex
   readonly of: 'outages' | 'losses'
   /**
@@ -27,8 +27,8 @@ export interface ForcingGoal {
   readonly first?: { readonly period: number; readonly hasOvertime: boolean }
 }
 
-/** The scenario that is simulated for a goal. */
-export const scenarioFor = (scenario: Scenario, { first }: ForcingGoal): Scenario =>
+/** The scenario that is simulated for a top event. */
+export const scenarioFor = (scenario: Scenario, { first }: ForcedEvent): Scenario =>
   first === undefined ? scenario : { ...scenario, start: 'new', horizon: first.period }
 
 /** A gate of a fault tree. It is down while `fatal` of its inputs are, or while one of its `errors` is active. */
@@ -42,8 +42,8 @@ export interface Gate {
 const ofNodes = (fatal: number, nodes: readonly NodeIndex[]): Gate => ({ fatal, nodes, gates: [], errors: [] })
 const ofGates = (fatal: number, gates: readonly Gate[]): Gate => ({ fatal, nodes: [], gates, errors: [] })
 
-/** The fault tree of a goal. It only steers the side runs, so it may be rough: the world decides what is down. */
-export function treeOf(plan: Plan, { service, of }: ForcingGoal): Gate {
+/** The fault tree of a top event. It only steers the side runs, so it may be rough: the world decides what is down. */
+export function treeOf(plan: Plan, { service, of }: ForcedEvent): Gate {
   const { services } = plan.scenario
   if (of === 'losses') {
     const data = storedDataOf(services[service])
@@ -105,19 +105,19 @@ export function servicesBehind({ scenario }: Plan, s: ServiceIndex): ServiceInde
   return [...found]
 }
 
-/** Whether the nodes of a fault count as down in the fault tree of a goal. */
-export const takesNodes = ({ of }: ForcingGoal, { effect, erases }: Source): boolean =>
+/** Whether the nodes of a fault count as down in the fault tree of a top event. */
+export const takesNodes = ({ of }: ForcedEvent, { effect, erases }: Source): boolean =>
   of === 'losses' ? erases === true : ['stop', 'pause', 'cut'].includes(natureOf(effect.kind))
 
-/** The sources in the fault tree of a goal, and those that compete with them for a crew or for spares. */
-export function sourcesOf(plan: Plan, goal: ForcingGoal, gates: readonly Gate[]): SourceIndex[] {
+/** The sources in the fault tree of a top event, and those that compete with them for a crew or for spares. */
+export function sourcesOf(plan: Plan, topEvent: ForcedEvent, gates: readonly Gate[]): SourceIndex[] {
   const nodes = new Set(gates.flatMap(gate => gate.nodes))
   const errors = new Set(gates.flatMap(gate => gate.errors))
   const direct = plan.sources.map(
-    (source, s) => errors.has(s) || (takesNodes(goal, source) && source.nodes.some(n => nodes.has(n))),
+    (source, s) => errors.has(s) || (takesNodes(topEvent, source) && source.nodes.some(n => nodes.has(n))),
   )
   const inTree = plan.sources.filter((_, s) => direct[s])
-  const manual = servicesBehind(plan, goal.service).map(s => plan.scenario.services[s].manual?.crew)
+  const manual = servicesBehind(plan, topEvent.service).map(s => plan.scenario.services[s].manual?.crew)
   const crews = new Set([...inTree.map(({ crew }) => crew), ...manual].filter(crew => crew !== undefined))
   const stocks = new Set(inTree.map(({ spares }) => spares).filter(stock => stock !== undefined))
   return plan.sources.flatMap(({ crew = -1, spares = -1 }, s) =>
