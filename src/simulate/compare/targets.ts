@@ -1,9 +1,11 @@
 /** The targets of each variant's file. They get the side runs and the verdicts of `run`. */
 import { shareOfError } from '../../base/statistics/decisions/index.js'
-import { type ExpectationResult, isMaximum, judge } from '../../results/index.js'
+import { countsFailed, type ExpectationResult, isMaximum, judge } from '../../results/index.js'
+import type { Expectation } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import {
   type BatchRunner,
+  intervalOn,
   levelAt,
   needsTrials,
   type StudyTrials,
@@ -11,6 +13,7 @@ import {
   verdictOn,
 } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
+import { failuresOf } from './measures.js'
 import { workShareOf } from './side-runs.js'
 import { FEW_VARIANTS, type Tally } from './tally.js'
 import type { VariantTarget } from './variant-run.js'
@@ -86,9 +89,19 @@ function verdictOf(
   study: StudyTrials | null,
   errorShare: number,
 ): ExpectationResult {
-  if (isMeasured && study !== null)
-    return verdictOn(study, { ...target, level: levelAt(target.level, errorShare) }).result
+  if (isMeasured && study !== null) {
+    const { result } = verdictOn(study, { ...target, level: levelAt(target.level, errorShare) })
+    return result.verdict === 'pass' && isAmongFailed(study, target)
+      ? { ...result, verdict: 'unknown', why: AMONG_FAILED }
+      : result
+  }
   if (formula !== null) return verdictByFormula(target, formula)
   const why = isMeasured ? 'no trial was finished' : 'the deciding metric needs no requests, so none were simulated'
   return judge(target, null, { unit: metricNamed(target.metric).unit, trials: 0, why })
 }
+
+const AMONG_FAILED = 'the answered requests meet it, but too many fail'
+
+/** A run judges the latency of answered requests. A tick would mislead beside a latency that the table shows as infinite. */
+const isAmongFailed = (study: StudyTrials, { metric, subject, quantile, level }: Expectation): boolean =>
+  countsFailed(metric) && (intervalOn(study, failuresOf(subject), level)?.value ?? 0) > 1 - quantile

@@ -70,6 +70,11 @@ describe('the bound on unseen downtime', () => {
       ),
       3 * U,
     ],
+    [
+      'a hung process that the product does not watch, once for all members',
+      file('count: 2', 'protocol: keepalived', `${RARE}, hang-process: db-1`),
+      U,
+    ],
     ['faults that may meet, as outages', file('count: 2, mtbf: 999h, mttr: 1h', pair('stale: refuse')), 2 * U],
     [
       // One of the 1,770 pairs of nodes has the shard, and is down for half of the time.
@@ -141,6 +146,42 @@ describe('the bound on unseen downtime', () => {
     })
     expect(dormant.perTrial / hot.perTrial).toBeCloseTo(fewer, 9)
     expect(dormant.share).toBe(hot.share)
+  })
+})
+
+it('a service that only depends on others has their bound when no trial had an outage', async () => {
+  const text = `horizon: 1d
+fidelity: full
+nodes: { db: { count: 3, mtbf: 10d, mttr: 1m } }
+services: { store: { on: db, needs: any }, shop: { depends-on: store } }`
+  const [store, shop] = (await runText(text, { trials: 10 })).services.map(({ unavailability }) => unavailability.high)
+  // No outage in ten days allows for three of a minute.
+  expect(store / (3 / 14_400)).toBeCloseTo(1, 1)
+  expect(shop).toBe(store)
+})
+
+describe('the bound on unseen faults of other metrics', () => {
+  const planOf = (service: string, fault: string) =>
+    compile(scenarioOf(file('count: 2, process: { start: 1s, supervisor: {} }', service, fault)))
+  const ofFault = all => all.filter(({ label, cutOff }) => label === 'f' && !cutOff)
+
+  it('has two leaders for one latency after a node returns, and only if it preempts', () => {
+    const [preempts, waits] = ['', ', nopreempt: true'].map(keys =>
+      ofFault(
+        causes.twoLeaders(
+          planOf(`protocol: { keepalived: { priority: { db-1: 150 }${keys} } }`, `${RARE}, crash: db-1`),
+          0,
+        ),
+      ),
+    )
+    expect(preempts[0].longest).toBeLessThan(10_000)
+    expect(preempts[0].rate * 1000 * 3600e6).toBeCloseTo(1, 2)
+    expect(waits).toEqual([])
+  })
+
+  it('has an outage for each run of a crash loop', () => {
+    const [loop] = ofFault(causes.outages(planOf('standby: {}', `${RARE}, crash-loop: db-1, after: 1m`), 0))
+    expect(loop.events).toBe(61)
   })
 })
 

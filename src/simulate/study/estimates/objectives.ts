@@ -31,17 +31,20 @@ export function objectiveOf(scenario: Scenario, s: number): number | null {
 /**
  * The length to assume for an outage if none occurred: the longest mean repair of anything that can take down a member,
  * with the boot after it. Outages of a redundant service are overlaps of repairs, so this is conservative.
- * A partial outage counts by its share.
+ * A partial outage counts by its share. A service without faults of its own has the outages of what it needs.
  */
 export function meanOutageOf(plan: Plan, s: number): number | undefined {
   const { of, standby } = plan.scenario.services[s]
-  if (of === undefined) return longestRepairOf(plan, s)
-  const repairs = neededBy(plan.scenario, s).map(needed => longestRepairOf(plan, needed) ?? 0)
-  const longest = Math.max(...repairs, standby === undefined ? 0 : horizonOf(standby.monitor) + mean(standby.promotion))
+  const own = of === undefined ? longestRepairOf(plan, s) : 0
+  const repairs = own > 0 ? [own] : neededBy(plan.scenario, s).map(needed => longestRepairOf(plan, needed))
+  const failover = of === undefined || standby === undefined ? 0 : horizonOf(standby.monitor) + mean(standby.promotion)
+  const longest = greatest([...repairs, failover])
   return longest > 0 && Number.isFinite(longest) ? longest : undefined
 }
 
-function longestRepairOf(plan: Plan, s: number): number | undefined {
+const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
+
+function longestRepairOf(plan: Plan, s: number): number {
   const lengths = sourcesOn(plan, s)
     .flatMap(cause => (plan.withoutMaintenance && plan.plannedCauses.has(cause) ? [] : [plan.sources[cause]]))
     .map(
@@ -49,7 +52,5 @@ function longestRepairOf(plan: Plan, s: number): number | undefined {
         repair.reduce((sum, step) => sum + mean(step.law), 0) * (effect.kind === 'errors' ? effect.share : 1),
     )
   const boots = plan.scenario.services[s].members.map(n => mean(plan.scenario.nodes[n].boot))
-  const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
-  const longest = greatest(lengths) + greatest(boots)
-  return longest > 0 && Number.isFinite(longest) ? longest : undefined
+  return greatest(lengths) + greatest(boots)
 }
