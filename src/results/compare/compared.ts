@@ -109,7 +109,7 @@ export interface ComparedVariant {
   /** The variant as a scenario file. */
   readonly text: string
   /** Its values of the keys in which the variants differ, as YAML by path; absent for curves and baselines. */
-  readonly settings?: Readonly<Record<string, string>>
+  readonly settings?: { readonly [path: string]: string }
   /** Whether the metric is known by formula. */
   readonly exact: boolean
   /** Number of its trials. */

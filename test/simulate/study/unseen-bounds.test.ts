@@ -180,8 +180,8 @@ describe('the bound on unseen faults of other metrics', () => {
   })
 
   it('has an outage for each run of a crash loop', () => {
-    const [loop] = ofFault(causes.outages(planOf('standby: {}', `${RARE}, crash-loop: db-1, after: 1m`), 0))
-    expect(loop.events).toBe(61)
+    const all = ofFault(causes.outages(planOf('standby: {}', `${RARE}, crash-loop: db-1, after: 1m`), 0))
+    expect(Math.max(...all.map(({ events }) => events))).toBe(61)
   })
 })
 

@@ -12,7 +12,7 @@ import { uncertaintyOf } from '../format/numbers.js'
 import { areCausesOfMetric, causeAmount, causePeriod, causesOf, isUnplanned, partOf, totalOf } from './causes.js'
 import { amountText, isBounded, knownValue, shownMetric } from './numbers.js'
 import { hasOutagePrice, type Pair, pairOf } from './pair.js'
-import { nameIn, type Sentence, sentence } from './sentence.js'
+import { nameIn, plainOf, type Sentence, sentence } from './sentence.js'
 
 /** Whole sentences, without their full stops. */
 export function reasonsOf(result: CompareResult): Sentence[] {
@@ -106,11 +106,10 @@ function sourceOf(result: CompareResult, pair: Pair): Sentence | null {
   if (!isFound || !areCausesOfMetric(result) || !ahead.causes || !before || !after) return null
   const isMost = (part: Part): boolean => gainOf(part) > (before.value - after.value) / 2
   const cause = largestOf(byCause(result, pair))
-  const isShared =
-    cause !== undefined &&
-    cause.after.value > after.value / 2 &&
-    cause.before.value > before.value / 2 &&
-    after.value > before.value / SMALL
+  const [ofBehind, ofAhead] = [behind, ahead].map(variant => plainOf(causesOf(result, variant)[0]?.words ?? []))
+  const isMain = cause !== undefined && cause.after.value > after.value / 2 && cause.before.value > before.value / 2
+  // "zone a fails" against "a zone fails (a, b, c)" is news, although the kind of the cause is the same.
+  const isShared = isMain && (ofBehind === ofAhead || after.value > before.value / SMALL)
   const phase =
     isAbout(result.causesOf?.metric, 'uptime') && !isUnplanned(result) ? largestOf(byPhase(pair)) : undefined
   const part =
