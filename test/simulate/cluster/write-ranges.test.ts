@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { constant } from '../../../src/base/laws/index.js'
 import { SECOND } from '../../../src/base/units/index.js'
-import { tidyStretches } from '../../../src/simulate/cluster/data/positions.js'
+import { tidyWriteRanges } from '../../../src/simulate/cluster/data/positions.js'
 import { writesBetween } from '../../../src/simulate/cluster/data/write-rate.js'
 
 const stretch = (from, keys) => ({ by: 0, from, to: from + 5, has: 1, writes: 7, window: 5, share: 1, ...keys })
@@ -9,7 +9,7 @@ const stretch = (from, keys) => ({ by: 0, from, to: from + 5, has: 1, writes: 7,
 /** The writes of each stretch that is kept. With a lag of 100, the stretches up to `now` − 100 are settled. */
 function tidied(stretches, now) {
   const state = { stretches, members: [{}, {}], holders: 3, streaming: 0 }
-  tidyStretches({ state, world: { now }, replication: { lag: constant(100) } })
+  tidyWriteRanges({ state, world: { now }, replication: { lag: constant(100) } })
   return state.stretches.map(({ writes }) => writes)
 }
 
@@ -22,11 +22,11 @@ it.each([
   ['is of another primary', stretch(5, { by: 1 }), 200, [7, 7]],
   ['is on another member', stretch(5, { has: 2 }), 200, [7, 7]],
   ['is on all members', stretch(5, { has: 3 }), 20, [7]],
-])('joins a stretch to the last only if no position inside it is lost: it %s', (_, next, now, writes) => {
+])('joins a range of writes to the last only if no position inside it is lost: it %s', (_, next, now, writes) => {
   expect(tidied([stretch(0), next], now)).toEqual(writes)
 })
 
-it('joins stretches across primaries only if there are more than 64', () => {
+it('joins ranges of writes across primaries only if there are more than 64', () => {
   const alternating = length => Array.from({ length }, (_, i) => stretch(5 * i, { by: i % 2 }))
   expect([tidied(alternating(64), 400), tidied(alternating(65), 400)]).toEqual([new Array(64).fill(7), [65 * 7]])
 })
