@@ -6,7 +6,7 @@ description: |
   each zone and needs two of them.
 seed: volumes
 horizon: 5y
-trials: 300
+trials: 700
 
 zones:
   zone: { count: 3, mtbf: 2y, mttr: 3h..5h }

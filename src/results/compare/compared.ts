@@ -74,6 +74,8 @@ export interface CompareResult extends Compared {
   readonly level: number
   /** The smallest difference that matters; null for none. */
   readonly matters: number | null
+  /** Present if `matters` is the downtime that would pay for the smallest step in running cost. It then stops no trial. */
+  readonly mattersByPrices?: true
   /** The target as it was typed; null for none. */
   readonly target: string | null
   /** That target in the unit of the metric; absent without one. */

@@ -1,4 +1,5 @@
 /** What each variant costs, with its outages. */
+import { yearLength } from '../../base/units/index.js'
 import { type Estimate, isAbout, type VariantCost } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
@@ -13,6 +14,20 @@ function onlyPriceOf({ runs, by, availability }: ComparisonDesign): number | nul
     return first && !second && scenario.services[first.s].id === availability?.subject ? first.price : null
   })
   return !isAbout(by.metric, 'cost') && prices.every(price => price === prices[0]) ? prices[0] : null
+}
+
+/** Running costs that differ by less than this share count as equal. */
+const SAME_COST = 0.01
+
+/** The downtime that costs as much as the smallest step between running costs; null if prices do not say. */
+export function breakEvenOf({ runs, by: { metric, subject } }: ComparisonDesign): number | null {
+  const [{ scenario }] = runs
+  const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
+  if (priced === undefined || (metric !== 'availability' && metric !== 'downtime')) return null
+  const costs = runs.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
+  const steps = costs.slice(1).map((cost, i) => cost - costs[i])
+  if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
+  return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? yearLength(scenario.calendar) : 1)
 }
 
 /**

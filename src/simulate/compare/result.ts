@@ -12,7 +12,7 @@ import {
 import type { Measure } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
-import { costsOf } from './costs.js'
+import { breakEvenOf, costsOf } from './costs.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf, failedShareOf } from './failed-requests.js'
@@ -92,6 +92,7 @@ export function resultOf(
     }
   })
   const answered = blind.length > 0 || undecided ? 'unknown' : verdictOnAnswer(design, selection)
+  const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))
   return {
@@ -111,7 +112,8 @@ export function resultOf(
     tied: selection.tied.map(v => runs[v].name),
     open: selection.open.map(v => runs[v].name),
     level: LEVEL,
-    matters: design.rules.matters,
+    matters: design.rules.matters ?? breakEven,
+    ...(breakEven !== null && { mattersByPrices: true }),
     target: design.input.request.target ?? null,
     ...(design.target !== null && { targetValue: design.target }),
     axes: design.axes,

@@ -29,7 +29,7 @@ it('adds up a month as by hand, and marks the variants that are not beaten', asy
     'count=2 per-month=5',
     'count=1 per-month=5',
   ])
-  expect(matters).toBeNull()
+  expect(matters).toBeCloseTo(17 / 1000 / 720, 15)
 })
 
 it.each(['', '--simulate'])('ranks by the cost with outages %s', async more => {

@@ -33,7 +33,7 @@ export function methodFacts(result: CompareResult): Fact[] {
       question === 'ranking' &&
       exact < variants.length &&
       matters !== null &&
-      `a difference of ${amountText(matters, shownMetric(result))} or more`,
+      `a difference of ${amountText(matters, shownMetric(result))} or more${result.mattersByPrices ? ' pays for the smallest step in cost' : ''}`,
     pairing: factors.length > 0 && `shared random draws divide the variance by ${pairing}`,
   }
   return Object.entries(facts).flatMap(([label, value]) => (value === false ? [] : [{ label, value }]))
