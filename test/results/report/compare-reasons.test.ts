@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder, server } from '../../support/comparing.js'
+import { exampleText } from '../../support/pinned.js'
 
 /** The office is down 2h in 182d by power, and the rented rack 30m in 122d by its uplink: 19m 46s and 7m 23s a month. */
 const rack = (prices = '', target = '99.999%') => `version: 1
@@ -115,6 +116,12 @@ describe('the page', () => {
     expect(office).not.toContain('class="changed"')
     expect(rented).toContain('class="changed"')
     expect(wordsOf(rented)).toMatch(/Changes from office.*faults.uplink: \{ mtbf: 122d.*without faults.power-cut/)
+  })
+
+  it('has the losses of a script for one trial, and recommends what meets the target with least downtime', async () => {
+    const words = wordsOf(await pageOf(exampleText('fell-back'), '--trials 4'))
+    expect(words).toContain('Choose refuses-stale: of those that meet the target, it is down least')
+    expect(words).toContain('lost-writes(db) 2,400 in a trial of 10m')
   })
 
   it('draws the causes on one scale', async () => {

@@ -55,7 +55,12 @@ export function recommendationOf(result: CompareResult): Recommendation | null {
     )
     return choose(least, 'it costs least with its outages')
   }
-  if (tradeOffOf(result) !== null) return none('what loses less data is down longer')
+  if (tradeOffOf(result) !== null) {
+    if (met.length === 0 || met.length === variants.length) return none('what loses less data is down longer')
+    const meeting = variants.filter(({ name }) => met.includes(name))
+    const [least] = meeting.sort((a, b) => a.unavailability!.value - b.unavailability!.value)
+    return choose(least, sentence`of those that meet ${targetLabel(result)}, it is down least`)
+  }
   if (tied.length > 0) return none(sentence`no difference was found between ${namesIn([ahead.name, ...tied])}`)
   if (leadOf(result)?.negligible) return none('the first two hardly differ')
   return choose(ahead, sentence`it is best by ${nameIn(result.by.text)}`)

@@ -1,6 +1,7 @@
 /** The variants side by side, for a design review: their figures, changes, pictures and causes. */
 import { type ComparedVariant, type CompareResult, isAbout, type SystemView } from '../../index.js'
 import { causeAmount, causePeriod, causesOf, wholeOf } from '../compare/causes.js'
+import { lossPeriodOf } from '../compare/data.js'
 import { estimateText, periodOfValue, withPeriod } from '../compare/numbers.js'
 import { type Review, recommendationOf } from '../compare/recommendation.js'
 import { plainOf } from '../compare/sentence.js'
@@ -9,6 +10,7 @@ import { capitalized } from '../document/blocks.js'
 import { figure, folded, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { bars } from '../drawing/row-charts.js'
+import { countIn } from '../format/data-loss.js'
 import { money } from '../format/money.js'
 import { counted, percent } from '../format/numbers.js'
 import { cut } from '../format/width.js'
@@ -52,10 +54,13 @@ function headOf(result: CompareResult, variant: ComparedVariant, isChosen: boole
   const { by } = result
   const { name, estimate, cost } = variant
   const standing = standingOf(result, variant)
+  // Writes that a script loses in minutes cannot be scaled to a year.
+  const lost = by.metric === 'lost-writes' && variant.data?.lostWrites
+  const value = lost ? countIn(lost, lossPeriodOf(result)) : withPeriod(estimateText(estimate, by), periodOfValue(by))
   const price = cost !== null && html`<p>costs ${money(cost.running, cost.currency)} a month</p>`
   return html`<h3>${named(name)} ${standing !== null && html`<span class="badge ${standing}">${MARKS[standing]} ${STANDINGS[standing]}</span>`}
     ${isChosen && html` <span class="badge advised">recommended</span>`}</h3>
-    <p>${named(by.text)} ${withPeriod(estimateText(estimate, by), periodOfValue(by))}</p>${price}`
+    <p>${named(by.text)} ${value}</p>${price}`
 }
 
 const changedPaths = ({ settings = {} }: ComparedVariant, { settings: old = {} }: ComparedVariant): string[] =>
