@@ -119,7 +119,7 @@ describe('the page', () => {
   })
 
   it('has the losses of a script for one trial, and recommends what meets the target with least downtime', async () => {
-    const words = wordsOf(await pageOf(exampleText('fell-back'), '--trials 4'))
+    const words = wordsOf(await pageOf(exampleText('fell-back')))
     expect(words).toContain('Choose refuses-stale: of those that meet the target, it is down least')
     expect(words).toContain('lost-writes(db) 2,400 in a trial of 10m')
   })
