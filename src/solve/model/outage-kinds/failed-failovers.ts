@@ -1,7 +1,8 @@
 /** Failovers that fail are far rarer and longer than the others, so they are kinds of their own. */
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
-import { busyChanceOf, personTimeOf } from '../failover/manual-failover.js'
+import { busyChanceOf } from '../failover/manual-failover.js'
+import { personTimeOf } from '../failover/person-times.js'
 import type { OutageKind } from './outage-kind.js'
 
 /** A way to lose the primary: its rate, and the mean and a long time until that primary is back. */
@@ -15,9 +16,9 @@ export interface Loss {
 
 /** Each lasts until a person has finished or the old primary is back. A busy crew may take both times. */
 export function failedFailovers(scenario: Scenario, s: number, losses: readonly Loss[]): OutageKind[] {
-  const { id, manual } = scenario.services[s]
+  const { id, manual, standby } = scenario.services[s]
   if (manual === undefined) return []
-  const { usual, long } = personTimeOf(scenario, manual)
+  const { usual, long } = personTimeOf(scenario, manual, standby !== undefined)
   const busy = busyChanceOf(scenario, s)
   const name = manual.fails === 1 ? 'manual' : 'failed'
   const finite = (time: number): number => (time < Infinity ? time : scenario.horizon)
