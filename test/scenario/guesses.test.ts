@@ -71,7 +71,20 @@ describe('a natural guess gets one error, with lines that mend it', () => {
     ...['backup: daily', 'backup: true'].map(service => ({ service, node: 'effect: erase' })),
     ...['at: 1h, every: weekly, crash: web', 'at: "02:00", crash: web', 'mtbf: 30d, crash: shop', 'mtbf: 30d, errors: shop',
       'mtbf: 30d, errors: 20%', 'mtbf: 30d, service: shop', 'mtbf: 30d, outage: a'].map(fault),
-    ...['readiness-probe: true', 'spread: zones', 'topology-spread: zones', 'pdb: 1', 'depends-on: db'].map(onPods),
+    ...['readiness-probe: true', 'spread: zones', 'topology-spread: zones', 'pdb: 1', 'depends-on: db',
+      'zones: [a, b]', 'anti-affinity: zones', 'image: nginx'].map(onPods),
+    ...['standby: { failover: 30s }', 'standby: { timeout: 10s }', 'standby: { detector: 10s }', 'failover-time: 1m',
+      'requires: [db]', 'depends-on: db, db2\n  db2: { on: web }', 'needs: 50%', 'min-healthy: 1', 'sla: 99.9%', 'retries: 3',
+      'health-check: 10s', 'circuit-breaker: true', 'owner: team-a'].map(service => ({ service })),
+    { service: 'backup: { frequency: daily, restore: 1h }', node: 'effect: erase' },
+    ...['frequency: monthly, crash: web', 'rate: 2/year, crash: web', 'cron: "0 2 * * 0", crash: web', 'mtbf: 30d, target: web',
+      'mtbf: 30d, affects: shop', 'mtbf: 30d, crash: zone a', 'mtbf: 30d, errors: { service: shop }'].map(fault),
+    ...['leader of db2', '{ leader-of: db2 }', 'primary(db2)'].map(leader =>
+      ({ top: `  db2: { on: web, standby: {} }\nfaults: { x: { mtbf: 30d, for: 10m, crash: ${leader} } }` })),
+    ...['drain-nodes: web', 'drain: web', 'rollout: { deployment: api }', 'deploy: api', 'rolling-restart: shop'].map(order =>
+      ({ top: `kubernetes: { deployments: { api: { on: web } } }\noperations: { x: { at: 1h, ${order} } }` })),
+    ...['crews: { ops: 2 }', 'network: { latency: 1ms }', 'workload: { u: { to: shop, rps: 100 } }', 'zones: { z: { mtbf: 9000, mttr: 1h } }',
+      'workload: { u: { service: shop, arrivals: 1/s } }'].map(top => ({ top, ...(top.startsWith('zones') && { zones: '' }) })),
   ]
 
   it.each(guesses)('%j', guess => {
@@ -80,6 +93,19 @@ describe('a natural guess gets one error, with lines that mend it', () => {
     expect(errors.map(helpOf)).toHaveLength(1)
     expect(errorsOf(mended(text, errors[0])).map(helpOf)).toEqual([])
   })
+})
+
+it.each([
+  ['expect: ["availability(shop) >= 3 nines"]', 'nines(shop) >= 3'],
+  ['expect: ["availability(shop) = 99.9%"]', 'availability(shop) >= 99.9%'],
+  ['expect: ["shop.availability >= 99.9%"]', 'availability(shop) >= 99.9%'],
+  ['expect: ["downtime(shop) <= 43m/month"]', 'downtime(shop) <= 516m'],
+  ['expect: ["downtime(shop) < 4h per year"]', 'downtime(shop) < 4h'],
+  ['faults: { x: { cron: "30 2 * * 1-5", for: 1h, crash: web } }', 'at: Mon-Fri 02:30'],
+  ['faults: { x: { cron: "0 14 * * *", for: 1h, crash: web } }', 'at: daily 14:00'],
+  ['  half: { on: web, needs: 51% }', 'needs: 2'],
+])('the lines for `%s` keep its meaning', (top, lines) => {
+  expect(errorsOf(fileOf({ top })).map(({ suggestion }) => suggestion.edits[0].replacement)).toEqual([lines])
 })
 
 describe('natural spellings', () => {

@@ -35,6 +35,15 @@ export const keysOf = (tree: Tree | undefined): string[] =>
 
 export const sectionOf = (root: Tree, key: string): Tree | undefined => entryOf(root, key)?.value
 
+export const isNameIn = (root: Tree, section: string, name: string): boolean =>
+  keysOf(sectionOf(root, section)).includes(name)
+
+/** Applies a guess only to a word, a number or a duration. */
+export const ofScalar =
+  (linesFor: Guess[1]): Guess[1] =>
+  written =>
+    written.text === '' ? null : linesFor(written)
+
 /** The service that a line is most likely about: the last one, on which the others cannot yet depend. */
 export const mainService = (root: MapTree): string => printText(keysOf(sectionOf(root, 'services')).at(-1) ?? 'shop')
 

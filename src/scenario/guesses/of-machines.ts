@@ -1,7 +1,7 @@
 /** What people write for nodes, domains and Kubernetes before they have read the manual. */
 import { flowOf, printText } from '../text/print-tree.js'
 import { type MapTree, type Tree, withoutKeys } from '../text/tree.js'
-import { amountIn, type Guess, keysOf, sectionOf, serviceOn, type Written } from './guess.js'
+import { amountIn, type Guess, keysOf, sectionOf, serviceOn, shareOr, type Written } from './guess.js'
 
 /** Whether the file has a domain of this name, such as `eu/a`, or `rack-2` of a group with a count. */
 function isDomain(root: Tree, name: string): boolean {
@@ -19,7 +19,34 @@ function namesIn({ tree, text }: Written): string[] | null {
   return /^[1-9]$/.test(text) ? [...'abcdefghi'.slice(0, Number(text))] : null
 }
 
+/** The domain that `zone a` names. */
+export function domainIn({ root, text }: Written): string | null {
+  const [, name] = /^(?:zone|region|rack|az) (\S+)$/.exec(text) ?? []
+  return name !== undefined && isDomain(root, name) ? name : null
+}
+
 export const ofMachines: readonly Guess[] = [
+  [
+    /^(nodes|services|faults|kubernetes \S+) \S+ (description|owner|team|tags|labels|tier|image|instance-type|resources|cpu|memory|port|url)$/,
+    () => ({ note: 'it has no effect on availability; a comment can keep it' }),
+  ],
+  [
+    /^(nodes|zones|racks|regions) \S+ mtbf$/,
+    ({ text }) => (/^\d{3,}$/.test(text) ? { instead: `mtbf: ${text}h`, note: 'data sheets count hours' } : null),
+  ],
+  [
+    /^nodes \S+ afr$/,
+    ({ text }) => {
+      const share = Number(shareOr(text, '0%').replace('%', ''))
+      return share > 0 ? { instead: `mtbf: ${Number((100 / share).toPrecision(3))}y` } : null
+    },
+  ],
+  [/^network (latency|loss)$/, ({ key, value }) => ({ add: `network: { default: { ${key}: ${value} } }` })],
+  [
+    /^kubernetes \S+ \S+ (zones|anti-affinity)$/,
+    ({ key, text }) =>
+      key === 'zones' || /^zones?$/.test(text) ? { instead: 'topology-spread: { over: zones }' } : null,
+  ],
   [
     /^nodes \S+ (costs?|price)$/,
     ({ owner, text }) => ({ add: `costs: { per-node-month: { ${owner}: ${amountIn(text)} } }` }),

@@ -1,6 +1,18 @@
 /** What people write for targets, faults and people on call before they have read the manual. */
 import { flowOf } from '../text/print-tree.js'
-import { type Guess, keysOf, mainService, periodIn, sectionOf, shareOr, type Written } from './guess.js'
+import {
+  amountIn,
+  type Guess,
+  isNameIn,
+  keysOf,
+  type Lines,
+  mainService,
+  periodIn,
+  sectionOf,
+  shareOr,
+  type Written,
+} from './guess.js'
+import { domainIn } from './of-machines.js'
 
 const targetOf = (service: string, share: string): string => `availability(${service}) >= ${shareOr(share, '99.9%')}`
 
@@ -14,7 +26,39 @@ function targetsIn({ root, tree, text }: Written): string | null {
   return isShare ? tree.entries.map(({ key, value }) => targetOf(serviceIn(key), flowOf(value))).join(', ') : null
 }
 
-const isService = ({ root, text }: Written): boolean => keysOf(sectionOf(root, 'services')).includes(text)
+const isService = ({ root, text }: Written): boolean => isNameIn(root, 'services', text)
+
+const PER_YEAR = { day: 365, week: 52, month: 12, quarter: 4, year: 1 }
+
+/** A target in the words of a contract: `= 99.9%`, `>= 3 nines`, `<= 43m/month`. */
+function inOtherWords(text: string): string | null {
+  const [, service, nines] = /^availability\(([\w.-]+)\) *>?=? *([\d.]+) nines$/.exec(text) ?? []
+  if (nines !== undefined) return `nines(${service}) >= ${nines}`
+  const limit = /^(downtime\([\w.-]+\) *<=? *)([\d.]+) ?([a-z]+) *(?:\/|per |a ) *(day|week|month|quarter|year)$/.exec(
+    text,
+  )
+  if (limit === null) return null
+  const [, start, amount, unit, period] = limit
+  return `${start}${Number((Number(amount) * PER_YEAR[period as keyof typeof PER_YEAR]).toPrecision(6))}${unit}`
+}
+
+const WEEKDAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
+
+/** `0 2 * * 0`, if it is one time of the day on days of the week. */
+function cronLines({ path: [section], owner, text }: Written): Lines {
+  const [, minute, hour, days] = /^(\d\d?) (\d\d?) \* \* (\*|[0-7](?:-[0-7])?)$/.exec(text) ?? []
+  if (days === undefined) return { instead: 'at: Mon-Fri 02:00', note: 'with your own days and time' }
+  const named = days === '*' ? 'daily' : days.replace(/\d/g, day => WEEKDAYS[Number(day)])
+  const instead = `at: ${named} ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`
+  // One day alone would not recur.
+  return /^\d$/.test(days) ? { add: `${section}: { ${owner}: { ${instead}, every: 1w } }` } : { instead }
+}
+
+/** The service of `leader of db`, `primary(db)` or `{ leader-of: db }`. */
+function leaderIn({ root, value }: Written): string | null {
+  const [, name] = /^\W*(?:leader|primary)(?:[ -]of)?\W+([\w.-]+)\W*$/.exec(value) ?? []
+  return isNameIn(root, 'services', name) ? name : null
+}
 
 export const ofPlans: readonly Guess[] = [
   [
@@ -27,9 +71,11 @@ export const ofPlans: readonly Guess[] = [
   [
     /^expect -$/,
     written => {
-      const [, subject, share] = /^(?:uptime\()?([\w.-]+)\)? *>=? *([\d.]+%)$/.exec(written.text) ?? []
+      const [, subject, share] =
+        /^(?:uptime\(|availability\()?([\w.-]+?)(?:\.availability|\))? *(?:>=?|==?) *([\d.]+%)$/.exec(written.text) ??
+        []
       const service = /^(availability|uptime)$/.test(subject) ? mainService(written.root) : subject
-      const target = share === undefined ? targetsIn(written) : targetOf(service, share)
+      const target = share === undefined ? (inOtherWords(written.text) ?? targetsIn(written)) : targetOf(service, share)
       return target === null || target === written.text || target.includes(',') ? null : { instead: target }
     },
   ],
@@ -63,14 +109,50 @@ export const ofPlans: readonly Guess[] = [
     ({ text }) =>
       /^\d\d?:\d\d$/.test(text) ? { instead: `at: daily ${text}`, note: 'for that time of the day' } : null,
   ],
+  [/^(faults|operations) \S+ (cron|schedule)$/, cronLines],
   [
-    /^faults \S+ (crash|down|outage|service|errors)$/,
+    /^faults \S+ (rate|frequency)$/,
+    ({ text }) => (periodIn(text) === undefined ? null : { instead: `mtbf: ${periodIn(text)}` }),
+  ],
+  [
+    /^operations \S+ (rollout|deploy|deployment|release)$/,
+    ({ root, tree, value }) => {
+      const name = tree.kind === 'map' && tree.entries.length === 1 ? flowOf(tree.entries[0].value) : value
+      const isSet = ['deployments', 'stateful-sets'].some(kind =>
+        isNameIn(sectionOf(root, 'kubernetes') ?? root, kind, name),
+      )
+      return isSet ? { instead: `rollout: ${name}` } : null
+    },
+  ],
+  [
+    /^operations \S+ (drain|upgrade)$/,
+    ({ root, text, parent }) =>
+      isNameIn(root, 'nodes', text) && keysOf(root).includes('kubernetes') && !keysOf(parent).includes('service')
+        ? { instead: `drain-nodes: { nodes: ${text} }` }
+        : null,
+  ],
+  [
+    /^operations \S+ (restart|rolling-restart)$/,
+    written =>
+      isService(written)
+        ? { add: `operations: { ${written.owner}: { service: ${written.value}, restart: { at-once: 1 } } }` }
+        : null,
+  ],
+  [/^workload \S+ (rps|qps)$/, ({ text }) => ({ instead: `arrivals: ${amountIn(text)}/s` })],
+  [/^workload \S+ service$/, written => (isService(written) ? { instead: `to: ${written.value}` } : null)],
+  [
+    /^faults \S+ (crash|down|outage|service|errors|target|affects|on)$/,
     written => {
-      const { root, key, text, value } = written
+      const { root, key, tree, text, value } = written
+      const [leader, domain] = [leaderIn(written), domainIn(written)]
+      if (leader !== null) return { instead: `crash-leader: ${leader}` }
+      if (domain !== null) return { instead: `power: ${domain}` }
+      if (key === 'errors' && `${keysOf(tree)}` === 'service')
+        return { instead: `errors: ${value.slice(0, -2)}, share: 100% }` }
       if (isService(written)) return { instead: `errors: { service: ${value}, share: 100% }` }
       if (key === 'errors')
         return /%$/.test(text) ? { instead: `errors: { service: ${mainService(root)}, share: ${text} }` } : null
-      return key === 'down' || key === 'outage' ? { instead: `crash: ${value}` } : null
+      return key !== 'crash' && key !== 'service' ? { instead: `crash: ${value}` } : null
     },
   ],
 ]

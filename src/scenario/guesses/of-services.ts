@@ -1,13 +1,15 @@
 /** What people write for services before they have read the manual. */
-import { flowOf } from '../text/print-tree.js'
+import { flowOf, printText } from '../text/print-tree.js'
 import type { Tree } from '../text/tree.js'
 import {
   amountIn,
   durationOr,
   type Guess,
+  isNameIn,
   keysOf,
   type Lines,
   nodesOf,
+  ofScalar,
   periodIn,
   sectionOf,
   shareOr,
@@ -39,14 +41,61 @@ function withSoft({ parent, tree }: Written): string {
   return [...itemsOf(sectionOf(parent, 'depends-on')), ...itemsOf(tree).map(name => `{ ${name}: soft }`)].join(', ')
 }
 
-/** Applies a guess only to a word, a number or a duration. */
-const ofScalar =
-  (linesFor: Guess[1]): Guess[1] =>
-  written =>
-    written.text === '' ? null : linesFor(written)
+/** The number of members that `50%` stands for. */
+function neededFor(written: Written): Lines | null {
+  const group = sectionOf(sectionOf(written.root, 'nodes') ?? written.root, nodesOf(written))
+  const count = Number(group && flowOf(sectionOf(group, 'count') ?? group))
+  const needs = Math.ceil((count * Number(amountIn(written.text))) / 100)
+  return needs >= 1 && needs <= count ? { instead: `needs: ${needs}` } : null
+}
+
+const PRODUCTS: Readonly<Record<string, string>> = {
+  postgres: 'patroni',
+  postgresql: 'patroni',
+  redis: 'redis-sentinel',
+}
 
 export const ofServices: readonly Guess[] = [
-  [/^services \S+ (standby|failover|primary)$/, ofScalar(standbyFor)],
+  [/^services \S+ (standby|failover|failover-time|primary)$/, ofScalar(standbyFor)],
+  [
+    /^services \S+ standby (failover|failover-time|timeout|detector|detection)$/,
+    ({ key, text }) =>
+      durationOr(text, '') === ''
+        ? null
+        : { instead: key.startsWith('failover') ? `promotion: ${text}` : `detector: { timeout: ${text} }` },
+  ],
+  [
+    /^services \S+ protocol$/,
+    ({ text }) =>
+      Object.hasOwn(PRODUCTS, text)
+        ? { instead: `protocol: ${PRODUCTS[text]}`, note: 'or `standby: {}` for a plain failover' }
+        : null,
+  ],
+  [
+    /^services \S+ backup (frequency|interval|schedule)$/,
+    ({ text }) => ({ instead: `every: ${periodIn(text) ?? durationOr(text, '1d')}` }),
+  ],
+  [/^services \S+ (min-healthy|min-available|min-up)$/, ofScalar(({ text }) => ({ instead: `needs: ${text}` }))],
+  [
+    /^services \S+ depends-on$/,
+    ({ text }) =>
+      text.includes(',') ? { instead: `depends-on: [${text.split(/ *, */).map(printText).join(', ')}]` } : null,
+  ],
+  [
+    /^services \S+ health-?checks?$/,
+    ({ owner, text }) => ({
+      add: `services: { ${owner}: { balancer: { health-check: { heartbeat: ${durationOr(text, '5s')} } } } }`,
+      note: 'health checks act on the requests of a `workload`',
+    }),
+  ],
+  [
+    /^services \S+ (retries|timeout)$/,
+    () => ({ note: 'this key belongs to the caller: a `workload`, or one of `calls`' }),
+  ],
+  [
+    /^services \S+ circuit-?breaker$/,
+    () => ({ note: 'circuit breakers are not simulated; a dependency with a fallback is `soft`' }),
+  ],
   [/^services \S+ replication$/, ofScalar(replicationFor)],
   [
     /^services \S+ (mode|type|redundancy|ha)$/,
@@ -65,9 +114,11 @@ export const ofServices: readonly Guess[] = [
     })),
   ],
   [
-    /^services \S+ needs$/,
-    ({ root, tree, text, value }) => {
-      const isService = tree.kind === 'list' || keysOf(sectionOf(root, 'services')).includes(text)
+    /^services \S+ (needs|requires)$/,
+    written => {
+      const { root, tree, text, value } = written
+      if (text.endsWith('%')) return neededFor(written)
+      const isService = tree.kind === 'list' || isNameIn(root, 'services', text)
       return isService ? { instead: `depends-on: ${value}`, note: '`needs` counts members' } : null
     },
   ],
@@ -112,8 +163,12 @@ export const ofServices: readonly Guess[] = [
     written => ({ add: `costs: { per-node-month: { ${nodesOf(written)}: ${amountIn(written.text)} } }` }),
   ],
   [
-    /^services \S+ (slo|target|objective)$/,
-    ({ owner, text }) => ({ add: `expect: [availability(${owner}) >= ${shareOr(text, '99.9%')}]` }),
+    /^services \S+ (slo|sla|target|objective)$/,
+    ({ owner, key, text, parent }) =>
+      // The SLA of a service without nodes is that of a provider.
+      key === 'sla' && !keysOf(parent).includes('on')
+        ? null
+        : { add: `expect: [availability(${owner}) >= ${shareOr(text, '99.9%')}]` },
   ],
   [
     /^services \S+ rto$/,

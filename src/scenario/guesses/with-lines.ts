@@ -45,10 +45,12 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
         continue
       }
       // The map may lack the very key that the lines have.
-      const supplied = `\`${lines.instead?.split(':')[0]}\``
+      const supplied = (lines.instead?.match(/^[\w-]+(?=:)/) ?? lines.add?.match(/[\w-]+(?=:)/g) ?? []).map(
+        name => `\`${name}\``,
+      )
       const isMended = (problem: Problem): boolean =>
         own.includes(problem) ||
-        (problem.span?.start === parent.place.start && messageOf(problem).includes(supplied)) ||
+        (problem.span?.start === parent.place.start && supplied.some(name => messageOf(problem).includes(name))) ||
         // An entry in the wrong place leaves its name undefined for those that use it.
         (lines.add !== undefined && problem.code === 'S201' && messageOf(problem).endsWith(`\`${key}\``))
       found = [...found.filter(problem => !isMended(problem)), withLines(own[0], lines, place, path)]

@@ -92,6 +92,7 @@ const timing = {
   at: maybe(
     moments,
     'when it begins: a time from the start of measuring, the first `Tue 10:00`, or every `Mon-Fri 14:00`',
+    { misspellings: ['cron', 'schedule'] },
   ),
   every: maybe(
     located(time),
@@ -103,6 +104,7 @@ const timing = {
   mtbf: maybe(
     upTime,
     'like `every`, but a bare duration is the mean of an exponential distribution; or a rate such as `2/y`',
+    { misspellings: ['rate', 'frequency'] },
   ),
   ...calendarKeys,
   for: maybe(time, 'how long it lasts', { misspellings: ['duration', 'mttr', 'lasts'] }),

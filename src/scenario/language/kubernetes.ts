@@ -87,8 +87,8 @@ export const podKeys = {
 } satisfies KeyFields
 
 const autoscaler = object({
-  'min-replicas': preset(count(1, mostReplicas), 1, 'minimum number of replicas'),
-  'max-replicas': required(count(1, mostReplicas), 'maximum number of replicas'),
+  'min-replicas': preset(count(1, mostReplicas), 1, 'minimum number of replicas', { misspellings: ['min'] }),
+  'max-replicas': required(count(1, mostReplicas), 'maximum number of replicas', { misspellings: ['max'] }),
   target: preset(share, '80%', 'intended busy share of the `concurrency` of ready pods'),
   tolerance: preset(share, '10%', 'relative distance from the target that changes nothing'),
   period: preset(positiveDuration, '15s', 'time between decisions'),

@@ -60,7 +60,7 @@ const node = object(
       },
     ),
     in: maybe(oneOrMany(reference('a domain such as `eu/a`')), 'the domain of the nodes; several are used in turn', {
-      misspellings: ['zone', 'rack', 'domain', 'region'],
+      misspellings: ['zone', 'rack', 'domain', 'region', 'az'],
     }),
     ...failureFields,
     effect: maybe(

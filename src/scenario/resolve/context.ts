@@ -46,8 +46,8 @@ const isReference = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}_./-]*$/
 export type NamedSection = 'nodes' | 'services' | 'domains'
 
 export function reportUnknownName(reading: Reading, what: string, ref: Reference, known: readonly string[]): void {
-  // A value that is not in the file replaces a missing key, which was reported already.
-  if (full(reading) || ref.place.byDefault) return
+  // A value that is not in the file replaces a missing key, and an empty one a wrong value. Both were reported already.
+  if (full(reading) || ref.place.byDefault || (ref.value === '' && hasErrorAt(reading, ref))) return
   // Names that are not valid were reported already, and are not suggested.
   const meant = suggest(ref.value, known.filter(isReference))
   const few = known.length > 0 && known.length <= 8
@@ -115,3 +115,6 @@ export function domainNamed(ref: Reference, { domains, unread }: NameIndex, read
     reportUnknownName(reading, 'failure domain', ref, [...domains.keys()])
   return found
 }
+
+const hasErrorAt = ({ problems }: Reading, { place }: Reference): boolean =>
+  problems.some(({ span }) => span?.file === place.source.file && span.start === place.start)

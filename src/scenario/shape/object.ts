@@ -1,5 +1,6 @@
 import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
 import { parseHours } from '../../base/units/index.js'
+import { flowOf } from '../text/print-tree.js'
 import {
   isNull,
   type MapEntry,
@@ -118,11 +119,21 @@ function read(
     }
     for (const rule of rules) rule.check(present, tree, reading)
   } else {
-    reportMismatch(object(fields).expected, tree, reading)
+    reportMismatch(object(fields).expected, tree, reading, inMainKey(fields, tree))
     for (const key of Object.keys(fields)) value[key] = absent(fields[key], tree.place)
   }
   if (failedSince(reading, before)) reading.broken.add(value)
   return value
+}
+
+/** `drain-nodes: worker` means the only key that the map must have, and `spares: 2` its count, if they take such a value. */
+function inMainKey(fields: KeyFields, tree: Tree): string | null {
+  const needed = Object.keys(fields).filter(name => fields[name].required)
+  const key = 'count' in fields ? 'count' : needed.length === 1 ? needed[0] : null
+  if (key === null || isNull(tree)) return null
+  const trial = readingAside()
+  fields[key].shape.read(tree, trial)
+  return trial.problems.length === 0 ? `{ ${key}: ${flowOf(tree)} }` : null
 }
 
 /** Finds the entry of each key. A misspelt key is reported once and then read as the intended one. */

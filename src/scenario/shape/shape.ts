@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { isNull, type Place, type Tree } from '../text/tree.js'
+import { isNull, type Place, spanOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
 
 /** The parts of JSON Schema draft 7 that are used. */
@@ -72,14 +72,18 @@ export function rejectType<T>(shape: Shape<T>, tree: Tree, reading: Reading): T 
   return shape.fallback()
 }
 
-export function reportMismatch(expected: string, tree: Tree, reading: Reading): void {
+/** @param meant the value to write instead */
+export function reportMismatch(expected: string, tree: Tree, reading: Reading, meant: string | null = null): void {
   if (isNull(tree)) {
     const help = [words(`expected ${expected}; leave out the key to use the default`)]
     report(reading, 'S103', tree.place, say`a value is missing here${inWhere(reading)}`, { help })
     return
   }
   const message = [...words(`expected ${expected}, found `), ...found(tree), ...inWhere(reading)]
-  report(reading, 'S103', tree.place, message)
+  const edits = [{ span: spanOf(tree.place), replacement: meant ?? '' }]
+  report(reading, 'S103', tree.place, message, {
+    suggestion: meant === null ? null : { text: say`write ${meant}`, edits },
+  })
 }
 
 function found(tree: Tree) {
