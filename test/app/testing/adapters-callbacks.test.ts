@@ -65,6 +65,13 @@ describe('the virtual event loop', () => {
     ['(async () => fail())().catch(() => say(1))'],
     ['Promise.allSettled([fail(), fail()]).then(() => say(1))'],
     ['Promise.race([1, fail()]).then(value => say(value))'],
+    ['class Own extends Promise {}; Own.reject(1).catch(say)'],
+    ['class Own extends Promise {}; (async () => { try { await new Own((_, no) => no(1)) } catch { say(1) } })()'],
+    [
+      `class Lazy extends Promise { constructor(inner) { super(done => done()); this.inner = inner }
+        then(yes, no) { return this.inner.then(x => x).then(yes, no) } }
+      (async () => { try { await new Lazy(fail()) } catch { say(1) } })()`,
+    ],
     ['const failed = Promise.reject(1); process.nextTick(() => failed.catch(say))'],
   ])('leaves the handled rejection of %s alone', body => {
     expect(said(running(`const fail = async () => { await null; throw 1 }; ${body}`).hear(1, null))).toEqual([1])
@@ -74,6 +81,11 @@ describe('the virtual event loop', () => {
     const one = running('(async () => new Promise((_, fail) => setTimeout(() => fail(new Error("late")))))()')
     one.hear(1, null)
     expect(() => one.fire('timeout')).toThrow('late')
+  })
+
+  it('throws a rejection that a subclass of promises passes on', () => {
+    const one = running('class Own extends Promise {}; Own.reject(new Error("lost")).then(say)')
+    expect(() => one.hear(1, null)).toThrow('lost')
   })
 
   it('gives unhandled rejections to `rejected`', () => {

@@ -18,6 +18,7 @@ const { eventsOf, failure, HOST, listening, served } = require('./node-helpers.c
 
 module.exports = {
   ...require('./node-options.cjs'),
+  ...require('./node-web-streams.cjs'),
 
   async 'datagrams are answered at their source'() {
     const server = dgram.createSocket('udp4', (bytes, { port, address, size, family }) =>

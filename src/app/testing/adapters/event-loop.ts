@@ -69,7 +69,7 @@ export class EventLoop {
         return handle
       },
       clearImmediate: handle => void this.#immediates.delete(handle),
-      trackPromise: promise => this.#promises.trackPromise(promise),
+      trackPromise: (promise, source) => this.#promises.trackPromise(promise, source),
       nextTick: run => void this.#ticks.push(run),
       fail: error => {
         this.fail(error)
@@ -218,7 +218,7 @@ export class EventLoop {
     promises.probe(promise => {
       if (!promises.isUnhandled(promise)) return
       probed = true
-      this.inside.settled(promise, undefined, reason => this.#rejected.push({ promise, reason }))
+      this.inside.whenRejected(promise, reason => this.#rejected.push({ promise, reason }))
     })
     if (probed) this.#runJobs()
     return this.#rejected.splice(0).flatMap(({ promise, reason }) => (promises.isUnhandled(promise) ? [reason] : []))
@@ -227,7 +227,7 @@ export class EventLoop {
   /** Jobs that stay queued would run in the turn of another process. */
   #abandon(): void {
     this.#runJobs()
-    this.#promises.probe(promise => this.inside.settled(promise, undefined, () => {}))
+    this.#promises.probe(promise => this.inside.whenRejected(promise, () => {}))
     this.#runJobs()
     this.#reset()
   }

@@ -50,9 +50,11 @@ export class PromiseWatch {
     this.#stop = null
   }
 
-  /** Tells that `then` made this promise. */
-  trackPromise(promise: Watched): void {
-    if (promise[FACTS]) promise[FACTS].parent = undefined
+  /** Tells that `then` made this promise. Node's hook does not name the `source` if that is of a subclass. */
+  trackPromise(promise: Watched, source: Watched): void {
+    const facts = promise[FACTS]
+    if (facts?.parent !== undefined) facts.parent = undefined
+    else if (!this.#probing && source[FACTS]) source[FACTS].handlers++
   }
 
   isUnhandled(promise: Watched): boolean {

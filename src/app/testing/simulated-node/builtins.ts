@@ -15,6 +15,7 @@ import { HOME, process } from './process.js'
 import { createInterface } from './readline.js'
 import { absent, completed, kernel, lacking, loop, nextTick, perProcess, pure } from './system.js'
 import { timerPromises, timers } from './timers.js'
+import { readableFromWeb, readableToWeb, webStreams, writableToWeb } from './web-streams.js'
 import { zlib } from './zlib.js'
 
 type Work = (...values: unknown[]) => unknown
@@ -97,8 +98,9 @@ function consumers(): object {
 
 /** The package `readable-stream` has no web streams. */
 function streams(): object {
-  for (const name of ['Readable', 'Writable', 'Duplex'] as const)
-    lacking(stream[name], `stream.${name}`, 'fromWeb toWeb')
+  Object.assign(stream.Readable, { fromWeb: readableFromWeb, toWeb: readableToWeb })
+  Object.assign(lacking(stream.Writable, 'stream.Writable', 'fromWeb'), { toWeb: writableToWeb })
+  lacking(stream.Duplex, 'stream.Duplex', 'fromWeb toWeb')
   return lacking(stream, 'stream', 'duplexPair')
 }
 
@@ -129,6 +131,7 @@ const SIMULATED: Readonly<Record<string, () => object>> = {
   stream: streams,
   'stream/consumers': consumers,
   'stream/promises': () => stream.promises,
+  'stream/web': () => completed('stream/web', { ...webStreams() }),
   timers: () => lacking({ ...timers, promises: timerPromises }, 'timers', 'active enroll unenroll'),
   'timers/promises': () => timerPromises,
   tls,

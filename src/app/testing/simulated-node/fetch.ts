@@ -1,11 +1,13 @@
 import { Buffer } from 'node:buffer'
 import { Readable } from 'node:stream'
+import type { ReadableStream } from 'web-streams-polyfill'
 import { type Abortable, whenAborted } from './abort.js'
 import { decoded, FetchAgent } from './fetch-agent.js'
 import { Headers, type HeadersInit } from './headers.js'
 import { ClientRequest } from './http-client.js'
 import { type IncomingMessage, pairsOf } from './http-messages.js'
-import { coded, lacking, noteIgnored, notSimulated } from './system.js'
+import { coded, noteIgnored, notSimulated } from './system.js'
+import { toWeb } from './web-streams.js'
 
 interface Init extends Abortable {
   readonly method?: string
@@ -16,55 +18,54 @@ interface Init extends Abortable {
   readonly statusText?: string
 }
 
+type Content = Buffer | AsyncIterable<Uint8Array> | null
+
 const MOST_REDIRECTS = 20
 const USUAL_HEADERS = { accept: '*/*', 'user-agent': 'node', 'accept-encoding': 'gzip, deflate' }
 
 const agent = new FetchAgent()
 
-/** The bytes of a body. It sets the content type that belongs to them. */
-function bytesOf(body: unknown, headers: Headers): Buffer | null {
+/** The bytes of a body, or their source. It sets the content type that belongs to them. */
+function contentOf(body: unknown, headers: Headers): Content {
   if (body === undefined || body === null) return null
   if (ArrayBuffer.isView(body)) return Buffer.from(new Uint8Array(body.buffer, body.byteOffset, body.byteLength))
   if (body instanceof ArrayBuffer) return Buffer.from(body.slice(0))
-  if (Symbol.asyncIterator in Object(body)) notSimulated('a stream as the body of `fetch`')
+  if (Symbol.asyncIterator in Object(body)) return body as AsyncIterable<Uint8Array>
   const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'text/plain'
   if (!headers.has('content-type')) headers.set('content-type', `${type};charset=UTF-8`)
   return Buffer.from(String(body))
 }
 
+const isWeb = (content: Content): content is ReadableStream => 'getReader' in Object(content)
+
 class Body {
   readonly headers: Headers
-  bodyUsed = false
-  /** The whole body, or the stream on which it arrives. */
-  content: Buffer | Readable | null
+  /** The whole body, or the stream on which it arrives. It becomes a web stream when a program asks for that. */
+  content: Content
+  #isRead = false
 
   constructor(body: unknown, headers: Init['headers']) {
     this.headers = new Headers(headers)
-    this.content = bytesOf(body, this.headers)
+    this.content = contentOf(body, this.headers)
   }
 
-  /** As much of a web stream as reading and cancelling need. */
-  get body(): object | null {
-    if (this.content === null) return null
-    const cancel = async (): Promise<void> => void (this.content instanceof Readable && this.content.destroy())
-    const getReader = (): object => {
-      const chunks = this.#chunks()
-      return { read: () => chunks.next(), cancel, releaseLock() {} }
-    }
-    const stream = { [Symbol.asyncIterator]: () => this.#chunks(), values: () => this.#chunks(), getReader, cancel }
-    return lacking(stream, 'ReadableStream', 'pipeThrough pipeTo tee')
+  get bodyUsed(): boolean {
+    return this.#isRead || (isWeb(this.content) && Readable.isDisturbed(this.content as never))
   }
 
-  async *#chunks(): AsyncGenerator<Uint8Array> {
-    if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read')
-    this.bodyUsed = this.content !== null
-    if (this.content instanceof Readable) yield* this.content
-    else if (this.content !== null) yield this.content
+  get body(): ReadableStream | null {
+    const { content } = this
+    if (content === null || isWeb(content)) return content
+    const stream = toWeb(chunksOf(content), () => content instanceof Readable && content.destroy())
+    this.content = stream
+    return stream
   }
 
   async bytes(): Promise<Uint8Array> {
+    if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read')
+    this.#isRead = this.content !== null
     const chunks: Uint8Array[] = []
-    for await (const chunk of this.#chunks()) chunks.push(chunk)
+    for await (const chunk of chunksOf(this.content)) chunks.push(chunk)
     return new Uint8Array(Buffer.concat(chunks))
   }
 
@@ -99,9 +100,14 @@ class Body {
       for (const one of copies) content.on('error', error => one.destroy(error)).on('data', bytes => one.push(bytes))
       content.on('end', () => copies.map(one => one.push(null)))
       ;[this.content, copy.content] = copies
-    }
+    } else if (content !== null && !Buffer.isBuffer(content)) [this.content, copy.content] = this.body!.tee()
     return copy
   }
+}
+
+async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
+  if (Buffer.isBuffer(content)) yield content
+  else if (content !== null) yield* content
 }
 
 /** A body that is never read may fail unheard. */
@@ -173,6 +179,8 @@ export async function fetch(input: string | URL | Request, init?: Init): Promise
     if (next.origin !== new URL(request.url).origin)
       for (const name of ['authorization', 'cookie']) headers.delete(name)
     const becomesGet = status === 303 || (status < 303 && method === 'POST')
+    if (status !== 303 && body !== null && !Buffer.isBuffer(body))
+      throw new TypeError('fetch failed', { cause: new Error('a stream cannot be sent twice') })
     request = new Request(next, { headers, signal, ...(!becomesGet && { method, body }) })
   }
 }
@@ -210,6 +218,10 @@ function exchange({ url, method, headers, content, signal }: Request): Promise<R
       for (const [name, value] of pairsOf(message.rawHeaders)) response.headers.append(name, value)
       resolve(Object.assign(response, { url, content: body }))
     })
-    request.end(content)
+    if (content === null || Buffer.isBuffer(content)) request.end(content)
+    else
+      Readable.from(content, { objectMode: false })
+        .on('error', error => request.destroy(error))
+        .pipe(request)
   })
 }

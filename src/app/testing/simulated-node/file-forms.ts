@@ -22,7 +22,7 @@ function* sequenceOf(name: Name, values: readonly unknown[]): Sequence {
 }
 
 function labelOf(name: Name, [first, second]: readonly unknown[]): string {
-  const hasTarget = name === 'rename' || name === 'link' || name === 'copyFile'
+  const hasTarget = ['rename', 'link', 'copyFile', 'cp'].includes(name)
   return `${name} of ${nameOf(first as Target)}${hasTarget ? ` to ${nameOf(second as Target)}` : ''}`
 }
 

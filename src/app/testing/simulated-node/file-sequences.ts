@@ -3,12 +3,14 @@ import { posix } from 'node:path'
 import { disk, FOLDER } from './disk.js'
 import { bytesOf, calls, constants, type Data, exists, fdOf, type Given, optionsOf, type Target } from './file-calls.js'
 import { absolute, existing, type Path } from './file-paths.js'
-import { coded } from './system.js'
+import { coded, notSimulated } from './system.js'
 
 // The functions of `node:fs` that make several system calls. At each `yield`, which names the next call, an asynchronous
 // one lets other calls and events come between. No program can observe a `close`, so it goes with the call before it.
 
 export type Sequence<T = unknown> = Generator<string, T, void>
+
+type Copying = Readonly<Partial<Record<'recursive' | 'force' | 'errorOnExist', boolean>> & { filter?: unknown }>
 
 /** `fs/promises` writes so many bytes at once. */
 const LARGEST_WRITE = 512 * 1024
@@ -88,4 +90,36 @@ function* rmdir(path: Path, given?: Given): Sequence<void> {
   else calls.rmdir(path)
 }
 
-export const sequences = { readFile, writeFile: writing('w'), appendFile: writing('a'), copyFile, truncate, rm, rmdir }
+function* cp(from: Path, to: Path, given?: Given): Sequence<void> {
+  const { recursive, force = true, errorOnExist, filter } = optionsOf(given) as Copying
+  if (filter !== undefined) notSimulated('the option `filter` of `fs.cp`')
+  if (existing(from, 'lstat') === FOLDER) {
+    if (!recursive) throw coded('ERR_FS_EISDIR', `Path is a directory: ${from}`)
+    if (`${absolute(to)}/`.startsWith(`${absolute(from)}/`))
+      throw coded('ERR_FS_CP_EINVAL', `Cannot copy ${from} into itself`)
+    calls.mkdir(to, { recursive })
+    for (const name of disk()
+      .entriesOf(absolute(from))
+      .map(entry => posix.basename(entry))) {
+      yield 'copyfile'
+      yield* cp(posix.join(String(from), name), posix.join(String(to), name), given)
+    }
+  } else if (force || !exists(to)) {
+    calls.mkdir(posix.dirname(absolute(to)), { recursive: true })
+    // Node removes the old file first, so for a moment there is none.
+    if (exists(to) && absolute(from) !== absolute(to)) calls.unlink(to)
+    yield 'copyfile'
+    yield* copyFile(from, to)
+  } else if (errorOnExist) throw coded('ERR_FS_CP_EEXIST', `Target already exists: ${to}`)
+}
+
+export const sequences = {
+  readFile,
+  writeFile: writing('w'),
+  appendFile: writing('a'),
+  copyFile,
+  cp,
+  truncate,
+  rm,
+  rmdir,
+}

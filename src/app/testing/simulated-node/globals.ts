@@ -8,11 +8,11 @@ import { process } from './process.js'
 import { EPOCH, ignoring, kernel, lacking, loop, missing } from './system.js'
 import { timers } from './timers.js'
 import { compileInStep } from './web-assembly.js'
+import { WEB_STREAMS, webStreams } from './web-streams.js'
 
 const ABSENT =
-  'Blob File FormData WebSocket ReadableStream WritableStream TransformStream MessageChannel BroadcastChannel ' +
-  'MessagePort TextEncoderStream TextDecoderStream CompressionStream DecompressionStream ' +
-  'ByteLengthQueuingStrategy CountQueuingStrategy ReadableStreamDefaultReader PerformanceObserver CryptoKey'
+  'Blob File FormData WebSocket MessageChannel BroadcastChannel MessagePort CompressionStream DecompressionStream ' +
+  'PerformanceObserver CryptoKey'
 
 type Handler = ((value: unknown) => unknown) | null | undefined
 
@@ -55,6 +55,10 @@ export function installGlobals(): void {
       apply: Real => new Real(now()).toString(),
     }),
   })
+  for (const name of WEB_STREAMS) {
+    const set = (value: unknown): unknown => Object.defineProperty(globalThis, name, { value, writable: true })
+    Object.defineProperty(globalThis, name, { get: () => webStreams()[name], set, configurable: true })
+  }
   // Node's own functions throw errors of the main context.
   Object.defineProperty(Error, Symbol.hasInstance, {
     value(this: ErrorConstructor, value: unknown): boolean {
@@ -68,7 +72,15 @@ export function installGlobals(): void {
   const inside = (handler: Handler): Handler => (typeof handler === 'function' ? value => handler(value) : handler)
   Reflect.set(Promise.prototype, 'then', function (this: Promise<unknown>, fulfilled: Handler, rejected: Handler) {
     const next = then.call(this, inside(fulfilled), inside(rejected))
-    loop.trackPromise(next)
+    loop.trackPromise(next, this)
     return next
   })
+}
+
+/** Learns of a rejection without running the `then` or the constructor of a subclass, which may do anything. */
+export function whenRejected(promise: object, rejected: (reason: unknown) => void): void {
+  const isPlain = Object.getPrototypeOf(promise) === Promise.prototype || Object.hasOwn(promise, 'constructor')
+  if (!isPlain) Reflect.defineProperty(promise, 'constructor', { value: Promise, configurable: true })
+  Promise.prototype.then.call(promise, undefined, rejected)
+  if (!isPlain) Reflect.deleteProperty(promise, 'constructor')
 }

@@ -66,7 +66,12 @@ export class Agent extends EventEmitter {
   maxFreeSockets: number
   scheduling: 'fifo' | 'lifo'
   /** With `shareModules`, one agent serves many processes. Free slots stand in the order in which they became free. */
-  readonly #pool = perProcess(() => ({ slots: [] as Slot[], waiting: [] as Waiting[] }))
+  readonly #pool = perProcess(() => ({
+    slots: [] as Slot[],
+    waiting: [] as Waiting[],
+    busy: {} as Record<string, Socket[]>,
+    shown: {} as Record<string, Socket[]>,
+  }))
 
   constructor(options: AgentOptions = {}) {
     super()
@@ -81,8 +86,12 @@ export class Agent extends EventEmitter {
     Object.assign(this, { protocol: options?.protocol ?? 'http:', defaultPort: options?.defaultPort ?? 80 })
   }
 
+  /** Always the same object, because `agent-base` adds lists of its own to it. */
   get sockets(): Record<string, Socket[]> {
-    return byName(this.#pool().slots, ({ request, socket }) => request && socket)
+    const pool = this.#pool()
+    for (const name of Object.keys(pool.busy)) delete pool.shown[name]
+    pool.busy = byName(pool.slots, ({ request, socket }) => request && socket)
+    return Object.assign(pool.shown, pool.busy)
   }
 
   get freeSockets(): Record<string, Socket[]> {

@@ -3,7 +3,7 @@ import { builtin } from './builtins.js'
 import { deliverDatagram } from './dgram.js'
 import { flushDisk } from './disk.js'
 import { closeFiles } from './file-calls.js'
-import { installGlobals } from './globals.js'
+import { installGlobals, whenRejected } from './globals.js'
 import { reportException, reportRejection } from './process.js'
 import { absent, loop, type Packet } from './system.js'
 import { closeConnections, deliverSegment, expireConnections, flushConnections, resetConnection } from './tcp.js'
@@ -18,6 +18,7 @@ export const inside = {
   reportRejection,
   reportException,
   resetConnection,
+  whenRejected,
   deliver: (from: number, packet: Packet): void =>
     packet.$socket === 'UDP' ? deliverDatagram(from, packet) : deliverSegment(from, packet),
   /** The timer of the sockets went off. */

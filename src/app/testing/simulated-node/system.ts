@@ -84,8 +84,8 @@ export interface Loop {
   setImmediate(run: () => void): object
   clearImmediate(handle: unknown): void
   nextTick(run: () => void): void
-  /** Told of every result of `then`. */
-  trackPromise(promise: object): void
+  /** Told of every result of `then`, with the promise that it was called on. */
+  trackPromise(promise: object, source: object): void
   /** Fails the step, even if the program catches the error. */
   fail(error: Error): never
   /** The same for a part of Node that is not simulated, unless a package only probes it. */
