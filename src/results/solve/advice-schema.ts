@@ -24,6 +24,7 @@ export const adviceSchema = z.strictObject({
   trials: z.int().positive().optional(),
   providers: share.optional(),
   promise: share.optional(),
+  unchecked: z.array(z.string()).optional(),
 })
 
 export const lossAdviceSchema = z.strictObject({

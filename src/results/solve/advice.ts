@@ -16,8 +16,10 @@ export interface Advice {
   readonly trials?: number
   /** Unavailability if only the providers fail that the service cannot do without; absent without any. */
   readonly providers?: number
-  /** Present if no change of the team's own reaches the target: the unavailability of a usual SLO that they do reach. */
+  /** Present if the team's own changes in this advice miss the target: the unavailability of a usual SLO that they do reach. */
   readonly promise?: number
+  /** The targets of the file that the changes were not checked against; absent if there are none. */
+  readonly unchecked?: readonly string[]
 }
 
 export interface AdvisedChange {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { kindsSchema } from '../run/cause-shares.js'
 import { solvedDurabilitySchema } from '../run/durability-schema.js'
 import { solvedCausesSchema } from '../run/equal-causes.js'
 import { headingFields } from '../run/heading-schema.js'
@@ -91,6 +92,7 @@ const wholeService = z.strictObject({
   firstOutage: z.strictObject({ mean: figure, ...beside }).optional(),
   monthsBroken: figure.optional(),
   causes: solvedCausesSchema.optional(),
+  kinds: kindsSchema.optional(),
   components: z.array(component),
   families: z.array(group),
   domains: z.array(group),

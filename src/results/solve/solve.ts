@@ -1,3 +1,4 @@
+import type { KindShare } from '../run/cause-shares.js'
 import type { SolvedDurability } from '../run/durability.js'
 import type { SolvedCause } from '../run/equal-causes.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
@@ -133,6 +134,8 @@ export interface SolvedService {
   readonly monthsBroken?: SolvedFigure
   /** Causes of `total`, largest first, with equal parts as one. Absent in results of earlier versions. */
   readonly causes?: readonly SolvedCause[]
+  /** Their sums by kind, largest first. Waits for people count with their faults. */
+  readonly kinds?: readonly KindShare[]
   /** Importance of each component, largest criticality first. */
   readonly components: readonly ComponentImportance[]
   /** Importance of similar components together, largest criticality first. */

@@ -1,5 +1,5 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
-import type { ReadDraft, Scenario } from '../../scenario/index.js'
+import type { Expectation, ReadDraft, Scenario } from '../../scenario/index.js'
 import { leftOutOf } from '../model/index.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
@@ -42,7 +42,7 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
 
 /** What a search has found, with what providers leave to the team. */
 export function adviceOf(scenario: Scenario, { s, target }: Goal, before: number, found: Found<Judged>): Advice {
-  const { steps, alternatives, truncated } = found
+  const { steps, alternatives, truncated, unchecked } = found
   const providers = providersAlone(scenario, s)
   const own = [...steps, ...alternatives].filter(({ remedy }) => !isOfProviders(remedy.kind))
   const best = Math.min(before, ...own.map(({ judged }) => judged.unavailability))
@@ -56,8 +56,11 @@ export function adviceOf(scenario: Scenario, { s, target }: Goal, before: number
     truncated,
     ...(providers > 0 && { providers }),
     ...(promise !== undefined && { promise }),
+    ...(steps.length > 0 && unchecked.length > 0 && { unchecked: [...new Set(unchecked.map(measureOf))] }),
   }
 }
+
+const measureOf = ({ metric, subject }: Expectation): string => `${metric}(${subject})`
 
 const MOST_BY_SHARES = 3
 
@@ -78,7 +81,7 @@ export function adviceByShares(from: ReadDraft, goal: Goal, before: number): Adv
     const unavailability = Math.max(0, before - unavailabilityOf(causes))
     alternatives.push({ instruction, names, unavailability, meets: false, isBound: true, edits: draft.edits })
   }
-  const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true })
+  const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true, unchecked: [] })
   const { promise: _, ...rest } = advice
   return { ...rest, alternatives, why: alternatives.length > 0 ? '' : advice.why }
 }

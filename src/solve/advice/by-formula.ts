@@ -1,4 +1,5 @@
-import type { ReadDraft, Scenario } from '../../scenario/index.js'
+import { isAbout } from '../../results/index.js'
+import type { Expectation, ReadDraft, Scenario } from '../../scenario/index.js'
 import { causesOf, isEstimate, leftOutOf, noTuning, serviceBounds } from '../model/index.js'
 import { type ChangeKind, isStructural, placesOf, type SolvedDesign } from './design.js'
 import type { Blame } from './remedies.js'
@@ -55,6 +56,8 @@ export class FormulaJudge implements Judge<Solved> {
     const hides = leftOutOf(solved.model, this.#s, solved.topEvent).some(reason => !before.includes(reason))
     return hides ? null : this.figuresOf(read, solved)
   }
+
+  checks = ({ metric }: Expectation): boolean => isAbout(metric, 'uptime', 'periods', 'partial', 'durability')
 
   /** Only a change of the structure can harm. True if there is no work left to find out. */
   harms({ solved: after }: Solved, { solved: before }: Solved): boolean {

@@ -21,21 +21,12 @@ export interface SolvedDesign {
  * The kinds of changes, and how much the gain of each counts. A setting comes before machines, and those before people.
  * A faster repair takes practice, and a team can seldom halve a failure rate. Changes of providers follow all others.
  */
+// biome-ignore format: a line each for settings, machines and people, repairs and failures, and providers
 export const WEIGHTS = {
-  ...{
-    timeout: 1.1,
-    failover: 1,
-    rollback: 1,
-    canary: 0.99,
-    restore: 1,
-    pods: 1,
-    restart: 1,
-    detect: 0.95,
-    alarms: 0.95,
-  },
-  ...{ members: 0.9, domains: 0.9, spare: 0.9, days: 0.89, crew: 0.88, hours: 0.87 },
-  ...{ delay: 0.6, down: 0.5, share: 0.45, up: 0.4 },
-  ...{ soft: 0.6, sla: 0.55, provider: 0.3 },
+  timeout: 1.1, failover: 1, rollback: 1, canary: 0.99, restore: 1, pods: 1, restart: 1, detect: 0.95, alarms: 0.95,
+  members: 0.9, domains: 0.9, spare: 0.9, days: 0.89, crew: 0.88, hours: 0.87,
+  delay: 0.6, down: 0.5, share: 0.45, up: 0.4,
+  soft: 0.6, sla: 0.55, provider: 0.3,
 }
 
 export type ChangeKind = keyof typeof WEIGHTS

@@ -56,7 +56,7 @@ export function shardChanges(draft: Draft, scenario: Scenario, s: number): Revis
       .flatMap(kind =>
         revision(
           draft,
-          { spread: `${inPlural(kind)}` },
+          { spread: inPlural(kind) },
           members.length,
           `replicas in different ${inPlural(kind)}`,
           `put the replicas of ${id} in different ${inPlural(kind)}`,

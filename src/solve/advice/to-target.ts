@@ -1,7 +1,7 @@
 /** The search for advice. It takes remedies for the largest causes, and a judge says what each one gains. */
 import { nearly } from '../../base/numerics/index.js'
 import { type AdvisedChange, isProviderFault, LARGE_GAIN } from '../../results/index.js'
-import { needsQuorum, type ReadDraft, type Scenario } from '../../scenario/index.js'
+import { type Expectation, needsQuorum, type ReadDraft, type Scenario } from '../../scenario/index.js'
 import { Model, runningCost } from '../model/index.js'
 import { type ChangeKind, type Described, isOfProviders, isOfWaits, isStructural, WEIGHTS } from './design.js'
 import { weakensData } from './keeping-data.js'
@@ -21,6 +21,8 @@ export interface Judge<J extends Judged> {
   countRead(scenario: Scenario): void
   /** Null if it has no figure for the changed file. */
   judge(read: ReadDraft, from: J, kind: ChangeKind): J | null
+  /** Whether `harms` or `isSafe` would notice a change that breaks this target. */
+  checks(target: Expectation): boolean
   /** Whether the change makes another target worse, and miss. */
   harms(after: J, before: J): boolean
 }
@@ -41,6 +43,7 @@ export interface Found<J> {
   readonly steps: readonly Piece<J>[]
   readonly alternatives: readonly Piece<J>[]
   readonly truncated: boolean
+  readonly unchecked: readonly Expectation[]
 }
 
 const MOST_STEPS = 3
@@ -103,7 +106,8 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
   // A step is not needed if a later one is enough by itself.
   const alone = singles.find(({ what, judged }) => judged.isEnough && steps.slice(1).some(step => step.what === what))
   const series = alone !== undefined && isOwn(alone) ? [alone] : steps
-  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated }
+  const unchecked = start.scenario.expectations.filter(target => !judge.checks(target))
+  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated, unchecked }
 }
 
 /** Whether a change adds as many nodes, spares or people to the same thing as the one before it. */

@@ -3,7 +3,9 @@ import { yearLength } from '../../base/units/index.js'
 import {
   type ComponentImportance,
   type GroupImportance,
+  kindsOf,
   limitsLosses,
+  type SolvedCause,
   type SolvedFailover,
   type SolvedService,
   type SolveResult,
@@ -183,7 +185,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
     // Only its components tell an exact zero from an underflow.
     ...(isListed || total === 0
       ? {
-          causes: causesOf(model, s, topEvent, importances),
+          ...withKinds(causesOf(model, s, topEvent, importances)),
           ...(details ? rankingsOf(model, topEvent, importances) : UNRANKED),
         }
       : { causes: [], ...UNRANKED, listsOmitted: true }),
@@ -288,4 +290,15 @@ function domainsOf({ components, layout, scenario }: Model, topEvent: CompiledTo
     }
   }
   return new Map(inside.flatMap((own, d) => [[`${scenario.domains[d].kind} ${scenario.domains[d].id}`, own]]))
+}
+
+function withKinds(causes: readonly SolvedCause[]): Pick<SolvedService, 'causes' | 'kinds'> {
+  const shares = causes.map(({ ids: [id], label, planned, share }) => ({
+    id,
+    label,
+    planned,
+    downtime: share,
+    outages: 0,
+  }))
+  return { causes, ...(causes.length > 0 && { kinds: kindsOf({ causes: shares, equalCauses: causes }) }) }
 }

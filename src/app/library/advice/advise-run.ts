@@ -20,6 +20,8 @@ import {
   downtimeTarget,
   NO_FILE,
   noAdvice,
+  REREAD,
+  readWork,
   Search,
   withDurabilityAdvice,
 } from '../../../solve/advice/index.js'
@@ -34,8 +36,10 @@ import {
 import { adviceByTrials, lossAdviceByTrials } from './by-trials.js'
 import { Budget } from './paired-trials.js'
 
-/** So many services share the work. Further ones get the shares of their causes, and those beyond `all` no advice. */
+/** So many services share the work. Further ones get the shares of their causes, and only `all` in a very large file. */
 const MOST_SERVICES = { judged: 4, all: 12 }
+/** The work for advice by shares. Each service reads the changed file about three times. */
+const OF_SHARES = 300_000
 /** The work of formulas for a run, and the designs that a large system gets in addition. */
 const OF_FORMULAS = { work: 60_000, designs: 16 }
 /** A run compiles no larger diagram. A large system gets so many more nodes for each of its own. */
@@ -121,7 +125,8 @@ function adviceOnLossesOf(
 function adviceFor(missed: Missed, result: RunResult, draft: Draft | null, share: number, place: number): Advice {
   const { s, figures, scenario, isUnplanned } = missed
   const target = downtimeTarget(scenario, s)!
-  if (draft === null || place >= MOST_SERVICES.all) return noAdvice(target, draft === null ? NO_FILE : AT_LIMIT)
+  const most = Math.max(MOST_SERVICES.all, OF_SHARES / (3 * REREAD * readWork(scenario)))
+  if (draft === null || place >= most) return noAdvice(target, draft === null ? NO_FILE : AT_LIMIT)
   const { unavailability, formula, forcing, outages } = figures
   const goal = { s, target, causes: blamesOf(forcing ?? figures, unavailability.value) }
   const byTrials = (): Advice | null => {

@@ -22,7 +22,7 @@ import {
   REREAD,
   readWork,
 } from '../../../solve/advice/index.js'
-import { harms } from './other-targets.js'
+import { checks, harms } from './other-targets.js'
 import { type Budget, lostIn, type Mean, refine, sizeForChoice, Trials } from './paired-trials.js'
 
 interface Tried extends Judged {
@@ -84,10 +84,11 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
       const trials = trialsOf(read.scenario)
       return trials.extend(count) ? figuresOf(read, trials) : null
     },
+    checks,
     harms: (after, before) => harms(after.trials, before.trials, before.scenario, s),
   }
   const start = { ...figuresOf(file, unchanged), unavailability: known().value, isEnough: false }
-  const { steps, alternatives, truncated } = changesToTarget(start, asked, judge)
+  const { steps, alternatives, ...rest } = changesToTarget(start, asked, judge)
   const chosen = [...steps, ...alternatives].map(({ judged }) => judged.trials)
   refine(unchanged, chosen, known, budget, unseen)
   const before = known().value
@@ -105,7 +106,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
   const found = {
     steps: end === 0 ? others.splice(0, 1) : series.slice(0, end < 0 ? undefined : end),
     alternatives: others,
-    truncated,
+    ...rest,
   }
   const trials = Math.min(unchanged.values.length, ...chosen.map(({ values }) => values.length))
   return { ...adviceOf(file.scenario, asked, before, found), trials }

@@ -1,7 +1,7 @@
 /** Whether a change that lowers the downtime of one service works against another target of the file. */
 import { sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
-import { limitsLosses } from '../../../results/index.js'
+import { isAbout, limitsLosses } from '../../../results/index.js'
 import type { Expectation, Scenario } from '../../../scenario/index.js'
 import { downtimeTarget } from '../../../solve/advice/index.js'
 import type { Kept, Trials } from './paired-trials.js'
@@ -33,6 +33,11 @@ function figureOf({ metric, quantile }: Expectation, trials: readonly Kept[], sc
       return null
   }
 }
+
+/** The trials have no requests, and keep only their longest outage. */
+export const checks = ({ metric }: Expectation): boolean =>
+  isAbout(metric, 'uptime', 'periods', 'partial', 'durability', 'lost-data', 'outages', 'leader') &&
+  !['outage-length', 'time-to-decide'].includes(metric)
 
 /** Whether a figure gets worse and misses its target, or more of what a target limits is lost or split. */
 export function harms(after: Trials, before: Trials, scenario: Scenario, s: number): boolean {

@@ -101,22 +101,27 @@ export const boundText = ({ unavailability }: AdvisedChange, before: number): st
  * `measured` one, a gain could look like harm.
  */
 export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured = advice.before): string {
-  const { before, target, steps, alternatives, truncated, why, trials, promise } = advice
+  const { before, target, steps, alternatives, truncated, why, trials, promise, providers = 0, unchecked = [] } = advice
   const all = [...steps, ...alternatives]
   if (all.some(({ isBound }) => isBound)) return 'by the shares of the causes; try a change with nines compare'
   const isNear = all.some(({ unavailability }) => unavailability <= target)
   const goal = formatAvailability(Math.min(1, target))
   const outcome = isNear ? `only a run can confirm ${goal}` : `none of these reaches ${goal}`
+  // A fourth step was not tried, so only the providers prove that the target is out of reach.
+  const shortfall =
+    steps.length < 3 || providers > target ? 'no change of your own reaches' : 'three steps do not reach'
   const ofOwnChanges =
     promise === undefined
       ? null
-      : `no change of your own reaches ${goal}; ${steps.length > 0 ? 'after these steps ' : ''}you can promise ${formatAvailability(promise)}`
+      : `${shortfall} ${goal}; ${steps.length > 0 ? 'after these steps ' : ''}you can promise ${formatAvailability(promise)}`
+  const more = unchecked.length > 1 ? ` and ${unchecked.length - 1} more` : ''
+  const untried = unchecked.length === 0 ? '' : `not checked against ${unchecked[0]}${more}`
   const unmet = ofOwnChanges ?? (all.some(({ meets }) => meets) ? '' : outcome)
   const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
   const judge = methodOf(trials)
   const method = isApart ? `${judge}, which give ${availabilityAfter(before, target)} as it is` : judge
-  const parts = [method, why, caveat, truncated ? CUT_SHORT : '']
+  const parts = [method, why, caveat, untried, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
 }
 

@@ -5,7 +5,7 @@ import { grouped } from '../format/numbers.js'
 import { type CauseGroup, labelOf, type Word } from './causes.js'
 
 /** A cause with this share of the downtime keeps its own row, unless the causes of its kind have the same remedies. */
-export const LARGE = 0.2
+const LARGE = 0.2
 const ALIKE: readonly CauseKind[] = ['failovers', 'providers', 'releases']
 /** In a list of more rows, the first ones all stay. */
 const SHORT_LIST = 10
@@ -18,8 +18,8 @@ const titles: Readonly<Record<Summed, (count: string) => string>> = {
   releases: count => `${count} releases`,
   incidents: count => `${count} kinds of incidents`,
   restores: count => `restores after ${count} faults`,
-  zones: count => `${count} failures of zones and the like`,
-  nodes: count => `${count} failures of nodes`,
+  zones: count => `${count} kinds of zone or domain failures`,
+  nodes: count => `${count} kinds of node failures`,
   network: count => `${count} network faults`,
   people: () => 'waits for people',
   maintenance: count => `${count} kinds of maintenance`,

@@ -2,7 +2,7 @@ import { sum } from '../../../base/numerics/index.js'
 import type { ComponentResult, ServiceResult } from '../../index.js'
 import { grouped } from '../format/numbers.js'
 import { type CauseGroup, causeGroups } from './causes.js'
-import { byKind, LARGE } from './kind-rows.js'
+import { byKind } from './kind-rows.js'
 
 /**
  * The parts with the highest unavailability first, without those that never failed. Equal ones keep the order of the
@@ -33,11 +33,13 @@ export function mainCauses(service: Pick<ServiceResult, 'causes' | 'equalCauses'
 
 /** So many more rows may be spent to keep the others from being the largest. That is enough for all kinds. */
 const MOST_MORE = 10
+/** A cause with this share is never among the others. */
+const OWN_ROW = 0.1
 
 /** How many of these descending amounts get a row: `limit`, or more where the rest would be a single one, the largest, or hide a large one. */
 export function rowsShown(amounts: readonly number[], limit: number): number {
   let rows = Math.min(limit, amounts.length)
-  const hidesMuch = (): boolean => sum(amounts.slice(rows)) > amounts[0] || amounts[rows] >= LARGE * sum(amounts)
+  const hidesMuch = (): boolean => sum(amounts.slice(rows)) > amounts[0] || amounts[rows] >= OWN_ROW * sum(amounts)
   while (rows > 0 && rows < limit + MOST_MORE && hidesMuch()) rows++
   return amounts.length === rows + 1 ? rows + 1 : rows
 }
