@@ -120,3 +120,10 @@ describe('kinds of outages of many faults with different rates', () => {
     expect(kinds.map(({ label }) => label).sort()).toEqual(['150 faults like f0', 'fire'])
   })
 })
+
+it('has the outages of a fault of the leader inside a service of services', () => {
+  const scenario = written(`nodes: { db: { count: 2, mtbf: 10d, mttr: 1d }, w: { mtbf: 10d, mttr: 1d } }
+services: { d: { on: db, standby: {} }, o: { on: w }, s: { of: [d, o], needs: 1 } }
+faults: { chaos: { mtbf: 10d, for: 1d, crash-leader: d } }`)
+  expect(new OutageKinds(scenario).of(2).some(({ label }) => label.includes('chaos'))).toBe(true)
+})

@@ -22,8 +22,13 @@ export function anyDown(
   services: readonly number[],
   measure: ShardMeasure = 'any',
 ): CompiledTopEvent | null {
-  // A part that never fails in the long run may fail within the horizon.
-  const components = written.map(one => (one.probability > 0 ? one : { ...one, probability: Number.EPSILON }))
+  const components = written.map((one, c) => ({
+    ...one,
+    // A fault of the leader has a component for each member, and a fault tree needs an id for each.
+    ...(one.set < 0 && { id: `${one.id} ${c}` }),
+    // A part that never fails in the long run may fail within the horizon.
+    probability: one.probability > 0 ? one.probability : Number.EPSILON,
+  }))
   const structure: Structure = new Structure(scenario, components, s => [structure.unelectable(s) ?? []].flat())
   const top = structure.builder.or(
     services.map(s => (measure === 'any' ? structure.totalOutage(s) : structure.shardsDown(s, measure))),
