@@ -66,6 +66,18 @@ describe('advice by trials', () => {
     }
   })
 
+  it('goes on after a second provider', async () => {
+    const body =
+      'services: { a: { availability: 99.999% }, b: { availability: 99.999% }, s: { of: [a, b], needs: all } }'
+    const { steps } = (await advised(file(body, 'availability(s) >= 99.99999%'))).advice
+    expect(
+      steps
+        .slice(0, 2)
+        .map(({ instruction }) => instruction)
+        .sort(),
+    ).toEqual(['Add a second, independent provider for a', 'Add a second, independent provider for b'])
+  })
+
   it('puts the changes of the team first, and says what it can promise', async () => {
     const body = `services: { cdn: { availability: 99.94% }, s: { depends-on: cdn } }
 faults: { release: { mtbf: 30d, for: 25m, errors: { service: s, share: 50% } } }`

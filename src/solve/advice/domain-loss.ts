@@ -1,5 +1,13 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
-import { type Draft, isProtocol, needsQuorum, type Scenario, type Service, writtenIndex } from '../../scenario/index.js'
+import {
+  type Draft,
+  isProtocol,
+  needsQuorum,
+  type ReadDraft,
+  type Scenario,
+  type Service,
+  writtenIndex,
+} from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import { homesOf, overAnotherDomain } from './another-domain.js'
 import type { Revision } from './design.js'
@@ -24,7 +32,7 @@ export function survivingDomainLoss(draft: Draft, model: Model, s: number): Revi
   const all: Revision[] = []
   for (const n of weak.length > MOST_CHANGES ? [] : weak) {
     for (let last = all.at(-1) ?? { draft, scenario }; !survives(last.scenario, n, kind); last = all.at(-1)!) {
-      const next = nextChange(last.draft, model.changed(last.scenario), n, kind)
+      const next = nextChange(last, model, n, kind)
       if (next === undefined || all.length === MOST_CHANGES) return []
       all.push(next)
     }
@@ -61,8 +69,7 @@ function survives(scenario: Scenario, s: number, kind: string): boolean {
 }
 
 /** Members move while a domain is free, or while a majority has fewer than three. Otherwise members are added. */
-function nextChange(draft: Draft, model: Model, s: number, kind: string): Revision | undefined {
-  const { scenario } = model
+function nextChange({ draft, scenario }: ReadDraft, model: Model, s: number, kind: string): Revision | undefined {
   const service = scenario.services[s]
   const { length } = service.members
   const used = homesOf(scenario, s, kind).size
@@ -72,5 +79,5 @@ function nextChange(draft: Draft, model: Model, s: number, kind: string): Revisi
   if (moved !== undefined) return moved
   // The members outside the fullest of `used` equal domains must be enough.
   const enough = used < 2 ? length + 1 : Math.ceil((neededOf(service) * used) / (used - 1))
-  return moreMembers(draft, model, s, Math.max(1, enough - length))[0]
+  return moreMembers(draft, model, s, Math.max(1, enough - length), scenario)[0]
 }

@@ -12,25 +12,25 @@ import { shardChanges } from './shard-changes.js'
  *
  * @param several the number of members to add instead of one, where the service needs a fixed number
  */
-export function moreMembers(draft: Draft, model: Model, s: number, several = 1): Revision[] {
-  const { services } = model.scenario
+export function moreMembers(draft: Draft, model: Model, s: number, several = 1, scenario = model.scenario): Revision[] {
+  const { services } = scenario
   const { id, members, redundancy, sharding } = services[s]
-  if (sharding !== undefined) return shardChanges(draft, model.scenario, s)
+  if (sharding !== undefined) return shardChanges(draft, scenario, s)
   const n = members.length
   const odd = n % 2 === 1
   const grown = (more: number, what: string, from = draft, remark = ''): Revision[] => {
-    const found = withMore(from, model, s, more)
+    const found = withMore({ draft: from, scenario, joined: [] }, model, s, more)
     if (found === null) return []
-    const { draft, scenario, joined } = found
+    const { joined, ...read } = found
     const names = joined.join(' and ')
     const where = from.groupsOf(id).length === 1 ? '' : `, in ${joined.length === 1 ? 'group' : 'groups'} ${names}`
-    const count = scenario.nodes.filter(({ group }) => joined.includes(group)).length
+    const count = read.scenario.nodes.filter(({ group }) => joined.includes(group)).length
     const instruction = addingNodes(names, more, count, remark || (where && `${n + more} members in all`))
     const inAll = (times: number): number => count + more * (times - 1)
     const repeated = (times: number): string =>
       addingNodes(names, more * times, inAll(times), more === 1 ? remark.replace(/\d+$/, `${inAll(times)}`) : '')
     const described = { what: `${id}: ${what}${where}`, instruction, names: joined, ...(where === '' && { repeated }) }
-    return [{ kind: 'members', ...described, draft, scenario }]
+    return [{ kind: 'members', ...described, ...read }]
   }
   if (isProtocol(redundancy)) {
     if (!needsQuorum(services[s])) return grown(1, 'one more backup')
@@ -71,13 +71,14 @@ interface Grown {
 }
 
 /** Adds `more` nodes, each in the group where it helps the most. Null if the file does not allow them. */
-function withMore(from: Draft, model: Model, s: number, more: number): Grown | null {
-  const { id } = model.scenario.services[s]
+function withMore(start: Grown, model: Model, s: number, more: number): Grown | null {
+  const { draft: from, scenario } = start
+  const { id } = scenario.services[s]
   const groups = from.groupsOf(id)
   // Each node costs a model for each group, so only two are placed one by one.
   const atOnce = groups.length === 1 ? more : 1
   if (more / atOnce > 2) return null
-  let best: Grown = { draft: from, scenario: model.scenario, joined: [] }
+  let best = start
   for (let added = 0; added < more; added += atOnce) {
     const tried = groups.flatMap(group => {
       const draft = best.draft.withNode(group, id, atOnce)

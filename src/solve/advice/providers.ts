@@ -1,6 +1,13 @@
 /** What the customer of a provider can do. Its machines and its repairs are not theirs to change. */
 import { printAvailability, printRatio } from '../../base/units/index.js'
-import { dependenciesFirst, isProtocol, printText, type Scenario, type Service } from '../../scenario/index.js'
+import {
+  dependenciesFirst,
+  isProtocol,
+  needsAll,
+  printText,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
 import type { Setting } from './settings.js'
 
 /** The unavailabilities that SLAs commonly allow. */
@@ -47,6 +54,8 @@ export function providersAlone({ services }: Scenario, s: number): number {
 
 /** @param excess the part of the downtime of provider `p` that must go */
 export function providerSettings(scenario: Scenario, needed: readonly number[], p: number, excess: number): Setting[] {
+  // An earlier step may have made it a pair of providers.
+  if (scenario.services[p].provider === undefined) return []
   const users = needed.filter(n => scenario.services[n].readsOf === undefined)
   return [
     ...secondProvider(scenario, p),
@@ -58,7 +67,7 @@ export function providerSettings(scenario: Scenario, needed: readonly number[], 
 function secondProvider({ services }: Scenario, p: number): Setting[] {
   const { id } = services[p]
   const names = [`${id}-1`, `${id}-2`]
-  const hasSecond = services.some(({ of }) => of?.includes(p))
+  const hasSecond = services.some(other => other.of?.includes(p) && !needsAll(other))
   // Services for reads follow the written ones, so further services would change their numbers.
   if (hasSecond || services.some(other => names.includes(other.id) || other.readsOf !== undefined)) return []
   return [

@@ -158,7 +158,10 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
   const durability = solvedDurability(model, s)
   const advice = adviceByFormula(solved, s, effort.searchAdvice)
   const search = effort.searchChanges()
-  if (advice !== undefined && !details) search.abandon()
+  // The first screen has changes only under a target without advice, or in a file without targets.
+  const { expectations } = scenario
+  const isAsked = expectations.length === 0 || expectations.some(({ subject }) => subject === scenario.services[s].id)
+  if (!details && (advice !== undefined || !isAsked)) search.abandon()
   return {
     id: scenario.services[s].id,
     kind: kindOf(scenario.services[s]),

@@ -113,7 +113,7 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   const ofOwnChanges =
     promise === undefined
       ? null
-      : `${shortfall} ${goal}; ${steps.length > 0 ? 'after these steps ' : ''}you can promise ${formatAvailability(promise)}`
+      : `${shortfall} ${goal}; ${steps.length > 0 ? 'after your own steps ' : ''}you can promise ${formatAvailability(promise)}`
   const more = unchecked.length > 1 ? ` and ${unchecked.length - 1} more` : ''
   const untried = unchecked.length === 0 ? '' : `not checked against ${unchecked[0]}${more}`
   const unmet = ofOwnChanges ?? (all.some(({ meets }) => meets) ? '' : outcome)
