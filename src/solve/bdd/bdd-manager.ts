@@ -116,7 +116,7 @@ export class BddManager {
     return nodesBelow(this.store, edges).length + 1
   }
 
-  /** Plain arrays for many evaluations; see `edgeProbabilities` and `conditionalProbabilities`. */
+  /** Plain arrays for many evaluations; see `edgeProbabilities`. */
   linear(...edges: number[]): LinearDiagram {
     return linearDiagram(this.store, edges)
   }

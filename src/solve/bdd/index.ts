@@ -1,7 +1,6 @@
 /** Decision diagrams in typed arrays, for Boolean functions (BDD) and families of sets (ZBDD). */
 export { anySet, probabilityLeftOut } from './any-set.js'
 export { BddManager } from './bdd-manager.js'
-export { conditionalProbabilities } from './conditional-probabilities.js'
 export { FALSE, TRUE } from './edge.js'
 export { LevelSums } from './level-sums.js'
 export { LikelySets, sumOfSets } from './likely-sets.js'

@@ -3,7 +3,6 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import {
   anySet,
   BddManager,
-  conditionalProbabilities,
   countSets,
   countSetsByOrder,
   FALSE,
@@ -14,7 +13,6 @@ import {
   probabilityLeftOut,
   sumOfSets,
   TRUE,
-  variableChances,
 } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
 import { minimalMasks, orderOf } from './random-family.js'
@@ -151,9 +149,8 @@ describe('limits and depth', () => {
       expect(anySet(bdd, family)).toBe(f)
     }
     expect(bdd.isMonotone(f)).toBe(true)
-    const { ifFalse } = conditionalProbabilities(bdd.linear(f), variableChances(p))
-    // 1 - (1/2)(2/3)(3/4)... telescopes to 1 - 1/(n + 1); without variable v its factor (v + 1)/(v + 2) is missing.
-    for (const v of [0, 1, 777, 99_999]) expect(1 - ifFalse[v]).toBeCloseTo((v + 2) / (v + 1) / (variables + 1), 12)
+    // 1 - (1/2)(2/3)(3/4)... telescopes to 1 - 1/(n + 1).
+    expect(1 - bdd.probability(f, p)).toBeCloseTo(1 / (variables + 1), 12)
   })
 })
 
