@@ -41,11 +41,21 @@ const NEVER_REMOVED = `nodes: { n: { count: 5 } }
 services: { s: { on: n, protocol: { raft: { members: [n-1, n-2, n-3] } }, replacement: { remove: false } } }
 faults: { first: { at: 1d, for: 1h, crash: n-1 }, second: { at: 2d, for: 10h, crash: n-2 } }`
 
+const MANAGED = `services: { s: { availability: 99.999%, backup: { every: 5m, restore: 5h } } }
+faults: { dropped: { mtbf: 1y, for: 30m, erase: s } }`
+
+const RECREATED = `nodes: { worker: { count: 3, mtbf: 2y, mttr: 20m } }
+kubernetes: { deployments: { api: { on: worker, replicas: 2, start: 5m, strategy: recreate } } }
+services: { s: { on: api } }
+operations: { deploy: { at: Tue 14:00, every: 2w, rollout: api } }`
+
 describe('advice by trials', () => {
   it.each([
     ['the failovers of a company', COMPANY, '99.96%', /^Halve the failover time of 12 services/],
     ['a single pod', PODS, '99.999%', /^Run api with 2 replicas/],
     ['a long restore', RESTORE, '99.94%', /^Restore the backup of s in 4h instead of 8h/],
+    ['a managed database', MANAGED, '99.95%', /^Restore the backup of s in 2h 30m/],
+    ['pods that are recreated', RECREATED, '99.999%', /^Give api a rolling update and a readiness probe/],
     ['a detector that is too eager', EAGER, '99.995%', /^Let s wait for the failover of home/],
     ['a process that hangs', HANGS, '99.98%', /^Kill a hung process of app after 1m/],
     ['a slow supervisor', KILLED, '99.95%', /^Restart the process of app in 2m instead of 4m/],
@@ -64,6 +74,24 @@ describe('advice by trials', () => {
       expect(Math.abs(unavailability - value), instruction).toBeLessThan(Math.max(0.05 * before, high - low))
       if (meets) expect(verdict, instruction).not.toBe('fail')
     }
+  })
+
+  it('gives a product with two voters a third', async () => {
+    const body = 'nodes: { db: { count: 2, mtbf: 90d, mttr: 4h } }\nservices: { s: { on: db, protocol: patroni } }'
+    const { steps } = (await advised(file(body, 'availability(s) >= 99.99%'), 10)).advice
+    expect(steps[0].instruction).toBe('Add a third db node')
+  })
+
+  it('takes as many backups as a target needs', async () => {
+    const body = RESTORE.replace('standby: {}', 'standby: {}, replication: { acks: 2, writes: 10/s }')
+    // A restore a year loses half a day of writes, which are 432,000.
+    const { changes } = (await advised(file(body, 'lost-writes(s) <= 100000'))).lossAdvice
+    expect(changes[0].instruction).toBe('Back s up every 3h instead of 1d')
+  })
+
+  it('names the targets that its trials cannot check', async () => {
+    const text = file(PODS, 'availability(s) >= 99.999%", "outages(s) <= 100", "outage-length(s, p90) <= 1d')
+    expect((await advised(text)).advice.unchecked).toEqual(['outage-length(s)'])
   })
 
   it('goes on after a second provider', async () => {

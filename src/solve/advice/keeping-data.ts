@@ -28,23 +28,33 @@ interface Option {
   readonly edits: readonly ScenarioEdit[]
 }
 
-export function lossOptions(service: Service, draft: Draft): Option[] {
+/** Factors on a time between copies. A smaller one would need another way of copying. */
+const OFTENER = [1 / 2, 1 / 4, 1 / 8, 1 / 16]
+
+/** @param allowed the share of the loss that the targets allow */
+export function lossOptions(service: Service, draft: Draft, allowed = 1): Option[] {
   const { id, replication, backup } = service
-  const halving = (path: string[], instruction: string): Option[] => {
-    const edits = draft.scaling([['services', id, ...path]], 0.5)
+  const scaled = (path: string[], factor: number, instruction: string): Option[] => {
+    const edits = draft.scaling([['services', id, ...path]], factor)
     return edits === null ? [] : [{ instruction, draft, edits }]
   }
-  const often = (every: number): string => `every ${formatRounded(every / 2)} instead of ${formatRounded(every)}`
+  const enough = OFTENER.find(factor => factor <= allowed) ?? 0.5
+  const oftener = (block: string, every: number, what: string): Option[] =>
+    [...new Set([enough, 0.5])].flatMap(factor =>
+      scaled(
+        [block, 'every'],
+        factor,
+        `${what} every ${formatRounded(factor * every)} instead of ${formatRounded(every)}`,
+      ),
+    )
   const { batches, lag } = replication ?? {}
   return [
     ...(replication !== undefined && hasPrimary(service) ? copyingOptions(service, draft) : []),
-    ...(batches === undefined
-      ? []
-      : halving(['replication', 'every'], `Ship a snapshot of ${id} ${often(batches.every)}`)),
+    ...(batches === undefined ? [] : oftener('replication', batches.every, `Ship a snapshot of ${id}`)),
     ...(lag === undefined
       ? []
-      : halving(['replication', 'lag'], `Copy the writes of ${id} ${halved(mean(batches?.lag ?? lag))}`)),
-    ...(backup === undefined ? [] : halving(['backup', 'every'], `Back ${id} up ${often(backup.every)}`)),
+      : scaled(['replication', 'lag'], 0.5, `Copy the writes of ${id} ${halved(mean(batches?.lag ?? lag))}`)),
+    ...(backup === undefined ? [] : oftener('backup', backup.every, `Back ${id} up`)),
   ]
 }
 
@@ -98,34 +108,40 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
   const downIn = (one: Model): number | null => (leftOutOf(one, s).length > 0 ? null : one.total(s))
   try {
     const before = lostIn(model)
-    const changes = lossOptions(service, draft).flatMap(({ instruction, draft: from, edits }): LossChange[] => {
-      const read = from.withEdits(edits)
-      const after = read && model.changed(read.scenario, model.tuning)
-      const time = after && figuresOfLosses(after, s).losses?.time
-      if (!read || !after || !time || (before !== null && time.value > 0.9 * before && time.high !== 0)) return []
-      const lacksLag = whyLagIsNeeded(read.scenario, { metric: 'lost-writes', subject: service.id }) !== null
-      const meets = targets.every(target => {
-        const found = lossFor(after, s, target)
-        const high = typeof found === 'string' ? null : (found?.high ?? null)
-        return isProven({ ...target, unit: 'count' }, high) && !lacksLag
-      })
-      const isBound = downIn(after) === null
-      const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)
-      const target = downtimeTarget(scenario, s)
-      const isTooLow = target !== null && !target.isMetBy(after.total(s))
-      const remaining = time.high === 0 ? 0 : before && time.value > 0 ? time.value / before : null
-      return [
-        {
-          instruction,
-          remaining: lacksLag && remaining === 0 ? null : remaining,
-          meets,
-          unavailability,
-          ...(isBound && { isBound }),
-          ...(isTooLow && { isTooLow }),
-          edits: read.draft.edits,
-        },
-      ]
+    const shares = targets.map(target => {
+      const found = lossFor(model, s, target)
+      return typeof found === 'string' || !found?.high ? 1 : target.threshold / found.high
     })
+    const changes = lossOptions(service, draft, Math.min(1, ...shares)).flatMap(
+      ({ instruction, draft: from, edits }): LossChange[] => {
+        const read = from.withEdits(edits)
+        const after = read && model.changed(read.scenario, model.tuning)
+        const time = after && figuresOfLosses(after, s).losses?.time
+        if (!read || !after || !time || (before !== null && time.value > 0.9 * before && time.high !== 0)) return []
+        const lacksLag = whyLagIsNeeded(read.scenario, { metric: 'lost-writes', subject: service.id }) !== null
+        const meets = targets.every(target => {
+          const found = lossFor(after, s, target)
+          const high = typeof found === 'string' ? null : (found?.high ?? null)
+          return isProven({ ...target, unit: 'count' }, high) && !lacksLag
+        })
+        const isBound = downIn(after) === null
+        const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)
+        const target = downtimeTarget(scenario, s)
+        const isTooLow = target !== null && !target.isMetBy(after.total(s))
+        const remaining = time.high === 0 ? 0 : before && time.value > 0 ? time.value / before : null
+        return [
+          {
+            instruction,
+            remaining: lacksLag && remaining === 0 ? null : remaining,
+            meets,
+            unavailability,
+            ...(isBound && { isBound }),
+            ...(isTooLow && { isTooLow }),
+            edits: read.draft.edits,
+          },
+        ]
+      },
+    )
     const rank = ({ meets, isTooLow }: LossChange): number => (meets ? 0 : 2) + (isTooLow ? 1 : 0)
     changes.sort((a, b) => rank(a) - rank(b) || nearly(a.unavailability ?? 1) - nearly(b.unavailability ?? 1))
     return changes.length === 0 ? undefined : { before: downIn(model), changes: changes.slice(0, MOST_CHANGES) }

@@ -1,5 +1,13 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
-import { type Draft, firstQuorums, isProtocol, needsQuorum, type Scenario, type Service } from '../../scenario/index.js'
+import {
+  type Draft,
+  firstQuorums,
+  isProtocol,
+  needsQuorum,
+  presetOf,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { Revision } from './design.js'
 import { addingNodes } from './instructions.js'
@@ -34,7 +42,12 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   }
   if (isProtocol(redundancy)) {
     if (!needsQuorum(services[s])) return grown(1, 'one more backup')
-    if (!isPlain(services[s])) return []
+    // A product has quorums of its own, such as those of its lock or its sentinels, so only a judge knows what helps.
+    if (!isPlain(services[s])) {
+      if (presetOf(services[s]) === null) return []
+      const own = members.filter(node => draft.groupsOf(id).includes(scenario.nodes[node].group)).length
+      return [...grown(1, 'one more member'), ...(own % 2 === 1 ? grown(2, 'two more members') : [])]
+    }
     const found = odd ? grown(2, `two more members, ${n + 2} in all`) : grown(1, `one more member, ${n + 1} in all`)
     return found.filter(({ scenario }) => isPlain(scenario.services[s]))
   }

@@ -7,7 +7,7 @@ import type { Setting } from './settings.js'
 
 export function podSettings({ kubernetes, domains }: Scenario, { pods, redundancy }: Service): Setting[] {
   if (kubernetes === undefined || pods === undefined) return []
-  const { id, kind, replicas, toleration, spread, readiness, liveness } = kubernetes.sets[pods.set]
+  const { id, kind, replicas, toleration, spread, readiness, liveness, rolling, budget } = kubernetes.sets[pods.set]
   const path = ['kubernetes', `${kind}s`, id]
   const settings: Setting[] = []
   /** @param text has `%` for the name of the set, or for the number of like sets */
@@ -33,6 +33,8 @@ export function podSettings({ kubernetes, domains }: Scenario, { pods, redundanc
     add(['topology-spread'], '{ over: zones, max-skew: 1 }', 'Spread % over the zones (topology-spread)')
   if (kind !== 'stateful-set' && toleration > MINUTE)
     add(['toleration'], '30s', `Let % tolerate a lost node for 30s instead of ${formatRounded(toleration)}`)
+  if (budget === null && kubernetes.orders.some(({ order }) => order.kind === 'drain-nodes'))
+    add(['disruption-budget'], '{ max-unavailable: 1 }', 'Give % a disruption budget of one pod')
   if (liveness === null) add(['liveness-probe'], '{}', 'Give % a liveness probe')
   if (readiness === null) add(['readiness-probe'], '{}', 'Give % a readiness probe')
   else {
@@ -44,6 +46,15 @@ export function podSettings({ kubernetes, domains }: Scenario, { pods, redundanc
     instruction: `Let ${id} start ${halved(pods.waits.promote.value)}`,
     edits: draft => draft.scaling([[...path, 'start']], 0.5),
   })
+  if (kind === 'deployment' && rolling === null) {
+    // Without a readiness probe, a rolling update ends the old pods before the new ones serve.
+    const probe = readiness === null ? [{ path: [...path, 'readiness-probe'], value: '{}' }] : []
+    settings.push({
+      ...{ kind: 'pods', what: `${id}: a rolling update`, names: [id] },
+      instruction: `Give ${id} a rolling update${readiness === null ? ' and a readiness probe' : ''}`,
+      edits: () => [{ path: [...path, 'strategy'], value: 'rolling-update' }, ...probe],
+    })
+  }
   if (kind === 'stateful-set' && kubernetes.deleteLostNode === null) {
     settings.push({
       ...{ kind: 'pods', what: 'lost nodes are deleted', names: [] },

@@ -114,11 +114,13 @@ function settingsFor(
   }
   const failure = failureOf(scenario, ids, fault)
   const hit = struck.map(n => scenario.services[n])
+  // A managed database has no nodes, so its fault names the service.
+  const erased = fault.strikes === 'service' ? scenario.services.filter(({ id }) => id === fault.parts[0]) : hit
   const needs: RepairNeeds[] = [...(failure?.written ?? []), ...hit.flatMap(({ manual }) => manual ?? [])]
   return [
     ...(failure === null ? [] : failureSettings(failure, kindOfCause({ id }, fault) === 'releases')),
     ...waitSettings(scenario, needs),
-    ...(fault.effect === 'erase' ? hit.flatMap(fasterRestore) : []),
+    ...(fault.effect === 'erase' ? erased.flatMap(fasterRestore) : []),
     ...hit.flatMap(service => [...podSettings(scenario, service), ...replacementSettings(service)]),
     ...processSettings(scenario, fault),
     // Trials charge a stall of writes, and the wait of a failover for its crew, to the fault.

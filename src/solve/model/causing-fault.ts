@@ -34,6 +34,10 @@ export function namedFault(
     return { ...named, strikes: 'leader', parts: [scenario.services[leaderStruck(effect)].id], kind: '', ofKind: 0 }
   const struck = [...new Set(nodesStruck(scenario, effect, nodesOfDomain))].filter(n => n >= 0)
   if (struck.length === 1) return { ...named, ...ofNodes(scenario, struck) }
+  // A set has more slots than pods, so their names would mislead.
+  const set = scenario.kubernetes?.sets.find(({ slots }) => `${slots}` === `${struck}`)
+  if (set !== undefined && hits === undefined)
+    return { ...named, strikes: 'node', parts: [set.id], kind: '', ofKind: 0 }
   const some = hits && shareHit(hits, struck.length) < 1 && { victims: hits.kind === 'count' ? hits.count : null }
   return { ...named, strikes: 'nodes', parts: struck.map(n => scenario.nodes[n].id), kind: '', ofKind: 0, ...some }
 }

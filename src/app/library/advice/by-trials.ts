@@ -126,7 +126,12 @@ export function lossAdviceByTrials(
     new Trials(scenario, result.scenario.seed, budget, ({ services }) => lostIn(services[s]))
   const unchanged = trialsOf(file.scenario)
   if (!sizeForChoice(unchanged, budget)) return undefined
-  const tried = lossOptions(file.scenario.services[s], file.draft).flatMap(({ instruction, draft, edits }) => {
+  const targets = result.expectations.filter(target => target.subject === id && limitsLosses(target))
+  const allowed = Math.min(
+    1,
+    ...targets.map(({ threshold, observed }) => (observed?.high ? threshold / observed.high : 1)),
+  )
+  const tried = lossOptions(file.scenario.services[s], file.draft, allowed).flatMap(({ instruction, draft, edits }) => {
     const read = budget.used < budget.whole ? draft.withEdits(edits) : null
     const trials = read && trialsOf(read.scenario)
     return read && trials?.extend(unchanged.values.length) ? [{ instruction, read, trials }] : []
@@ -138,9 +143,9 @@ export function lossAdviceByTrials(
     budget,
   )
   const lost = unchanged.mean
-  const targets = result.expectations.filter(target => target.subject === id && limitsLosses(target))
   const downIn = ({ all }: Trials, count = all.length): number =>
     sum(all.slice(0, count).map(trial => trial[s].downtime)) / count / file.scenario.horizon
+  const before = result.services.find(service => service.id === id)!.unavailability.value
   const changes = tried.flatMap(({ instruction, read, trials }): LossChange[] => {
     const mean = trials.meanBeside(unchanged, lost)
     const most = highOf(mean, trials, Math.max(...unchanged.values)) / lost.value
@@ -148,7 +153,7 @@ export function lossAdviceByTrials(
       ({ metric, observed, threshold }) =>
         metric === 'lost-writes' && observed !== null && most * observed.high <= threshold,
     )
-    const unavailability = Math.max(0, downIn(unchanged) + downIn(trials) - downIn(unchanged, trials.all.length))
+    const unavailability = Math.max(0, before + downIn(trials) - downIn(unchanged, trials.all.length))
     const isTooLow = downtimeTarget(file.scenario, s)?.isMetBy(unavailability) === false
     const remaining = mean.value === 0 ? null : mean.value / lost.value
     if ((remaining ?? 0) > 1 - 2 * LEAST_GAIN) return []
@@ -159,5 +164,5 @@ export function lossAdviceByTrials(
   )
   if (changes.length === 0) return undefined
   const trials = Math.min(...tried.map(({ trials }) => trials.values.length))
-  return { before: downIn(unchanged), changes: changes.slice(0, MOST_LOSS_CHANGES), trials }
+  return { before, changes: changes.slice(0, MOST_LOSS_CHANGES), trials }
 }

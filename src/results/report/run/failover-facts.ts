@@ -37,6 +37,8 @@ export interface WaitOwner {
 
 /** A step that takes many times its setting waits for something else, such as the end of a partition. */
 const MOST_MULTIPLE = 10
+/** A setting with a smaller share does not explain a failover. */
+const LEAST_OWNED = 0.1
 
 /** The setting that owns the largest part of a service's failovers; null without failovers, or if none owns a step. */
 export function ownerOfWait({ failoverSteps }: ServiceResult): WaitOwner | null {
@@ -47,7 +49,8 @@ export function ownerOfWait({ failoverSteps }: ServiceResult): WaitOwner | null 
   if (!longest?.owner) return null
   const { step, owner, lengths } = longest
   if (owner.unit === 'duration' && lengths.mean > MOST_MULTIPLE * owner.value) return null
-  return { step, owner, share: lengths.mean / failoverSteps.whole.mean, text: settingText(owner) }
+  const share = lengths.mean / failoverSteps.whole.mean
+  return share < LEAST_OWNED ? null : { step, owner, share, text: settingText(owner) }
 }
 
 const LEAST_SHARE = 0.01
