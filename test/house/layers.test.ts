@@ -62,7 +62,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'simulate/study': ['tinypool', 'node:*'],
   'check/protocols': ['tinypool', 'node:*'],
   'app/library': ['node:*'],
-  'app/testing': ['http-parser-js', 'resolve.exports', 'node:*'],
+  'app/testing': ['http-parser-js', 'resolve.exports', 'web-streams-polyfill', 'node:*'],
   'app/cli': ['chalk', 'commander', 'node:*'],
   'app/studio': [
     ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map(
