@@ -6,3 +6,19 @@ export interface BoundedEstimate {
   /** What lies between the bounds, as a plural noun; empty if they are equal. */
   readonly because: string
 }
+
+/** Sums of many terms may miss a bound that they should equal by this share of it. */
+const ROUNDING = 1e-9
+
+/**
+ * Returns an estimate after asserting that its bounds are finite and ordered. A verdict must not rest on any other.
+ *
+ * @param most the largest value that the metric can have: 1 for a share
+ */
+export function assertBounds(estimate: BoundedEstimate, most: number): BoundedEstimate {
+  const { low, high, because } = estimate
+  const top = high ?? low
+  const isValid = Number.isFinite(low) && Number.isFinite(top) && low >= 0 && low <= top * (1 + ROUNDING)
+  if (isValid && top <= most * (1 + ROUNDING)) return estimate
+  throw new Error(`a formula has the bounds ${low} to ${high} (${because || 'exact'})`)
+}

@@ -1,7 +1,9 @@
 import { areWide, type SolvedService } from '../../results/index.js'
+import { nodesByMember } from '../../scenario/index.js'
 import { bootError, TOLERANCE } from './assumptions.js'
-import type { BoundedEstimate } from './bounded-estimate.js'
+import { assertBounds, type BoundedEstimate } from './bounded-estimate.js'
 import type { Component } from './components/component.js'
+import { componentsNear } from './components/components-by-node.js'
 import { domainUnavailability } from './components/domains.js'
 import { earlyFactors } from './components/early-failures.js'
 import { marginOfStoppedParts, marginsOfGroups } from './dependent/bounds.js'
@@ -42,7 +44,7 @@ export function serviceBounds(
   const stalled = (of: 'estimate' | 'least' | 'most'): number => sumOf(stalls.map(stall => stall[of]))
   const usual = Math.max(0, sumOf(failovers.map(({ unavailability }) => unavailability)) - stalled('estimate'))
   // What is left out may change who leads, and periodic faults may share their failovers.
-  const periodic = topEvent.components.filter(c => model.periodic.has(model.components[c].id))
+  const periodic = periodicComponentsOf(model, s, topEvent)
   const isUnsure = periodic.length > 1 || leftOutOf(model, s, topEvent).length > 0
   const sure = isUnsure ? 0 : sumOf(failovers.map(({ least }) => least)) / ASSUMED_FAILOVER_ERROR + ofMembers.least
   const { estimate, most } = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
@@ -75,6 +77,23 @@ export function serviceBounds(
   )
   const low = topEvent.ignoresGroups ? Math.max(own.low, leastOfDependencies(model, s)) : own.low
   return overPageDelays(model, { ...own, low, observed: Math.max(low, own.observed) }, other => serviceBounds(other, s))
+}
+
+/**
+ * The periodic components that can take a service down or move one of its leaders. The diagram lacks those of a group
+ * with a member that never fails, but a leader may still move from each window into the next.
+ */
+function periodicComponentsOf(model: Model, s: number, topEvent: CompiledTopEvent): number[] {
+  if (model.periodic.size === 0) return []
+  const { scenario, components } = model
+  const led = model.needed(s).filter(n => model.failover(n) !== null)
+  const nodes = [...new Set(led.flatMap(n => nodesByMember(scenario.services, n).flat()))]
+  const movesLeader = (c: number): boolean => {
+    const { effect, isVictim } = components[c]
+    return !isVictim && (effect.kind === 'stop' || nodes.some(n => effect.separates(-1, n)))
+  }
+  const all = new Set([...topEvent.components, ...componentsNear(components, nodes).filter(movesLeader)])
+  return [...all].filter(c => model.periodic.has(components[c].id))
 }
 
 /** The bounds of a service, if they say more than its estimate does. */
@@ -186,10 +205,10 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
 
 export function widened(observed: number, margins: readonly Margin[]): BoundedEstimate {
   const [less, more] = [sumOf(margins.map(margin => margin[1])), sumOf(margins.map(margin => margin[2]))]
-  if (less === 0 && more === 0) return exactly(observed)
+  if (less === 0 && more === 0) return assertBounds(exactly(observed), 1)
   const [because] = margins.reduce((widest, next) => (next[1] + next[2] > widest[1] + widest[2] ? next : widest))
   const high = more < Infinity ? Math.min(1, observed + more) : null
-  return { observed, low: Math.max(0, observed - less), high, because }
+  return assertBounds({ observed, low: Math.max(0, observed - less), high, because }, 1)
 }
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)

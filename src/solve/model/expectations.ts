@@ -3,6 +3,7 @@ import {
   asWritten,
   decide,
   isAboutFirstOutage,
+  largestValueOf,
   type SolvedExpectation,
   type SolvedService,
   type Unit,
@@ -11,6 +12,7 @@ import {
   worst,
 } from '../../results/index.js'
 import { dependsOnUnrepaired, type Expectation, type Measure, metrics } from '../../scenario/index.js'
+import { assertBounds } from './bounded-estimate.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
@@ -21,6 +23,7 @@ import { besideFirstOutage, firstOutageFor, monthsBrokenFor } from './over-time/
 import { presetDoubt } from './preset-limits.js'
 import { lossFor } from './replication/losses.js'
 import { shardsDownBounds } from './shards-down.js'
+import { tieBehind } from './ties/ties.js'
 import type { UnplannedModel } from './unplanned.js'
 
 /** Checks the promises of the file as far as formulas allow. */
@@ -49,7 +52,9 @@ export function judged(
       asWritten: asWritten(unit, op, threshold, { value: null, low: null, high: null }),
     })
     if (typeof known === 'string') return withoutFigure('not-solved', known)
-    const found = held(known, op, threshold, unit)
+    assertBounds(known, largestValueOf(metric))
+    const s = services.findIndex(({ id }) => id === subject)
+    const found = held(known, op, threshold, unit, s < 0 ? null : tieBehind(model.scenario, s))
     if (needsLongRun(expectation, found.verdict) && dependsOnUnrepaired(model.scenario, expectation))
       return withoutFigure('unknown', NO_LONG_RUN)
     const doubt = presetDoubt(model.scenario, expectation, { low: known.low, high: known.high ?? Infinity })
@@ -58,13 +63,7 @@ export function judged(
     // Files with such targets pass without a formula for them, and must not stop passing because it is too rough.
     const verdict = byBounds === 'unknown' && metric === 'months-broken' ? 'not-solved' : byBounds
     const { observed, low, high } = known
-    const beside =
-      isAboutFirstOutage(expectation) &&
-      besideFirstOutage(
-        model,
-        services.findIndex(({ id }) => id === subject),
-        expectation,
-      )
+    const beside = isAboutFirstOutage(expectation) && besideFirstOutage(model, s, expectation)
     return {
       ...base,
       verdict,
@@ -193,13 +192,16 @@ function held(
   op: Expectation['op'],
   threshold: number,
   unit: Unit,
+  tie: string | null,
 ): { readonly verdict: Verdict; readonly why: string } {
   const { verdict } = decide(
     { unit, op, threshold },
     { formula: { low, high: high ?? (unit === 'share' ? 1 : Infinity) } },
   )
+  if (verdict === 'unknown' && tie !== null)
+    return { verdict, why: `${tie}; formulas cannot bound that, so use \`nines run\`` }
   if (verdict === 'unknown') return { verdict, why: `${because} decide; use \`nines run\`` }
   const exact = low === high
-  if (verdict === 'pass') return { verdict, why: exact ? 'exact' : `also with ${because} at their worst` }
-  return { verdict, why: exact ? 'exact' : `even with ${because} at their best` }
+  if (verdict === 'pass') return { verdict, why: exact ? 'exact' : `also with the margin for ${because}` }
+  return { verdict, why: exact ? 'exact' : `even with the margin for ${because}` }
 }

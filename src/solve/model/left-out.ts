@@ -8,6 +8,7 @@ import { omittedBySettings } from './failover/protocol-keys.js'
 import type { Model } from './model.js'
 import { omittedLinks, omittedStalls } from './replication/uncounted.js'
 import type { CompiledTopEvent } from './structure/top-event.js'
+import { tiedAbsencesOf } from './ties/ties.js'
 
 /**
  * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are
@@ -83,6 +84,7 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
   const { broken, omissions } = knownOf(model)
   if (omissions[s] !== undefined) return omissions[s]
   const service = model.scenario.services[s]
+  const tied = tiedAbsencesOf(model.scenario, s)
   const reasons = [
     ...broken
       .filter(breach => failsRequests(model, breach, s) || concerns(breach, service))
@@ -91,6 +93,7 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
     ...cutsAmongShards(model, s),
     ...omittedStalls(model, s),
     ...waitingShocks(model, service.members),
+    ...(tied === null ? [] : [`the outages that follow because ${tied.reason}`]),
   ]
   omissions[s] = {
     unbounded: reasons.map(reason => ({ reason, most: Infinity })),

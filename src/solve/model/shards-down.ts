@@ -4,15 +4,18 @@ import { bootError, TOLERANCE } from './assumptions.js'
 import { type BoundedEstimate, ofComponents, widened } from './bounds.js'
 import { cutsAmongShards, isLeftOut } from './left-out.js'
 import type { Model } from './model.js'
+import { tiedAbsencesOf } from './ties/ties.js'
 
 /** The mean share of a service's shards that are down. */
 export function shardsDownBounds(model: Model, s: number): BoundedEstimate {
   const topEvent = model.ask(model.structure.shardsDown(s, 'mean'))
   const { members } = model.scenario.services[s]
   const [{ value }, boots] = [model.structural(topEvent), bootError(model, s)]
+  const isIncomplete =
+    isLeftOut(model, members) || cutsAmongShards(model, s).length > 0 || tiedAbsencesOf(model.scenario, s) !== null
   return widened(value, [
     ...(boots > TOLERANCE * value ? [['boots', boots, boots] as const] : []),
-    ['omitted events', 0, isLeftOut(model, members) || cutsAmongShards(model, s).length > 0 ? Infinity : 0],
+    ['omitted events', 0, isIncomplete ? Infinity : 0],
     ...ofComponents(model, topEvent, 0),
   ])
 }

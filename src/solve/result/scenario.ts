@@ -31,6 +31,7 @@ import {
   type CutSetsAsked,
   causesOf,
   componentImportances,
+  cutSetsOf,
   figuresOfGroups,
   figuresOfLosses,
   figuresOverTime,
@@ -193,7 +194,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
         }
       : { causes: [], ...UNRANKED, listsOmitted: true }),
     ...toleranceFields(scenario, s),
-    cutSets: cutSets === null ? null : topEvent.cutSets(components, cutSets),
+    cutSets: cutSets === null ? null : cutSetsOf(model, topEvent, cutSets),
     ...improvements(solved, s, search),
     ...(advice && { advice }),
     diagramNodes: topEvent.size,

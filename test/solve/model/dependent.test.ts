@@ -4,6 +4,7 @@ import { HOUR } from '../../../src/base/units/index.js'
 import {
   causesOf,
   componentImportances,
+  cutSetsOf,
   figuresOfGroups,
   leftOutOf,
   Model,
@@ -80,10 +81,7 @@ describe('machines that share a crew', () => {
     // One of the three waits in every outage.
     expectClose(found.waiting, 1 / 3)
     expect(found.bounds.low).toBe(found.bounds.high)
-    expectClose(
-      found.topEvent.cutSets(found.model.components, { most: 1, maxOrder: null }).sets[0].probability,
-      96 / 761,
-    )
+    expectClose(cutSetsOf(found.model, found.topEvent, { most: 1, maxOrder: null }).sets[0].probability, 96 / 761)
   })
 
   it.each([

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stationaryDistribution } from '../../../src/base/numerics/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
-import { componentImportances, leftOutOf, Model, serviceBounds } from '../../../src/solve/model/index.js'
+import { componentImportances, cutSetsOf, leftOutOf, Model, serviceBounds } from '../../../src/solve/model/index.js'
 import { BETA, betaPair, binomialTail, choose, written } from '../../support/common-causes.js'
 
 function solved(scenario: Scenario) {
@@ -124,7 +124,7 @@ faults:
 
   it('ranks cut sets by the time that their victims are down together', () => {
     const { model, topEvent } = group(3, 2, 'every: 100h, for: 1h, hits: 10%', 'mtbf: 1000h, mttr: 1h')
-    const [first] = topEvent.cutSets(model.components, { most: 2, maxOrder: null }).sets
+    const [first] = cutSetsOf(model, topEvent, { most: 2, maxOrder: null }).sets
     expect(first.events.every(event => event.startsWith('f on n-'))).toBe(true)
     expect(first.probability / 1e-4).toBeCloseTo(1, 2)
   })

@@ -228,6 +228,7 @@ function valueText(e: SolvedExpectation): string {
     const [from, to] = e.unit === 'unavailability' ? [e.high, e.low] : [e.low, e.high]
     return `${inUnit(from, e)} to ${inUnit(to, e)}`
   }
+  if (e.high === null && e.observed === 0) return 'no bound'
   const bound = e.unit === 'unavailability' || nines ? 'at most' : 'at least'
   return `${bound} ${e.observed === (nines ? e.high : e.low) ? '' : 'about '}${inUnit(e.observed, e)}`
 }

@@ -17,9 +17,10 @@ import {
   type PodSet,
   type Scenario,
   type Service,
+  standbyOf,
   timeToStart,
 } from '../../../scenario/index.js'
-import { neededBy, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
+import { neededBy, resyncOf, type ShareAndRate, tiedAbsencesOf } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { failoverBound } from './failover-bound.js'
 import { type FaultProcess, labelOfEqual } from './fault-process.js'
@@ -37,6 +38,7 @@ export function withoutFormula(plan: Plan, places: readonly number[]): MissedCau
   return [
     ...ofControlledNodes(plan, others),
     ...ofCombinations(plan, combining),
+    ...others.flatMap(s => ofTiedAbsences(plan, s)),
     ...lateOperations(plan, controllers, 'downtime'),
   ]
 }
@@ -150,16 +152,57 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
   ]
   // A script of certain faults has its combinations in every trial.
-  const inTrials = faults.every(isScripted) ? [] : all.filter(({ cutOff }) => !cutOff)
+  const isScript = faults.every(isScripted) && !involved.some(s => hasRandomRecovery(scenario, s))
   return [
-    // One outage may take two faults of a kind.
-    ...inTrials.flatMap(cause => largestFirst([{ ...cause, occasions: cause.rate / 2, inTrials: 1 }], scenario)),
+    ...(isScript ? [] : inPairs(scenario, all)),
     ...all.filter(({ cutOff }) => cutOff),
     ...faults.flatMap(({ source, label, count, longRun }) =>
       ofWaitingFault(plan, source.id, label, count * longRun.rate),
     ),
     ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
   ]
+}
+
+/** One outage may take two faults of a kind, so there are half as many occasions to see one as there are faults. */
+const inPairs = (scenario: Scenario, all: readonly MissedCause[]): MissedCause[] =>
+  all
+    .filter(({ cutOff }) => !cutOff)
+    .flatMap(cause => largestFirst([{ ...cause, occasions: cause.rate / 2, inTrials: 1 }], scenario))
+
+/**
+ * Formulas have no bound for absences that are tied and lengthened, so the general rule stands for their outages. Two
+ * replicas that are each patched in one week of twenty meet too seldom for a short run, and then for a whole resync.
+ */
+function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
+  const { scenario } = plan
+  const tied = tiedAbsencesOf(scenario, s)
+  if (tied === null) return []
+  const involved = scenario.services[s].of === undefined ? [s] : neededBy(scenario, s)
+  const ids = new Set(tied.sources)
+  const processes = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(({ source }) => ids.has(source.id))
+  const faults = byKind(plan, processes)
+  const resync = Math.max(...involved.map(n => resyncOf(scenario.services[n])))
+  const recovery = recoveryOf(plan, involved) + resync
+  const all = faults.flatMap(kind => asOutages(plan, kind, recovery))
+  const isScript = faults.every(isScripted) && !involved.some(n => hasRandomRecovery(scenario, n))
+  return [
+    ...(isScript ? [] : inPairs(scenario, all)),
+    ...all.filter(({ cutOff }) => cutOff),
+    ...faults.flatMap(({ source, label, count, longRun }) =>
+      ofWaitingFault(plan, source.id, label, count * longRun.rate),
+    ),
+  ]
+}
+
+/** Whether the time from the end of a fault until a member counts again differs from one occurrence to the next. */
+function hasRandomRecovery({ services, nodes }: Scenario, s: number): boolean {
+  const service = services[s]
+  const standby = standbyOf(service)
+  const laws = [
+    ...service.members.map(n => nodes[n].boot),
+    ...(standby === null ? [] : [standby.promotion, standby.resync]),
+  ]
+  return service.manual !== undefined || laws.some(({ kind }) => kind !== 'constant')
 }
 
 const isScripted = ({ source }: FaultProcess): boolean =>

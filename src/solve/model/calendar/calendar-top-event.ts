@@ -8,6 +8,8 @@ import { isSelfContained } from '../shocks/shock.js'
 import type { DownAndUp } from '../shocks/weighted-states.js'
 import type { Structure } from '../structure/structure.js'
 import { CompiledTopEvent } from '../structure/top-event.js'
+import { dependentSourcesOf } from '../ties/sources.js'
+import { tiedAbsencesOf } from '../ties/ties.js'
 import type { CalendarFault } from './calendar-faults.js'
 import { type CalendarState, type CalendarStates, calendarStatesOf, type TimedFault } from './calendar-states.js'
 
@@ -69,6 +71,20 @@ export class CalendarTopEvent extends CompiledTopEvent {
 
   override get classes(): readonly number[] {
     return this.overlaps === null ? super.classes : this.components
+  }
+
+  override get timedComponents(): readonly number[] {
+    return this.overlaps?.own ?? []
+  }
+
+  override calendarFactor(set: readonly number[], components: readonly Component[]): number {
+    if (this.overlaps === null) return 1
+    const { states, own, peaks } = this.overlaps
+    const timed = set.filter(c => own.includes(c))
+    if (timed.length < 2) return 1
+    const ratioIn = (state: CalendarState, c: number): number =>
+      inState(components[c].unavailability, own.indexOf(c), state, peaks) / components[c].unavailability
+    return weighted(this.#shares(), j => timed.reduce((product, c) => product * ratioIn(states[j], c), 1))
   }
 
   /** The probability if periodic components met by chance. */
@@ -182,6 +198,13 @@ function overlapsOf(model: Timed, asked: readonly number[]): CalendarOverlaps | 
   }
 }
 
+/** Whether a fault that can meet another one ends at a time that the calendar knows only on average. */
+function hasUnknownEnd(scenario: Scenario, id: string): boolean {
+  const source = dependentSourcesOf(scenario).find(one => one.id === id)
+  if (source === undefined || (source.waitsFor.length === 0 && !source.hasAveragedLength)) return false
+  return scenario.services.some((_, s) => tiedAbsencesOf(scenario, s)?.sources.includes(id))
+}
+
 /** Null if its times are not known, or if its nodes do not return together. */
 function timedOf({ scenario }: Timed, component: Component, slowBoots: ReadonlySet<string>): TimedFault | null {
   const { id, part, shock, cycle, meanUp, meanDown, rate, ageingShare } = component
@@ -189,7 +212,8 @@ function timedOf({ scenario }: Timed, component: Component, slowBoots: ReadonlyS
     cycle === undefined ||
     (shock !== undefined && !isSelfContained(shock)) ||
     !Number.isFinite(meanDown) ||
-    slowBoots.has(`${id}/boot-2`)
+    slowBoots.has(`${id}/boot-2`) ||
+    hasUnknownEnd(scenario, id)
   )
     return null
   const isConstant = cycle.repairVariance === 0

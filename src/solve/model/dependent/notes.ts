@@ -8,6 +8,7 @@ import { TOLERANCE } from '../assumptions.js'
 import { partsOfUnavailability } from '../causes.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
+import { tieBehind } from '../ties/ties.js'
 import { approximationsOf, groupsIn } from './approximations.js'
 import { marginsOfGroups } from './bounds.js'
 import { queuedCrews } from './group.js'
@@ -26,16 +27,17 @@ export function figuresOfGroups(
   // Without its groups, the diagram lacks the waits behind other failed parts.
   const time = topEvent.ignoresGroups ? 0 : waitingOf(model, topEvent) + waitingToFailOver(model, s)
   const waiting = time / model.total(s, topEvent)
-  const range = rangeOf(model, topEvent)
+  const range = rangeOf(model, s, topEvent)
   return { ...(range !== null && { range }), ...(waiting > 0 && { waiting: Math.min(1, waiting) }) }
 }
 
-function rangeOf(model: Model, topEvent: CompiledTopEvent): NonNullable<SolvedService['range']> | null {
-  const { value } = model.structural(topEvent)
+function rangeOf(model: Model, s: number, topEvent: CompiledTopEvent): NonNullable<SolvedService['range']> | null {
+  const { value, reason } = model.structural(topEvent)
   const isCut = sum(groupsIn(model, topEvent).map(({ solved }) => solved.beyond)) > UNSEEN * value
   if (!isCut && approximationsOf(model, topEvent) === null) return null
   const [less, more] = marginsOfGroups(model, topEvent)
-  return { low: Math.max(0, value - less), high: value + more < 1 ? value + more : null }
+  const isBounded = value + more < 1 && reason === null && tieBehind(model.scenario, s) === null
+  return { low: Math.max(0, value - less), high: isBounded ? value + more : null }
 }
 
 /** Each component's part of the unavailability is divided by what its repair does during the outages. */
@@ -60,7 +62,7 @@ export function notesOnGroups(model: Model): Note[] {
   if (!model.hasDependence) return []
   const all = model.scenario.services.flatMap(({ id }, s) => {
     const topEvent = model.ask(model.structure.serviceDown(s))
-    const range = rangeOf(model, topEvent)
+    const range = rangeOf(model, s, topEvent)
     if (range === null) return []
     const { times = [], lacks = [] } = approximationsOf(model, topEvent) ?? {}
     const reasons = [...(times.length === 0 ? [] : [`it depends on ${times.join(' and ')}`]), ...lacks]

@@ -9,6 +9,7 @@ import type { Component, Tuning } from '../components/component.js'
 import { componentsNear } from '../components/components-by-node.js'
 import { Structure } from '../structure/structure.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
+import { tiedAbsencesOf } from '../ties/ties.js'
 import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime, type FailoverEstimate } from './failover.js'
 import { unelectableTimeOf } from './unelectable.js'
 
@@ -133,11 +134,16 @@ const STRIKES_LEADER = 0.5
 
 const none: MemberFailovers = { estimate: 0, least: 0, most: 0, each: [] }
 
+const isTiedAcrossServices = ({ scenario }: NestedModel, s: number): boolean =>
+  scenario.services[s].of !== undefined && tiedAbsencesOf(scenario, s)?.beginTogether === true
+
 export function memberFailoversOf(model: NestedModel, s: number): MemberFailovers {
   if (model.inSeries(s).length === model.needed(s).length) return none
   const series = new Set(model.inSeries(s))
   const redundant = model.needed(s).filter(n => !series.has(n) && model.failover(n) !== null)
   if (redundant.length === 0) return none
+  // An estimate for random moments could be too high as well, and the figure must stay a lower bound.
+  if (model.needed(s).some(n => isTiedAcrossServices(model, n))) return none
   const { components, probabilities, structure, events } = withFailovers(model, redundant)
   const topEvent = model.ask(structure.serviceDown(s), { structure, components })
   /** What the failovers add if they have these probabilities, and component `down` has failed. */

@@ -173,7 +173,7 @@ function dependentOutages(model: Model, topEvent: CompiledTopEvent, others: Outa
 
 const LONGEST = 1000 * YEAR
 
-/** With the failovers at their worst. */
+/** With the failovers at the upper end of their margin. */
 function figuresOf({ total, partial, failovers }: Outages): { readonly rate: number; readonly share: number } {
   const streams = [...partial, ...failovers.map(({ most }) => ({ ...most, share: 1 }))]
   return {

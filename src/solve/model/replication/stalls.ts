@@ -12,6 +12,7 @@ import { withBoot } from '../failover/leader-faults.js'
 import { lengthOf, type NestedModel } from '../failover/member-failovers.js'
 import { componentImportances } from '../structure/importance.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
+import { tiedAbsencesOf } from '../ties/ties.js'
 import { awaitingOf, copiesNeeded, firstNeeded, resyncOf } from './awaited.js'
 import type { Stall } from './strikes.js'
 
@@ -60,6 +61,8 @@ export function withStalls(model: NestedModel, s: number, found: FailoverEstimat
   const service = model.scenario.services[written]
   const replication = service.replication?.maxLag === undefined ? awaitingOf(service) : service.replication
   if (replication === null || found === null || 'why' in found) return found
+  // An estimate for random moments could be too high as well, and the figure must stay a lower bound.
+  if (tiedAbsencesOf(model.scenario, s)?.beginTogether) return found
   const failover = found.estimate
   const fewerThan = (copies: number): CompiledTopEvent => model.ask(model.structure.fewerCopies(written, copies))
   const anySilent = fewerThan(replication.copies)

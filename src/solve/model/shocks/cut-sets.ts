@@ -1,11 +1,5 @@
-import type { RankedSet } from '../../../results/index.js'
 import type { Component } from '../components/component.js'
 import { totalOf } from './counts.js'
-
-export function mergedRanks(sets: readonly RankedSet[], most: number): RankedSet[] {
-  const distinct = new Map(sets.map(set => [set.events.join('\n'), set]))
-  return [...distinct.values()].sort((a, b) => b.probability - a.probability).slice(0, most)
-}
 
 /** The share of time in which all these components are down. Victims of one shock are down together. */
 export function shareOfSet(all: readonly Component[], set: readonly number[], shareOf: (c: number) => number): number {

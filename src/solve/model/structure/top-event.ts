@@ -1,4 +1,3 @@
-import type { RankedSet, SolvedCutSets } from '../../../results/index.js'
 import {
   type AnalysisLimits,
   type BasicEvent,
@@ -8,17 +7,14 @@ import {
   type FaultTree,
   FlatDiagram,
   minimalCutSets,
-  mostProbable,
   type Overrides,
   probabilitiesWith,
   topProbability,
 } from '../../fault-tree/index.js'
-import { type Component, errorsOf } from '../components/component.js'
+import type { Component } from '../components/component.js'
 import { hasJointParts, JointDiagram } from '../dependent/joint-diagram.js'
-import { togetherFactor } from '../dependent/together.js'
 import { remembering } from '../remembering.js'
 import { isOfShards, ShardedTree } from '../shards/sharded-tree.js'
-import { mergedRanks, shareOfSet } from '../shocks/cut-sets.js'
 import { ShockMixture } from '../shocks/mixture.js'
 import type { DownAndUp, Independent } from '../shocks/weighted-states.js'
 import type { Structure } from './structure.js'
@@ -105,9 +101,7 @@ export class CompiledTopEvent {
       size: this.work,
       probability: probabilities => {
         const own = this.#ofEvents(probabilities)
-        if (joint !== null) return joint.probability(own)
-        if (solved instanceof FlatDiagram) return solved.probability(own)
-        return solved instanceof ShardedTree ? solved.chance(own).value : topProbability(solved, own)
+        return joint === null ? this.#ofIndependentEvents(own) : joint.probability(own)
       },
       margins: probabilities =>
         solved instanceof ShardedTree ? solved.margins(this.#ofEvents(probabilities)) : [0, 0],
@@ -122,6 +116,12 @@ export class CompiledTopEvent {
         return places.map(i => (isJoint(i) ? ofGroups![i] : { down: topIfTrue[i], up: topIfFalse[i] }))
       },
     }
+  }
+
+  #ofIndependentEvents(own: Float64Array): number {
+    const solved = this.#solved
+    if (solved instanceof FlatDiagram) return solved.probability(own)
+    return solved instanceof ShardedTree ? solved.chance(own).value : topProbability(solved, own)
   }
 
   #ofEvents(probabilities: ArrayLike<number>): Float64Array {
@@ -200,34 +200,31 @@ export class CompiledTopEvent {
     return this.#evaluated.eachDownAndUp(probabilities)
   }
 
-  /** The numbers of minimal cut sets by size, and the most probable ones. */
-  cutSets(components: readonly Component[], { most, maxOrder }: CutSetsAsked): CutSetsFound {
-    if (this.onClock !== this) return this.onClock.cutSets(components, { most, maxOrder })
+  /** The components whose overlaps the calendar knows. */
+  get timedComponents(): readonly number[] {
+    return []
+  }
+
+  /** How many times as often as by chance the calendar has these components down together. */
+  calendarFactor(_set: readonly number[], _components: readonly Component[]): number {
+    return 1
+  }
+
+  /** The share of requests that fail while exactly these components are down. */
+  failingShare(set: readonly number[]): number {
+    const down = new Float64Array(this.#first)
+    for (const c of set) down[c] = 1
+    return this.#ofIndependentEvents(this.#ofEvents(down))
+  }
+
+  /** Its minimal cut sets, and the component of each of their events. */
+  minimalSets(maxOrder: number | null): { sets: ReturnType<typeof minimalCutSets>; eventOf: readonly number[] } {
     const { diagram, eventOf } =
       this.#solved instanceof FlatDiagram ? this.#apart() : { diagram: this.#solved, eventOf: this.#place }
     const sets = minimalCutSets(diagram instanceof ShardedTree ? diagram.forCutSets() : diagram, {
       maxOrder: maxOrder ?? undefined,
     })
-    const shareOf = (c: number): number => components[c].unavailability * (errorsOf(components[c])?.share ?? 1)
-    const likeliest = (weightOf: (c: number) => number): RankedSet[] => {
-      const found: RankedSet[] = []
-      for (const { literals, probability } of mostProbable(sets, eventOf.map(weightOf))) {
-        if (found.length >= most) break
-        const set = literals.map(literal => eventOf[literal - 1])
-        const events = set.map(c => components[c].label)
-        const apart = this.shocks === null ? probability : shareOfSet(components, set, shareOf)
-        found.push({ events, probability: apart * togetherFactor(set.map(c => components[c])) })
-      }
-      return found
-    }
-    // Victims that are down together are far more probable than the product of their shares.
-    const ofVictims = (): RankedSet[] => likeliest(c => (components[c].isVictim ? 0.5 : shareOf(c)))
-    const ranked =
-      this.shocks === null && this.#joint === null
-        ? likeliest(shareOf)
-        : mergedRanks([...likeliest(shareOf), ...(this.shocks === null ? [] : ofVictims())], most)
-    const byOrder = sets.countByOrder.flatMap((count, order) => (count > 0n ? [{ order, count: String(count) }] : []))
-    return { maxOrder, count: String(sets.count), byOrder, sets: ranked }
+    return { sets, eventOf }
   }
 }
 
@@ -255,11 +252,3 @@ function ascending(values: readonly number[], limit: number): number[] {
   for (const key of keys) if (key < limit * length) found.push(key % length)
   return found
 }
-
-/** The number of most probable sets to list, and the maximum number of components in one; null for no maximum. */
-export interface CutSetsAsked {
-  readonly most: number
-  readonly maxOrder: number | null
-}
-
-type CutSetsFound = Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'>
