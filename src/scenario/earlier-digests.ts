@@ -2,7 +2,9 @@ import { type ConsulConfig, failsAfter } from '../algorithms/protocols/index.js'
 import { constant, type Law, mean } from '../base/laws/index.js'
 import { SECOND } from '../base/units/index.js'
 import { scenarioDigest } from './digest.js'
-import type { Scenario, Service } from './scenario.js'
+import { patroniDefaults } from './language/patroni.js'
+import { defaultPause } from './resolve/workload.js'
+import type { Scenario, Service, Workload } from './scenario.js'
 import type { PodSet } from './services/kubernetes.js'
 
 /**
@@ -11,6 +13,7 @@ import type { PodSet } from './services/kubernetes.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withRulesOfTargets,
   withBackupsOnCopies,
   withEarlierStores,
   scenario => withEarlierConsul(withOneShard(scenario)),
@@ -23,6 +26,22 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 0.23.0 a target on the data of a protocol gave it a whole block `replication`, which took its requests. */
+function withRulesOfTargets(scenario: Scenario): Scenario {
+  if (!scenario.services.some(({ replication }) => replication?.onlyObserves)) return scenario
+  const services = scenario.services.map((service): Service => {
+    if (!service.replication?.onlyObserves) return service
+    const { onlyObserves: _, ...replication } = service.replication
+    const defaults = service.redundancy.kind === 'patroni' && patroniDefaults
+    return { ...service, balancer: null, replication: { ...replication, ...defaults } }
+  })
+  const workloads = scenario.workloads.map((workload): Workload => {
+    const load = scenario.services[workload.service].replication?.load.find(one => one.workload === workload.id)
+    return load === undefined ? workload : { orders: { reads: load.reads, pause: defaultPause }, ...workload }
+  })
+  return { ...scenario, services, workloads }
 }
 
 /** Until version 0.20.0 a service with a backup and without shards had whole copies, whatever its `needs`. */

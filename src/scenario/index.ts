@@ -111,6 +111,7 @@ export {
 export { delaysOfNotice, longestRpoOf, mostMeanRpoOf } from './services/recovery-point.js'
 export {
   type DataLoad,
+  followsReplication,
   limitsCandidates,
   RETRANSMISSION,
   type Replication,

@@ -3,6 +3,7 @@ import { say, words } from '../../base/diagnostics/index.js'
 import type { OperationEntry } from '../language/operations.js'
 import type { BalancerOrder, BalancerUse, Service } from '../scenario.js'
 import { keepsLog } from '../services/keeps-log.js'
+import { followsReplication } from '../services/replication.js'
 import { hasPrimary } from '../services/service-shape.js'
 import type { Named } from '../shape/collection.js'
 import { report } from '../shape/reading.js'
@@ -19,11 +20,11 @@ export const isForBalancer = ({ drain, maintenance, ready, weight }: OperationEn
 export function balancerOrderOf(value: OperationEntry, service: Service, group: GroupContext): BalancerOrder | null {
   const { reading, place } = group
   const { balancer, id } = service
-  if (keepsLog(service) || (service.replication !== undefined && hasPrimary(service))) {
+  if (keepsLog(service) || (followsReplication(service) && hasPrimary(service))) {
     report(reading, 'S222', place, say`service ${id} has no balancer, because its clients look for its leader`)
     return null
   }
-  if (balancer === null && service.replication !== undefined) {
+  if (balancer === null && followsReplication(service)) {
     const help = [words('give it a `balancer`, and a `workload`')]
     report(reading, 'S222', place, say`service ${id} has no balancer, because its clients know its members`, { help })
     return null

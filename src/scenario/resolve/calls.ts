@@ -7,6 +7,7 @@ import type { Service, Workload } from '../scenario.js'
 import type { Call, Calls } from '../services/calls.js'
 import { keepsLog } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
+import { followsReplication } from '../services/replication.js'
 import { hasNoNodes } from '../services/service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
@@ -103,7 +104,7 @@ function callOf(entry: CallEntry, callee: Service, { id }: Service, reading: Rea
   if (each && keepsLog(callee)) {
     const why = say`${'each'} is not supported for ${callee.id}: callers of a service with a replicated log look for its leader`
     report(reading, 'S224', entry.to.place, why)
-  } else if (each && callee.replication !== undefined) {
+  } else if (each && followsReplication(callee)) {
     const why = say`${'each'} is not supported for ${callee.id}, whose members copy each write to each other`
     report(reading, 'S224', entry.to.place, why, {
       help: [words('remove it; `acks` and `read-from` count the members')],

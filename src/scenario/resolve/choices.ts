@@ -3,15 +3,18 @@ import { preventionOf } from '../faults/warnings.js'
 import { NEAREST } from '../language/policies.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Service } from '../scenario.js'
-import { keepsData } from '../services/keeps-log.js'
+import { keepsData, keepsLog } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
+import { followsReplication } from '../services/replication.js'
 import { standbyOf } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Why the client of a service cannot choose its member; null if it can. */
 function whyNoChoice(service: Service): string | null {
   if (standbyOf(service) !== null) return 'has one active member'
-  return keepsData(service) ? 'sends each request to the member that its data needs' : null
+  return followsReplication(service) || keepsLog(service)
+    ? 'sends each request to the member that its data needs'
+    : null
 }
 
 function whyNoHedge(service: Service): string | null {

@@ -6,10 +6,12 @@ import type { ProtocolBody } from '../language/protocols.js'
 import { replication } from '../language/replication.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
-import type { Expectation, Scenario } from '../scenario.js'
+import type { Expectation, Scenario, Service, Workload } from '../scenario.js'
+import { keepsData } from '../services/keeps-log.js'
 import { type Reading, report } from '../shape/reading.js'
 import { LOG_PROTOCOLS, lackOf } from '../targets/data-metrics.js'
 import { type Place, treeOf } from '../text/tree.js'
+import { answeringService } from './forwards.js'
 
 const ASYNCHRONOUS: readonly string[] = ['redis-sentinel', 'redis-cluster', 'patroni']
 
@@ -27,11 +29,14 @@ export const durableIn = ({ expect }: Root): string[] =>
     .map(({ line }) => wordsOf(line))
     .flatMap(({ metric, subject }) => (isAbout(metric, 'durability') ? [subject] : []))
 
-/** The services, with the `replication` of their protocol where a target asks about their data. */
+/** A service of the file. Its `replication` may be one that only a target has brought. */
+export type ResolvedEntry = ServiceEntry & { readonly isReplicationImplied?: true }
+
+/** The services, with a `replication` that observes their protocol where a target asks about their data. */
 export function withImpliedReplication(
   { services, workload, expect }: Root,
   reading: Reading,
-): readonly ServiceEntry[] {
+): readonly ResolvedEntry[] {
   const asked = new Map<string, Place>()
   for (const { line } of expect) {
     const { metric = '', subject, argument, length } = wordsOf(line)
@@ -45,7 +50,20 @@ export function withImpliedReplication(
     const acks = protocol === null || written !== null ? null : acksOf(protocol.value)
     if (place === undefined || acks === null) return entry
     const implied = { value: replication.read(treeOf({ acks }, place), reading), place }
-    return { ...entry, value: { ...entry.value, replication: implied } }
+    return { ...entry, value: { ...entry.value, replication: implied }, isReplicationImplied: true }
+  })
+}
+
+/**
+ * The shares of reads have gone into the loads of the observed services. Their requests must be the same as without
+ * the target, and only a log tells reads from writes then.
+ */
+export function withoutObservedOrders(workloads: readonly Workload[], services: readonly Service[]): Workload[] {
+  if (!services.some(({ replication }) => replication?.onlyObserves)) return [...workloads]
+  const unobserved = services.map(one => (one.replication?.onlyObserves ? { ...one, replication: undefined } : one))
+  return workloads.map(workload => {
+    const { orders, ...rest } = workload
+    return orders === undefined || keepsData(answeringService(unobserved, workload.service)) ? workload : rest
   })
 }
 

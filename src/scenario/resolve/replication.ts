@@ -2,13 +2,13 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { constant, mixture, shifted, uniform } from '../../base/laws/index.js'
 import { patroniDefaults } from '../language/patroni.js'
 import type { Copies, ReplicationKeys } from '../language/replication.js'
-import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
 import type { DataLoad, Replication } from '../services/replication.js'
 import { hasPrimary, isProtocol } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
+import type { ResolvedEntry } from './data-targets.js'
 import { asReceived } from './routing.js'
 
 /** Maximum number of members that each hold all data. */
@@ -20,7 +20,7 @@ const mostCopies = 31
  */
 export function withReplication(
   service: Service,
-  { value }: ServiceEntry,
+  { value, isReplicationImplied }: ResolvedEntry,
   holders: number,
   reading: Reading,
   controllers?: number,
@@ -29,6 +29,7 @@ export function withReplication(
   if (block === null || !canReplicate(service, block, holders, reading)) return service
   const copies = service.sharding?.replicas ?? holders
   const written = replicationOf(service, block.value, copies, reading)
+  if (isReplicationImplied) return { ...service, replication: { ...written, onlyObserves: true } }
   const replication = {
     ...written,
     ...(value.store?.value.rules ?? patroniRulesOf(service, written)),

@@ -19,7 +19,7 @@ import { countMemberships, membersOf, type NamedSection, type NameIndex } from '
 import { checkControllers } from './controller-limits.js'
 import { resolveCosts } from './costs.js'
 import { crewLookupOf, resolveCrews, resolveSpares } from './crews.js'
-import { durableIn, withImpliedReplication } from './data-targets.js'
+import { durableIn, withImpliedReplication, withoutObservedOrders } from './data-targets.js'
 import { nodesInside } from './domain-nodes.js'
 import { resolveDomains } from './domains.js'
 import { resolveDifference, resolveExpectations, subjectsOf } from './expectations.js'
@@ -93,12 +93,13 @@ export function resolve(root: Root, reading: Reading): Scenario {
     return { id: name, members: members ?? [], monitor: monitorOf(value.watch) }
   })
   const written = resolveWorkloads(root.workload, names, uncalling, reading)
-  const { services: calling, workloads } = resolveCalls(
+  const { services: calling, workloads: sent } = resolveCalls(
     root.services,
     { names, services: uncalling, workloads: written },
     reading,
   )
-  const services = withLoads(calling, workloads)
+  const services = withLoads(calling, sent)
+  const workloads = withoutObservedOrders(sent, services)
   const led = (service: number) => hasLeader(services[service])
   const inside = nodesInside({ domains, nodes })
   const context = { names, nodeIds, nodesOfDomain: (domain: number) => inside[domain] ?? [], hasLeader: led }

@@ -4,13 +4,14 @@ import { mean } from '../../base/laws/index.js'
 import { MILLISECOND, SECOND } from '../../base/units/index.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'
+import { followsReplication } from '../services/replication.js'
 import { hasPrimary } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Clients know the members, as the drivers of databases do. Only a service without a primary may have a balancer. */
 export function withRouting(service: Service, { value, namePlace }: ServiceEntry, reading: Reading): Service {
-  const { id, replication, balancer } = service
-  if (replication === undefined || balancer === null) return service
+  const { id, balancer } = service
+  if (!followsReplication(service) || balancer === null) return service
   if (value.balancer !== null && !hasPrimary(service)) return service
   if (value.balancer !== null) {
     const why = say`${'balancer'} is not supported for ${id}, because its clients send writes to its primary`

@@ -2,14 +2,14 @@ import { say, suggest, words } from '../../base/diagnostics/index.js'
 import { MILLISECOND, printRatio } from '../../base/units/index.js'
 import type { WorkloadEntry } from '../language/watchers.js'
 import type { Arrivals, RequestClass, Service, Workload } from '../scenario.js'
-import { keepsData } from '../services/keeps-log.js'
+import { keepsData, logsRequests } from '../services/keeps-log.js'
 import { type Reading, report } from '../shape/reading.js'
 import { domainNamed, type NameIndex, reportUnknownService } from './context.js'
 import { answeringService } from './forwards.js'
 import { retryingOf } from './retries.js'
 
 /** Default pause of a rejected client before its next request. */
-const defaultPause = 50 * MILLISECOND
+export const defaultPause = 50 * MILLISECOND
 
 /** Tolerance for rounded shares. */
 const dust = 1e-9
@@ -101,7 +101,7 @@ export function ordersOf(
   service: Service,
   reading: Reading,
 ): Pick<Workload, 'orders'> {
-  if (pause !== null && service.replication !== undefined) {
+  if (pause !== null && service.replication !== undefined && !logsRequests(service)) {
     const why = say`${'pause'} is for clients that look for the leader of a log, and those of ${service.id} know its members`
     report(reading, 'S219', pause.place, why, {
       help: [words('write `retries` and `back-off` for a wait after an error')],

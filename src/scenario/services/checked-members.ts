@@ -1,5 +1,6 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import type { Service } from '../scenario.js'
+import { followsReplication } from './replication.js'
 import { hasPrimary, replicationOf } from './service-shape.js'
 
 /** Whether the members apply a log of commands, as Raft's do. Only such a protocol has a state to take snapshots of. */
@@ -10,9 +11,8 @@ const isConsensus = ({ redundancy }: Service): boolean => traitsFor(redundancy)?
  * checked itself. So is a consensus protocol whose `replication` says what it does anyway.
  */
 export function checksReplication(service: Service): boolean {
-  const { replication, redundancy } = service
-  if (replication === undefined || redundancy.kind === 'own') return false
-  const { copies, minAcks, readFrom } = replication
+  if (!followsReplication(service) || service.redundancy.kind === 'own') return false
+  const { copies, minAcks, readFrom } = replicationOf(service)
   return !(isConsensus(service) && 2 * minAcks > copies && readFrom === 'primary')
 }
 

@@ -1,5 +1,6 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import type { Service } from '../scenario.js'
+import { followsReplication } from './replication.js'
 
 /**
  * Whether the members of a service keep a replicated log for their clients. A lock and a pair do not. The decision of
@@ -11,7 +12,7 @@ export function keepsLog({ redundancy }: Pick<Service, 'redundancy'>): boolean {
 
 /** Whether requests go through the log of a service. With `replication`, its protocol only elects. */
 export const logsRequests = (service: Pick<Service, 'redundancy' | 'replication'>): boolean =>
-  service.replication === undefined && keepsLog(service)
+  !followsReplication(service) && keepsLog(service)
 
 /** Whether requests to a service are reads or writes. */
 export const keepsData = (service: Pick<Service, 'redundancy' | 'replication'>): boolean =>

@@ -3,6 +3,11 @@ import type { Arrivals, Keys } from '../traffic/requests.js'
 
 /** How the members of a service copy writes to each other. All counts include the member that takes the write. */
 export interface Replication {
+  /**
+   * The file has no such block, and a target asks about the data of a protocol. The copies are then followed, but the
+   * protocol alone decides who leads and what becomes of a request.
+   */
+  readonly onlyObserves?: true
   /** Members that hold the data: the first so many, or with shards the replicas of one. */
   readonly copies: number
   /** Copies that a write waits for. */
@@ -59,12 +64,16 @@ export interface DataLoad {
   readonly arrivals?: Arrivals
 }
 
+/** Whether the rules of a block `replication` decide what a service does, and do not merely observe it. */
+export const followsReplication = ({ replication }: { readonly replication?: Replication }): boolean =>
+  replication !== undefined && replication.onlyObserves !== true
+
 /**
  * Whether the copies decide who may take over. Without awaited replicas no member knows that it has all writes, and
  * only the rules of a product exclude one.
  */
-export const limitsCandidates = ({ acks, preset, maxLag }: Replication): boolean =>
-  acks > 1 || preset === 'kafka' || maxLag !== undefined
+export const limitsCandidates = ({ acks, preset, maxLag, onlyObserves }: Replication): boolean =>
+  onlyObserves !== true && (acks > 1 || preset === 'kafka' || maxLag !== undefined)
 
 /**
  * How long a slow replica is awaited by its primary, and a write by its client: at least (0) or at most (1). Infinite

@@ -2,13 +2,17 @@ import { SECOND } from '../../base/units/index.js'
 import { isOfWorkload, needsRequests } from '../../results/index.js'
 import { breaches } from '../assumptions/index.js'
 import type { Expectation, Scenario } from '../scenario.js'
+import { followsReplication } from '../services/replication.js'
 
 /** The expectations about requests. They cannot be checked without requests. */
 export function requestExpectations({ expectations }: Scenario): readonly Expectation[] {
   return expectations.filter(isOfWorkload)
 }
 
-/** In all trials together. A replicated request has about ten events, so more take over a quarter of a minute. */
+/** A replicated request has about so many events. */
+const EVENTS_PER_REQUEST = 10
+
+/** In all trials together. More take over a quarter of a minute. */
 const MOST_REQUESTS = 2e6
 
 /**
@@ -19,7 +23,9 @@ export function hasTooManyRequests(scenario: Scenario): boolean {
   const { services, workloads, expectations, horizon, trials, traffic } = scenario
   if (traffic !== undefined || services.every(({ replication }) => replication === undefined)) return false
   const inTrial = (workloads.reduce((sum, { rate }) => sum + rate, 0) * horizon) / SECOND
-  if (inTrial * trials <= MOST_REQUESTS) return false
+  // A target must not change what is simulated, unless the scenario could not run at all with its requests.
+  const isBeyondLimit = inTrial * EVENTS_PER_REQUEST > scenario.limits.eventsPerTrial
+  if (services.some(followsReplication) ? inTrial * trials <= MOST_REQUESTS : !isBeyondLimit) return false
   const isNeeded = expectations.some(needsRequests)
   return !isNeeded && breaches(scenario, 'time-only').length === 0
 }

@@ -51,10 +51,15 @@ export function judged(
       ...{ ...base, verdict, observed: null, low: null, high: null, why },
       asWritten: asWritten(unit, op, threshold, { value: null, low: null, high: null }),
     })
-    if (typeof known === 'string') return withoutFigure('not-solved', known)
-    assertBounds(known, largestValueOf(metric))
     const s = services.findIndex(({ id }) => id === subject)
-    const found = held(known, op, threshold, unit, s < 0 ? null : tieBehind(model.scenario, s))
+    const tie = s < 0 ? null : tieBehind(model.scenario, s)
+    if (typeof known === 'string') {
+      // A target that is not solved does not count, but one that a tie keeps from its formula must.
+      const isTied = tie !== null && (known === INCOMPLETE || known.includes(tie))
+      return isTied ? withoutFigure('unknown', whyUnbounded(tie)) : withoutFigure('not-solved', known)
+    }
+    assertBounds(known, largestValueOf(metric))
+    const found = held(known, op, threshold, unit, tie)
     if (needsLongRun(expectation, found.verdict) && dependsOnUnrepaired(model.scenario, expectation))
       return withoutFigure('unknown', NO_LONG_RUN)
     const doubt = presetDoubt(model.scenario, expectation, { low: known.low, high: known.high ?? Infinity })
@@ -187,6 +192,8 @@ const OF_DOWN_MEMBERS = 'partial outages of members that are down'
 /** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
 export const inNines = (u: number): number => Math.min(99, nines(u))
 
+const whyUnbounded = (tie: string): string => `${tie}; formulas cannot bound that, so use \`nines run\``
+
 function held(
   { low, high, because }: BoundedEstimate,
   op: Expectation['op'],
@@ -198,8 +205,7 @@ function held(
     { unit, op, threshold },
     { formula: { low, high: high ?? (unit === 'share' ? 1 : Infinity) } },
   )
-  if (verdict === 'unknown' && tie !== null)
-    return { verdict, why: `${tie}; formulas cannot bound that, so use \`nines run\`` }
+  if (verdict === 'unknown' && tie !== null) return { verdict, why: whyUnbounded(tie) }
   if (verdict === 'unknown') return { verdict, why: `${because} decide; use \`nines run\`` }
   const exact = low === high
   if (verdict === 'pass') return { verdict, why: exact ? 'exact' : `also with the margin for ${because}` }

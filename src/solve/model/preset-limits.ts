@@ -13,6 +13,7 @@ import {
 } from '../../results/index.js'
 import {
   dataSubjectOf,
+  followsReplication,
   leaderStruck,
   type Measure,
   mayLead,
@@ -23,6 +24,7 @@ import {
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
+import { unseenByData } from './replication/unseen-by-data.js'
 import { whyLagIsNeeded } from './replication/unstated-lag.js'
 import { askedBy } from './structure/needed.js'
 
@@ -107,8 +109,8 @@ const chainedSecondaries: LimitFinder = (scenario, service) => {
  * failed last. Of two members with exponential repairs, that takes twice as long. More seldom fail together by chance.
  */
 const uncountedLag: LimitFinder = (scenario, service) => {
-  const { id, redundancy, replication, members } = service
-  if (redundancy.kind !== 'patroni' || replication !== undefined) return null
+  const { id, redundancy, members } = service
+  if (redundancy.kind !== 'patroni' || followsReplication(service)) return null
   if (!scenario.workloads.some(workload => scenario.services[workload.service] === service)) return null
   const inside = nodesInside(scenario)
   const holders = members.filter((_, m) => mayLead(service, m))
@@ -157,6 +159,7 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
   const limits = servicesBehind(scenario, target)
     .flatMap(s => LIMITS.flatMap(find => find(scenario, scenario.services[s]) ?? []))
     .filter(({ families }) => isAbout(target.metric, ...families))
+  limits.push(...unseenByData(scenario, target).map(unseen => ({ ...unseen, families: [] })))
   const ofLag = whyLagIsNeeded(scenario, target)
   if (ofLag !== null) limits.push({ why: ofLag, families: [], product: 'worse' })
   if (limits.length === 0) return null

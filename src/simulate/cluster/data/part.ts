@@ -1,4 +1,4 @@
-import { hasPrimary } from '../../../scenario/index.js'
+import { followsReplication, hasPrimary } from '../../../scenario/index.js'
 import { markDirty } from '../services/dirty.js'
 import { DATA_DUE } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
@@ -81,6 +81,7 @@ export const data: Part = {
       const asked = index < 0 ? servicesWithPrimary(world) : kind === 'service' ? [index] : []
       for (const s of asked) {
         if (world.state.data?.[s]?.withPrimary === undefined) continue
+        if (!followsReplication(world.plan.scenario.services[s])) continue
         const { dueAt, members } = primaryStateOf(world, s)
         if (dueAt >= 0) at.push(dueAt)
         if (index < 0) continue

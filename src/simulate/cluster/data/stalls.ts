@@ -1,4 +1,5 @@
 /** The causes of the time in which a service with a primary acknowledges no writes. */
+import { followsReplication } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, disjunction, kOfN } from '../../tallies/index.js'
 import { chargeFor, falseSuspicion } from '../services/charges.js'
 import { allowStart } from '../services/manual-failover.js'
@@ -39,6 +40,7 @@ function chargeReplicas(set: ReplicaSet, sets: ChargeSets): ChargeSets {
 /** Whether `replication` keeps the writes of a service waiting until something is repaired. */
 export function writesAwaitRepair(world: World, s: ServiceIndex): boolean {
   if ((world.state.data?.[s]?.withPrimary?.primary ?? -1) < 0) return false
+  if (!followsReplication(world.plan.scenario.services[s])) return false
   const set = replicaSetOf(world, s)
   if (lacksCandidates(set) || set.peers.every(peers => bitCount(peers) < set.replication.minAcks)) return true
   return lacksReplicas(set) && (followersOf(set) & ~set.state.streaming) === 0
@@ -47,7 +49,7 @@ export function writesAwaitRepair(world: World, s: ServiceIndex): boolean {
 /** Whether the primary of a service stalls or refuses writes. */
 export function holdsWrites(world: World, s: ServiceIndex): boolean {
   const mode = world.state.data?.[s]?.withPrimary?.mode
-  return mode === 'stalls' || mode === 'refuses'
+  return (mode === 'stalls' || mode === 'refuses') && followsReplication(world.plan.scenario.services[s])
 }
 
 /** Whether a standby has no primary, and none of its members may take over. */

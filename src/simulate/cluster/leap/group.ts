@@ -1,6 +1,7 @@
 import { mistakeRate, type Quiet } from '../../../algorithms/protocols/index.js'
 import {
   firstQuorums,
+  followsReplication,
   hasLeader,
   isProtocol,
   type Monitor,
@@ -203,7 +204,7 @@ function withRequests({ scenario }: Compiled, s: ServiceIndex, group: LeapGroup)
   const { services, workloads } = scenario
   const isAmong = ({ service, caller }: Workload): boolean =>
     service === s && caller !== undefined && services[caller].members.some(n => group.nodes.includes(n))
-  if (services[s].replication !== undefined && !workloads.some(isAmong)) return group
+  if (followsReplication(services[s]) && !workloads.some(isAmong)) return group
   if (workloads.some(({ service, caller }) => service === s && caller !== undefined))
     return {
       ...group,

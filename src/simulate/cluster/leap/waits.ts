@@ -1,3 +1,4 @@
+import { followsReplication } from '../../../scenario/index.js'
 import { isPaused } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
@@ -20,7 +21,7 @@ const ROUNDS_WITH_REPLICATION = 4
  */
 export function endOfWait(world: World, g: GroupIndex, group: LeapGroup): number | null {
   const { index, period } = group
-  const rounds = world.plan.scenario.services[index].replication === undefined ? 0 : ROUNDS_WITH_REPLICATION
+  const rounds = followsReplication(world.plan.scenario.services[index]) ? ROUNDS_WITH_REPLICATION : 0
   if (world.now < world.state.groups[g].changedUntil + rounds * period || isDisturbed(world, group)) return null
   const nodes = nodesOf(world, index)
   const first = world.plan.firstProcess[index]

@@ -1,4 +1,4 @@
-import { limitsCandidates } from '../../../scenario/index.js'
+import { followsReplication, limitsCandidates } from '../../../scenario/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -27,7 +27,7 @@ declare module '../world/part.js' {
 export function withStalls(world: World, s: ServiceIndex, sets: ChargeSets): ChargeSets {
   const outage = { sets }
   world.hooks.findStalls?.(world, s, outage)
-  return outage.sets
+  return followsReplication(world.plan.scenario.services[s]) ? outage.sets : sets
 }
 
 /** What the part `data` knows about member `m` of a standby; null without `replication`. */
@@ -38,7 +38,8 @@ export function askData(
   m: MemberIndex,
 ): number | null {
   const { replication } = world.plan.scenario.services[s]
-  if (replication === undefined || (hook === 'findCandidates' && !limitsCandidates(replication))) return null
+  if (replication === undefined || replication.onlyObserves) return null
+  if (hook === 'findCandidates' && !limitsCandidates(replication)) return null
   const found: number[] = []
   world.hooks[hook]?.(world, s, m, found)
   return found[0] ?? null

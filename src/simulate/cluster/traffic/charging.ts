@@ -1,4 +1,4 @@
-import { isAlwaysNeeded, longestBackOff } from '../../../scenario/index.js'
+import { followsReplication, isAlwaysNeeded, longestBackOff } from '../../../scenario/index.js'
 import { ascending, type Charge, type ChargeSets, chargeRequest, minimalSets } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
@@ -74,7 +74,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
   const { service: s } = world.plan.scenario.workloads[request.workload]
   const service = world.plan.scenario.services[s]
   const state = world.state.services[s]
-  const ofReplicas = service.replication === undefined ? null : causesOfRound(world, request, error)
+  const ofReplicas = followsReplication(service) ? causesOfRound(world, request, error) : null
   if (ofReplicas !== null) return ofReplicas
   if (service.members.length === 0) {
     const child = childOf(world, request)

@@ -1,4 +1,5 @@
 import type { Plain, Reply } from '../../../algorithms/protocols/index.js'
+import { followsReplication } from '../../../scenario/index.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { transmit } from '../network/sending.js'
@@ -192,7 +193,7 @@ export function freeSession(workload: WorkloadState, { session }: RequestState):
 /** Whether the service has open requests or messages in flight from its clients. With `replication`, none counts. */
 export function hasOpenRequests(world: World, s: ServiceIndex): boolean {
   const { workloads, services } = world.plan.scenario
-  if (workloads.length === 0 || services[s].replication !== undefined) return false
+  if (workloads.length === 0 || followsReplication(services[s])) return false
   const state = world.state.pools[s]
   if (state.asks > 0) return true
   for (const [w, { service }] of workloads.entries()) {

@@ -1,5 +1,6 @@
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
 import type { Plain } from '../../../algorithms/protocols/index.js'
+import { followsReplication } from '../../../scenario/index.js'
 import { closeHealth } from '../../tallies/index.js'
 import * as events from '../world/events.js'
 import type { Part } from '../world/part.js'
@@ -121,7 +122,7 @@ export const traffic: Part = {
     forward,
     twinEnded: endTwin,
     findBoundaries(world, { kind, index }, at) {
-      if (kind === 'watch' || world.plan.scenario.services[index].replication !== undefined) return
+      if (kind === 'watch' || followsReplication(world.plan.scenario.services[index])) return
       for (const [w, { service, orders, caller }] of world.plan.scenario.workloads.entries())
         if (service === index && orders !== undefined && caller === undefined)
           at.push(Math.round(world.state.workloads[w].due))

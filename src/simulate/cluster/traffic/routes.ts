@@ -1,5 +1,5 @@
 import type { Stream } from '../../../base/random/index.js'
-import { keepsLog, type Service, type Workload } from '../../../scenario/index.js'
+import { followsReplication, keepsLog, type Service, type Workload } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import type { NodeState } from '../fleet/state.js'
 import { linkIndex, linkOf } from '../network/links.js'
@@ -76,7 +76,7 @@ function newRoute(world: World, w: WorkloadIndex): Route {
   const workload = plan.scenario.workloads[w]
   const s = workload.service
   const service = plan.scenario.services[s]
-  const isReplicated = service.replication !== undefined
+  const isReplicated = followsReplication(service)
   const isDirect = isReplicated ? service.balancer === null : keepsLog(service)
   const host = isDirect || service.members.length === 0 ? null : hostOf(world, s)
   const usesKeys =

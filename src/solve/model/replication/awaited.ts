@@ -1,11 +1,11 @@
 /** What the writes of a service with a primary wait for. */
 import { mean } from '../../../base/laws/index.js'
-import { hasPrimary, type Replication, type Service, standbyOf } from '../../../scenario/index.js'
+import { followsReplication, hasPrimary, type Replication, type Service, standbyOf } from '../../../scenario/index.js'
 
 /** The block of a service whose primary waits for replicas; otherwise null. */
 export function awaitingOf(service: Service): Replication | null {
   const { replication } = service
-  return replication !== undefined && replication.acks > 1 && hasPrimary(service) ? replication : null
+  return followsReplication(service) && replication!.acks > 1 && hasPrimary(service) ? replication! : null
 }
 
 /** The members that must be in sync for a write; 1 if no replica is awaited. */

@@ -1,4 +1,4 @@
-import { hasPrimary, replicationOf } from '../../../../scenario/index.js'
+import { followsReplication, hasPrimary, replicationOf } from '../../../../scenario/index.js'
 import type { MemberIndex, ServiceIndex } from '../../world/indices.js'
 import type { Plan } from '../../world/plan.js'
 import type { WorldState } from '../../world/state.js'
@@ -128,8 +128,8 @@ export const FIRST_SWEEP = 4096
 
 export function firstStores(plan: Plan): Pick<WorldState, 'stores'> {
   const { scenario } = plan
-  const stores = scenario.services.map(({ replication }, s) =>
-    replication === undefined || scenario.workloads.every(({ service }) => service !== s)
+  const stores = scenario.services.map((one, s) =>
+    !followsReplication(one) || scenario.workloads.every(({ service }) => service !== s)
       ? null
       : { hasChanged: false, counts: firstCounts(plan, s) },
   )
