@@ -14,9 +14,11 @@ export const columns = ['detected', 'promoted', 'attached', 'write', 'terms']
 export const stagger = 1100
 
 const url = port => `http://127.0.0.1:${port}`
-const put = async ({ port }) => (await json(await etcd(port, 'kv/put', { key: btoa('k'), value: btoa('1') }))).header
+export const put = async ({ port }) =>
+  (await json(await etcd(port, 'kv/put', { key: btoa('k'), value: btoa('1') }))).header
 
-export async function start(servers, { members: count, ...timers }) {
+/** Resolves with the members, once each has taken a write. */
+export async function startMembers(servers, { members: count, ...timers }) {
   const members = Array.from({ length: count }, (_, i) => ({ name: `m${i}`, port: nextPort(), peer: nextPort() }))
   for (const member of members) {
     await pauseUpTo(timers['heartbeat-interval'])
@@ -32,6 +34,11 @@ export async function start(servers, { members: count, ...timers }) {
     member.child = servers.start(member.name, 'etcd', flags)
   }
   for (const member of members) await until('a write', () => put(member))
+  return members
+}
+
+export async function start(servers, { members: count, ...timers }) {
+  const members = await startMembers(servers, { members: count, ...timers })
 
   async function fail(fault) {
     await pause(2 * timers['election-timeout'])
