@@ -60,10 +60,11 @@ export interface LockConfig extends LockRules {
 }
 
 /**
- * Whether a restarted holder takes up its lock again. Patroni and client-go know theirs by the member's name. The clients
- * of etcd and Consul open a new session, and wait for the end of the old one like any other contender.
+ * Whether a restarted holder takes up its lock again. Patroni knows its own by the member's name. The clients of etcd and
+ * Consul open a new session, and controller-runtime adds a new UUID to its identity (`NewResourceLock`). These wait for
+ * the end of the old lock like any other contender.
  */
-export const resumesLock = ({ replicates, expiry }: LockRules): boolean => replicates || expiry === 'contenders'
+export const resumesLock = ({ replicates }: LockRules): boolean => replicates
 
 /** The mean time until a lost machine fails the check of its agent; infinite without this check. */
 export const meanToFailedCheck = ({ serfHealth }: Pick<LockRules, 'serfHealth'>): number =>

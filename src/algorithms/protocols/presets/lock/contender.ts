@@ -170,8 +170,8 @@ export function onLock(config: LockConfig, me: Contender, out: Out, { serial, lo
   me.renewal = renewal
   if (change > 0) stepDown(me, out)
   if (me.role !== 'standby' || me.stopping) return
-  if (lock.holder === me.self) {
-    if (asked !== null && mayHold(config, me)) promote(config, me, out, isRestarted)
+  if (lock.holder === me.self && mayHold(config, me)) {
+    if (asked !== null) promote(config, me, out, isRestarted)
   } else if (asked !== 'acquire' && (lock.holder < 0 || me.overdue)) {
     // The others leave a released lock to the heir until their next loop.
     if (lock.heir >= 0 && lock.heir !== me.self && asked !== 'read') return
