@@ -68,6 +68,8 @@ export type Input<M> =
   | { readonly kind: 'stop' }
   /** The process of a peer has ended, and its machine reset or refused a connection. Only with `seesRefusals`. */
   | { readonly kind: 'refused'; readonly peer: number }
+  /** The disk has begun or ceased to hang. Only with `seesStalls`. */
+  | { readonly kind: 'disk'; readonly isStalled: boolean }
 
 /** What a process asks of its host. Valid only during the `step` that received it. */
 export interface Effects<M> {
@@ -163,7 +165,7 @@ export interface Status {
   readonly commitIndex: number
   /** Number of requests or entries that are not committed, and of writes that are not synced. */
   readonly pending: number
-  /** True while this process recovers the state that it lost in a crash, and answers neither leaders nor candidates. */
+  /** True while this process recovers from a crash or waits for its disk, and answers neither leaders nor candidates. */
   readonly recovering?: boolean
   /**
    * True while this process has left the leader of its term, and accepts nothing from it until the next election (ZAB).
@@ -171,6 +173,8 @@ export interface Status {
   readonly leftLeader?: boolean
   /** True while this leader refuses clients for a reason that needs no successor. Its outage is not a failover. */
   readonly keepsLead?: boolean
+  /** With `seesStalls`: true from the input `disk` that begins a stall to the one that ends it. */
+  readonly stalled?: boolean
   /** True while this process may lack writes, and so takes over only after it has heard from all members. */
   readonly awaitsAll?: boolean
   /** The quorum that commits in this process's present configuration; a majority of all members unless given. */
@@ -301,6 +305,8 @@ export interface Protocol<C, S, M> {
   readonly seesRefusals?: boolean
   /** With `seesRefusals`: true if `refused` also answers each message to a process that hangs while its machine runs. */
   readonly seesHangs?: boolean
+  /** True if processes receive `disk` in a simulation. Others notice a stall only by their late syncs. */
+  readonly seesStalls?: boolean
 }
 
 /** What an invariant sees of one member. It must change nothing. */

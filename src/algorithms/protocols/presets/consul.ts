@@ -10,6 +10,7 @@ import { raft } from '../raft/raft.js'
 import { settings as ofRaft } from '../raft/settings.js'
 import type { RaftState } from '../raft/state.js'
 import { releaseSetting } from '../releases.js'
+import { withDiskStalls } from './disk-stalls.js'
 import { presets } from './presets.js'
 import { Relay } from './relay.js'
 import { consulReleases } from './releases.js'
@@ -114,7 +115,8 @@ export const consul: Protocol<ConsulConfig, RaftState, RaftMessage> = {
 }
 
 export const consulDescriptor: BuiltInProtocol<ConsulConfig, typeof settings> = {
-  protocol: consul,
+  // A leader syncs an entry before it sends it (`dispatchLogs`), and its heartbeats do not wait for that.
+  protocol: withDiskStalls(consul, 'keeps-lead'),
   settings,
   traits: raftDescriptor.traits,
   brokenInvariant: raftDescriptor.brokenInvariant,

@@ -13,6 +13,7 @@ import type { RaftState } from '../raft/state.js'
 import { transfer } from '../raft/transfer.js'
 import { releaseSetting } from '../releases.js'
 import { positive } from '../settings.js'
+import { withDiskStalls } from './disk-stalls.js'
 import { presets } from './presets.js'
 import { Relay } from './relay.js'
 import { etcdReleases } from './releases.js'
@@ -90,7 +91,8 @@ export const etcd: Protocol<RaftConfig, RaftState, RaftMessage> = {
 }
 
 export const etcdDescriptor: BuiltInProtocol<RaftConfig, typeof settings> = {
-  protocol: etcd,
+  // One loop sends the messages and then syncs the log (etcdserver/raft.go).
+  protocol: withDiskStalls(etcd, 'falls-silent'),
   settings,
   traits: raftDescriptor.traits,
   brokenInvariant: raftDescriptor.brokenInvariant,

@@ -8,6 +8,7 @@ import { HostEffects } from './host-effects.js'
 import { leaderOf } from './leader.js'
 import { haltProcess, startProcess } from './lifecycle.js'
 import { nodeOfProcess, processesOf, processesOn } from './plan.js'
+import { tellOfStall } from './stalls.js'
 import { firstProcess } from './state.js'
 import { stepProcess } from './step.js'
 
@@ -30,6 +31,11 @@ export const processes: Part = {
   hooks: {
     nodeStarted(world, n) {
       for (const p of processesOn(world, n)) startProcess(world, p)
+      tellOfStall(world, n)
+    },
+    nodeChanged: tellOfStall,
+    faultApplied(world, source, _, nodes) {
+      if (world.plan.sources[source].effect.kind === 'disk-stall') for (const n of nodes) tellOfStall(world, n)
     },
     nodeStopped(world, n) {
       for (const p of processesOn(world, n)) haltProcess(world, p)

@@ -64,6 +64,8 @@ function outageCondition(
   if (state.ownUp) state.lostAt = world.now
   if (state.manual !== undefined && (!electable || hasSteppedDown(world, state, statuses))) allowStart(world, s)
   const byHand = state.manual === undefined ? null : awaitPerson(world, s, state.leader)
+  if (statuses[state.leader]?.stalled === true && statuses[state.leader]?.keepsLead === true)
+    return stallCondition(world, s, [state.leader])
   if (!electable || awaitsAbsent(world, s, view, statuses)) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
@@ -72,7 +74,10 @@ function outageCondition(
       const mayElect = canElect(service, state, then) && !awaitsAbsent(world, s, then, statuses)
       return mayElect || leaderOf(service, state, then, statuses) >= 0
     })
-    if (sets.length === 0) return lostState(world, s)
+    if (sets.length === 0) {
+      const stalled = [...statuses.keys()].filter(m => statuses[m]?.stalled === true)
+      return stalled.length > 0 ? stallCondition(world, s, stalled) : lostState(world, s)
+    }
     state.initiators = ascending(sets.flat())
     return { up: false, sets: sets.map(set => set.map(source => chargeFor(world, source))) }
   }
@@ -108,6 +113,18 @@ function awaitsAbsent(world: World, s: ServiceIndex, view: View, statuses: Statu
 /** Whether the primary of a standby has given up its role in this event, for a preferred member. */
 const hasSteppedDown = ({ now }: World, { handedOverAt, leader }: ServiceState, statuses: Statuses): boolean =>
   handedOverAt === now && statuses[leader]?.role === 'backup'
+
+/** Returns the condition of a service that waits for the disks of these members. No failover ends such an outage. */
+function stallCondition(world: World, s: ServiceIndex, members: readonly number[]): OwnCondition {
+  const state = world.state.services[s]
+  const nodes = nodesOf(world, s)
+  const stalls = ascending(members.flatMap(m => world.state.nodes[nodes[m]].stalls))
+  // A paused member has not yet seen the end of its stall.
+  if (stalls.length === 0) return lostState(world, s)
+  state.failoverSince = -1
+  state.initiators = stalls
+  return { up: false, sets: [stalls.map(source => chargeFor(world, source))] }
+}
 
 /**
  * Returns the condition of a service that no repair can restore, because too many members lost their state at once. The

@@ -1,3 +1,4 @@
+import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { type FaultEffect, isProtocol } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
@@ -44,6 +45,10 @@ const ifWritesToDisk =
 
 const awaitsReplicas = ({ plan, place }: FaultImpact): boolean =>
   (plan.scenario.services[place].replication?.acks ?? 1) > 1
+
+/** Such a leader stops serving with its disk, however short the stall is. */
+const seesStalls = ({ plan, place }: FaultImpact): boolean =>
+  protocolFor(plan.scenario.services[place].redundancy)?.seesStalls === true
 
 const nothing: Consequences = {
   downtime: null,
@@ -92,7 +97,7 @@ export const consequences: { readonly [K in FaultEffect['kind']]: Consequences }
   // Only protocols and replicas write to disks.
   'disk-stall': {
     ...onNodes,
-    downtime: impact => (awaitsReplicas(impact) ? ifOnMembers(impact) : heldUp(impact)),
+    downtime: impact => (awaitsReplicas(impact) || seesStalls(impact) ? ifOnMembers(impact) : heldUp(impact)),
     twoLeaders: ifUnfenced(heldUp),
     requests: ifWritesToDisk(requestsHit),
   },

@@ -21,6 +21,9 @@ export function recordings(folder = new URL('../../../real/recordings/failover/'
     .map(file => ({ ...JSON.parse(readFileSync(new URL(file, folder), 'utf8')), name: file.slice(0, -5) }))
 }
 
+export const diskStalls = (): Recording[] =>
+  recordings(new URL('../../../real/recordings/disk-stalls/', import.meta.url))
+
 /** The recorded cluster of each product: the number of its nodes, and its settings. */
 const clusters: { readonly [product: string]: (s: Settings) => readonly [number, string] } = {
   'redis-sentinel': s => [
