@@ -11,6 +11,7 @@ import { grafanaDashboard } from './grafana-dashboard.js'
 import { leapPage } from './leap.js'
 import { limitsPage } from './limits.js'
 import { ownProtocolPage } from './own-protocol.js'
+import { presetsPage } from './presets.js'
 import { protocolPage } from './protocols.js'
 import { resultsSchema } from './results-schema.js'
 import { scenarioPages } from './scenario-reference.js'
@@ -25,6 +26,7 @@ const PAGES: Readonly<Record<string, PageGenerator>> = {
   'docs/guides/grafana-dashboard.json': grafanaDashboard,
   'docs/limits.md': limitsPage,
   'docs/method/simulation.md': leapPage,
+  'docs/systems/README.md': presetsPage,
   'docs/protocols/raft.md': page => protocolPage(page, 'raft'),
   'docs/protocols/paxos.md': page => protocolPage(page, 'paxos'),
   'docs/protocols/zab.md': page => protocolPage(page, 'zab'),

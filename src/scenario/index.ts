@@ -62,6 +62,7 @@ export { checkedMembers, checksReplication } from './services/checked-members.js
 export { isAutoscaled, machinesBehind, machinesOf } from './services/controllers.js'
 export { needsPeers, onlyIsolates, replicasNeeded } from './services/coordinators.js'
 export { isDefault, ownersOf, presetOf, productOf } from './services/failover-owners.js'
+export { faultsWithCoverage, unvalidatedFaults } from './services/faults-of-presets.js'
 export { hasLeader, keepsLog, logsRequests, needsQuorum } from './services/keeps-log.js'
 export {
   type Autoscaler,
@@ -78,6 +79,7 @@ export {
 } from './services/kubernetes.js'
 export { leadService } from './services/lead-service.js'
 export { classOfDomains, nearestFirst } from './services/link-classes.js'
+export { notesOnProtocols } from './services/model-notes.js'
 export {
   alwaysNeeded,
   dependenciesFirst,
@@ -90,6 +92,7 @@ export {
   servicesNeeded,
   servicesUsed,
 } from './services/nesting.js'
+export { type FaultCoverage, type PresetFault, presetFaults } from './services/preset-faults.js'
 export {
   type ProcessSettings,
   type Restart,

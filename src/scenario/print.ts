@@ -2,8 +2,9 @@ import { describePreset } from '../algorithms/protocols/index.js'
 import { printDuration } from '../base/units/index.js'
 import { fields, root } from './language/root.js'
 import type { LoadedScenario } from './load.js'
-import type { Service } from './scenario.js'
+import type { Scenario, Service } from './scenario.js'
 import { productOf } from './services/failover-owners.js'
+import { unvalidatedFaults } from './services/faults-of-presets.js'
 import { printTree, withOrigin } from './text/print-tree.js'
 import { entryOf, type MapTree, treeOf, withEntry } from './text/tree.js'
 
@@ -22,12 +23,16 @@ export function printResolved({ tree, scenario }: Pick<LoadedScenario, 'tree' | 
   // A stated number would keep the run from going on.
   if (scenario.defaultTrials !== undefined)
     whole = { ...whole, entries: whole.entries.filter(one => one !== entryOf(whole, 'trials')) }
-  return printTree(whole, withOrigin) + [...new Set(scenario.services.map(presetComment))].join('')
+  return (
+    printTree(whole, withOrigin) + [...new Set(scenario.services.map(one => presetComment(scenario, one)))].join('')
+  )
 }
 
-function presetComment(service: Service): string {
+function presetComment(scenario: Scenario, service: Service): string {
   const preset = productOf(service)
-  return preset === null ? '' : `# preset ${preset.name}: ${describePreset(preset)}\n#   source: ${preset.source}\n`
+  if (preset === null) return ''
+  const description = describePreset({ ...preset, ...unvalidatedFaults(scenario, service) })
+  return `# preset ${preset.name}: ${description}\n#   source: ${preset.source}\n`
 }
 
 /** The keys in the order of the reference. */

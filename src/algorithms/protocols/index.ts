@@ -57,6 +57,7 @@ export { kafkaBroker } from './presets/kafka.js'
 export { ADDRESS_OWNER } from './presets/keepalived/vrrp.js'
 export { meanToFailedCheck, resumesLock } from './presets/lock/config.js'
 export { failsAfter } from './presets/lock/serf-health.js'
+export type { presets } from './presets/presets.js'
 export { shardsOf as redisShardsOf } from './presets/redis-cluster/state.js'
 export {
   consulReleases,

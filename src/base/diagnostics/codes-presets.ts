@@ -1,4 +1,4 @@
-import { type CodePage, errorPage, warningPage } from './page.js'
+import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const db = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
 const runs = (protocol: string, nodes = db): string =>
@@ -91,5 +91,27 @@ export const presetWarningPages: readonly CodePage[] = [
     'The preset uses the defaults and limits of the last release that it knows. If the notes of your release name other defaults, write them as keys.',
     runs('{ patroni: { release: 40.0 } }'),
     runs('{ patroni: { release: 4.0 } }'),
+  ),
+]
+
+const changesVoters = (members: string): string =>
+  `horizon: 1m\n${runs('{ raft: { members: [db-1, db-2, db-3] } }', 'nodes: { db: { count: 4 } }')}
+operations:\n  change: { at: 10s, service: store, members: [${members}] }`
+
+/** R53x: what the model of a protocol assumes. */
+export const presetNotePages: readonly CodePage[] = [
+  notePage(
+    'R530',
+    'a new member catches up at almost no cost',
+    'A log has no size in the model, so a member that joins has all of it within a few round trips. A real one copies the data first, which can take hours. If another member fails in that time and the quorum needs the new one, nothing commits. The figures hold if the real member copies the data before it gets a vote.',
+    changesVoters('db-1, db-2, db-4'),
+    changesVoters('db-1, db-2'),
+  ),
+  notePage(
+    'R531',
+    'a restarted holder of a Lease has a new identity',
+    'client-go takes the identity from its caller, and controller-runtime adds a new UUID at each start. The preset does the same, so a restarted holder waits for `lease-duration` like any candidate. A program that uses only the name of its pod continues at once, and is down for less time than the preset says.',
+    `horizon: 1d\n${runs('{ kubernetes-lease: {} }')}`,
+    `horizon: 1d\n${runs('{ etcd-lock: {} }')}`,
   ),
 ]

@@ -20,7 +20,7 @@ import { nestingPages } from './codes-nesting.js'
 import { pagerPages } from './codes-pagers.js'
 import { partialOutagePages } from './codes-partial-outages.js'
 import { plausibilityPages } from './codes-plausibility.js'
-import { presetErrorPages, presetWarningPages } from './codes-presets.js'
+import { presetErrorPages, presetNotePages, presetWarningPages } from './codes-presets.js'
 import { controllerPages, processPages, rolloutPages } from './codes-processes.js'
 import { prometheusPages } from './codes-prometheus.js'
 import { providerPages } from './codes-providers.js'
@@ -90,6 +90,7 @@ export const pages: readonly CodePage[] = [
   ...plausibilityPages,
   ...rolloutPages,
   ...presetWarningPages,
+  ...presetNotePages,
   ...calendarWarningPages,
   ...retryWarningPages,
   internal,

@@ -24,9 +24,17 @@ const step = z.strictObject({
   owner: owner.nullable(),
 })
 
+const preset = z.strictObject({
+  name: z.string(),
+  product: z.string(),
+  version: z.string().nullable(),
+  unrecorded: z.array(z.string()).optional(),
+  notModelled: z.array(z.string()).optional(),
+})
+
 /** The fields of a service that describe how it reacts to failures and load. */
 export const failoverFields = {
-  preset: z.strictObject({ name: z.string(), product: z.string(), version: z.string().nullable() }).optional(),
+  preset: preset.optional(),
   failoverSteps: z.strictObject({ whole: lengths, steps: z.array(step) }).optional(),
   warnings: z.strictObject({ announced: amount, falseAlarms: amount, handOvers: amount, drains: amount }).optional(),
   failoverData: z

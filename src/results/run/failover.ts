@@ -82,6 +82,10 @@ export interface PresetResult {
   readonly product: string
   /** The version that was recorded; null for a preset without recordings. */
   readonly version: string | null
+  /** The kinds of faults that strike the service and follow the product's source, but no recording. Absent if none. */
+  readonly unrecorded?: readonly string[]
+  /** The kinds of faults that strike the service, and that the preset does not model. Absent if none. */
+  readonly notModelled?: readonly string[]
 }
 
 /** The warnings of a service's members and what it did about them, summed over all trials. */

@@ -47,7 +47,7 @@ function unrecorded({ preset, settings }: AnyBuiltInProtocol, parsed: ParsedSett
     if (value >= least && value <= most) return []
     const shown = (one: number): string => (settings[at].is === 'duration' ? formatDuration(one) : String(one))
     const range = least === most ? shown(least) : `${shown(least)} to ${shown(most)}`
-    const message = say`${at} is ${words(`${shown(value)}, and the preset was validated against ${preset.product} ${preset.version} with ${range}`)}`
+    const message = say`${at} is ${words(`${shown(value)}, and ${preset.product} ${preset.version} was recorded with ${range}`)}`
     return [{ code: 'S330', at, message, help: [words('the same rules apply, but no recording confirms the result')] }]
   })
 }

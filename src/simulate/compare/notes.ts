@@ -9,7 +9,7 @@ import {
   notesOnComparing,
   version,
 } from '../../results/index.js'
-import type { Measure } from '../../scenario/index.js'
+import { type Measure, notesOnProtocols } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
@@ -50,6 +50,7 @@ export function notesOf(
     ...onBaseline(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
+    ...notesOnProtocols(...design.runs.map(({ scenario }) => scenario)),
   ]
 }
 

@@ -1,6 +1,6 @@
 import { isAbout } from '../../results/index.js'
 import type { Expectation, ReadDraft, Scenario } from '../../scenario/index.js'
-import { causesOf, isEstimate, leftOutOf, noTuning, serviceBounds } from '../model/index.js'
+import { causesOf, hasUnmodelledFault, isEstimate, leftOutOf, noTuning, serviceBounds } from '../model/index.js'
 import { type ChangeKind, isStructural, placesOf, type SolvedDesign } from './design.js'
 import type { Blame } from './remedies.js'
 import { REREAD, type Search } from './search.js'
@@ -42,7 +42,7 @@ export class FormulaJudge implements Judge<Solved> {
     const isLoose = hasLooseBounds(solved, this.#s)
     // A loose bound would ask for steps that the service does not need.
     const cautious = isLoose ? Math.min(high ?? 1, MARGIN * unavailability) : (high ?? unavailability)
-    const meets = high !== null && this.#target.isMetBy(high)
+    const meets = high !== null && this.#target.isMetBy(high) && !hasUnmodelledFault(read.scenario, this.#s)
     const isEnough = this.#target.isMetBy(cautious)
     return { ...read, solved, unavailability, meets, isEnough, ...(isLoose && { isEstimate: true }) }
   }

@@ -15,7 +15,15 @@ import {
   whyFailoversKeepWrites,
 } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { figuresOfLosses, leftOutOf, lossFor, type Model, serviceBounds, whyLagIsNeeded } from '../model/index.js'
+import {
+  figuresOfLosses,
+  hasUnmodelledFault,
+  leftOutOf,
+  lossFor,
+  type Model,
+  serviceBounds,
+  whyLagIsNeeded,
+} from '../model/index.js'
 import { halved } from './instructions.js'
 import { productSettingsOf } from './product-settings.js'
 import { downtimeTarget } from './targets.js'
@@ -122,7 +130,7 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
         const meets = targets.every(target => {
           const found = lossFor(after, s, target)
           const high = typeof found === 'string' ? null : (found?.high ?? null)
-          return isProven({ ...target, unit: 'count' }, high) && !lacksLag
+          return isProven({ ...target, unit: 'count' }, high) && !lacksLag && !hasUnmodelledFault(read.scenario, s)
         })
         const isBound = downIn(after) === null
         const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)

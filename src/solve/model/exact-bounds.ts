@@ -7,6 +7,7 @@ import { TOLERANCE } from './assumptions.js'
 import { shareOfTimeFor, solvable } from './expectations.js'
 import { formulaFor } from './formula.js'
 import { Model } from './model.js'
+import { meetsUnmodelledFault } from './preset-limits.js'
 import { neededBy } from './structure/needed.js'
 
 /** Every run with a target asks, so larger diagrams, and crews or spares with more nodes or with shards, are left to the trials. */
@@ -37,7 +38,7 @@ export function exactBoundsOf(scenario: Scenario, measure: Measure): ExactBounds
 /** The same by a given model, whatever its size, and for every metric that has a formula. */
 export function exactBoundsIn(model: Model, measure: Measure): ExactBounds | null {
   const found = formulaFor(model, measure)
-  if (found === null || !found.exact) return null
+  if (found === null || !found.exact || meetsUnmodelledFault(model.scenario, measure)) return null
   const { value } = found
   // `solve` judges by these bounds, so the two commands agree. The other formulas have allowed for their margins.
   const bounds = measure.unplanned ? null : shareOfTimeFor(model, measure)

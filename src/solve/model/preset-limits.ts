@@ -1,4 +1,5 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
+import { isQuorum } from '../../algorithms/quorum/index.js'
 import { mean } from '../../base/laws/index.js'
 import { SECOND } from '../../base/units/index.js'
 import {
@@ -13,7 +14,10 @@ import {
 } from '../../results/index.js'
 import {
   dataSubjectOf,
+  faultsWithCoverage,
+  firstQuorums,
   followsReplication,
+  keepsLog,
   leaderStruck,
   type Measure,
   mayLead,
@@ -21,6 +25,7 @@ import {
   natureOf,
   nodesInside,
   nodesStruck,
+  productOf,
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
@@ -138,7 +143,43 @@ const blockedLocks: LimitFinder = (_, { id, redundancy }) => {
   return { why, families: OF_DOWNTIME, product: 'worse', factor }
 }
 
+/** Nothing is known of what such a fault does, so it can change all that depends on the service's reaction. */
+const OF_REACTIONS: readonly MetricFamily[] = [
+  ...OF_DOWNTIME,
+  'outages',
+  'first-outage',
+  'partial',
+  'lost-data',
+  'conflicts',
+  'stale-reads',
+  'latency',
+  'balance',
+]
+
+const unmodelledFault: LimitFinder = (scenario, asked) => {
+  const service = asked.readsOf === undefined ? asked : scenario.services[asked.readsOf]
+  const [fault] = faultsWithCoverage(scenario, service, 'not-modelled')
+  if (fault === undefined) return null
+  const why = `the preset ${productOf(service)!.name} of ${service.id} does not model ${fault.kind} (${fault.name})`
+  return { why, families: OF_REACTIONS, product: 'worse' }
+}
+
+/** A protocol from the literature counts as up while its leader reaches a quorum, even if that quorum cannot sync. */
+const stalledQuorum: LimitFinder = (scenario, service) => {
+  const quorums = keepsLog(service) && productOf(service) === null ? firstQuorums(service) : null
+  if (quorums === null) return null
+  const found = scenario.faults.find(
+    ({ effect }) =>
+      effect.kind === 'disk-stall' && !isQuorum(quorums.commit, m => !effect.nodes.includes(service.members[m])),
+  )
+  if (found === undefined) return null
+  const why = `${service.id} can count as up while ${found.id} leaves it too few disks to commit; a target on requests sees that`
+  return { why, families: ['uptime', 'periods', 'outages', 'first-outage'], product: 'worse' }
+}
+
 const LIMITS: readonly LimitFinder[] = [
+  unmodelledFault,
+  stalledQuorum,
   unsyncedWrites,
   loadingReplicas,
   shortPartitions,
@@ -153,6 +194,15 @@ function servicesBehind(scenario: Scenario, target: Measure): number[] {
   const s = workload?.service ?? scenario.services.findIndex(({ id }) => id === target.subject)
   return s < 0 ? [] : askedBy(scenario, s)
 }
+
+/** Whether a fault that a preset does not model can change a metric. No formula and no advice then proves a target on it. */
+export const meetsUnmodelledFault = (scenario: Scenario, target: Measure): boolean =>
+  isAbout(target.metric, ...OF_REACTIONS) &&
+  servicesBehind(scenario, target).some(s => unmodelledFault(scenario, scenario.services[s]) !== null)
+
+/** The same for the downtime of service `s`. */
+export const hasUnmodelledFault = (scenario: Scenario, s: number): boolean =>
+  askedBy(scenario, s).some(n => unmodelledFault(scenario, scenario.services[n]) !== null)
 
 /** Widens the bounds of a target by the limits that it meets, and by a lag that is not stated; null if it meets none. */
 export function presetDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {

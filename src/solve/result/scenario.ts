@@ -17,6 +17,7 @@ import {
   hasUnrepairedParts,
   headingOf,
   kindOf,
+  notesOnProtocols,
   notesOnProviders,
   plannedCauses,
   type Scenario,
@@ -130,6 +131,7 @@ export function solveScenario(
       ...notesOnShocks(model),
       ...notesOnGroups(model),
       ...notesOnProviders(scenario),
+      ...notesOnProtocols(scenario),
     ],
     reproduce,
   }

@@ -1,4 +1,5 @@
 /** Advice whose figures come from paired trials. */
+
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
 import {
   type Advice,
@@ -22,6 +23,7 @@ import {
   REREAD,
   readWork,
 } from '../../../solve/advice/index.js'
+import { hasUnmodelledFault } from '../../../solve/model/index.js'
 import { checks, harms } from './other-targets.js'
 import { type Budget, lostIn, type Mean, refine, sizeForChoice, Trials } from './paired-trials.js'
 
@@ -65,7 +67,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
   const figuresOf = ({ draft, scenario }: ReadDraft, trials: Trials): Tried => {
     const mean = trials.meanBeside(unchanged, known())
     const high = Math.min(1, highOf(mean, trials, unseen))
-    const meets = target.isMetBy(high)
+    const meets = target.isMetBy(high) && !hasUnmodelledFault(scenario, s)
     // Without any outage, only the bound is known.
     const unavailability = mean.value === 0 ? high : Math.min(1, mean.value)
     const isEnough = meets || target.isMetBy(mean.value + mean.error)
@@ -149,10 +151,12 @@ export function lossAdviceByTrials(
   const changes = tried.flatMap(({ instruction, read, trials }): LossChange[] => {
     const mean = trials.meanBeside(unchanged, lost)
     const most = highOf(mean, trials, Math.max(...unchanged.values)) / lost.value
-    const meets = targets.every(
-      ({ metric, observed, threshold }) =>
-        metric === 'lost-writes' && observed !== null && most * observed.high <= threshold,
-    )
+    const meets =
+      !hasUnmodelledFault(read.scenario, s) &&
+      targets.every(
+        ({ metric, observed, threshold }) =>
+          metric === 'lost-writes' && observed !== null && most * observed.high <= threshold,
+      )
     const unavailability = Math.max(0, before + downIn(trials) - downIn(unchanged, trials.all.length))
     const isTooLow = downtimeTarget(file.scenario, s)?.isMetBy(unavailability) === false
     const remaining = mean.value === 0 ? null : mean.value / lost.value

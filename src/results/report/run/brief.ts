@@ -15,7 +15,8 @@ export const MOST_UNTARGETED = 6
 export const LIST_COLUMNS = 110
 /**
  * Notes that qualify a verdict: no requests, infinite means, uncertain inputs, targets on differences, retries that
- * formulas do not check, estimates of waits, assumed outages of providers, requests that were left out, and side runs.
+ * formulas do not check, estimates of waits, assumed outages of providers, requests that were left out, side runs, and
+ * members that join at no cost.
  * Others explain the method, and wait for `--details`.
  */
 export const QUALIFYING = [
@@ -31,6 +32,7 @@ export const QUALIFYING = [
   'R487',
   'R503',
   'R504',
+  'R530',
 ]
 
 /** The end of a report on a file in which nothing fails. An availability of 100% would be no finding. */

@@ -1,3 +1,4 @@
+import { describePreset } from '../../../algorithms/protocols/index.js'
 import {
   type FailoverData,
   type FailoverSteps,
@@ -122,8 +123,7 @@ export function failoverFacts(service: ServiceResult): Fact[] {
   ]
 }
 
-const presetText = ({ name, product, version }: PresetResult): string =>
-  `${name}, ${version === null ? 'not validated against a real cluster' : `validated against ${product} ${version}`}`
+const presetText = (preset: PresetResult): string => `${preset.name}: ${describePreset(preset)}`
 
 function stepFact({ step, lengths, owner }: StepResult): Fact {
   const value = lengthsText(lengths) + (owner === null ? '' : ` · ${settingText(owner)}`)

@@ -1,6 +1,6 @@
 import { failoverSteps } from '../../../algorithms/protocols/index.js'
 import type { FailoverData, Lengths, ServiceResult, StepResult, WarningCounts } from '../../../results/index.js'
-import { isDefault, ownersOf, productOf } from '../../../scenario/index.js'
+import { isDefault, ownersOf, productOf, unvalidatedFaults } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
 import { type Durations, failoversOf, isBinned, numberOf, pooled, quantilesOf, timeOf } from '../estimates/durations.js'
@@ -11,11 +11,14 @@ type Fields = Pick<ServiceResult, 'preset' | 'failoverSteps' | 'failoverData' | 
 /** The failovers of service `s` in detail. */
 export function failoverFields(plan: Plan, s: number, summaries: readonly ServiceOrBatch[]): Fields {
   const preset = productOf(plan.scenario.services[s])
+  const unvalidated = unvalidatedFaults(plan.scenario, plan.scenario.services[s])
   const spent = failoverSteps.map((_, step) => pooled(summaries.flatMap(one => timesIn(one, step))))
   const data = summaries.flatMap(t => t.failoverData ?? [])
   const tallies = summaries.flatMap(t => t.warnings ?? [])
   return {
-    ...(preset !== null && { preset: { name: preset.name, product: preset.product, version: preset.version } }),
+    ...(preset !== null && {
+      preset: { name: preset.name, product: preset.product, version: preset.version, ...unvalidated },
+    }),
     ...(numberOf(spent[0]) > 0 && {
       failoverSteps: { whole: lengthsOf(pooled(summaries.map(failoversOf))), steps: stepsOf(plan, s, spent) },
     }),

@@ -1,7 +1,13 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import { type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
-import { controllersOf, notesOnProviders, type Scenario, type Service } from '../../../scenario/index.js'
+import {
+  controllersOf,
+  notesOnProtocols,
+  notesOnProviders,
+  type Scenario,
+  type Service,
+} from '../../../scenario/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
@@ -51,6 +57,7 @@ export function notesOf(study: StudyTrials, level: number, { leftOut, precision,
     ...leftOutNote(leftOut),
     ...notesOnErrors(scenario),
     ...notesOnProviders(scenario),
+    ...notesOnProtocols(scenario),
     ...notesOnComparing(scenario),
     ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
     ...(study.plan.sampling === null ? [] : windowNotes(study.trials)),
