@@ -81,7 +81,7 @@ describe('a fault that a preset does not model', () => {
 it.each([
   ['for: 5s, kill-leader: s', 'validated against etcd 3.4.23'],
   ['for: 5s, crash: web', 'validated against etcd 3.4.23'],
-  ['for: 5s, crash: db-1', 'no recording of etcd 3.4.23 has crash'],
+  ['for: 5s, crash: db-1', 'recorded with etcd 3.4.23, but not under crash'],
 ])('with %j a preset is described as %j', (fault, description) => {
   expect(printResolved(loaded(textOf('etcd: {}', fault)))).toContain(`# preset etcd: ${description}\n`)
 })

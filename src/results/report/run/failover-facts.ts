@@ -1,4 +1,4 @@
-import { describePreset } from '../../../algorithms/protocols/index.js'
+import { describeValidation } from '../../../algorithms/protocols/index.js'
 import {
   type FailoverData,
   type FailoverSteps,
@@ -123,7 +123,7 @@ export function failoverFacts(service: ServiceResult): Fact[] {
   ]
 }
 
-const presetText = (preset: PresetResult): string => `${preset.name}: ${describePreset(preset)}`
+const presetText = (preset: PresetResult): string => `${preset.name}, ${describeValidation(preset)}`
 
 function stepFact({ step, lengths, owner }: StepResult): Fact {
   const value = lengthsText(lengths) + (owner === null ? '' : ` · ${settingText(owner)}`)
