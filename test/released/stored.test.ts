@@ -186,11 +186,11 @@ describe('files of version 0.23.0', () => {
 
   // In that version a target on lost writes took the requests out of their protocol, so the digest of `asked` differs.
   it.each([
-    ['store', 'run'],
-    ['asked', 'run-asked'],
+    ['store', 'results/run.json'],
+    ['asked', 'stored/run-asked.json'],
   ])('the part of %s merges to the figures of its own run', async (name, result) => {
     const merged = await folder(files).json(`merge stored/${name}.json`)
-    const run = JSON.parse(files[`results/${result}.json`])
+    const run = JSON.parse(files[result])
     expect(merged).toMatchObject({ simulatedBy, fingerprint: run.fingerprint })
     expect(merged.services).toMatchObject(run.services.map(({ downtime, causes }) => ({ downtime, causes })))
   })

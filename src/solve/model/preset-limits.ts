@@ -168,12 +168,14 @@ const unmodelledFault: LimitFinder = (scenario, asked) => {
 const stalledQuorum: LimitFinder = (scenario, service) => {
   const quorums = keepsLog(service) && productOf(service) === null ? firstQuorums(service) : null
   if (quorums === null) return null
-  const found = scenario.faults.find(
-    ({ effect }) =>
-      effect.kind === 'disk-stall' && !isQuorum(quorums.commit, m => !effect.nodes.includes(service.members[m])),
+  const stalls = scenario.faults.flatMap(({ id, effect }) =>
+    effect.kind === 'disk-stall' && effect.nodes.some(n => service.members.includes(n)) ? [{ id, ...effect }] : [],
   )
-  if (found === undefined) return null
-  const why = `${service.id} can count as up while ${found.id} leaves it too few disks to commit; a target on requests sees that`
+  // Any of them may overlap.
+  const isSpared = (m: number): boolean => stalls.every(({ nodes }) => !nodes.includes(service.members[m]))
+  if (isQuorum(quorums.commit, isSpared)) return null
+  const names = stalls.map(({ id }) => id).join(' and ')
+  const why = `${service.id} can count as up while it has too few disks to commit (${names}); a target on requests sees that`
   return { why, families: ['uptime', 'periods', 'outages', 'first-outage'], product: 'worse' }
 }
 

@@ -29,11 +29,11 @@ function together(all: readonly unknown[]): unknown {
   return Object.fromEntries([...keys].map(key => [key, together(held(key))]))
 }
 
-/** Counts by name. A report lists a name that it does not know with the others. */
-const COUNTS = ['faults', 'operations', 'keys']
+/** Counts and settings by name. A report lists a name that it does not know with the others. */
+const BY_NAME = ['faults', 'operations', 'keys', 'settings']
 
 /** With one more field in every object. */
 export const later = <T>(value: T): T =>
   JSON.parse(JSON.stringify(value), (key, part) =>
-    part?.constructor === Object && !COUNTS.includes(key) ? { ...part, addedLater: [1] } : part,
+    part?.constructor === Object && !BY_NAME.includes(key) ? { ...part, addedLater: [1] } : part,
   )

@@ -104,4 +104,4 @@ function withNames(text: string, names: readonly string[] = []): Content {
 const applyButton = ({ edits, instruction }: Pick<AdviceRow, 'edits' | 'instruction'>): Content =>
   edits === undefined
     ? ''
-    : html`<button type="button" data-apply="${JSON.stringify(edits)}" aria-label="Apply: ${instruction}" hidden>Apply</button>`
+    : html`<button type="button" data-apply="${JSON.stringify(edits.map(({ path, value }) => ({ path, value })))}" aria-label="Apply: ${instruction}" hidden>Apply</button>`
