@@ -94,12 +94,12 @@ describe('the note on a member that joins', () => {
 
   it('comes with an operation that adds one', () => {
     expect(codesOf(textOf('etcd: {}', '', '', `operations: { ${shrink} }`))).toEqual([])
-    expect(codesOf(textOf('etcd: {}', '', '', `operations: { ${grow}, ${shrink} }`))).toEqual(['R530'])
+    expect(codesOf(textOf('etcd: {}', '', '', `operations: { ${grow}, ${shrink} }`))).toEqual(['R540'])
   })
 
   it('comes with a replacement', () => {
     const text = textOf('raft: { members: [db-1, db-2] }', 'for: 1m, crash: db-1')
     expect(codesOf(text)).toEqual([])
-    expect(codesOf(text.replace('s: { on: db,', 's: { on: db, replacement: { after: 5s },'))).toEqual(['R530'])
+    expect(codesOf(text.replace('s: { on: db,', 's: { on: db, replacement: { after: 5s },'))).toEqual(['R540'])
   })
 })

@@ -98,17 +98,17 @@ const changesVoters = (members: string): string =>
   `horizon: 1m\n${runs('{ raft: { members: [db-1, db-2, db-3] } }', 'nodes: { db: { count: 4 } }')}
 operations:\n  change: { at: 10s, service: store, members: [${members}] }`
 
-/** R53x: what the model of a protocol assumes. */
+/** R54x: what the model of a protocol assumes. */
 export const presetNotePages: readonly CodePage[] = [
   notePage(
-    'R530',
+    'R540',
     'a new member catches up at almost no cost',
     'A log has no size in the model, so a member that joins has all of it within a few round trips. A real one copies the data first, which can take hours. If another member fails in that time and the quorum needs the new one, nothing commits. The figures hold if the real member copies the data before it gets a vote.',
     changesVoters('db-1, db-2, db-4'),
     changesVoters('db-1, db-2'),
   ),
   notePage(
-    'R531',
+    'R541',
     'a restarted holder of a Lease has a new identity',
     'client-go takes the identity from its caller, and controller-runtime adds a new UUID at each start. The preset does the same, so a restarted holder waits for `lease-duration` like any candidate. A program that uses only the name of its pod continues at once, and is down for less time than the preset says.',
     `horizon: 1d\n${runs('{ kubernetes-lease: {} }')}`,

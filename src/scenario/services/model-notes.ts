@@ -19,7 +19,7 @@ function joiningMember(scenario: Scenario, s: number): Note[] {
   const replaces = service.replacement !== undefined && faultsStriking(scenario, service).length > 0
   if (!replaces && !addsMember(scenario, s)) return []
   const message = `a new member of ${service.id} catches up at almost no cost here; a real one must first copy all data, and a quorum that needs it waits for that`
-  return [{ code: 'R530', severity: 'note', message }]
+  return [{ code: 'R540', severity: 'note', message }]
 }
 
 /** Whether an operation names a member that does not vote at that time. */
@@ -39,5 +39,5 @@ function newIdentity(scenario: Scenario, service: Service): Note[] {
   if (service.redundancy.kind !== 'kubernetes-lease') return []
   if (!faultsStriking(scenario, service).some(({ kind }) => RESTARTING.includes(kind))) return []
   const message = `a restarted holder of ${service.id} is assumed to have a new identity, so it waits for the end of its own Lease`
-  return [{ code: 'R531', severity: 'note', message }]
+  return [{ code: 'R541', severity: 'note', message }]
 }

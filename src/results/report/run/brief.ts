@@ -32,7 +32,7 @@ export const QUALIFYING = [
   'R487',
   'R503',
   'R504',
-  'R530',
+  'R540',
 ]
 
 /** The end of a report on a file in which nothing fails. An availability of 100% would be no finding. */
