@@ -42,6 +42,15 @@ export interface Request {
   readonly uri: string
   /** The servers that already received this request, the latest last. */
   readonly tried: readonly number[]
+  /** Where it comes from; absent if the host does not know the zone of its client. */
+  readonly origin?: RequestOrigin | undefined
+}
+
+/** Policies that keep requests in their zone use this where their configuration is silent. */
+export interface RequestOrigin {
+  readonly zone: string
+  /** The requests of all clients by zone, in any unit. */
+  readonly clients: Readonly<Record<string, number>>
 }
 
 /**

@@ -14,6 +14,7 @@ export type {
   Policy,
   Release,
   Request,
+  RequestOrigin,
   Retry,
   ServerConfig,
 } from './contract.js'

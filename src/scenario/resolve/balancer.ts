@@ -5,6 +5,7 @@ import type { ServiceEntry } from '../language/services.js'
 import type { BalancerUse, ClusterNode, Domain } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
+import { zoneOfDomain } from '../traffic/client-zones.js'
 import { membersOf, type NameIndex } from './context.js'
 import { monitorOf } from './monitor.js'
 
@@ -48,7 +49,7 @@ function useOf(
   const all = members.map(n => {
     const { id } = machines.nodes[n]
     const parsed = told.get(n)
-    const zone = zoned ? zoneOf(machines, n) : null
+    const zone = zoned ? zoneOfDomain(machines.domains, machines.nodes[n].domain) : null
     return {
       name: parsed?.address ?? `${id}:80`,
       weight: parsed?.weight ?? 1,
@@ -80,11 +81,4 @@ export function settingsByNode<T>(
     }
   }
   return told
-}
-
-/** The zone of a node, or its innermost domain if it is in no zone. */
-function zoneOf({ nodes, domains }: Machines, n: number): string | null {
-  const inner = nodes[n].domain
-  for (let at = inner; at >= 0; at = domains[at].parent) if (domains[at].kind === 'zone') return domains[at].id
-  return inner < 0 ? null : domains[inner].id
 }

@@ -62,10 +62,10 @@ export interface EnvoySlowStart {
 }
 
 export interface EnvoyZones {
-  /** The zone of this Envoy. */
+  /** The zone of this Envoy; empty for the one that each request comes from. */
   readonly here: string
-  /** Healthy members of the local cluster, by zone. */
-  readonly clients: Readonly<Record<string, number>>
+  /** Healthy members of the local cluster, by zone; absent for the clients that the host reports. */
+  readonly clients?: Readonly<Record<string, number>>
   /** The minimum number of healthy hosts; with fewer, zones are ignored; 6 by default. */
   readonly minimumHosts?: number
   /** The percentage of requests that are routed by zone; 100 by default. */

@@ -142,11 +142,16 @@ const slowStart: Fields<EnvoySlowStart> = {
 }
 
 const zones: Fields<EnvoyZones> = {
-  here: { type: 'text', default: '', about: 'the zone of this Envoy', source: 'Node.locality' },
+  here: {
+    type: 'text',
+    default: '',
+    about: 'the zone of this Envoy; by default that of each workload or caller',
+    source: 'Node.locality',
+  },
   clients: {
     type: 'counts',
     default: null,
-    about: 'how many Envoys each zone has',
+    about: 'how many Envoys each zone has; by default in proportion to the rates of the workloads',
     source: cluster('local_cluster_name'),
   },
   minimumHosts: whole(

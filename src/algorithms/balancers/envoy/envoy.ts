@@ -55,7 +55,7 @@ function pick(config: EnvoyConfig, state: EnvoyState, request: Request, stream: 
   let server = -1
   for (let attempt = 0; attempt < attempts; attempt++) {
     const number = hashed ? Number(hash % 100n) : loadsInUse(loads) > 1 ? stream.below(100) : 0
-    const set = hostSetFor(config, state, loads, number, hashed ? null : stream)
+    const set = hostSetFor(config, state, loads, number, hashed ? null : stream, request)
     if (set.hosts.length === 0) return refused
     server = hashed ? byHash(config, state, set, hash, attempt) : choose(config, state, set, request.now, stream)
     if (!request.tried.includes(server)) break

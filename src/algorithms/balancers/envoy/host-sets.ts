@@ -1,4 +1,5 @@
 import type { Stream } from '../../../base/random/index.js'
+import type { Request } from '../contract.js'
 import { isUsable } from '../generic/roster.js'
 import type { EnvoyConfig, EnvoySubset } from './config.js'
 import { weightedLocality } from './localities.js'
@@ -112,6 +113,7 @@ export function hostSetFor(
   loads: PriorityLoads,
   number: number,
   stream: Stream | null,
+  request: Request,
 ): HostSet {
   const { level, degraded } = choosePriority(loads, number)
   const members = membersOf(config, state, level)
@@ -127,6 +129,6 @@ export function hostSetFor(
     return zone === null ? whole : inZone(zone)
   }
   if (level > 0) return whole
-  const zone = zoneFor(config, members.healthy, stream)
+  const zone = zoneFor(config, members.healthy, stream, request)
   return zone === null ? whole : inZone(zone)
 }

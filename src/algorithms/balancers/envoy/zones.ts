@@ -1,6 +1,9 @@
 import type { Stream } from '../../../base/random/index.js'
+import type { Request } from '../contract.js'
 import type { EnvoyConfig, EnvoyZones } from './config.js'
 import { zonesInOrder } from './localities.js'
+
+type KnownZones = EnvoyZones & Required<Pick<EnvoyZones, 'clients'>>
 
 /**
  * Zone-aware routing of the first priority (`regenerateLocalityRoutingStructures`, `tryChooseLocalLocalityHosts`,
@@ -10,11 +13,18 @@ import { zonesInOrder } from './localities.js'
  *
  * @returns the chosen zone; null if zones are ignored.
  */
-export function zoneFor(config: EnvoyConfig, healthy: readonly number[], stream: Stream): string | null {
-  const { zoneAware, servers } = config
-  if (zoneAware === undefined) return null
+export function zoneFor(
+  config: EnvoyConfig,
+  healthy: readonly number[],
+  stream: Stream,
+  { origin }: Request,
+): string | null {
+  const { zoneAware: written, servers } = config
+  if (written === undefined) return null
+  const here = written.here === '' && origin !== undefined ? origin.zone : written.here
+  const zoneAware: KnownZones = { ...written, here, clients: written.clients ?? origin?.clients ?? {} }
   const zones = zonesInOrder(
-    config,
+    { ...config, zoneAware },
     servers.map(({ zone }) => zone ?? ''),
   )
   if (!counts(zoneAware, zones, healthy.length)) return null
@@ -42,7 +52,7 @@ export function zoneFor(config: EnvoyConfig, healthy: readonly number[], stream:
  * client's zone has clients, and there are enough hosts.
  */
 function counts(
-  { here, clients, minimumHosts = 6, direct = false }: EnvoyZones,
+  { here, clients, minimumHosts = 6, direct = false }: KnownZones,
   zones: readonly string[],
   hosts: number,
 ): boolean {
@@ -52,7 +62,7 @@ function counts(
 
 /** The shares of hosts and clients by zone, in 10,000ths. An empty zone has 0 of both. */
 function sharesOf(
-  { clients }: EnvoyZones,
+  { clients }: KnownZones,
   zones: readonly string[],
   hosts: readonly number[],
   healthy: number,

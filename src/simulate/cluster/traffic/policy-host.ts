@@ -6,15 +6,19 @@ import {
   type Choice,
   type Ending,
   type Request,
+  type RequestOrigin,
   type Retry,
 } from '../../../algorithms/balancers/index.js'
 import type { Stream } from '../../../base/random/index.js'
+import { ratesByZone, type Scenario, zoneOfDomain, zoneOfNode } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
+import { domainOfEndpoint } from '../network/links.js'
 import { transmit } from '../network/sending.js'
 import { traceClientSend } from '../processes/tracing.js'
 import { BALANCER_CLOCK, PROBED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { callerOf } from './place.js'
 import { type HostedPolicy, policyOf } from './policy-of.js'
 import type { RequestState } from './state.js'
 
@@ -39,6 +43,8 @@ export interface PolicyHost extends HostedPolicy {
   readonly active: boolean
   /** Null unless the policy is a plain rule that ignores keys. */
   readonly plain: PlainRule | null
+  /** The rates of its requests by zone; absent until the policy asks where one comes from. */
+  clients?: RequestOrigin['clients']
 }
 
 /**
@@ -59,7 +65,7 @@ function newHost(world: World, s: ServiceIndex): PolicyHost {
   const active = policy.due !== undefined || policy.probes !== undefined
   return {
     policy,
-    config,
+    config: withZonesOfPods(world.plan.scenario, s, config),
     reports,
     s,
     state,
@@ -67,6 +73,14 @@ function newHost(world: World, s: ServiceIndex): PolicyHost {
     active,
     plain: plainRuleOf(policy.name, state),
   }
+}
+
+/** The slot of a pod is in no domain, so the scenario gives its server no zone. */
+function withZonesOfPods(scenario: Scenario, s: ServiceIndex, config: object): object {
+  const { pods, members } = scenario.services[s]
+  if (pods === undefined || !('zoneAware' in config || 'clientsHere' in config)) return config
+  const { servers } = config as { readonly servers?: readonly object[] }
+  return { ...config, servers: members.map((n, m) => ({ zone: zoneOfNode(scenario, n) ?? '', ...servers?.[m] })) }
 }
 
 function plainRuleOf(name: string, state: object): PlainRule | null {
@@ -135,15 +149,17 @@ function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
 }
 
 /**
- * A request as policies see it. The client's address and the path follow from the key. They are computed on demand,
- * because most policies do not use them.
+ * A request as policies see it. The client's address and the path follow from the key. They and its origin are computed
+ * on demand, because most policies do not use them.
  */
 class Ask implements Request {
   readonly now: number
+  private readonly world: World
   private readonly request: RequestState
 
-  constructor(now: number, request: RequestState) {
-    this.now = now
+  constructor(world: World, request: RequestState) {
+    this.now = world.now
+    this.world = world
     this.request = request
   }
 
@@ -166,9 +182,19 @@ class Ask implements Request {
   get uri(): string {
     return `/${this.key}`
   }
+
+  get origin(): RequestOrigin | undefined {
+    const { world, request } = this
+    const { scenario } = world.plan
+    const zone = zoneOfDomain(scenario.domains, domainOfEndpoint(scenario, callerOf(world, request)) ?? -1)
+    if (zone === null) return undefined
+    const host = hostOf(world, scenario.workloads[request.workload].service)
+    host.clients ??= ratesByZone(scenario, host.s)
+    return { zone, clients: host.clients }
+  }
 }
 
-const askOf = (world: World, request: RequestState): Request => new Ask(world.now, request)
+const askOf = (world: World, request: RequestState): Request => new Ask(world, request)
 
 /** Returns an address in 10.0.0.0/8. A key above 24 bits sets the first byte too. */
 function addressOf(key: number | string): readonly number[] {
