@@ -28,7 +28,7 @@ function warned(parts: Parts): Problem[] {
   const { problems, scenario } = loadScenario(textOf(parts), 'x.yaml')
   expect(problems.filter(p => p.severity === 'error').map(messageOf)).toEqual([])
   expect(scenario).not.toBeNull()
-  return problems.filter(p => p.code >= 'S309')
+  return problems.filter(p => p.code >= 'S309' && p.code !== 'S396')
 }
 
 const codes = (parts: Parts): string[] => warned(parts).map(p => p.code)

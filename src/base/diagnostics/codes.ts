@@ -34,6 +34,7 @@ import { standbyPages } from './codes-standby.js'
 import { storePages } from './codes-stores.js'
 import { syntaxPages } from './codes-syntax.js'
 import { failureWarningPages } from './codes-warnings.js'
+import { withoutEffectPages } from './codes-without-effect.js'
 import { escapeControls } from './escape.js'
 import { type CodePage, type Example, errorPage } from './page.js'
 import { wrap } from './render-text.js'
@@ -93,6 +94,7 @@ export const pages: readonly CodePage[] = [
   ...presetNotePages,
   ...calendarWarningPages,
   ...retryWarningPages,
+  ...withoutEffectPages,
   internal,
 ].sort((a, b) => (a.code < b.code ? -1 : 1))
 

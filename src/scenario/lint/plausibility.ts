@@ -38,6 +38,8 @@ import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
 import { warnOfUncountedCalls } from './uncounted-calls.js'
 import type { Warn } from './warn.js'
+import { warnOfIneffective } from './without-effect.js'
+import { warnOfUnusedZones } from './zone-warnings.js'
 
 /** With fewer outages an interval is too wide to be useful. */
 const enoughFailures = 30
@@ -72,6 +74,8 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfStandbys(root, scenario, warn)
   warnOfReplication(root, scenario, warn)
   warnOfStores(root, scenario, warn)
+  warnOfUnusedZones(root, scenario, warn)
+  warnOfIneffective(root, scenario, warn)
   warnOfLateFaults(root, scenario, warn)
   warnOfCalendar(root, scenario, warn)
   warnOfShortTrials(root, scenario, reading)

@@ -1,4 +1,5 @@
 import { hasErrors, type Problem, say } from '../../base/diagnostics/index.js'
+import { UNTARGETED_FAULT } from '../lint/without-effect.js'
 import { type Original, readTree } from '../load.js'
 import type { Scenario } from '../scenario.js'
 import { entryOf, type MapEntry, type MapTree, withoutKeys } from '../text/tree.js'
@@ -28,6 +29,8 @@ export function readVariant(
   const scenario = hasErrors(found) ? null : readTree(tree, original.readFile, found).scenario
   for (const problem of found) {
     const { code, span } = problem
+    // To take a fault away from the targets is what many variants are for.
+    if (code === UNTARGETED_FAULT) continue
     if (problems.some(old => old.code === code && old.span?.file === span?.file && old.span?.start === span?.start))
       continue
     problems.push({ ...problem, help: [...problem.help, say`this concerns the variant ${name}`] })
