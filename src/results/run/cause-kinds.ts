@@ -15,7 +15,8 @@ export const isProviderFault = ({ name, parts }: CausingFault): boolean => name 
 
 export function kindOfCause({ id, planned }: Pick<CauseShare, 'id' | 'planned'>, fault?: CausingFault): CauseKind {
   if (planned) return 'maintenance'
-  if (fault === undefined) return failingOverIn(id) === null ? 'other' : 'failovers'
+  // Writes that wait for a replica have a primary all the time.
+  if (fault === undefined) return failingOverIn(id) === null || id.includes('/stall/') ? 'other' : 'failovers'
   if (isProviderFault(fault)) return 'providers'
   if (fault.effect === 'erase') return 'restores'
   if (fault.isRelease) return 'releases'

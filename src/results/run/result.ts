@@ -195,7 +195,7 @@ export interface ServiceResult {
   readonly monthlyDowntime?: MonthlyDowntime
   /** Its bad minutes by each threshold. Absent unless a target counts them. */
   readonly slas?: readonly SlaResult[]
-  /** Parts of outages in which no repair was awaited. */
+  /** Parts of outages in which no repair was awaited, and which another member or an election ended. */
   readonly failover: QuantileTable | null
   /** The product that the service models. */
   readonly preset?: PresetResult

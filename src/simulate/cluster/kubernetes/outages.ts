@@ -9,6 +9,7 @@ import { chargeFor, phaseOf } from '../services/charges.js'
 import { blockingFaults } from '../services/component-service.js'
 import { beginFailover, endFailover } from '../services/decisions.js'
 import { enterStep } from '../services/failover-steps.js'
+import type { ServiceState } from '../services/state.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { controlPlaneFaults } from './control-plane.js'
@@ -76,16 +77,31 @@ function phaseFor(world: World, pod: Pod, cause: number): ChargePhase {
 
 /**
  * Measures failovers of a service without a protocol. One begins when a node with a listed pod is lost. It ends when no
- * such pod is listed and the service is up.
+ * such pod is listed and the service is up. It does not count if the node came back and no pod has moved.
  */
 export function followFailover(world: World, s: ServiceIndex): void {
   const { pods, redundancy } = world.plan.scenario.services[s]
   if (pods === undefined || isProtocol(redundancy)) return
   const state = world.state.services[s]
-  const step = stepOf(world, slotsOf(world, pods.set), redundancy.needs, state.servingMembers >= redundancy.needs)
-  if (step === 'detect' && state.failoverSince < 0) beginFailover(world, state)
-  if (step === null) endFailover(world, state)
-  else enterStep(world, state, step)
+  const slots = slotsOf(world, pods.set)
+  const step = stepOf(world, slots, redundancy.needs, state.servingMembers >= redundancy.needs)
+  if (step === 'detect' && state.failoverSince < 0) {
+    beginFailover(world, state)
+    state.lostHosts = slots.flatMap(pod =>
+      pod.exists && isLost(world, hostOf(world, pod)) ? [hostOf(world, pod)!.node] : [],
+    )
+  }
+  if (step !== null) return enterStep(world, state, step)
+  if (state.failoverSince >= 0 && !hasLeftHosts(world, slots, state)) state.failoverSince = -1
+  endFailover(world, state)
+}
+
+/** Whether a service does without a lost node: that is still lost, or a new pod runs elsewhere. */
+function hasLeftHosts(world: World, slots: readonly Pod[], { lostHosts = [], failoverSince }: ServiceState): boolean {
+  const { nodes } = world.state
+  const hasMoved = ({ exists, createdAt, node }: Pod): boolean =>
+    exists && createdAt >= failoverSince && nodes[node].serving && !lostHosts.includes(nodes[node].host)
+  return lostHosts.some(n => !nodes[n].serving) || slots.some(hasMoved)
 }
 
 function stepOf(world: World, slots: readonly Pod[], needs: number, isUp: boolean): FailoverStep | null {

@@ -41,6 +41,7 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   const leader = leaderOf(service, state, view, statuses)
   const electable = leader < 0 && canElect(service, state, view)
   if (leader >= 0 || (electable && !hasLeader(service))) {
+    if (resumesLead(service, state, leader, statuses)) state.failoverSince = -1
     endFailover(world, state)
     if (state.manual !== undefined) noteServing(world, s, statuses)
     if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators
@@ -50,6 +51,12 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
     return { up: true, sets: [] }
   }
   return outageCondition(world, s, view, statuses, electable)
+}
+
+/** Whether the former leader serves again, and nothing has failed over. A leader that won an election anew does not count. */
+function resumesLead(service: Service, state: ServiceState, leader: number, statuses: Statuses): boolean {
+  if (state.failoverSince < 0 || leader !== state.leader) return false
+  return standbyOf(service) !== null || statuses[leader]?.term === state.termAtStart
 }
 
 function outageCondition(

@@ -61,6 +61,8 @@ export interface ServiceState {
   /** Start of the current failover, or -1. */
   failoverSince: number
   failovers: number[]
+  /** Of a service on pods: the lost nodes that its current failover is about. */
+  lostHosts?: number[]
   /** The step of the current failover, when it began, and the time spent in each step before. */
   step: { index: number; since: number; readonly spent: number[] }
   /** The time in each step, for one of `failovers` after the other. */

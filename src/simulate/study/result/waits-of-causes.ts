@@ -1,11 +1,13 @@
 /** Which part of the downtime of a fault is a failover, and which a wait for a person. Trials charge only faults and phases. */
 import { mean } from '../../../base/laws/index.js'
-import { sum } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
 import type { CauseShare } from '../../../results/index.js'
-import { hasLeader, type Service } from '../../../scenario/index.js'
+import { hasLeader, type Service, standbyOf } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { sizeOf } from '../estimates/batch.js'
+import { failoversOf, numberOf, timeOf } from '../estimates/durations.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
 
 type Source = Plan['sources'][number]
@@ -30,26 +32,52 @@ function chargesOf({ trials }: StudyTrials, s: number): Charges {
   return (all[s] = found)
 }
 
+/** The downtime that a cause spent in the phases of a failover of a service. A stall of writes has such phases too. */
+interface Claim {
+  readonly cause: number
+  readonly service: number
+  readonly time: number
+  /** A failover passes through several phases. A stall, or an outage that ends before its detection, has only one. */
+  readonly hasSeveralPhases: boolean
+}
+
 /** Returns a function that gives the waits within a cause of the downtime of service `s`. */
 export function waitsOfCauses(
   study: StudyTrials,
   s: number,
 ): (cause: number) => Pick<CauseShare, 'failovers' | 'crew'> {
   const { plan } = study
+  const isUnplannedFault = (cause: number): boolean => cause < plan.sources.length && !plan.plannedCauses.has(cause)
+  const claims = claimsOf(study, s, [...chargesOf(study, s).keys()].filter(isUnplannedFault))
+  const granted = [...groupBy(claims, ({ service }) => service)].flatMap(([d, own]) =>
+    within(measuredTimeOf(study, d), own),
+  )
+  const byCause = groupBy(granted, ({ cause }) => cause)
+  return cause => {
+    if (!isUnplannedFault(cause)) return {}
+    const crew = plan.sources[cause].crew === undefined ? undefined : chargesOf(study, s).get(cause)?.crew
+    const failovers = byCause
+      .get(cause)
+      ?.map(one => ({ service: plan.scenario.services[one.service].id, downtime: one.time }))
+    return { ...(failovers !== undefined && { failovers }), ...(crew !== undefined && { crew }) }
+  }
+}
+
+function claimsOf(study: StudyTrials, s: number, causes: readonly number[]): Claim[] {
+  const { plan } = study
   const { services } = plan.scenario
   const needed = new Set(neededBy(plan.scenario, s))
   const nested = [...needed]
     .filter(d => services[d].standby !== undefined)
     .map(d => ({ d, inside: new Set(neededBy(plan.scenario, d)) }))
-  return cause => {
+  return causes.flatMap(cause => {
     const source = plan.sources[cause]
-    if (source === undefined || plan.plannedCauses.has(cause)) return {}
     const phases = chargesOf(study, s).get(cause) ?? {}
     const struck = [
       ...source.services.filter(d => needed.has(d) && failsOver(services[d], source)),
       ...nested.flatMap(({ d, inside }) => (source.services.some(e => e !== d && inside.has(e)) ? [d] : [])),
     ]
-    const parts = struck.map(() => 0)
+    const parts = struck.map((): number[] => [])
     // Where the repair needs no crew, only a failover by hand has waited for one.
     const steps: readonly ChargePhase[] = source.crew === undefined ? [...OF_FAILOVERS, 'crew'] : OF_FAILOVERS
     for (const phase of struck.length === 0 ? [] : steps) {
@@ -57,14 +85,35 @@ export function waitsOfCauses(
       // Several services may fail over at once, as after the loss of a zone. They share it by their own downtime.
       const weights = time > 0 ? struck.map(d => failoverTimeOf(study, d, cause, phase)) : []
       const whole = sum(weights)
-      if (whole > 0) for (const [i, weight] of weights.entries()) parts[i] += Math.floor(time * (weight / whole))
+      for (const [i, weight] of weights.entries()) if (weight > 0) parts[i].push(Math.floor(time * (weight / whole)))
     }
-    const failovers = struck.flatMap((d, i) => (parts[i] > 0 ? [{ service: services[d].id, downtime: parts[i] }] : []))
-    return {
-      ...(failovers.length > 0 && { failovers }),
-      ...(source.crew !== undefined && phases.crew !== undefined && { crew: phases.crew }),
-    }
-  }
+    return struck.map((service, i) => ({ cause, service, time: sum(parts[i]), hasSeveralPhases: parts[i].length > 1 }))
+  })
+}
+
+/** Shortens claims to the time that failovers took. Those with several phases are served first. */
+function within(time: number, claims: readonly Claim[]): Claim[] {
+  let left = time
+  return [true, false].flatMap(hasSeveralPhases => {
+    const alike = claims.filter(claim => claim.hasSeveralPhases === hasSeveralPhases)
+    const claimed = sum(alike.map(claim => claim.time))
+    const share = claimed <= left ? 1 : left / claimed
+    left = Math.max(0, left - claimed)
+    return alike.map(claim => ({ ...claim, time: Math.floor(share * claim.time) })).filter(claim => claim.time > 0)
+  })
+}
+
+/** The time that the failovers of a service took in all trials; infinite where the trials have not kept them all. */
+function measuredTimeOf({ plan, trials }: StudyTrials, d: number): number {
+  const { services, limits } = plan.scenario
+  // The trials without maintenance have a single service.
+  if (trials[0].services[d] === undefined) return Number.POSITIVE_INFINITY
+  const lengths = summariesOf(trials, d).map(failoversOf)
+  // A batch does not tell whether one of its trials reached the limit, so half of it on average counts as that.
+  if (lengths.some((some, t) => numberOf(some) >= (sizeOf(trials[t]) * limits.outagesKept) / 2))
+    return Number.POSITIVE_INFINITY
+  // A failback is not measured. It follows a failover, and takes at most about as long.
+  return (standbyOf(services[d])?.failback === true ? 2 : 1) * sum(lengths.map(timeOf))
 }
 
 /** A pod fails over when it loses its node. It only restarts after faults of its own, and after a restore nothing fails over. */
@@ -89,6 +138,6 @@ function failoverTimeOf(study: StudyTrials, d: number, cause: number, phase: Cha
   const { of = [] } = study.plan.scenario.services[d]
   // The trials without maintenance have a single service.
   if ([d, ...of].some(service => study.trials[0].services[service] === undefined)) return 1
-  const timeOf = (service: number): number => chargesOf(study, service).get(cause)?.[phase] ?? 0
-  return Math.max(0, timeOf(d) - Math.max(0, ...of.map(timeOf)))
+  const timeIn = (service: number): number => chargesOf(study, service).get(cause)?.[phase] ?? 0
+  return Math.max(0, timeIn(d) - Math.max(0, ...of.map(timeIn)))
 }

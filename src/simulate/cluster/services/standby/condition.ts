@@ -72,6 +72,8 @@ export function nodeStandbyCondition(
   if (group.leader >= 0) {
     raiseEpoch(world.plan.standbys![s]!, group, world.now)
     if (group.servesAt <= Math.max(world.now, world.plan.from)) {
+      // A primary that restarts before another member takes over has not failed over.
+      if (group.leader === standby.served) state.failoverSince = -1
       endFailover(world, state)
       if (byHand !== null) dismissPerson(byHand, s, 'open')
       standby.served = group.leader
