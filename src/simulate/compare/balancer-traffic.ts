@@ -1,10 +1,10 @@
 import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, type Note } from '../../results/index.js'
 import {
+  hashesKeys,
   type Measure,
   needsWindows,
   type Scenario,
-  type Service,
   sampledTraffic,
   unsampled,
 } from '../../scenario/index.js'
@@ -68,17 +68,12 @@ export const withSampling = (variant: Variant): Variant => ({
   scenario: { ...variant.scenario, traffic: { ...sampledTraffic(variant.scenario), byShare: true } },
 })
 
-const BY_KEY = ['hash', 'hash-modulo', 'ring', 'ketama', 'rendezvous', 'jump', 'maglev', 'bounded-loads']
-
-const hashes = ({ balancer }: Service): boolean =>
-  balancer !== null && BY_KEY.includes('policy' in balancer.config ? balancer.config.policy : balancer.config.name)
-
 /** Says where a policy hashes keys that are all different, so that it shows neither its benefit nor its hot spots. */
 export function notesOnKeys(variants: readonly Variant[], { subject }: Measure): Note[] {
   const keyless = variants.filter(({ scenario }) => {
     const load = scenario.workloads.find(({ id, caller }) => id === subject && caller === undefined)
     if (load === undefined || load.keys !== undefined) return false
-    return !(load.arrivals?.kind === 'replay' && load.arrivals.keys !== null) && pathOf(scenario, load).some(hashes)
+    return !(load.arrivals?.kind === 'replay' && load.arrivals.keys !== null) && pathOf(scenario, load).some(hashesKeys)
   })
   if (keyless.length === 0) return []
   const who = keyless.length === 1 ? keyless[0].name : 'hashing'

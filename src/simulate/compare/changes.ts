@@ -175,7 +175,7 @@ export function balancerOf({ balancer }: Service): unknown {
   return balancer && { ...balancer, config: policyOf(balancer.config) }
 }
 
-function policyOf(config: BalancerUse['config']): unknown {
+export function policyOf(config: BalancerUse['config']): unknown {
   if ('policy' in config) return [config.policy, distinct(config.weights ?? [1])]
   const servers = distinct(config.config.servers.map(server => ({ ...server, name: '', zone: '' })))
   return [config.name, { ...config.config, servers }]

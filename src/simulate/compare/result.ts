@@ -13,6 +13,7 @@ import type { Measure } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
 import { breakEvenOf, costsOf } from './costs.js'
+import { decidingNotesOf } from './deciding-notes.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf, failedShareOf } from './failed-requests.js'
@@ -119,7 +120,11 @@ export function resultOf(
     axes: design.axes,
     variants,
     expectations: selection.expectations,
-    notes: [...notesOf(design, selection, best, blindNames), ...probeNotesOf(runs, tallies)],
+    notes: [
+      ...notesOf(design, selection, best, blindNames),
+      ...probeNotesOf(runs, tallies),
+      ...decidingNotesOf(design, tallies),
+    ],
     events: sum([...tallies.values()].map(({ events }) => events)),
     reproduce: commandOf(design, ending),
   }

@@ -70,6 +70,7 @@ export function collect(
   const atLook = (level: number): number => (continued ? levelAt(level, continued.errorShare) : level)
   const level = atLook(LEVEL)
   const { scenario } = plan
+  const written = sampled?.scenario ?? scenario
   const seen = trials.length > 0
   const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
   const expectations = judged.map(({ result }) => result)
@@ -107,7 +108,7 @@ export function collect(
   const result: RunResult = {
     format: 'nines.run/1',
     version,
-    scenario: summaryOf(sampled?.scenario ?? scenario, context),
+    scenario: summaryOf(written, context),
     trials: {
       asked: context.asked,
       done: trialCount(trials),
@@ -134,7 +135,7 @@ export function collect(
     ...(calls.length > 0 && { calls }),
     ...(seen && queueResults(study)),
     ...operationResults(study),
-    notes: seen ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged }) : [],
+    notes: seen ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written }) : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
-import { type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
+import { isAbout, type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
 import {
   controllersOf,
   notesOnProtocols,
@@ -23,9 +23,11 @@ import type { VariedScenario } from '../run/variation.js'
 import { sampleNotes, windowNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
+import { firstLeaderNotes } from './first-leader.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { unrepairedNotes } from './paging-result.js'
 import { probeNotes } from './probe-notes.js'
+import { requestNotes } from './request-notes.js'
 import { unseenNotes } from './unseen-notes.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
@@ -35,10 +37,16 @@ export interface NotesContext extends Pick<VariedScenario, 'leftOut'> {
   /** The requested precision if it was not reached, otherwise 0. */
   readonly precision: number
   readonly judged: readonly JudgedExpectation[]
+  /** The scenario with its balancers, which the plan of sampled traffic lacks. */
+  readonly written: Scenario
 }
 
 /** Notes that concern the reliability of the figures, in the order of the services. */
-export function notesOf(study: StudyTrials, level: number, { leftOut, precision, judged }: NotesContext): Note[] {
+export function notesOf(
+  study: StudyTrials,
+  level: number,
+  { leftOut, precision, judged, written }: NotesContext,
+): Note[] {
   const { scenario } = study.plan
   return [
     ...unrepairedNotes(study),
@@ -52,6 +60,8 @@ export function notesOf(study: StudyTrials, level: number, { leftOut, precision,
     ...roughBounds(study),
     ...precisionNotes(study, precision),
     ...freshStart(study, level),
+    ...firstLeaderNotes(study, subjectsOfUptime(scenario)),
+    ...requestNotes(study, written),
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, trialCount(study.trials)),
     ...leftOutNote(leftOut),
@@ -62,6 +72,14 @@ export function notesOf(study: StudyTrials, level: number, { leftOut, precision,
     ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
     ...(study.plan.sampling === null ? [] : windowNotes(study.trials)),
   ]
+}
+
+/** The services whose downtime a report leads with. */
+function subjectsOfUptime({ expectations, services }: Scenario): string[] {
+  if (expectations.length === 0) return services.map(({ id }) => id)
+  return expectations.flatMap(({ metric, subject }) =>
+    isAbout(metric, 'uptime', 'outages', 'periods') ? [subject] : [],
+  )
 }
 
 /** One warning for each heavy tail, with the services that it takes down. */

@@ -1,0 +1,70 @@
+/** What decides a comparison, though no variant states it. */
+import { isAbout, type Note, needsRequests } from '../../results/index.js'
+import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
+import { firstLeaderNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
+import { called, differ, policyOf, reached } from './changes.js'
+import type { ComparisonDesign } from './design.js'
+import { some } from './notes.js'
+import type { Tally } from './tally.js'
+import type { VariantRun } from './variant-run.js'
+
+export function decidingNotesOf({ runs, by }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
+  if (needsRequests(by)) return [...onHealthChecks(runs, by, tallies), ...onCaches(runs, by)]
+  if (!isAbout(by.metric, 'uptime')) return []
+  for (const [v, { name }] of runs.entries()) {
+    const study = tallies.get(v)?.study
+    const [note] = study === undefined || study.trials.length === 0 ? [] : firstLeaderNotes(study, [by.subject])
+    if (note !== undefined)
+      return [{ code: note.code, severity: note.severity, message: `in ${name}, ${note.message}` }]
+  }
+  return []
+}
+
+const serviceIn = ({ services }: Scenario, id: string): Service | undefined => services.find(one => one.id === id)
+
+function policyIn(scenario: Scenario, id: string): string {
+  const balancer = serviceIn(scenario, id)?.balancer
+  return JSON.stringify(balancer ? policyOf(balancer.config) : null)
+}
+
+function onHealthChecks(runs: readonly VariantRun[], by: Measure, tallies: ReadonlyMap<number, Tally>): Note[] {
+  const checkedIn = (id: string): VariantRun[] =>
+    runs.filter(({ scenario }) => {
+      const balancer = serviceIn(scenario, id)?.balancer
+      return (balancer?.monitor ?? balancer?.check) !== undefined
+    })
+  const found = runs.flatMap(({ name, scenario, simulated }, v) => {
+    const study = tallies.get(v)?.study
+    const ids = study === undefined ? [] : uncheckedServices(study, simulated, by)
+    // Where the same policy also takes part with a health check, the check is what the user compares.
+    return ids
+      .filter(id => checkedIn(id).every(other => policyIn(other.scenario, id) !== policyIn(scenario, id)))
+      .map(id => ({ id, name }))
+  })
+  if (found.length === 0) return []
+  const [{ id }] = found
+  const names = found.filter(one => one.id === id).map(({ name }) => name)
+  return [uncheckedNote(id, checkedIn(id).length === 0 ? '' : ` in ${some(names)}`)]
+}
+
+/** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */
+function onCaches(runs: readonly VariantRun[], { subject }: Measure): Note[] {
+  const scenarios = runs.map(({ scenario }) => scenario)
+  const lacksCache = (id: string): boolean =>
+    scenarios.every(({ services }) => !services.some(service => service.id === id && keepsKeys(service)))
+  const service = scenarios
+    .flatMap(scenario => hashingServices(scenario, subject))
+    .find(({ id }) => lacksCache(id) && differ(scenarios, scenario => policyIn(scenario, id)))
+  if (service === undefined) return []
+  const message = `${service.id} has no \`cache\`, so hashing its \`keys\` gains nothing and only makes the load uneven; give it \`cache: { entries: 1000, miss: 20ms }\` with your figures`
+  return [{ code: 'R531', severity: 'warning', message }]
+}
+
+/** The services that hash the stated keys of a workload, or of the requests to a service. */
+function hashingServices(scenario: Scenario, subject: string): Service[] {
+  const { services, workloads } = scenario
+  const first = services[workloads.find(({ id }) => id === subject)?.service ?? -1]?.id ?? subject
+  const getsKeys = (service: Service): boolean =>
+    workloads.some(one => services[one.service] === service && asReceived(one, services, workloads).keys !== undefined)
+  return reached(scenario, first, called).filter(service => hashesKeys(service) && getsKeys(service))
+}
