@@ -1,5 +1,6 @@
 /** A scenario as formulas over components that fail and are repaired. */
 
+export { AnalysisLimitError } from '../bdd/index.js'
 export { assumptionsOf } from './assumptions.js'
 export { serviceBounds, wideBoundsOf } from './bounds.js'
 export { CalendarTopEvent } from './calendar/calendar-top-event.js'
