@@ -198,7 +198,9 @@ const rules = all(ofScenario)
 export function breaches(scenario: Scenario, method: Method): Breach[] {
   return rules.flatMap(({ breaks, find }) => {
     const methods: readonly Method[] = neededBy[breaks]
-    return methods.includes(method) ? find(scenario).map(found => ({ assumption: breaks, ...found })) : []
+    if (!methods.includes(method)) return []
+    // A fault of links may name the clients, which are no node.
+    return find(scenario).map(found => ({ assumption: breaks, ...found, nodes: found.nodes.filter(n => n >= 0) }))
   })
 }
 
