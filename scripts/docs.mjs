@@ -5,26 +5,12 @@
 //   npm run docs -- measured      first copies the pages that long tests left in .cache/measured to reports/measured
 //   npm run docs -- --out FOLDER  writes below FOLDER, and leaves the repository as it is
 import { copyFileSync, existsSync, readdirSync } from 'node:fs'
-import { dirname, join, relative, resolve, sep } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { rolldown } from 'rolldown'
-import { MODULES, ROOT, runNode } from './run-node.mjs'
+import { join, resolve } from 'node:path'
+import { bundleScript } from './bundle.mjs'
+import { ROOT, runNode } from './run-node.mjs'
 
 const MEASURED = '.cache/measured'
 const BUNDLE = '.cache/docs/main.mjs'
-
-/** Only TypeScript outside src is bundled. The source is loaded from the modules of the build, where its workers are. */
-const againstBuild = {
-  name: 'against-build',
-  resolveId(id, importer) {
-    if (importer === undefined) return null
-    if (!id.startsWith('.')) return { id, external: true }
-    const [folder, ...path] = relative(ROOT, resolve(dirname(importer), id)).split(sep)
-    return folder === 'src' ? { id: pathToFileURL(join(MODULES, ...path)).href, external: true } : null
-  },
-  // Modules find files by their own place, not by that of the bundle.
-  transform: (code, id) => code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)),
-}
 
 function copyMeasuredPages() {
   const names = existsSync(MEASURED) ? readdirSync(MEASURED).filter(name => name.endsWith('.md')) : []
@@ -48,8 +34,5 @@ if (args.join(' ') === 'measured') copyMeasuredPages()
 else if (args.length > pages.length && out === undefined)
   fail('usage: npm run docs [-- PAGE... | -- measured | -- --out FOLDER]')
 
-runNode('scripts/build.mjs', '--modules')
-const bundle = await rolldown({ input: 'scripts/docs/main.ts', platform: 'node', plugins: [againstBuild] })
-await bundle.write({ file: BUNDLE })
-await bundle.close()
+await bundleScript('scripts/docs/main.ts', BUNDLE)
 runNode(BUNDLE, out ?? ROOT, ...pages)

@@ -1,0 +1,88 @@
+// Tries the laws of test/support/whole-language on generated scenarios. It exits with 1 if it has findings.
+//
+//   npm run laws -- SEED COUNT    the scenarios 0 to COUNT - 1 of this seed
+//   --from N                      begins with scenario N
+//   --only N                      only scenario N, whose file is kept; COUNT may be left out
+//   --keep FOLDER                 where the files with findings go; .cache/laws by default
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
+import { bundleScript } from './bundle.mjs'
+import { ROOT } from './run-node.mjs'
+
+/** The laws count their work. The clock only ends an endless loop, which no count can notice. */
+const PATIENCE_MINUTES = 3
+
+const text = { type: 'string' }
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { from: text, only: text, keep: text } })
+const seed = positionals[0]
+const first = Number(values.only ?? values.from ?? 0)
+const count = values.only === undefined ? Number(positionals[1]) : 1
+if (seed === undefined || !Number.isInteger(first) || !Number.isInteger(count)) {
+  console.error('usage: npm run laws -- SEED COUNT [--from N] [--only N] [--keep FOLDER]')
+  process.exit(2)
+}
+const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.cache/laws'))
+
+// Rounds may run side by side, so each has its own bundle.
+const bundle = join(ROOT, `.cache/laws-${process.pid}.mjs`)
+process.chdir(ROOT)
+await bundleScript('scripts/laws/examiner.ts', bundle)
+const { generate, LAWS, NO_INTERNAL_ERROR, textOf } = await import(pathToFileURL(bundle).href)
+
+let examiner = null
+
+/** A scenario that ends the examining process, or hangs it, is a finding. The next one gets a new process. */
+async function examineApart(number) {
+  examiner ??= fork(bundle, { execArgv: ['--max-semi-space-size=32', '--single-threaded-gc'] })
+  const waiting = new AbortController()
+  const timer = setTimeout(() => examiner.kill('SIGKILL'), PATIENCE_MINUTES * 60_000)
+  examiner.send({ seed, number })
+  const [answer, signal] = await Promise.race(['message', 'exit'].map(event => once(examiner, event, waiting)))
+  clearTimeout(timer)
+  waiting.abort()
+  if (answer?.findings) return answer
+  examiner = null
+  const finding = `the process was ended after ${PATIENCE_MINUTES} minutes, or ended by itself (${signal ?? answer})`
+  return { tried: [NO_INTERNAL_ERROR], findings: [{ law: NO_INTERNAL_ERROR, finding }], seconds: 0 }
+}
+
+const reports = []
+for (let number = first; number < first + count; number++) {
+  const report = await examineApart(number)
+  reports.push(report)
+  const name = `${seed}-${number}`
+  const lines = report.findings.map(({ law, finding }) => `${law}: ${finding}`)
+  for (const line of lines) console.log(`${name}: ${line}`)
+  if (report.refusal) console.log(`${name} is not valid: ${report.refusal}`)
+  if (lines.length === 0 && values.only === undefined) continue
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(
+    join(folder, `${name}.yaml`),
+    lines.map(line => `# ${line}\n`).join('') + textOf(generate(seed, number)),
+  )
+}
+examiner?.disconnect()
+rmSync(bundle)
+
+const howMany = condition => reports.filter(condition).length
+const row = (law, ...cells) => console.log(law.padEnd(38) + cells.map(cell => `${cell}`.padStart(15)).join(''))
+row('\nlaw', 'tried on', 'with findings')
+for (const law of Object.keys(LAWS)) {
+  const tried = howMany(report => report.tried.includes(law))
+  const broken = howMany(report => report.findings.some(finding => finding.law === law))
+  row(law, tried, broken)
+}
+const invalid = howMany(report => report.refusal)
+const capped = howMany(report => report.isCapped)
+const seconds = reports.reduce((sum, report) => sum + report.seconds, 0)
+console.log(
+  `\n${count} scenarios: ${invalid} not valid, ${capped} capped, ${(seconds / count).toFixed(2)} processor seconds each`,
+)
+if (reports.some(report => report.findings.length > 0)) {
+  console.log(`The files with findings are in ${folder}`)
+  process.exitCode = 1
+}

@@ -1,0 +1,63 @@
+import { diceOf } from './dice.js'
+import { addFaults } from './faults.js'
+import { addCrew, addDomains, addNetwork } from './machines.js'
+import { addOperations } from './operations.js'
+import { addBackups, addServices } from './services.js'
+import { addSettings } from './settings.js'
+import { addCosts, addDetectors, addTargets } from './targets.js'
+import { SCALES, timesOf } from './times.js'
+import { addTraffic } from './traffic.js'
+
+/** A small scenario that may have any key of the language, as plain data. It depends only on the arguments. */
+export function generate(seed: string, number: number) {
+  const dice = diceOf(seed, number)
+  const scale = dice.pick('weeks', 'weeks', 'weeks', 'hours', 'minutes')
+  const file = { version: 1, name: `Scenario ${number} of ${seed}`, horizon: dice.pick(...SCALES[scale].horizons) }
+  // The steps add to `file`, and note in the other fields what later steps may refer to.
+  const system = {
+    dice,
+    scale,
+    time: timesOf(dice, SCALES[scale]),
+    file,
+    domains: [],
+    spread: null,
+    podSets: {},
+    stores: [],
+  }
+  addCrew(system)
+  addDomains(system)
+  addNetwork(system)
+  addServices(system)
+  if (scale === 'minutes') addTraffic(system)
+  addFaults(system)
+  addBackups(system)
+  addOperations(system)
+  addDetectors(system)
+  addCosts(system)
+  addTargets(system)
+  // Equal parts must not share an object, or a setting would be added to all of them.
+  system.file = JSON.parse(JSON.stringify(file))
+  addSettings(system)
+  addKeysOfRun(system)
+  return system.file
+}
+
+function addKeysOfRun({ dice: { maybe, pick }, scale, file }) {
+  const allowsSteadyStart = !/"(kubernetes|backup|manual|dormancy|paged|replacement)":/.test(JSON.stringify(file))
+  Object.assign(
+    file,
+    maybe(0.1, {
+      question: 'Does it hold?',
+      description: 'A generated system.',
+      seed: 'own',
+      trials: 20,
+      precision: '10%',
+    }),
+    maybe(0.1, { warmup: '2m', limits: { 'events-per-trial': 1_000_000, 'outages-kept': 5 } }),
+    maybe(0.05, { variants: { today: {}, shorter: { horizon: '5m' } } }),
+    allowsSteadyStart && maybe(0.5, { start: 'steady' }),
+    scale === 'minutes' && maybe(0.1, { fidelity: 'full' }),
+    scale === 'weeks' &&
+      maybe(0.1, pick({ calendar: 'julian' }, { calendar: 'gregorian', 'start-date': '2027-01-01' })),
+  )
+}

@@ -1,0 +1,29 @@
+/** Each value in plain data that is not a map or a list, with its path. */
+export function leavesOf(value, path = '') {
+  if (typeof value !== 'object' || value === null) return [[path, value]]
+  return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, path === '' ? key : `${path}.${key}`))
+}
+
+/**
+ * The first figure that both have, and that differs by more than a share of its size; none if they agree. One is
+ * enough, because a cause changes many figures.
+ */
+export function firstDifference(before, after, tolerance = 0): string[] {
+  const others = new Map(leavesOf(after))
+  const differs = (value, other) =>
+    typeof value === 'number' && typeof other === 'number'
+      ? Math.abs(value - other) > tolerance * Math.abs(value)
+      : other !== undefined && value !== other
+  const [found] = leavesOf(before).filter(([path, value]) => differs(value, others.get(path)))
+  return found ? [`${found[0]} is ${others.get(found[0])}, and was ${found[1]}`] : []
+}
+
+/** What happened in a trial to each service and workload. Estimates are left out, because targets choose their method. */
+export function figuresOfTrial({ result, rows }) {
+  const services = rows.map(({ service, downtime, outages, longest, data }) => [
+    service,
+    { downtime, outages, longest, data },
+  ])
+  const workloads = result.workloads.map(({ id, requests, failed, latency }) => [id, { requests, failed, latency }])
+  return Object.fromEntries([...services, ...workloads])
+}

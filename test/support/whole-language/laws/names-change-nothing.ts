@@ -1,0 +1,61 @@
+import { isMap } from '../schema.js'
+import { figuresOfTrial, firstDifference } from './differences.js'
+
+/** Sums in another order, and series that are cut off elsewhere, differ by less than this share. */
+const ROUNDING = 1e-4
+
+/** Gives the parts of a file other names, whose alphabetical order is the reverse. */
+function renamed(file) {
+  const { nodes, services, faults, crews, workload } = file
+  const names = [nodes, services, faults, crews, workload].flatMap(map => Object.keys(map ?? {})).sort()
+  const pattern = new RegExp(`\\b(${names.join('|')})\\b`, 'g')
+  return JSON.parse(JSON.stringify(file).replace(pattern, name => `n${999 - names.indexOf(name)}${name}`))
+}
+
+/** Reverses the keys of every map. The order of a list has a meaning, so it stays. */
+function reordered(value) {
+  if (Array.isArray(value)) return value.map(reordered)
+  if (!isMap(value)) return value
+  const entries = Object.entries(value).map(([key, inner]) => [key, reordered(inner)])
+  return Object.fromEntries(entries.reverse())
+}
+
+function figuresOfSolution({ services, expectations }) {
+  const byService = services.map(({ id, unavailability, total, outages }) => [
+    id.replace(/\bn\d{3}/, ''),
+    { unavailability, total, outages },
+  ])
+  const targets = expectations.map(({ observed, low, high, verdict }) => ({ observed, low, high, verdict }))
+  return { ...Object.fromEntries(byService), targets }
+}
+
+function changesOfSolution(subject, changed): string[] {
+  const before = subject.solution()
+  if (before === null) return []
+  const after = subject.solveChanged(changed)
+  if (after === null) return ['solve declines the file']
+  return firstDifference(figuresOfSolution(before), figuresOfSolution(after), ROUNDING).map(
+    difference => `in solve, ${difference}`,
+  )
+}
+
+/** Names and the order of keys change no figure of `solve`. Random streams have the names, so trials do change. */
+export function namesChangeNothing(subject) {
+  return subject.solution() && changesOfSolution(subject, reordered(renamed(subject.file)))
+}
+
+/** A service that shares nothing with the others changes none of their figures, in `solve` or in the same trial. */
+export async function unrelatedServiceChangesNothing(subject) {
+  const { file } = subject
+  const changed = {
+    ...file,
+    nodes: { ...file.nodes, unrelatedbox: { count: 2, mtbf: file.horizon, mttr: '1m' } },
+    services: { ...file.services, unrelated: { on: 'unrelatedbox' } },
+  }
+  const findings = changesOfSolution(subject, changed)
+  // A sample of the traffic is drawn from the states of the whole system.
+  if (file.traffic !== undefined) return findings
+  const before = figuresOfTrial(await subject.firstTrial())
+  const after = figuresOfTrial(await subject.run(changed, { trials: 1, seed: 'short' }))
+  return [...findings, ...firstDifference(before, after).map(difference => `in run, ${difference}`)]
+}
