@@ -16,6 +16,9 @@ import { ROOT } from './run-node.mjs'
 /** The laws count their work. The clock only ends an endless loop, which no count can notice. */
 const PATIENCE_MINUTES = 3
 
+/** Each scenario runs other code for a short time, so compiling and collecting less saves processor time. */
+const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-turbo-inlining']
+
 const text = { type: 'string' }
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { from: text, only: text, keep: text } })
 const seed = positionals[0]
@@ -37,7 +40,7 @@ let examiner = null
 
 /** A scenario that ends the examining process, or hangs it, is a finding. The next one gets a new process. */
 async function examineApart(number) {
-  examiner ??= fork(bundle, { execArgv: ['--max-semi-space-size=32', '--single-threaded-gc'] })
+  examiner ??= fork(bundle, { execArgv: V8_OPTIONS })
   const waiting = new AbortController()
   const timer = setTimeout(() => examiner.kill('SIGKILL'), PATIENCE_MINUTES * 60_000)
   examiner.send({ seed, number })

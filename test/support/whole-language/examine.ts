@@ -5,7 +5,7 @@ import { figuresOfRunArePossible, figuresOfSolveArePossible } from './laws/figur
 import { namesChangeNothing, unrelatedServiceChangesNothing } from './laws/names-change-nothing.js'
 import { noInternalError } from './laws/no-internal-error.js'
 import { targetsChangeNothing } from './laws/targets-change-nothing.js'
-import { errorsOf, isCap, NINES, subjectOf } from './subject.js'
+import { errorsOf, isCap, subjectOf } from './subject.js'
 
 export const NO_INTERNAL_ERROR = 'no internal error'
 
@@ -23,12 +23,12 @@ export const LAWS = {
   'figures of run are possible': figuresOfRunArePossible,
 }
 
-/** Advice by trials takes seconds, so only one scenario in this many gets it. */
-const ADVISED_RUNS = 16
+/** Only some scenarios get the work that takes seconds. */
+export const effortFor = (number: number) => ({ withSearches: number % 4 === 0, withSideRuns: number % 20 === 19 })
 
 /** Tries the laws on a scenario. `refusal` has the errors of a file that is not valid. */
-export async function examine(file, number: number, product = NINES) {
-  const subject = subjectOf(file, product)
+export async function examine(file, options = {}) {
+  const subject = subjectOf(file, options)
   const report = { refusal: '', isCapped: false, tried: [NO_INTERNAL_ERROR], findings: [] }
   function noteError(error) {
     const finding = error.stack.split('\n', 3).join(' ').replace(/\s+/g, ' ')
@@ -44,7 +44,6 @@ export async function examine(file, number: number, product = NINES) {
   }
   if (report.refusal !== '' || report.findings.length > 0) return report
   for (const [law, findingsOf] of Object.entries(LAWS)) {
-    if (findingsOf === adviceOfRunApplies && number % ADVISED_RUNS !== 0) continue
     try {
       const findings = await findingsOf(subject)
       if (findings === null) continue

@@ -2,6 +2,7 @@ import { diceOf } from './dice.js'
 import { addFaults } from './faults.js'
 import { addCrew, addDomains, addNetwork } from './machines.js'
 import { addOperations } from './operations.js'
+import { hasKey } from './schema.js'
 import { addBackups, addServices } from './services.js'
 import { addSettings } from './settings.js'
 import { addCosts, addDetectors, addTargets } from './targets.js'
@@ -12,7 +13,7 @@ import { addTraffic } from './traffic.js'
 export function generate(seed: string, number: number) {
   const dice = diceOf(seed, number)
   const scale = dice.pick('weeks', 'weeks', 'weeks', 'hours', 'minutes')
-  const file = { version: 1, name: `Scenario ${number} of ${seed}`, horizon: dice.pick(...SCALES[scale].horizons) }
+  const file = { version: 1, name: `Scenario ${number} of ${seed}`, horizon: SCALES[scale].horizon }
   // The steps add to `file`, and note in the other fields what later steps may refer to.
   const system = {
     dice,
@@ -34,6 +35,8 @@ export function generate(seed: string, number: number) {
   addOperations(system)
   addDetectors(system)
   addCosts(system)
+  // Some targets need a whole year, which is affordable without messages and weekly events.
+  if (scale === 'weeks' && !hasKey(file, 'protocol', 'standby', 'kubernetes', 'detectors', 'at')) file.horizon = '1y'
   addTargets(system)
   // Equal parts must not share an object, or a setting would be added to all of them.
   system.file = JSON.parse(JSON.stringify(file))
@@ -43,7 +46,7 @@ export function generate(seed: string, number: number) {
 }
 
 function addKeysOfRun({ dice: { maybe, pick }, scale, file }) {
-  const allowsSteadyStart = !/"(kubernetes|backup|manual|dormancy|paged|replacement)":/.test(JSON.stringify(file))
+  const allowsSteadyStart = !hasKey(file, 'kubernetes', 'backup', 'manual', 'dormancy', 'paged', 'replacement')
   Object.assign(
     file,
     maybe(0.1, {

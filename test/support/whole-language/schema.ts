@@ -4,6 +4,12 @@ export const SCHEMA = scenarioJsonSchema()
 
 export const isMap = value => typeof value === 'object' && value !== null && !Array.isArray(value)
 
+/** Whether a file has one of the keys, at any depth. */
+export function hasKey(file, ...keys: string[]): boolean {
+  const text = JSON.stringify(file)
+  return keys.some(key => text.includes(`"${key}":`))
+}
+
 const formsBySchema = new Map()
 
 /** The alternatives of a schema, without references. A form from a named definition has that name as `definition`. */

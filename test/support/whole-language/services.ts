@@ -85,7 +85,7 @@ const provider = ({ dice, time, scale }) => ({
 
 function composite(system, name: string) {
   const { dice, file } = system
-  const shape = dice.pick(pool, pool, standby, protocol, provider)
+  const shape = dice.pick(pool, pool, standby, protocol, sharded, provider)
   const of = [`${name}east`, `${name}west`]
   for (const member of of) file.services[member] = shape(system, member)
   if (dice.chance(0.4)) return { of, needs: dice.pick('any', 'any', 'all') }

@@ -2,21 +2,22 @@
 import { stringify } from 'yaml'
 import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { plain } from '../../../src/base/diagnostics/index.js'
-import { loadScenario, runStudy, solve } from '../../../src/index.js'
+import { loadScenario, runStudy } from '../../../src/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** The functions under test. The tests of the laws replace them by faulty ones. */
-export const NINES = { solve, runStudy, withAdvice }
+export const NINES = { solveScenario, runStudy, withAdvice }
 
 /** Work is counted in events, so that a seed gives the same findings on every machine. */
 const EVENTS = {
   /** A scenario with more in its first trial is capped: only laws that need no simulation are tried. */
-  firstTrial: 40_000,
+  firstTrial: 30_000,
   /** Later trials may be unluckier than the first. */
   anyTrial: 2_000_000,
-  longRun: 100_000,
-  confirmation: 1_500_000,
+  longRun: 60_000,
+  confirmation: 600_000,
   /** Setting up a trial and summing it up take about as long as this many. */
-  startOfTrial: 300,
+  startOfTrial: 400,
 }
 
 export const textOf = (file): string => stringify(file, { aliasDuplicateObjects: false, lineWidth: 0 })
@@ -39,13 +40,14 @@ function once(compute) {
   return () => (cached ??= { value: compute() }).value
 }
 
-export function subjectOf(file, product = NINES) {
+/** The searches for advice and the side runs of importance sampling take seconds, so a subject may go without them. */
+export function subjectOf(file, { withSearches = true, withSideRuns = true, product = NINES } = {}) {
   const loaded = once(() => load(file))
 
   /** Null if formulas decline the scenario. */
-  function solved(read, options = {}) {
+  function solve({ scenario, draft }, options) {
     try {
-      return product.solve(read, options)
+      return product.solveScenario(scenario, { file: 'scenario.yaml', reproduce: '', draft, ...options })
     } catch (error) {
       if (['NoFormulaError', 'AnalysisLimitError'].includes(error.name)) return null
       throw error
@@ -53,16 +55,20 @@ export function subjectOf(file, product = NINES) {
   }
 
   /** The result, with the figures of each service in each trial as `rows`. */
-  async function run(changed, { mostEvents = EVENTS.anyTrial, ...options }) {
+  async function run(changed, { mostEvents = EVENTS.anyTrial, mayForce = false, ...options }) {
     const read = load({ ...changed, limits: { ...changed.limits, 'events-per-trial': mostEvents } })
     if (read.scenario === null) throw new Error(`a change of the file is refused: ${errorsOf(read)}`)
     const rows = []
-    const onRows = all => rows.push(...all)
+    const stop = { requested: false }
+    // A stop after the last trial leaves out the side runs. It would leave out the sample of the traffic too.
+    const endsWithTrials = !(mayForce && withSideRuns) && file.traffic === undefined
     const result = await product.runStudy(read.scenario, {
       workers: 1,
       file: 'scenario.yaml',
       precision: 0,
-      onRows,
+      stop,
+      onProgress: ({ done, asked }) => (stop.requested = endsWithTrials && done === asked),
+      onRows: all => rows.push(...all),
       ...options,
     })
     return { result, rows }
@@ -71,26 +77,34 @@ export function subjectOf(file, product = NINES) {
   const firstTrial = once(() => run(file, { trials: 1, seed: 'short', mostEvents: EVENTS.firstTrial }))
 
   /** As many trials as the events allow. */
-  async function trialsFor(events: number, least: number, most: number) {
+  async function trialsFor(events: number, least: number) {
     const { result } = await firstTrial()
-    return Math.min(Math.max(Math.round(events / (result.events + EVENTS.startOfTrial)), least), most)
+    return Math.max(Math.round(events / (result.events + EVENTS.startOfTrial)), least)
   }
 
   const longRun = once(async () => {
-    const trials = await trialsFor(EVENTS.longRun, 4, 200)
+    const trials = await trialsFor(EVENTS.longRun, 3)
     return (await run(file, { trials, seed: 'long', trialsOnly: true })).result
   })
 
   /**
-   * A still longer run with another seed, whose confidence intervals are at 99.99%.
+   * A still longer run with another seed, whose confidence intervals are at 99.9%.
    *
    * @param stretch a factor on the horizon, by which the effects of the start shrink
    */
   async function confirmingRun(targets: string[], stretch = 1) {
     const horizon = file.horizon.replace(/\d+/, number => `${number * stretch}`)
-    const trials = await trialsFor(EVENTS.confirmation / stretch, 16, 2000)
-    const changed = { ...file, horizon, expect: targets.map(target => `${target} at 99.99%`) }
+    const trials = await trialsFor(EVENTS.confirmation / stretch, 12)
+    const changed = { ...file, horizon, expect: targets.map(target => `${target} at 99.9%`) }
     return (await run(changed, { trials, seed: 'confirming', trialsOnly: true })).result
+  }
+
+  /** A short run as the command makes it; null without side runs. */
+  async function advisedRun() {
+    if (!withSideRuns) return null
+    await firstTrial()
+    const { result } = await run(file, { trials: 3, seed: 'short', mayForce: true })
+    return product.withAdvice(result, loaded())
   }
 
   return {
@@ -100,9 +114,8 @@ export function subjectOf(file, product = NINES) {
     firstTrial,
     longRun,
     confirmingRun,
-    solution: once(() => solved(loaded(), { cutSets: 5 })),
-    /** Without a draft, the search for changes does not read the file again, which takes most of its time. */
-    solveChanged: changed => solved({ ...load(changed), draft: null }),
-    advisedRun: once(async () => product.withAdvice(await longRun(), loaded())),
+    advisedRun: once(advisedRun),
+    solution: once(() => solve(loaded(), { cutSets: { most: 5, maxOrder: null }, searches: withSearches })),
+    solveChanged: changed => solve(load(changed), { cutSets: null, searches: false, details: false }),
   }
 }

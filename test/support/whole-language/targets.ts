@@ -1,5 +1,6 @@
 /** What observes the system: detectors, pagers, costs and targets. */
 import { detectorKeys } from './protocols.js'
+import { hasKey } from './schema.js'
 import { hasLeader, keepsLog, protocolOf } from './services.js'
 
 function pager({ dice: { maybe, pick } }, service: string) {
@@ -42,7 +43,6 @@ function targetsOfService({ file, scale }, name: string) {
   return [
     `nines(${name}) >= 3`,
     `downtime(${name}) <= 8h`,
-    `outages(${name}) <= 12`,
     `longest-outage(${name}) <= 1h`,
     `mean-outage(${name}) <= 20m`,
     `mean-up(${name}) >= 20d`,
@@ -55,7 +55,7 @@ function targetsOfService({ file, scale }, name: string) {
       `reliability(${name}, 1w) >= 80%`,
     ),
     ...given(file.horizon === '1y', `years-broken(${name}) <= 10%`),
-    ...given(/"planned"/.test(JSON.stringify(file)), `availability(${name}, unplanned) >= 99.9%`),
+    ...given(hasKey(file, 'planned'), `availability(${name}, unplanned) >= 99.9%`),
     ...given(hasLeader(service), `failover(${name}, p90) <= 1m`),
     ...given(hasLeader(service) && service.on, `two-at-once(${name}) <= 0s`),
     ...given(service.replication || (keepsLog(service) && isRead), `lost-writes(${name}) <= 10`),
@@ -79,7 +79,7 @@ const targetsOfWorkload = (name: string) => [
   `good-minutes(${name}, 5%) >= 90%`,
 ]
 
-/** The availability of every service, and some other targets. */
+/** The availability of every service, a number of outages, and some other targets. */
 export function addTargets(system) {
   const { dice, scale, file } = system
   const { pick } = dice
@@ -97,6 +97,7 @@ export function addTargets(system) {
   const others = new Set(kinds.map(targets => pick(...targets)))
   file.expect = [
     ...services.map(name => `availability(${name}) >= ${level()}`),
+    'outages(db) <= 12',
     ...[...others].map((that, i) => (dice.chance(0.1) ? { name: `promise ${i + 1}`, that } : that)),
   ]
 }

@@ -4,7 +4,7 @@
  */
 export const SCALES = {
   weeks: {
-    horizons: ['168d', '1y'],
+    horizon: '56d',
     lives: [30, 60, 180, 360],
     lifeUnit: 'd',
     repairs: [10, 30, 120, 240],
@@ -12,7 +12,7 @@ export const SCALES = {
     waits: ['20s', '1m', '5m', '30s..3m'],
   },
   hours: {
-    horizons: ['1h'],
+    horizon: '1h',
     lives: [40, 80, 160],
     lifeUnit: 'm',
     repairs: [40, 90, 180],
@@ -20,7 +20,7 @@ export const SCALES = {
     waits: ['2s', '10s', '5s..20s'],
   },
   minutes: {
-    horizons: ['6m'],
+    horizon: '6m',
     lives: [10, 20, 40],
     lifeUnit: 'm',
     repairs: [16, 30, 60],

@@ -2,6 +2,7 @@
 import { policies } from '../../../src/algorithms/balancers/index.js'
 import { membersOf } from './machines.js'
 import { detectorKeys } from './protocols.js'
+import { hasKey } from './schema.js'
 import { keepsLog } from './services.js'
 
 const POLICIES = ['nearest', ...policies.map(({ description }) => description.name)]
@@ -148,6 +149,6 @@ export function addTraffic(system) {
   file.workload = { users: workload('shop'), ...(chance(0.4) && { jobs: workload('db') }) }
   // Without `floor`, the targets would set the size of the sample, as the reference says.
   const sampled = { precision: '30%', floor: '1%', requests: 10_000, ...maybe(0.5, { quiet: '20s' }) }
-  const dependsOnEarlierRequests = /"(cache|sessions|clients|mmpp|autoscaler)":/.test(JSON.stringify(file))
+  const dependsOnEarlierRequests = hasKey(file, 'cache', 'sessions', 'clients', 'mmpp', 'autoscaler')
   if (!dependsOnEarlierRequests && chance(0.1)) file.traffic = { sampled }
 }

@@ -72,6 +72,6 @@ export function figuresOfSolveArePossible(subject) {
 }
 
 export async function figuresOfRunArePossible(subject) {
-  const result = await subject.longRun()
-  return findingsIn('run', result, renderResults(result))
+  const results = [await subject.longRun(), await subject.advisedRun()].filter(result => result !== null)
+  return results.flatMap(result => findingsIn('run', result, renderResults(result)))
 }

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest'
+import { examine, LAWS, NO_INTERNAL_ERROR } from '../support/whole-language/examine.js'
+import { NINES, subjectOf } from '../support/whole-language/subject.js'
+
+const FILE = {
+  version: 1,
+  name: 'A pair that misses its target',
+  horizon: '56d',
+  nodes: { box: { count: 2, mtbf: '2d', mttr: '4h' } },
+  services: { db: { on: 'box' } },
+  expect: ['availability(db) >= 99.9%'],
+}
+
+/** A product whose results are changed in place, by a function that also gets the arguments of the call. */
+const solving = change => ({
+  solveScenario(...args) {
+    const result = structuredClone(NINES.solveScenario(...args))
+    change(result, ...args)
+    return result
+  },
+})
+
+const running = change => ({
+  async runStudy(...args) {
+    const result = structuredClone(await NINES.runStudy(...args))
+    change(result, ...args)
+    return result
+  },
+})
+
+/** A product whose services have one more outage in each trial of some scenarios. */
+const withFurtherOutage = condition => ({
+  runStudy(scenario, options) {
+    const changed = row => ({ ...row, outages: row.outages + Number(condition(scenario)) })
+    return NINES.runStudy(scenario, { ...options, onRows: rows => options.onRows(rows.map(changed)) })
+  },
+})
+
+const bounds = (low, high) => solving(({ expectations }) => Object.assign(expectations[0], { low, high }))
+const advice = (path, value) => ({ steps: [{ instruction: 'Change it', edits: [{ path, value }] }] })
+const solvedService = fields => solving(({ services }) => Object.assign(services[0], fields))
+const interval = fields => running(({ services }) => Object.assign(services[0].unavailability, fields))
+
+const passingEarly = running(({ expectations }, _, { trials }) => {
+  for (const target of trials === 3 ? expectations : []) target.verdict = 'pass'
+})
+const byName = solving(({ services }) => (services[0].total *= services[0].id.length))
+const byNumberOfServices = solving(({ services }) => (services[0].total *= services.length))
+const highCutSet = solving(({ services }) => (services[0].cutSets.sets[0].probability *= 2))
+const nonsenseInText = solving(({ scenario }) => (scenario.name = 'Down 120% of the time'))
+
+const BREACHES = [
+  ['bounds of solve hold', bounds(0, 0.003), /solve gives 0 to 0.003/],
+  ['bounds of solve hold', bounds(0.01, null), /solve gives 0.01 to null/],
+  ['few trials hold', passingEarly, /many trials say fail/],
+  ['targets change nothing', withFurtherOutage(({ expectations }) => expectations.length > 0), /db.outages/],
+  ['names change nothing', byName, /db.total/],
+  ['an unrelated service changes nothing', byNumberOfServices, /in solve, db.total/],
+  ['an unrelated service changes nothing', withFurtherOutage(({ services }) => services.length > 1), /in run/],
+  ['advice of solve applies', solvedService({ advice: advice(['nodes', 'box', 'count'], '2') }), /changes nothing/],
+  ['advice of run applies', { withAdvice: () => advice(['nodes', 'box', 'count'], '0') }, /is refused/],
+  ['figures of solve are possible', solvedService({ diagramNodes: -1 }), /diagramNodes is -1/],
+  ['figures of solve are possible', solvedService({ waiting: 1.5 }), /waiting is 1.5/],
+  ['figures of solve are possible', highCutSet, /its cut set/],
+  ['figures of solve are possible', nonsenseInText, /the report has/],
+  ['figures of run are possible', interval({ level: Number.NaN }), /level is NaN/],
+  ['figures of run are possible', interval({ low: 0.5 }), /not in order/],
+]
+
+describe('the laws of generated scenarios', () => {
+  const subjectWith = faulty => subjectOf(FILE, { product: { ...NINES, ...faulty } })
+
+  it('are all tried on a plain file, and find nothing', async () => {
+    expect(await examine(FILE)).toEqual({ refusal: '', isCapped: false, tried: Object.keys(LAWS), findings: [] })
+  })
+
+  it.each(BREACHES)('find planted breach %#: %s', async (law, faulty, finding) => {
+    expect((await LAWS[law](subjectWith(faulty))).join('\n')).toMatch(finding)
+  })
+
+  it('report an internal error once', async () => {
+    const product = { ...NINES, ...running(result => result.missing.field) }
+    const { findings } = await examine(FILE, { product })
+    expect(findings).toEqual([{ law: NO_INTERNAL_ERROR, finding: expect.stringContaining('TypeError') }])
+  })
+
+  it('drop an alarm that the longer run does not confirm', async () => {
+    const unlucky = running(({ expectations }, _, { seed }) => {
+      if (seed === 'long') Object.assign(expectations[0].observed, { low: 0.5, high: 0.6 })
+    })
+    expect(await LAWS['bounds of solve hold'](subjectWith(unlucky))).toEqual([])
+  })
+
+  it('count a scenario with too many events as capped', async () => {
+    const { isCapped, findings } = await examine({ ...FILE, horizon: '200y' }, { withSearches: false })
+    expect({ isCapped, findings }).toEqual({ isCapped: true, findings: [] })
+  })
+})

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { sized } from '../support/effort.js'
+import { effortFor, examine, LAWS } from '../support/whole-language/examine.js'
+import { generate } from '../support/whole-language/generate.js'
+import { subjectOf } from '../support/whole-language/subject.js'
+
+/** `npm run laws -- ci --only N` keeps the file of a scenario. */
+const SEED = 'ci'
+const NUMBERS = Array.from({ length: sized(24, 200) }, (_, number) => number)
+
+it('generated scenarios of the whole language keep the laws', async () => {
+  const reports = []
+  for (const number of NUMBERS) reports.push(await examine(generate(SEED, number), effortFor(number)))
+  const findings = reports.flatMap((report, number) => report.findings.map(finding => ({ number, ...finding })))
+  expect(findings).toEqual([])
+  // A law that is never tried has no findings either.
+  expect(Object.keys(LAWS).filter(law => !reports.some(({ tried }) => tried.includes(law)))).toEqual([])
+  expect(reports.filter(({ refusal, isCapped }) => refusal || isCapped).length).toBeLessThan(NUMBERS.length / 3)
+})
+
+it('solve has narrow bounds for many of them, because wide ones hold any simulation', () => {
+  const isNarrow = ({ metric, low, high }) => metric === 'availability' && low > 0 && high !== null && high < 1.1 * low
+  const narrow = NUMBERS.map(number => subjectOf(generate(SEED, number), { withSearches: false }))
+    .filter(subject => subject.loaded().scenario !== null)
+    .flatMap(subject => subject.solution()?.expectations.filter(isNarrow) ?? [])
+  expect(narrow.length).toBeGreaterThanOrEqual(NUMBERS.length / 8)
+})
