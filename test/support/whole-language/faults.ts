@@ -107,7 +107,8 @@ function patchWindows(system) {
   const length = pick(10, 30)
   const step = length + pick(-5, 0, 2, 10, 30, 90)
   const byDomain = domains.length > 0 && chance(0.2)
-  const effect = byDomain ? 'power' : pick('crash', 'crash', 'crash', 'kill-process', 'stop-process', 'pause')
+  // Formulas claim an upper bound mostly for crashes.
+  const effect = byDomain ? 'power' : pick('crash', 'crash', pick('crash', 'kill-process', 'stop-process', 'pause'))
   const groups = groupsOf(system).slice(0, pick(1, 2, 2))
   const rows = byDomain ? [domains] : groups.map(group => membersOf(system, group).slice(0, 3))
   const common = {

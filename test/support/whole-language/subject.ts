@@ -14,11 +14,14 @@ const EVENTS = {
   firstTrial: 30_000,
   /** Later trials may be unluckier than the first. */
   anyTrial: 2_000_000,
-  longRun: 60_000,
-  confirmation: 600_000,
+  longRun: 40_000,
+  confirmation: 400_000,
   /** Setting up a trial and summing it up take about as long as this many. */
   startOfTrial: 400,
 }
+
+/** With fewer trials, an interval at 99.9% is too wide to confirm anything. */
+const CONFIRMING_TRIALS = 12
 
 export const textOf = (file): string => stringify(file, { aliasDuplicateObjects: false, lineWidth: 0 })
 
@@ -90,13 +93,20 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
   /**
    * A still longer run with another seed, whose confidence intervals are at 99.9%.
    *
-   * @param stretch a factor on the horizon, by which the effects of the start shrink
+   * @param stretch a factor on the horizon
    */
   async function confirmingRun(targets: string[], stretch = 1) {
     const horizon = file.horizon.replace(/\d+/, number => `${number * stretch}`)
-    const trials = await trialsFor(EVENTS.confirmation / stretch, 12)
+    const trials = await trialsFor(EVENTS.confirmation / stretch, CONFIRMING_TRIALS)
     const changed = { ...file, horizon, expect: targets.map(target => `${target} at 99.9%`) }
     return (await run(changed, { trials, seed: 'confirming', trialsOnly: true })).result
+  }
+
+  /** The largest factor on the horizon that a confirming run can afford. A horizon may have up to 285 years. */
+  async function affordableStretch() {
+    const { result } = await firstTrial()
+    const stretch = Math.round(EVENTS.confirmation / CONFIRMING_TRIALS / result.events)
+    return Math.min(Math.max(stretch, 3), 200)
   }
 
   /** A short run as the command makes it; null without side runs. */
@@ -114,6 +124,7 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
     firstTrial,
     longRun,
     confirmingRun,
+    affordableStretch,
     advisedRun: once(advisedRun),
     solution: once(() => solve(loaded(), { cutSets: { most: 5, maxOrder: null }, searches: withSearches })),
     solveChanged: changed => solve(load(changed), { cutSets: null, searches: false, details: false }),
