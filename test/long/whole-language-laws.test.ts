@@ -30,9 +30,10 @@ const running = change => ({
 
 /** A product whose services have one more outage in each trial of some scenarios. */
 const withFurtherOutage = condition => ({
-  runStudy(scenario, options) {
-    const changed = row => ({ ...row, outages: row.outages + Number(condition(scenario)) })
-    return NINES.runStudy(scenario, { ...options, onRows: rows => options.onRows(rows.map(changed)) })
+  runTrial(plan, ...args) {
+    const trial = NINES.runTrial(plan, ...args)
+    const changed = service => ({ ...service, outages: service.outages + Number(condition(plan.scenario)) })
+    return { ...trial, services: trial.services.map(changed) }
   },
 })
 

@@ -8,7 +8,7 @@ import { type Reading, report } from '../shape/reading.js'
 export function checkSupervision(root: Root, scenario: Scenario, reading: Reading): void {
   for (const [f, { effect }] of scenario.faults.entries()) {
     const { value, namePlace } = root.faults[f]
-    const isInstant = effect.kind === 'kill-process' && value.for === null
+    const isInstant = effect.kind === 'kill-process' && value.for === null && value.repair === null
     if (!isInstant && effect.kind !== 'crash-loop') continue
     const alone = nodesStruck(scenario, effect, []).find(n => !scenario.nodes[n].process?.supervisor)
     if (alone === undefined) continue

@@ -3,10 +3,11 @@ import { stringify } from 'yaml'
 import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { plain } from '../../../src/base/diagnostics/index.js'
 import { loadScenario, runStudy } from '../../../src/index.js'
+import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** The functions under test. The tests of the laws replace them by faulty ones. */
-export const NINES = { solveScenario, runStudy, withAdvice }
+export const NINES = { solveScenario, runStudy, runTrial, withAdvice }
 
 /** Work is counted in events, so that a seed gives the same findings on every machine. */
 const EVENTS = {
@@ -37,10 +38,18 @@ export const targetsOf = (file): string[] => file.expect.map(target => target.th
 
 export const isCap = error => error.name === 'KernelLimitError' && error.limit === 'max-events'
 
-/** Computes a value at its first use. */
+/** Computes a value at its first use. An error is thrown again at every use. */
 function once(compute) {
-  let cached = null
-  return () => (cached ??= { value: compute() }).value
+  let outcome = null
+  return () => {
+    try {
+      outcome ??= { value: compute() }
+    } catch (error) {
+      outcome = { error }
+    }
+    if ('error' in outcome) throw outcome.error
+    return outcome.value
+  }
 }
 
 /** The searches for advice and the side runs of importance sampling take seconds, so a subject may go without them. */
@@ -57,37 +66,51 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
     }
   }
 
-  /** The result, with the figures of each service in each trial as `rows`. */
-  async function run(changed, { mostEvents = EVENTS.anyTrial, mayForce = false, ...options }) {
+  function scenarioOf(changed, mostEvents: number) {
     const read = load({ ...changed, limits: { ...changed.limits, 'events-per-trial': mostEvents } })
     if (read.scenario === null) throw new Error(`a change of the file is refused: ${errorsOf(read)}`)
-    const rows = []
+    return read.scenario
+  }
+
+  /** The events of one trial with all its requests, and what happened to each service and workload. */
+  function trialOf(changed, mostEvents = EVENTS.anyTrial) {
+    const { traffic: _, ...scenario } = scenarioOf(changed, mostEvents)
+    const { events, services, workloads } = product.runTrial(compile(scenario), 'short', 1)
+    const ofServices = services.map(({ downtime, outages, longest, replication }, s) => [
+      scenario.services[s].id,
+      { downtime, outages, longest: longest?.length, lost: replication?.lost },
+    ])
+    const ofWorkloads = workloads.map(({ requests, failed, latency }, w) => [
+      scenario.workloads[w].id,
+      { requests, failed, latency },
+    ])
+    return { events, figures: Object.fromEntries([...ofServices, ...ofWorkloads]) }
+  }
+
+  function run(changed, { mayForce = false, ...options }) {
     const stop = { requested: false }
     // A stop after the last trial leaves out the side runs. It would leave out the sample of the traffic too.
     const endsWithTrials = !(mayForce && withSideRuns) && file.traffic === undefined
-    const result = await product.runStudy(read.scenario, {
+    return product.runStudy(scenarioOf(changed, EVENTS.anyTrial), {
       workers: 1,
       file: 'scenario.yaml',
       precision: 0,
       stop,
       onProgress: ({ done, asked }) => (stop.requested = endsWithTrials && done === asked),
-      onRows: all => rows.push(...all),
       ...options,
     })
-    return { result, rows }
   }
 
-  const firstTrial = once(() => run(file, { trials: 1, seed: 'short', mostEvents: EVENTS.firstTrial }))
+  const firstTrial = once(() => trialOf(file, EVENTS.firstTrial))
 
   /** As many trials as the events allow. */
-  async function trialsFor(events: number, least: number) {
-    const { result } = await firstTrial()
-    return Math.max(Math.round(events / (result.events + EVENTS.startOfTrial)), least)
+  function trialsFor(events: number, least: number) {
+    return Math.max(Math.round(events / (firstTrial().events + EVENTS.startOfTrial)), least)
   }
 
-  const longRun = once(async () => {
-    const trials = await trialsFor(EVENTS.longRun, 3)
-    return (await run(file, { trials, seed: 'long', trialsOnly: true })).result
+  const longRun = once(() => {
+    const trials = trialsFor(EVENTS.longRun, 3)
+    return run(file, { trials, seed: 'long', trialsOnly: true })
   })
 
   /**
@@ -95,25 +118,25 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
    *
    * @param stretch a factor on the horizon
    */
-  async function confirmingRun(targets: string[], stretch = 1) {
+  function confirmingRun(targets: string[], stretch = 1) {
     const horizon = file.horizon.replace(/\d+/, number => `${number * stretch}`)
-    const trials = await trialsFor(EVENTS.confirmation / stretch, CONFIRMING_TRIALS)
+    const trials = trialsFor(EVENTS.confirmation / stretch, CONFIRMING_TRIALS)
     const changed = { ...file, horizon, expect: targets.map(target => `${target} at 99.9%`) }
-    return (await run(changed, { trials, seed: 'confirming', trialsOnly: true })).result
+    return run(changed, { trials, seed: 'confirming', trialsOnly: true })
   }
 
   /** The largest factor on the horizon that a confirming run can afford. A horizon may have up to 285 years. */
-  async function affordableStretch() {
-    const { result } = await firstTrial()
-    const stretch = Math.round(EVENTS.confirmation / CONFIRMING_TRIALS / result.events)
+  function affordableStretch() {
+    const stretch = Math.round(EVENTS.confirmation / CONFIRMING_TRIALS / firstTrial().events)
     return Math.min(Math.max(stretch, 3), 200)
   }
 
   /** A short run as the command makes it; null without side runs. */
   async function advisedRun() {
     if (!withSideRuns) return null
-    await firstTrial()
-    const { result } = await run(file, { trials: 3, seed: 'short', mayForce: true })
+    // It throws for a capped scenario.
+    firstTrial()
+    const result = await run(file, { trials: 3, seed: 'short', mayForce: true })
     return product.withAdvice(result, loaded())
   }
 
@@ -121,6 +144,7 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
     file,
     loaded,
     run,
+    trialOf,
     firstTrial,
     longRun,
     confirmingRun,

@@ -24,7 +24,7 @@ export async function boundsHold(subject) {
   const first = await subject.longRun()
   const alarms = [...bounds.keys()].filter(i => isOutside(first.expectations[i], bounds[i], TOLERANCE))
   if (alarms.length === 0) return []
-  const stretch = await subject.affordableStretch()
+  const stretch = subject.affordableStretch()
   const tolerance = TOLERANCE + EFFECT_OF_START[subject.file.start ?? 'new'] / stretch
   const { expectations } = await subject.confirmingRun(targetsOf(subject.file), stretch)
   return alarms

@@ -17,13 +17,3 @@ export function firstDifference(before, after, tolerance = 0): string[] {
   const [found] = leavesOf(before).filter(([path, value]) => differs(value, others.get(path)))
   return found ? [`${found[0]} is ${others.get(found[0])}, and was ${found[1]}`] : []
 }
-
-/** What happened in a trial to each service and workload. Estimates are left out, because targets choose their method. */
-export function figuresOfTrial({ result, rows }) {
-  const services = rows.map(({ service, downtime, outages, longest, data }) => [
-    service,
-    { downtime, outages, longest, data },
-  ])
-  const workloads = result.workloads.map(({ id, requests, failed, latency }) => [id, { requests, failed, latency }])
-  return Object.fromEntries([...services, ...workloads])
-}

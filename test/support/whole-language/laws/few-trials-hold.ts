@@ -34,10 +34,7 @@ export async function fewTrialsHold(subject) {
   if (known.length === 0) return null
   const expect = known.map(({ text }) => text)
   async function contradicted(seed: number) {
-    const { result } = await subject.run(
-      { ...subject.file, expect },
-      { trials: FEW, seed: `few-${seed}`, mayForce: true },
-    )
+    const result = await subject.run({ ...subject.file, expect }, { trials: FEW, seed: `few-${seed}`, mayForce: true })
     return known.filter(({ verdict }, i) => ![verdict, 'unknown'].includes(result.expectations[i].verdict))
   }
   const alarms = await contradicted(0)

@@ -1,5 +1,5 @@
 import { isMap } from '../schema.js'
-import { figuresOfTrial, firstDifference } from './differences.js'
+import { firstDifference } from './differences.js'
 
 /** Sums in another order, and series that are cut off elsewhere, differ by less than this share. */
 const ROUNDING = 1e-4
@@ -45,7 +45,7 @@ export function namesChangeNothing(subject) {
 }
 
 /** A service that shares nothing with the others changes none of their figures, in `solve` or in the same trial. */
-export async function unrelatedServiceChangesNothing(subject) {
+export function unrelatedServiceChangesNothing(subject) {
   const { file } = subject
   const changed = {
     ...file,
@@ -53,9 +53,7 @@ export async function unrelatedServiceChangesNothing(subject) {
     services: { ...file.services, unrelated: { on: 'unrelatedbox' } },
   }
   const findings = changesOfSolution(subject, changed)
-  // A sample of the traffic is drawn from the states of the whole system.
-  if (file.traffic !== undefined) return findings
-  const before = figuresOfTrial(await subject.firstTrial())
-  const after = figuresOfTrial(await subject.run(changed, { trials: 1, seed: 'short' }))
+  const before = subject.firstTrial().figures
+  const after = subject.trialOf(changed).figures
   return [...findings, ...firstDifference(before, after).map(difference => `in run, ${difference}`)]
 }

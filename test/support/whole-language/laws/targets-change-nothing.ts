@@ -1,5 +1,5 @@
 import { load } from '../subject.js'
-import { figuresOfTrial, firstDifference } from './differences.js'
+import { firstDifference } from './differences.js'
 
 /** Targets that need more to be measured than downtime. The product says which of them apply to the file. */
 function otherTargets(file): string[] {
@@ -14,13 +14,12 @@ function otherTargets(file): string[] {
 }
 
 /** The same trial has the same figures without the targets, and with other ones. */
-export async function targetsChangeNothing(subject) {
+export function targetsChangeNothing(subject) {
   const { expect: _, ...bare } = subject.file
-  const figuresWith = async file => figuresOfTrial(await subject.run(file, { trials: 1, seed: 'short' }))
-  const withOwn = figuresOfTrial(await subject.firstTrial())
-  const withNone = await figuresWith(bare)
+  const withOwn = subject.firstTrial().figures
+  const withNone = subject.trialOf(bare).figures
   const expect = otherTargets(bare)
-  const withOthers = await figuresWith({ ...bare, expect })
+  const withOthers = subject.trialOf({ ...bare, expect }).figures
   return [
     ...firstDifference(withNone, withOwn).map(difference => `with the targets of the file, ${difference}`),
     ...firstDifference(withNone, withOthers).map(difference => `with ${expect.join(', ')}: ${difference}`),
