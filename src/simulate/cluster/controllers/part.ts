@@ -40,10 +40,11 @@ export const controllers: Part = {
       const { restarts, replacements, control } = world.state
       if (restarts.length + replacements.length > 0) wake(world, control)
     },
-    findBoundaries({ state: { control, restarts, replacements }, now }, { kind }, at) {
-      if (control.handle >= 0) at.push(control.at)
+    findBoundaries({ state: { control, restarts, replacements }, now, plan }, { kind, nodes }, at) {
+      const own = restarts.filter((_, r) => mayReach(plan, r, nodes))
+      if (control.handle >= 0 && own.length + replacements.length > 0) at.push(control.at)
       // The next member leaves when another has started, which may be outside the group.
-      if (restarts.some(({ turns }) => turns.length > 0)) at.push(now)
+      if (own.some(({ turns }) => turns.length > 0)) at.push(now)
       // A replacement may wait for an election, which a watch does not see.
       if (
         kind === 'watch' &&
@@ -52,6 +53,12 @@ export const controllers: Part = {
         at.push(now)
     },
   },
+}
+
+/** Whether rolling restart `r` may affect these nodes. Pods also depend on their hosts and on the control plane. */
+function mayReach({ scenario }: Plan, r: number, nodes: readonly number[]): boolean {
+  const { members } = scenario.services[scenario.restarts![r].service]
+  return nodes.some(n => members.includes(n) || scenario.nodes[n].pod !== undefined)
 }
 
 function firstReplacements({ scenario: { services, restarts = [] }, firstCause }: Plan): ReplacementState[] {
