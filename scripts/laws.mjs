@@ -57,6 +57,7 @@ const reports = []
 for (let number = first; number < first + count; number++) {
   const report = await examineApart(number)
   reports.push(report)
+  if (reports.length % 100 === 0) console.error(`${reports.length} of ${count} scenarios`)
   const name = `${seed}-${number}`
   const lines = report.findings.map(({ law, finding }) => `${law}: ${finding}`)
   for (const line of lines) console.log(`${name}: ${line}`)

@@ -44,3 +44,4 @@ expect:
   - failover(150-200-near, p90) <= 200ms
   - failover(12-24-near, p90) <= 60ms
   - failover(150-155-far, p50) >= 800ms
+  - failover(150-200-far, p50) <= 200ms

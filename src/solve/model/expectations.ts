@@ -59,7 +59,7 @@ export function judged(
       return isTied ? withoutFigure('unknown', whyUnbounded(tie)) : withoutFigure('not-solved', known)
     }
     assertBounds(known, largestValueOf(metric))
-    const found = held(known, op, threshold, unit, tie)
+    const found = held(known, op, threshold, unit, metric === 'durability' ? null : tie)
     if (needsLongRun(expectation, found.verdict) && dependsOnUnrepaired(model.scenario, expectation))
       return withoutFigure('unknown', NO_LONG_RUN)
     const doubt = presetDoubt(model.scenario, expectation, { low: known.low, high: known.high ?? Infinity })

@@ -359,7 +359,7 @@ describe('the language', () => {
   it('prints every timing with the origin of the preset, and reads that back', () => {
     const first = loaded(text('readiness-probe: {}, failures: { oom: { mtbf: 1h } }', order('rollout: web')))
     const printed = printResolved(first)
-    for (const line of ['grace-period: 50s', 'toleration: 5m', 'max-delay: 5m', 'against Kubernetes 1.32.3'])
+    for (const line of ['grace-period: 50s', 'toleration: 5m', 'max-delay: 5m', 'recorded with Kubernetes 1.32.3'])
       expect(printed).toContain(line)
     expect(written(printed.replace(/^(version|name|horizon):.*\n/gm, ''))).toEqual(first.scenario)
   })

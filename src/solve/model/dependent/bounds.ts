@@ -202,6 +202,8 @@ function upperBound(model: Model, topEvent: CompiledTopEvent, groups: ReadonlySe
     queuing.push(...own)
     for (const c of members) trial[c] = Math.min(1, trial[c] * model.components[c].dependence!.slowedBy)
   }
+  // The bound depends on the order of the kinds, which must not be that of the keys in the file.
+  queuing.sort((a, b) => sum(a.tails) - sum(b.tails) || a.failed[1] - b.failed[1])
   const probabilityAt = ({ components, failed }: Queuing, i: number): number => {
     for (const c of components) trial[c] = Math.min(1, failed[i] + bootsOf(model.components[c]))
     return topEvent.probability(trial)

@@ -13,7 +13,7 @@ export function firstDifference(before, after, tolerance = 0): string[] {
   const differs = (value, other) =>
     typeof value === 'number' && typeof other === 'number'
       ? Math.abs(value - other) > tolerance * Math.abs(value)
-      : other !== undefined && value !== other
+      : value !== undefined && other !== undefined && value !== other
   const [found] = leavesOf(before).filter(([path, value]) => differs(value, others.get(path)))
   return found ? [`${found[0]} is ${others.get(found[0])}, and was ${found[1]}`] : []
 }
