@@ -1,5 +1,7 @@
 /** The smallest files that show what generated scenarios have found. */
 import { expect, it } from 'vitest'
+import { Model } from '../../../src/solve/model/index.js'
+import { scenarioOf } from '../../support/durability.js'
 import { codesOf, studyOf } from '../../support/studies.js'
 
 it('runs a partition from the clients that waits for a crew', async () => {
@@ -9,6 +11,19 @@ nodes: { db: {} }
 services: { db: { on: db } }
 faults: { cut: { mtbf: 30d, for: 1h, partition: [[db]], crew: ops } }`)
   expect(services[0].downtime).toBeGreaterThan(0)
+})
+
+it('solves windows that begin together in any order of the file', () => {
+  const windows = ['a', 'b'].map(
+    node => `${node}: { at: Sun 02:00, every: 1w, for: ${node === 'a' ? '1h' : '10m'}, crash: ${node} }`,
+  )
+  const totalWith = faults => {
+    const scenario = scenarioOf(`nodes: { a: {}, b: {} }
+services: { site: { of: [east, west], standby: { promotion: 1m, failback: true } }, east: { on: a }, west: { on: b } }
+faults: { ${faults.join(', ')} }`)
+    return new Model(scenario).total(0)
+  }
+  expect(totalWith(windows.toReversed())).toBeCloseTo(totalWith(windows), 12)
 })
 
 it('takes the phases of a repair for the length of a killed process', () => {

@@ -182,12 +182,10 @@ function sweep(changes: readonly Change[], span: number, first: number[], open: 
       if (!begins) levels[fault] += by
       open[fault] += opens
     }
-    for (const { fault, by } of now.filter(({ begins }) => begins)) {
-      table.add(levels, (state, weight) => (state.starting[fault] += weight))
-      table.add(early, (state, weight) => (state.startingEarly[fault] += weight))
-      levels[fault] += by
-      early[fault] += by
-    }
+    const beginning = now.filter(({ begins }) => begins)
+    addStarts(table, levels, beginning, 'starting')
+    addStarts(table, early, beginning, 'startingEarly')
+    for (const { fault, by } of beginning) levels[fault] += by
     table.add(levels, (state, weight) => {
       state.share += (weight * length) / span
       for (const [fault, isOpen] of open.entries()) {
@@ -198,6 +196,31 @@ function sweep(changes: readonly Change[], span: number, first: number[], open: 
     return !table.isFull
   })
   return isWhole ? { states: table.normalized(), peaks: highest.map((level, i) => level / means[i]) } : null
+}
+
+/** More faults that begin at the same moment would pass through too many states, so they keep the order of the file. */
+const MOST_IN_ANY_ORDER = 4
+
+/** Notes the states in which faults begin. Those of one moment begin one after the other, in every order equally often. */
+function addStarts(
+  table: StateTable,
+  before: readonly number[],
+  beginning: readonly Change[],
+  list: 'starting' | 'startingEarly',
+): void {
+  const orders = beginning.length > MOST_IN_ANY_ORDER ? [beginning] : ordersOf(beginning)
+  for (const order of orders) {
+    const levels = [...before]
+    for (const { fault, by } of order) {
+      table.add(levels, (state, weight) => (state[list][fault] += weight / orders.length))
+      levels[fault] += by
+    }
+  }
+}
+
+function ordersOf<T>(items: readonly T[]): (readonly T[])[] {
+  if (items.length < 2) return [items]
+  return items.flatMap((first, i) => ordersOf(items.toSpliced(i, 1)).map(rest => [first, ...rest]))
 }
 
 class StateTable {
