@@ -9,6 +9,8 @@ export interface BoundedEstimate {
 
 /** Sums of many terms may miss a bound that they should equal by this share of it. */
 const ROUNDING = 1e-9
+/** A bound that is computed as a difference from 1 may be off by this much. */
+const LOST_BESIDE_ONE = 1e-14
 
 /**
  * Returns an estimate after asserting that its bounds are finite and ordered. A verdict must not rest on any other.
@@ -18,7 +20,8 @@ const ROUNDING = 1e-9
 export function assertBounds(estimate: BoundedEstimate, most: number): BoundedEstimate {
   const { low, high, because } = estimate
   const top = high ?? low
-  const isValid = Number.isFinite(low) && Number.isFinite(top) && low >= 0 && low <= top * (1 + ROUNDING)
+  const isValid =
+    Number.isFinite(low) && Number.isFinite(top) && low >= 0 && low <= top * (1 + ROUNDING) + LOST_BESIDE_ONE
   if (isValid && top <= most * (1 + ROUNDING)) return estimate
   throw new Error(`a formula has the bounds ${low} to ${high} (${because || 'exact'})`)
 }

@@ -75,7 +75,8 @@ export function monthsBroken(model: Model, s: number, allowed: number, work: num
     return `${u.high === null ? u.because : because} decide; use \`nines run\``
   return {
     observed: Math.min(high, Math.max(low, usual)),
-    low,
+    // The lower bound is a difference from 1, whose rounding can exceed a tiny upper one.
+    low: Math.min(low, high),
     high: u.high === null ? null : Math.min(1, high),
     because,
   }
