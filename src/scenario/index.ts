@@ -90,6 +90,7 @@ export {
   needsAll,
   partialDependencies,
   receiversOf,
+  servicesBehind,
   servicesNeeded,
   servicesUsed,
 } from './services/nesting.js'

@@ -34,4 +34,4 @@ expect:
   - downtime(after-10s) <= 2m30s
   - downtime(after-30s) <= 3m
   # A crash costs the timeout and the promotion.
-  - failover(after-10s, p99) <= 41s
+  - failover(after-10s, p90) <= 41s

@@ -1,6 +1,6 @@
 /** The smallest files that show what generated scenarios have found. */
 import { expect, it } from 'vitest'
-import { Model } from '../../../src/solve/model/index.js'
+import { Model, serviceBounds } from '../../../src/solve/model/index.js'
 import { scenarioOf } from '../../support/durability.js'
 import { codesOf, studyOf } from '../../support/studies.js'
 
@@ -24,6 +24,16 @@ faults: { ${faults.join(', ')} }`)
     return new Model(scenario).total(0)
   }
   expect(totalWith(windows.toReversed())).toBeCloseTo(totalWith(windows), 12)
+})
+
+it('gives a manual failover that shares its crew the same bounds beside an unrelated service', () => {
+  const boundsWith = (node, service) => {
+    const scenario = scenarioOf(`crews: { ops: { response: 5m } }
+nodes: { db: { count: 2, mtbf: 10d, mttr: 2h, crew: ops }${node} }
+services: { db: { on: db, standby: { manual: 1h, crew: ops } }${service} }`)
+    return serviceBounds(new Model(scenario), 0)
+  }
+  expect(boundsWith(', web: { mtbf: 1d, mttr: 1m }', ', shop: { on: web }')).toEqual(boundsWith('', ''))
 })
 
 it('takes the phases of a repair for the length of a killed process', () => {

@@ -1,4 +1,5 @@
-import type { Component } from './component.js'
+import { type Scenario, servicesBehind, writtenIndex } from '../../../scenario/index.js'
+import { type Component, errorsOf } from './component.js'
 
 /** Indices of components, ascending. */
 interface ComponentsByNode {
@@ -28,4 +29,12 @@ export function componentsByNode(components: readonly Component[]): ComponentsBy
 export function componentsNear(components: readonly Component[], nodes: readonly number[]): number[] {
   const { stops, cuts } = componentsByNode(components)
   return [...new Set([...cuts, ...nodes.flatMap(n => stops[n] ?? [])])].sort((a, b) => a - b)
+}
+
+/** The components that can strike service `s` or a service that it needs, and all cuts. */
+export function componentsBehind(scenario: Scenario, components: readonly Component[], s: number): Component[] {
+  const needed = servicesBehind(scenario.services, [s]).map(n => writtenIndex(scenario, n))
+  const nodes = needed.flatMap(n => scenario.services[n].members)
+  const near = new Set(componentsNear(components, nodes))
+  return components.filter((one, c) => near.has(c) || needed.includes(errorsOf(one)?.service ?? -1))
 }

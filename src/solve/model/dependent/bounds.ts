@@ -11,6 +11,7 @@ import { meanWait } from '../../../base/units/index.js'
 import { responsesOf } from '../../../scenario/index.js'
 import { TOLERANCE } from '../assumptions.js'
 import type { Component } from '../components/component.js'
+import { componentsBehind } from '../components/components-by-node.js'
 import { earlyFactors } from '../components/early-failures.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
@@ -272,10 +273,11 @@ function queuingOf(model: Model, group: DependentGroup, members: readonly number
   )
 }
 
-/** The manual failovers of a service as the `i`th further class of a group. Any failure may begin one. */
+/** The manual failovers of a service as the `i`th further class of a group. Any failure behind it may begin one. */
 function failoverKind({ scenario, components }: Model, { sizes, crews }: Group, s: number, i: number): Kind {
   const { fails, time, crew } = scenario.services[s].manual!
-  const rate = fails * sum(components.map(one => one.rate * (one.dependence?.slowedBy ?? 1)))
+  const rate =
+    fails * sum(componentsBehind(scenario, components, s).map(one => one.rate * (one.dependence?.slowedBy ?? 1)))
   const own = crews.findIndex(({ id }) => id === scenario.crews![crew!].id)
   return {
     ...{ of: sizes.length + i, family: '', life: NO_TIME, rate, scale: 1, boot: NO_TIME, stock: null },

@@ -6,6 +6,7 @@ import { mean } from '../../../base/laws/index.js'
 import { exp, sum } from '../../../base/numerics/index.js'
 import { mayErase, nodesByMember, replicationOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
+import { componentsBehind } from '../components/components-by-node.js'
 import type { FailoverDowntime } from '../failover/failover.js'
 import { faultsOnMembers, type LeaderFault } from '../failover/leader-faults.js'
 import { lengthOf } from '../failover/member-failovers.js'
@@ -89,13 +90,14 @@ function ofInnerFailovers(model: Model, s: number): number {
     .slice(1)
     .flatMap(n => model.failover(n) ?? [])
     .flatMap(one => ('estimate' in one ? [one.estimate] : []))
-  const rate = sum([...inner, ...model.components].map(one => one.rate))
+  const components = componentsBehind(model.scenario, model.components, s)
+  const rate = sum([...inner, ...components].map(one => one.rate))
   const resync = resyncOf(model.scenario.services[s])
   const shared = sum(
-    model.components.map(({ effect, rate }) => (effect.kind === 'stop' && effect.nodes.length === 1 ? 0 : rate)),
+    components.map(({ effect, rate }) => (effect.kind === 'stop' && effect.nodes.length === 1 ? 0 : rate)),
   )
   const behind = sum(inner.map(one => one.unavailability + one.rate * resync)) + shared * resync
-  const down = sum(model.components.map(one => one.unavailability + one.rate * resync))
+  const down = sum(components.map(one => one.unavailability + one.rate * resync))
   return rate * behind + sum(inner.map(one => one.rate)) * down
 }
 
