@@ -94,7 +94,7 @@ export {
   servicesNeeded,
   servicesUsed,
 } from './services/nesting.js'
-export { type FaultCoverage, type PresetFault, presetFaults } from './services/preset-faults.js'
+export { type FaultCoverage, presetFaults } from './services/preset-faults.js'
 export {
   type ProcessSettings,
   type Restart,

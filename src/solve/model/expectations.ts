@@ -14,6 +14,7 @@ import {
 import { dependsOnUnrepaired, type Expectation, type Measure, metrics } from '../../scenario/index.js'
 import { assertBounds } from './bounded-estimate.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
+import { hasKnownOverlaps } from './calendar/periodic.js'
 import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
 import { overlapsWithDown } from './failover/member-shares.js'
@@ -171,6 +172,10 @@ function ofOutages(
   const overlaps = overlapsWithDown(model, s)
   if (overlaps === null) return `${OF_DOWN_MEMBERS} count too; use \`nines run\``
   const { perYear, meanUp, meanOutage } = outages
+  if (!hasKnownOverlaps(model, model.ask(model.structure.serviceDown(s)))) {
+    const observed = metric === 'outages' ? perYear : metric === 'mean-up' ? meanUp : meanOutage
+    return { observed, low: 0, high: null, because: 'the times of periodic faults' }
+  }
   const cycle = meanUp + meanOutage
   const [fewer, oftener] = [Math.max(0, 1 - overlaps.rate * cycle), 1 + overlaps.rate * cycle]
   const [less, more] = [u.low / u.observed, (u.high ?? 1) / u.observed]

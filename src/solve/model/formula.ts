@@ -7,6 +7,7 @@ import { type Expectation, hasPrimary, type Measure, pageWaitsOf, type Scenario 
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
+import { hasKnownOverlaps } from './calendar/periodic.js'
 import { marginsOfGroups } from './dependent/bounds.js'
 import { lossBounds } from './durability/figures.js'
 import { inNines, solvable } from './expectations.js'
@@ -108,6 +109,7 @@ function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
   }
   if (!u.exact || model.excluded(s).value > 0) return null
   const topEvent = model.ask(structure.serviceDown(s))
+  if (!hasKnownOverlaps(model, topEvent)) return null
   const importances = componentImportances(topEvent, components, probabilities)
   const rate = importances.reduce((sum, importance) => sum + importance.rate, 0)
   if (metric === 'outages') return { ...u, value: rate * year }

@@ -1,6 +1,7 @@
 /** The smallest files that show what generated scenarios have found. */
 import { expect, it } from 'vitest'
-import { Model, serviceBounds } from '../../../src/solve/model/index.js'
+import { formulaFor, Model, serviceBounds } from '../../../src/solve/model/index.js'
+import { solveScenario } from '../../../src/solve/result/index.js'
 import { scenarioOf } from '../../support/durability.js'
 import { codesOf, studyOf } from '../../support/studies.js'
 
@@ -34,6 +35,19 @@ services: { db: { on: db, standby: { manual: 1h, crew: ops } }${service} }`)
     return serviceBounds(new Model(scenario), 0)
   }
   expect(boundsWith(', web: { mtbf: 1d, mttr: 1m }', ', shop: { on: web }')).toEqual(boundsWith('', ''))
+})
+
+it('does not count the outages of windows whose overlaps it does not know', () => {
+  // The boot of db-1 reaches into the second window, so there is one outage a week and not two.
+  const scenario = scenarioOf(`nodes: { db: { count: 2, boot: 1m, mtbf: 60d, mttr: 8h }, web: {} }
+services: { db: { on: db, needs: all } }
+faults:
+  a: { at: Sun 02:00, every: 1w, for: 10m, crash: [db-1, web] }
+  b: { at: Sun 02:10, every: 1w, for: 10m, crash: db-2 }
+expect: [outages(db) <= 60]`)
+  const { expectations } = solveScenario(scenario, { file: '', cutSets: null, reproduce: '', searches: false })
+  expect(expectations[0].verdict).toBe('unknown')
+  expect(formulaFor(new Model(scenario), scenario.expectations[0])).toBeNull()
 })
 
 it('takes the phases of a repair for the length of a killed process', () => {

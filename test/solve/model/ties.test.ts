@@ -59,6 +59,15 @@ describe('absences that are tied and lengthened', () => {
       /boot/,
     ],
     [
+      'boots that are slower than others of the same fault',
+      {
+        nodes: 'db: { count: 2, boot: 3h }, web: { count: 2 }',
+        services: 'orders: { on: db }',
+        faults: `${weekly('a', 'Sun 03:00', '1m', '[db-1, web-1]')}, ${weekly('b', 'Sun 03:15', '1m', '[db-2, web-2]')}`,
+      },
+      /boots/,
+    ],
+    [
       'failovers of members',
       {
         nodes: 'db: { count: 4 }',

@@ -92,6 +92,12 @@ export function withPeriodic(
   return { value: low, low, high, reason }
 }
 
+/** Whether it is known which periodic outages run into each other. Otherwise the rate of outages has no formula. */
+export function hasKnownOverlaps({ components, periodic }: Known, topEvent: CompiledTopEvent): boolean {
+  const own = topEvent.components.filter(c => periodic.has(components[c].id) && components[c].rate > 0)
+  return own.length < 2 || (topEvent instanceof CalendarTopEvent && topEvent.overlaps !== null)
+}
+
 /** The probability while exactly these of the periodic components are down. */
 type Given = (active: readonly number[]) => number
 type Ends = Pick<BoundedShare, 'low' | 'high'>

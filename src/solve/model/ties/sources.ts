@@ -1,5 +1,5 @@
 /** The faults and failure modes whose absences may depend on each other. All others come and go independently. */
-import { type Law, variance } from '../../../base/laws/index.js'
+import { type Law, mean, variance } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   type FailureMode,
@@ -31,7 +31,7 @@ export interface AbsenceSource {
   readonly isShock: boolean
   /** What its repair may wait for together with others, such as `the crew ops` or `working hours`. */
   readonly waitsFor: readonly string[]
-  /** Whether the calendar takes a random part of its length, such as a boot, at its mean. */
+  /** Whether the calendar knows a part of its length, such as a boot, only on average. */
   readonly hasAveragedLength: boolean
 }
 
@@ -111,7 +111,10 @@ function queueingCrewsOf(scenario: Scenario): ReadonlySet<number> {
   return queueingCrews.get(scenario)!
 }
 
-/** The calendar has the distribution of one step of a repair. It adds the means of all other steps and of the boot. */
+/**
+ * The calendar has the distribution of one step of a repair. It adds the means of all other steps and of the boot, and
+ * takes the boots that are slower than others of the same fault to fall at random moments.
+ */
 function hasAveragedLength(
   { nodes }: Scenario,
   kind: FaultEffect['kind'],
@@ -120,5 +123,6 @@ function hasAveragedLength(
 ): boolean {
   const isRandom = (law: Law): boolean => variance(law) > 0
   const isFollowedByBoot = kind === 'crash' || kind === 'power'
-  return (isFollowedByBoot && struck.some(n => isRandom(nodes[n].boot))) || steps.filter(isRandom).length > 1
+  const boots = isFollowedByBoot ? struck.map(n => nodes[n].boot) : []
+  return boots.some(isRandom) || new Set(boots.map(mean)).size > 1 || steps.filter(isRandom).length > 1
 }

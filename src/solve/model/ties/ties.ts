@@ -90,11 +90,14 @@ export function tieBehind(scenario: Scenario, s: number): string | null {
 
 function tiesAmongMembers(scenario: Scenario, s: number): TiedAbsences | null {
   const service = scenario.services[s]
-  // Services in series need no overlap for an outage, so the sum of their bounds holds at any times.
-  if (needsAll(service)) return null
+  // Members in series need no overlap for an outage, so the sum of their bounds holds at any times.
+  if (needsAll(service) || needsAllNodes(service)) return null
   const strikes = strikesOn(scenario, service)
   return byCalendar(service, strikes) ?? byShock(service, strikes) ?? byWait(scenario, service, strikes)
 }
+
+const needsAllNodes = ({ redundancy, members, sharding }: Service): boolean =>
+  redundancy.kind === 'k-of-n' && redundancy.needs === members.length && sharding === undefined
 
 function byCalendar(service: Service, strikes: readonly Strike[]): TiedAbsences | null {
   const timed = strikes.filter(({ source }) => source.isTimed)
@@ -103,7 +106,7 @@ function byCalendar(service: Service, strikes: readonly Strike[]): TiedAbsences 
   const averaged = timed.find(({ source }) => source.hasAveragedLength)?.source
   const lengthening =
     (waiting && `the repair of ${waiting.id} waits for ${waiting.waitsFor[0]}`) ??
-    (averaged && `${averaged.id} ends with a boot or a further step of random length`) ??
+    (averaged && `${averaged.id} ends with boots or further steps whose lengths vary`) ??
     lengtheningOf(service, timed)
   return lengthening === null ? null : tied(timed, true, `${namesOf(timed)} keep to given times, and ${lengthening}`)
 }
