@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest'
+import { folder } from '../support/comparing.js'
+import { filesOf } from './kept.js'
+
+describe('files of version 0.23.0', () => {
+  const files = filesOf('0.23.0')
+  const simulatedBy = [{ version: '0.23.0', trials: 4 }]
+
+  // In that version a target on lost writes took the requests out of their protocol, so the digest of `asked` differs.
+  it.each([
+    ['store', 'results/run.json'],
+    ['asked', 'stored/run-asked.json'],
+  ])('the part of %s merges to the figures of its own run', async (name, result) => {
+    const merged = await folder(files).json(`merge stored/${name}.json`)
+    const run = JSON.parse(files[result])
+    expect(merged).toMatchObject({ simulatedBy, fingerprint: run.fingerprint })
+    expect(merged.services).toMatchObject(run.services.map(({ downtime, causes }) => ({ downtime, causes })))
+  })
+
+  it('a file of --resume keeps its trials', async () => {
+    expect((await folder(files).json('run store.yaml --resume stored/store.resume')).simulatedBy).toEqual(simulatedBy)
+  })
+
+  it('a baseline is compared with', async () => {
+    const { variants } = await folder(files).json('compare store.yaml --baseline stored/baseline.json')
+    expect(variants).toMatchObject([{ trials: 4, difference: { to: 'baseline' } }])
+  })
+})
