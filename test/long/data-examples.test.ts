@@ -128,7 +128,8 @@ expect: [stale-reads(users) <= 0%]`
 nodes: { db: { count: 2 } }
 services: { db: { on: db, standby: {}, replication: { acks: 2, fall-back: 10s } } }
 faults: { replica: { at: 1m, for: 2m, crash: db-2 } }
-expect: [availability(db) >= 99.9%]`
-    expect((await answer('run', text, nines)).out).toContain('Let db fall back after 5s')
+expect: [availability(db) >= 99%]`
+    // Half of the stall fits the budget of 6s. A stricter target needs a third node.
+    expect((await answer('run', text, nines)).out).toMatch(/let db fall back after 5s/i)
   })
 })

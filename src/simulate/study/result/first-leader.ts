@@ -2,7 +2,7 @@
  * A service that does not fail back spends the beginning of each trial on its first leader. Where its members differ, a
  * trial then differs from the long run, however many trials there are. The formulas of `solve` say by how much.
  */
-import { pow, sum } from '../../../base/numerics/index.js'
+import { byText, pow, sum } from '../../../base/numerics/index.js'
 import { formatDuration, formatRounded, yearLength } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
 import { type Expectation, hasLeader, type Scenario, standbyOf } from '../../../scenario/index.js'
@@ -60,7 +60,7 @@ function hasUnlikeMembers({ scenario, sources }: Plan, s: number): boolean {
     const own = faults.map(({ lifetime, times, repair, effect }) =>
       JSON.stringify([lifetime, times.length, repair, 'share' in effect ? effect.share : effect.kind]),
     )
-    return JSON.stringify([own.sort(), scenario.services[service.of?.[m] ?? -1]?.redundancy])
+    return JSON.stringify([own.sort(byText), scenario.services[service.of?.[m] ?? -1]?.redundancy])
   })
   return new Set(descriptions).size > 1
 }
