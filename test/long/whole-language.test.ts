@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { sized } from '../support/effort.js'
+import { FULL_SIZE, sized } from '../support/effort.js'
 import { effortFor, examine, LAWS } from '../support/whole-language/examine.js'
 import { generate } from '../support/whole-language/generate.js'
 import { subjectOf } from '../support/whole-language/subject.js'
@@ -13,8 +13,10 @@ it('generated scenarios of the whole language keep the laws', async () => {
   for (const number of NUMBERS) reports.push(await examine(generate(SEED, number), effortFor(number)))
   const findings = reports.flatMap((report, number) => report.findings.map(finding => ({ number, ...finding })))
   expect(findings).toEqual([])
-  // A law that is never tried has no findings either.
-  expect(Object.keys(LAWS).filter(law => !reports.some(({ tried }) => tried.includes(law)))).toEqual([])
+  // A law that is never tried has no findings either. A run has advice in one scenario of fifty, so at the usual size
+  // only `whole-language-laws` tries that law.
+  const untried = Object.keys(LAWS).filter(law => !reports.some(({ tried }) => tried.includes(law)))
+  expect(untried.filter(law => FULL_SIZE || law !== 'advice of run applies')).toEqual([])
   expect(reports.filter(({ refusal, isCapped }) => refusal || isCapped).length).toBeLessThan(NUMBERS.length / 3)
 })
 

@@ -199,7 +199,7 @@ export function breaches(scenario: Scenario, method: Method): Breach[] {
   return rules.flatMap(({ breaks, find }) => {
     const methods: readonly Method[] = neededBy[breaks]
     if (!methods.includes(method)) return []
-    // A fault of links may name the clients, which are no node.
+    // A fault of links may name the clients, which have no index among the nodes.
     return find(scenario).map(found => ({ assumption: breaks, ...found, nodes: found.nodes.filter(n => n >= 0) }))
   })
 }

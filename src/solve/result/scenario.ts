@@ -266,7 +266,8 @@ function groups(
   const rates = new Map(importances.map(({ component, rate }) => [component, rate]))
   const joint = groupImportances(topEvent, model.components, model.probabilities, [...members.values()])
   const all = [...members].map(([id, components], i): GroupImportance => {
-    const outagesPerYear = components.reduce((sum, c) => sum + rates.get(c)! * year, 0)
+    // A failure may end a partial outage, as when it makes a standby take over. It then begins none.
+    const outagesPerYear = components.reduce((sum, c) => sum + Math.max(0, rates.get(c)! * year), 0)
     const failing = components.filter(c => model.components[c].rate > 0).length
     return { id, components: Math.max(1, failing), outagesPerYear, ...joint[i] }
   })

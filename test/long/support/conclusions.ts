@@ -473,7 +473,7 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
   'stateful-set-lost-node': {
     trials: 20,
     holds: r => longest(r, 'deployment') < 7 * MINUTE && service(r, 'stateful-set').failover!.p50 > 20 * MINUTE,
-    related: ['  delete-lost-node: 20m..40m\n', ''],
+    related: ['delete-lost-node: 20m..40m', 'delete-lost-node: 2h..3h'],
     unrelated: [
       ['the start time', 'start: 20s', 'start: 10s', 'start: 40s'],
       ['the repair', 'for: 4h', 'for: 2h', 'for: 8h'],

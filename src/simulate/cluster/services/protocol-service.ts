@@ -53,7 +53,7 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   return outageCondition(world, s, view, statuses, electable)
 }
 
-/** Whether the former leader serves again, and nothing has failed over. A leader that won an election anew does not count. */
+/** Whether the former leader serves again, and nothing has failed over. A leader that won another election does not count. */
 function resumesLead(service: Service, state: ServiceState, leader: number, statuses: Statuses): boolean {
   if (state.failoverSince < 0 || leader !== state.leader) return false
   return standbyOf(service) !== null || statuses[leader]?.term === state.termAtStart

@@ -1,6 +1,7 @@
 /** Faults that follow the calendar, as renewal processes with the same rate and the same share of time. */
 import { constant, equilibriumCdf, mean, quantile } from '../../../base/laws/index.js'
 import { type Hours, longestClosed, nextOpening } from '../../../base/units/index.js'
+import { breaches } from '../../../scenario/assumptions/index.js'
 import {
   type Fault,
   occurrencesOf,
@@ -23,6 +24,14 @@ export const NEGLIGIBLE = 0.01
 
 /** The share of occurrences whose delay may lie outside the range that is considered. */
 const UNUSUAL = 0.001
+
+/** The ids of the causes with a fixed period, which begin in step and stay so. */
+export const periodicCauses = (scenario: Scenario): ReadonlySet<string> =>
+  new Set(
+    breaches(scenario, 'complete-fault-tree').flatMap(({ assumption, of }) =>
+      assumption === 'independent-failures' ? [of] : [],
+    ),
+  )
 
 /** A fault whose rate or share of time has no formula is left as one at given times. */
 export function withRenewals(scenario: Scenario): Scenario {

@@ -1,7 +1,6 @@
 /** Components with a fixed period begin in step, and stay so. They are not independent of each other. */
 
 import { sweep } from '../../../base/numerics/index.js'
-import { breaches } from '../../../scenario/assumptions/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
@@ -19,13 +18,6 @@ export interface BoundedShare {
 
 /** A figure stands for its range while the ends are within this share of it. Beyond that, it is printed as a bound. */
 export const NEAR = 0.25
-
-export const periodicCauses = (scenario: Scenario): ReadonlySet<string> =>
-  new Set(
-    breaches(scenario, 'complete-fault-tree').flatMap(({ assumption, of }) =>
-      assumption === 'independent-failures' ? [of] : [],
-    ),
-  )
 
 const isConstant = ({ cycle, ageingShare, shock }: Component): boolean =>
   shock === undefined && cycle?.lifeVariance === 0 && cycle.repairVariance === 0 && ageingShare === 1

@@ -121,7 +121,7 @@ function memberOf(
           ? ofRepair(components[c], times)
           : ofOverlap(meanDown, times)
     // A member is not dormant while it is active.
-    const often = rate * (components[c].dependence?.slowedBy ?? 1)
+    const often = Math.max(0, rate) * (components[c].dependence?.slowedBy ?? 1)
     // Omitted failovers of the member, such as false ones, may cost a promotion too.
     const more = event === undefined ? 0 : sum(event.failover.omissions.map(({ most }) => most)) / probabilities[c]
     const most = often && often * (1 + more) * one.most
@@ -242,7 +242,9 @@ function movesOf(
     const outages = of.map((_, to) => {
       if (to === from) return 0
       const top = structure.builder.and([down[from], ...down.slice(0, to), structure.builder.not(down[to])])
-      return sum(componentImportances(model.ask(top, tree), components, probabilities).map(one => one.rate))
+      return sum(
+        componentImportances(model.ask(top, tree), components, probabilities).map(one => Math.max(0, one.rate)),
+      )
     })
     return outages.map(often => often && (rate * often) / sum(outages))
   })

@@ -88,7 +88,7 @@ export function withStalls(model: NestedModel, s: number, found: FailoverEstimat
 
 /** Outages of an event in a microsecond. */
 export const rateOf = (model: NestedModel, topEvent: CompiledTopEvent, probabilities = model.probabilities): number =>
-  sum(componentImportances(topEvent, model.components, probabilities).map(({ rate }) => rate))
+  sum(componentImportances(topEvent, model.components, probabilities).map(({ rate }) => Math.max(0, rate)))
 
 function untilFallBack({ model, service, replication, failover, fewerThan, anySilent, unready }: Asked): Found {
   const { acks, minAcks, fallBack, awaits } = replication

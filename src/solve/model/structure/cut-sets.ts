@@ -28,7 +28,7 @@ export function cutSetsOf(
   const { components } = model
   const { onClock } = topEvent
   const { sets, eventOf } = onClock.minimalSets(maxOrder)
-  // A cut set implies the outage, so it is no likelier. That also holds where its parts have no joint formula.
+  // A cut set implies the outage, so it cannot be likelier. That also holds where its parts have no joint formula.
   const whole = model.structural(topEvent).value
   const probabilityOf = (set: readonly number[]): number =>
     shareOfSet(components, set, c => components[c].unavailability) *

@@ -59,8 +59,7 @@ export function componentImportances(
       birnbaum,
       criticality: within(birnbaum * q),
       diagnostic: within(down * q),
-      // A failure may end a partial outage, as when it makes a standby take over. It then begins none.
-      rate: rates.get(c) ?? Math.max(0, (rate - again) * (each[i].atStart ?? birnbaum)),
+      rate: rates.get(c) ?? (rate - again) * (each[i].atStart ?? birnbaum),
       fussellVesely,
       raw,
       rrw,

@@ -14,8 +14,7 @@ import {
   type Scenario,
   serviceStruck,
 } from '../../../scenario/index.js'
-import type { CalendarFault } from '../calendar/calendar-faults.js'
-import { periodicCauses } from '../calendar/periodic.js'
+import { type CalendarFault, periodicCauses } from '../calendar/calendar-faults.js'
 import { layoutOf } from '../structure/layout.js'
 
 /** A fault of the file, or one failure mode of a node or a domain. */
