@@ -56,6 +56,8 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
 /** Whether the former leader serves again, and nothing has failed over. A leader that won another election does not count. */
 function resumesLead(service: Service, state: ServiceState, leader: number, statuses: Statuses): boolean {
   if (state.failoverSince < 0 || leader !== state.leader) return false
+  // A user's protocol need not count its terms, so an equal one does not show that no election was held.
+  if (service.redundancy.kind === 'own') return false
   return standbyOf(service) !== null || statuses[leader]?.term === state.termAtStart
 }
 
