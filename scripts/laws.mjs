@@ -13,12 +13,6 @@ import { parseArgs } from 'node:util'
 import { bundleScript } from './bundle.mjs'
 import { ROOT } from './run-node.mjs'
 
-/**
- * The laws count the events of trials, but not the work of formulas, which takes minutes in one scenario of a hundred.
- * The clock ends those. They are named and kept, because one of them could be an endless loop.
- */
-const PATIENCE_SECONDS = 20
-
 /** Each scenario runs other code for a short time, so compiling and collecting less saves processor time. */
 const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-turbo-inlining']
 
@@ -37,7 +31,7 @@ const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.
 const bundle = join(ROOT, `.cache/laws-${process.pid}.mjs`)
 process.chdir(ROOT)
 await bundleScript('scripts/laws/examiner.ts', bundle)
-const { generate, LAWS, NO_INTERNAL_ERROR, textOf } = await import(pathToFileURL(bundle).href)
+const { generate, LAWS, NO_INTERNAL_ERROR, PATIENCE_SECONDS, textOf } = await import(pathToFileURL(bundle).href)
 
 let examiner = null
 
@@ -45,15 +39,12 @@ let examiner = null
 async function examineApart(number) {
   examiner ??= fork(bundle, { execArgv: V8_OPTIONS })
   const waiting = new AbortController()
-  const timer = setTimeout(() => examiner.kill('SIGKILL'), PATIENCE_SECONDS * 1000)
   examiner.send({ seed, number })
   const [answer, signal] = await Promise.race(['message', 'exit'].map(event => once(examiner, event, waiting)))
-  clearTimeout(timer)
   waiting.abort()
   if (answer?.findings) return answer
-  const isSlow = examiner.killed
   examiner = null
-  if (isSlow) return { tried: [], findings: [], isSlow, seconds: PATIENCE_SECONDS }
+  if (signal === 'SIGTERM') return { tried: [], findings: [], isSlow: true, seconds: PATIENCE_SECONDS }
   const finding = `the process ended by itself (${signal ?? answer})`
   return { tried: [NO_INTERNAL_ERROR], findings: [{ law: NO_INTERNAL_ERROR, finding }], seconds: 0 }
 }
@@ -67,7 +58,7 @@ for (let number = first; number < first + count; number++) {
   const lines = report.findings.map(({ law, finding }) => `${law}: ${finding}`)
   for (const line of lines) console.log(`${name}: ${line}`)
   if (report.refusal) console.log(`${name} is not valid: ${report.refusal}`)
-  if (report.isSlow) console.log(`${name} was ended after ${PATIENCE_SECONDS} seconds`)
+  if (report.isSlow) console.log(`${name} was ended after ${PATIENCE_SECONDS} processor seconds`)
   if (lines.length === 0 && !report.isSlow && values.only === undefined) continue
   mkdirSync(folder, { recursive: true })
   writeFileSync(
@@ -91,7 +82,7 @@ const capped = howMany(report => report.isCapped)
 const slow = howMany(report => report.isSlow)
 const seconds = reports.reduce((sum, report) => sum + report.seconds, 0)
 console.log(
-  `\n${count} scenarios: ${invalid} not valid, ${capped} capped, ${slow} ended by the clock, ${(seconds / count).toFixed(2)} processor seconds each`,
+  `\n${count} scenarios: ${invalid} not valid, ${capped} capped, ${slow} ended as too slow, ${(seconds / count).toFixed(2)} processor seconds each`,
 )
 if (reports.some(report => report.findings.length > 0)) {
   console.log(`The files with findings are in ${folder}`)
