@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { assertBounds } from '../../../src/solve/model/bounded-estimate.js'
+import { tiedAbsencesOf } from '../../../src/solve/model/ties/ties.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
 function scenarioOf({ nodes = 'db: { count: 3 }', services, faults = '', more = '', target = '99.9%' }) {
@@ -127,6 +128,24 @@ describe('absences that are tied and lengthened', () => {
       target: '99.9995%',
     })
     expect((await runStudy(scenario, { workers: 1, file: 'x.yaml' })).verdict).not.toBe('pass')
+  })
+})
+
+describe('a shock over the primaries of two sites', () => {
+  const scenario = (more: string) =>
+    scenarioOf({
+      nodes: 'a: { count: 2 }, b: { count: 2 }',
+      services: `east: { on: a, standby: { promotion: 30s${more} } }, west: { on: b, standby: { promotion: 30s } },
+        orders: { of: [east, west], needs: any }`,
+      faults: 'dip: { mtbf: 1y, for: 1h, crash: [a, b], hits: 30% }',
+    })
+
+  it.each([
+    ['', true],
+    [', manual: 1h', false],
+    [', stale: refuse', false],
+  ])('adds only failovers with "%s": %s', (more, onlyFailovers) => {
+    expect(tiedAbsencesOf(scenario(more), 2)).toMatchObject({ onlyFailovers })
   })
 })
 

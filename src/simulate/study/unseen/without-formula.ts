@@ -151,6 +151,20 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ),
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
   ]
+  return [
+    ...whenTheyMeet(plan, involved, faults, all),
+    ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
+  ]
+}
+
+/** What trials may lack of `all`, the outages that stand for these faults of the services `involved`. */
+function whenTheyMeet(
+  plan: Plan,
+  involved: readonly number[],
+  faults: readonly (FaultProcess & EqualFaults)[],
+  all: readonly MissedCause[],
+): MissedCause[] {
+  const { scenario } = plan
   // A script of certain faults has its combinations in every trial.
   const isScript = faults.every(isScripted) && !involved.some(s => hasRandomRecovery(scenario, s))
   return [
@@ -159,7 +173,6 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ...faults.flatMap(({ source, label, count, longRun }) =>
       ofWaitingFault(plan, source.id, label, count * longRun.rate),
     ),
-    ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
   ]
 }
 
@@ -183,16 +196,21 @@ function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
   const faults = byKind(plan, processes)
   const resync = Math.max(...involved.map(n => resyncOf(scenario.services[n])))
   const recovery = recoveryOf(plan, involved) + resync
-  const all = faults.flatMap(kind => asOutages(plan, kind, recovery))
-  const isScript = faults.every(isScripted) && !involved.some(n => hasRandomRecovery(scenario, n))
-  return [
-    ...(isScript ? [] : inPairs(scenario, all)),
-    ...all.filter(({ cutOff }) => cutOff),
-    ...faults.flatMap(({ source, label, count, longRun }) =>
-      ofWaitingFault(plan, source.id, label, count * longRun.rate),
-    ),
-  ]
+  // Formulas have the overlaps of the faults themselves. If only failovers are added, each victim adds at most one.
+  const all = faults.flatMap(kind =>
+    tied.onlyFailovers
+      ? asOutages(plan, withoutRepairs(kind), kind.source.nodes.length * recovery)
+      : asOutages(plan, kind, recovery),
+  )
+  return whenTheyMeet(plan, involved, faults, all)
 }
+
+const withoutRepairs = (faults: EqualFaults): EqualFaults => ({
+  ...faults,
+  trials: { ...faults.trials, share: 0 },
+  longRun: { ...faults.longRun, share: 0 },
+  longest: 0,
+})
 
 /** Whether the time from the end of a fault until a member counts again differs from one occurrence to the next. */
 function hasRandomRecovery({ services, nodes }: Scenario, s: number): boolean {

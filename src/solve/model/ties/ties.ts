@@ -26,6 +26,8 @@ export interface TiedAbsences {
   readonly sources: readonly string[]
   /** Whether they begin together, by the calendar or a shock. Otherwise only their ends are tied, by a common wait. */
   readonly beginTogether: boolean
+  /** Whether only automatic failovers within the members lengthen them, which take no longer after a long repair. */
+  readonly onlyFailovers: boolean
   /** A clause for the reader: what ties them, and what lengthens them. */
   readonly reason: string
 }
@@ -114,9 +116,11 @@ function byCalendar(service: Service, strikes: readonly Strike[]): TiedAbsences 
 function byShock(service: Service, strikes: readonly Strike[]): TiedAbsences | null {
   const shocks = strikes.filter(({ source, members }) => source.isShock && members.length > 1)
   const lengthening = shocks.length === 0 ? null : lengtheningOf(service, shocks)
-  return lengthening === null
-    ? null
-    : tied(shocks, true, `${shocks[0].source.id} strikes several members at once, and ${lengthening}`)
+  if (lengthening === null) return null
+  const inner = shocks.flatMap(({ failingOver }) => failingOver)
+  const onlyFailovers = [service, ...inner].every(one => ownLengtheningsOf(one).length === 0)
+  const reason = `${shocks[0].source.id} strikes several members at once, and ${lengthening}`
+  return { ...tied(shocks, true, reason), onlyFailovers }
 }
 
 /**
@@ -139,15 +143,18 @@ function byWait(scenario: Scenario, service: Service, own: readonly Strike[]): T
   return null
 }
 
+const ownLengtheningsOf = (service: Service): string[] =>
+  Object.values(lengthenings).flatMap(lengthening => lengthening?.(service) ?? [])
+
 function lengtheningOf(service: Service, strikes: readonly Strike[]): string | null {
-  const own = Object.values(lengthenings).flatMap(lengthening => lengthening?.(service) ?? [])
   const inner = strikes.flatMap(({ failingOver }) => failingOver.map(({ id }) => `${id} then fails over`))
-  return own[0] ?? inner[0] ?? null
+  return ownLengtheningsOf(service)[0] ?? inner[0] ?? null
 }
 
 const tied = (strikes: readonly Strike[], beginTogether: boolean, reason: string): TiedAbsences => ({
   sources: strikes.map(({ source }) => source.id),
   beginTogether,
+  onlyFailovers: false,
   reason,
 })
 
