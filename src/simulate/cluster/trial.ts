@@ -141,7 +141,7 @@ export function summarise(world: World): TrialSummary {
     services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
       // Balancers have seen only a part of sampled traffic.
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
-      const { shards, maintenance } = state.services[s]
+      const { shards, maintenance, failoversCutShort } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
       const { ejections } = state.pools[s].balancing
       const { probeWaits } = state.pools[s]
@@ -150,6 +150,7 @@ export function summarise(world: World): TrialSummary {
       return Object.assign(summariseLedger(ledger), {
         failovers,
         ...(failoverSteps.length > 0 && { failoverSteps }),
+        ...(failoversCutShort !== undefined && { failoversCutShort }),
         ...(data !== undefined && { failoverData: data }),
         ...(state.data?.[s] && { replication: state.data[s].tally }),
         decisions,

@@ -97,6 +97,8 @@ export interface ServiceSummary extends LedgerSummary {
   readonly failovers: readonly number[]
   /** The time in each of the five steps, for one failover after the other; absent without failovers. */
   readonly failoverSteps?: readonly number[]
+  /** Waits for a failover that the return of the lost member ended; absent if there was none. */
+  readonly failoversCutShort?: readonly number[]
   readonly failoverData?: DataTally
   /** Absent without `replication`. */
   readonly replication?: ReplicationTally

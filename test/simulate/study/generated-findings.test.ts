@@ -54,3 +54,11 @@ it('takes the phases of a repair for the length of a killed process', () => {
   const fault = 'oom: { mtbf: 30d, kill-process: db, repair: { detect: 1m, repair: 5m } }'
   expect(codesOf(`nodes: { db: {} }\nservices: { db: { on: db } }\nfaults: { ${fault} }`)).not.toContain('S250')
 })
+
+it('gives no family a negative rate of outages, although its failures end partial ones', () => {
+  const scenario = scenarioOf(`nodes: { a: { count: 3, mtbf: 60d, mttr: 10m }, b: {} }
+services: { site: { of: [east, west], standby: { promotion: 20s } }, east: { on: a, needs: all }, west: { on: b } }
+faults: { bug: { mtbf: 30d, for: 2h, errors: { service: east, share: 50% } } }`)
+  const { families } = solveScenario(scenario, { file: '', cutSets: null, reproduce: '' }).services[0]
+  expect(Math.min(...families.map(({ outagesPerYear }) => outagesPerYear))).toBe(0)
+})

@@ -52,6 +52,21 @@ describe('a member that returns in time', () => {
   })
 })
 
+describe('a target on failovers of which the repair overtakes the slow ones', () => {
+  // A person takes over 20 minutes in 24% of the cases, but every repair ends after 20.
+  const scenario = (trials: number) => `horizon: 20d
+trials: ${trials}
+nodes: { db: { count: 2, mtbf: 2d, mttr: { constant: 20m } } }
+services: { db: { on: db, standby: { manual: { lognormal: { median: 1m, p99: 300h } } } } }
+expect: ['failover(db, p90) <= 15m']`
+
+  it.each([20, 1100])('does not pass by the quick ones in %i trials', async trials => {
+    const { services, expectations } = await studyOf(scenario(trials))
+    expect(services[0].failover.p90).toBeLessThan(15 * MINUTE)
+    expect(expectations[0].verdict).toBe('fail')
+  })
+})
+
 describe('a pod on a node that is cut off', () => {
   const cutOff = (time: string) => `horizon: 1h
 nodes: { host: { count: 2 } }

@@ -117,12 +117,12 @@ export class FastPath {
       measured: scenario.horizon,
       events: this.events,
       fingerprint: this.history.digest(),
-      services: services.map(({ ledger, failovers, failoverSteps }) =>
+      services: services.map(({ ledger, failovers, failoverSteps, failoversCutShort }) =>
         Object.assign(
           summariseLedger(ledger),
-          failovers.length === 0
-            ? { failovers, decisions: [], dual: 0 }
-            : { failovers, failoverSteps, decisions: [], dual: 0 },
+          failovers.length === 0 ? { failovers } : { failovers, failoverSteps },
+          failoversCutShort && { failoversCutShort },
+          { decisions: [], dual: 0 },
         ),
       ),
       nodes: nodes.map(({ ledger }) => summariseComponent(ledger)),

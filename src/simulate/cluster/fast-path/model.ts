@@ -132,6 +132,7 @@ export class FastService {
   nodeStandby: NodeStandbyState | undefined = undefined
   failoverSince = -0.5
   failovers: number[] = []
+  failoversCutShort: number[] | undefined = undefined
   step: FailoverTally['step'] = { index: 0, since: 0.5, spent: [] }
   failoverSteps: number[] = []
   lostAt = 0.5
@@ -156,6 +157,7 @@ export class FastService {
     this.partial = undefined
     this.failoverSince = -1
     this.failovers = []
+    this.failoversCutShort = undefined
     this.failoverSteps = []
     // A tally of minutes belongs to one trial.
     const options = this.options.minutes === undefined ? this.options : ledgerOptionsOf(plan, this.definition)

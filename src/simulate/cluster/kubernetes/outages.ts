@@ -7,7 +7,7 @@ import type { ChargeSets } from '../../tallies/index.js'
 import { blockersOf, isMachineUp } from '../fleet/nodes.js'
 import { chargeFor, phaseOf } from '../services/charges.js'
 import { blockingFaults } from '../services/component-service.js'
-import { beginFailover, endFailover } from '../services/decisions.js'
+import { beginFailover, cutFailoverShort, endFailover } from '../services/decisions.js'
 import { enterStep } from '../services/failover-steps.js'
 import type { ServiceState } from '../services/state.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
@@ -92,7 +92,7 @@ export function followFailover(world: World, s: ServiceIndex): void {
     )
   }
   if (step !== null) return enterStep(world, state, step)
-  if (state.failoverSince >= 0 && !hasLeftHosts(world, slots, state)) state.failoverSince = -1
+  if (state.failoverSince >= 0 && !hasLeftHosts(world, slots, state)) cutFailoverShort(world, state)
   endFailover(world, state)
 }
 

@@ -23,6 +23,13 @@ export function endFailover(world: ServiceWorld, state: FailoverTally): void {
   if (state.failovers.length > kept) state.failoverSteps.push(...state.step.spent)
 }
 
+/** The lost member has returned before another one took over. That is no failover, but a failover would have taken longer. */
+export function cutFailoverShort(world: ServiceWorld, state: FailoverTally): void {
+  if (state.failoverSince < 0) return
+  keep(world, (state.failoversCutShort ??= []), state.failoverSince)
+  state.failoverSince = -1
+}
+
 /** Records when a leader hands over to another member. `what` is the name of any note of a process. */
 export function noteHandOver(world: World, s: ServiceIndex, what: string): void {
   if (what === 'hand-over') world.state.services[s].handedOverAt = world.now

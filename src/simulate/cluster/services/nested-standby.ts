@@ -11,7 +11,7 @@ import { SWITCH } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { type OwnCondition, startUp } from './charges.js'
-import { beginFailover, endFailover } from './decisions.js'
+import { beginFailover, cutFailoverShort, endFailover } from './decisions.js'
 import { enterStep } from './failover-steps.js'
 import { allowStart, awaitPerson, dismissPerson, tryFailover } from './manual-failover.js'
 import { askData } from './replicated.js'
@@ -134,7 +134,7 @@ function finishPromotion(group: Group): ChargeSets | null {
   const { world, standby, state, own } = group
   if (!own.promoting) {
     // The member has returned before it was suspected.
-    state.failoverSince = -1
+    cutFailoverShort(world, state)
     return null
   }
   if (own.promotedAt < 0) {

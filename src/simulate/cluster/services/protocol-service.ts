@@ -7,7 +7,7 @@ import { nodesOf } from '../fleet/placement.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { chargeFor, falseSuspicion, type OwnCondition, startUp } from './charges.js'
-import { beginFailover, endFailover } from './decisions.js'
+import { beginFailover, cutFailoverShort, endFailover } from './decisions.js'
 import { enterStep, reportedStep } from './failover-steps.js'
 import { allowStart, awaitPerson, noteServing } from './manual-failover.js'
 import { minimalSets } from './minimal-sets.js'
@@ -41,7 +41,7 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   const leader = leaderOf(service, state, view, statuses)
   const electable = leader < 0 && canElect(service, state, view)
   if (leader >= 0 || (electable && !hasLeader(service))) {
-    if (resumesLead(service, state, leader, statuses)) state.failoverSince = -1
+    if (resumesLead(service, state, leader, statuses)) cutFailoverShort(world, state)
     endFailover(world, state)
     if (state.manual !== undefined) noteServing(world, s, statuses)
     if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators

@@ -3,7 +3,10 @@ import type { World } from '../world/world.js'
 import type { ServiceState } from './state.js'
 
 /** What the failovers of a service are measured in. */
-export type FailoverTally = Pick<ServiceState, 'failoverSince' | 'failovers' | 'step' | 'failoverSteps' | 'lostAt'>
+export type FailoverTally = Pick<
+  ServiceState,
+  'failoverSince' | 'failovers' | 'failoversCutShort' | 'step' | 'failoverSteps' | 'lostAt'
+>
 
 /** What the rules for partial outages and for standbys without messages use of a world. The fast path has this much too. */
 export interface ServiceWorld extends Pick<World, 'plan' | 'now' | 'streams'> {

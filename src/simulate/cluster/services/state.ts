@@ -61,6 +61,8 @@ export interface ServiceState {
   /** Start of the current failover, or -1. */
   failoverSince: number
   failovers: number[]
+  /** The lengths of the waits for a failover that the return of the lost member ended. */
+  failoversCutShort?: number[]
   /** Of a service on pods: the lost nodes that its current failover is about. */
   lostHosts?: number[]
   /** The step of the current failover, when it began, and the time spent in each step before. */

@@ -125,6 +125,8 @@ function countLengths(counted: CountedInBatch, one: ServiceOrBatch): void {
     for (let i = 0; i < count; i++) addLength(counted.outages, length, ended)
   })
   for (const length of one.failovers) addLength(counted.failovers, length)
+  for (const length of one.failoversCutShort ?? [])
+    addLength((counted.cutShort ??= noLengths(counted.failovers.edges)), length)
   for (const length of one.decisions) addLength(counted.decisions, length)
   one.failoverSteps?.forEach((length, i) => {
     addLength((counted.steps[i % failoverSteps.length] ??= noLengths([])), length)

@@ -67,6 +67,8 @@ export interface CountedInBatch {
   replicated: number
   readonly outages: BinnedLengths
   readonly failovers: BinnedLengths
+  /** Absent if no failover was cut short. */
+  cutShort?: BinnedLengths
   /** One for each step of a failover; empty without failovers. */
   readonly steps: BinnedLengths[]
   readonly decisions: BinnedLengths

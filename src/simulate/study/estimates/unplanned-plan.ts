@@ -13,6 +13,6 @@ export function unplannedPlanOf(plan: Plan): Plan {
 
 /** A service with only its unplanned outages. It is the same if nothing is planned. */
 export function unplannedOf(service: ServiceOrBatch): ServiceOrBatch {
-  const { unplanned, failovers } = service
-  return unplanned === undefined ? service : { ...unplanned, failovers, decisions: [], dual: 0 }
+  const { unplanned, failovers, failoversCutShort } = service
+  return unplanned === undefined ? service : { ...unplanned, failovers, failoversCutShort, decisions: [], dual: 0 }
 }

@@ -14,6 +14,7 @@ import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { causes, isUnseen, mayLoseBesideBackup, rangeWith, unseenFaultsOf } from '../unseen/index.js'
 import { conflicts, dataLoss, lostWrites, staleReads } from './data.js'
 import { lossOfData } from './durability.js'
+import { failoverQuantile } from './failovers.js'
 import { firstOutage } from './first-outage.js'
 import { lostWithBackup, worseLoss } from './restores.js'
 import { shardsDown } from './shards.js'
@@ -54,7 +55,7 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   'first-outage': firstOutage,
   reliability: firstOutage,
   'outage-length': (study, e, s) => estimates.outageLength(service(study, s), e.quantile, e.level),
-  failover: (study, e, s) => estimates.quantileOf(service(study, s).map(failoversOf), e.quantile, e.level),
+  failover: (study, e, s) => failoverQuantile(service(study, s), e.quantile, e.level),
   'two-at-once': (study, { level }, s) => {
     const most = service(study, s).reduce(
       (most, t) => Math.max(most, t.counted ? (t.counted.worstDual?.dual ?? 0) : t.dual),

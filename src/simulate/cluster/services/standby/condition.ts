@@ -5,7 +5,7 @@ import { ascending, type ChargeSets } from '../../../tallies/index.js'
 import type { MemberIndex, ServiceIndex } from '../../world/indices.js'
 import type { World } from '../../world/world.js'
 import { startUp } from '../charges.js'
-import { beginFailover, endFailover } from '../decisions.js'
+import { beginFailover, cutFailoverShort, endFailover } from '../decisions.js'
 import { enterStep } from '../failover-steps.js'
 import { allowStart, awaitPerson, dismissPerson, tryFailover } from '../manual-failover.js'
 import type { ServiceWorld } from '../service-world.js'
@@ -73,7 +73,7 @@ export function nodeStandbyCondition(
     raiseEpoch(world.plan.standbys![s]!, group, world.now)
     if (group.servesAt <= Math.max(world.now, world.plan.from)) {
       // A primary that restarts before another member takes over has not failed over.
-      if (group.leader === standby.served) state.failoverSince = -1
+      if (group.leader === standby.served) cutFailoverShort(world, state)
       endFailover(world, state)
       if (byHand !== null) dismissPerson(byHand, s, 'open')
       standby.served = group.leader
