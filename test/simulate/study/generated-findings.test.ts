@@ -62,3 +62,27 @@ faults: { bug: { mtbf: 30d, for: 2h, errors: { service: east, share: 50% } } }`)
   const { families } = solveScenario(scenario, { file: '', cutSets: null, reproduce: '' }).services[0]
   expect(Math.min(...families.map(({ outagesPerYear }) => outagesPerYear))).toBe(0)
 })
+
+it('gives no share below zero to a failure that moves requests away from errors', () => {
+  const scenario = scenarioOf(`services:
+  site: { of: [east, west], standby: { promotion: 5m, elect: newest } }
+  east: { availability: 99.9% }
+  west: { availability: 99.9% }
+faults: { bug: { mtbf: 2d, for: 30m, errors: { service: west, share: 50% } } }`)
+  const { components } = solveScenario(scenario, { file: '', cutSets: null, reproduce: '' }).services[0]
+  expect(Math.min(...components.map(({ birnbaum }) => birnbaum))).toBeLessThan(0)
+  expect(Math.min(...components.map(({ criticality }) => criticality))).toBe(0)
+})
+
+it('bounds a group with a witness whatever its figures round to', () => {
+  for (const days of [10, 60, 90]) {
+    const scenario = scenarioOf(`zones: { z: { count: 3, mtbf: 90d, mttr: { constant: 30m } } }
+nodes: { db: { count: 3, in: z-1, boot: 20s, mtbf: ${days}d, mttr: { constant: 30m } } }
+services: { db: { on: db, protocol: { multi-paxos: { quorums: { witnesses: db-3 } } } } }
+faults:
+  a: { at: Sun 02:00, every: 1w, for: 10m, crash: db-1 }
+  b: { at: Sun 02:12, every: 1w, for: 10m, crash: db-2 }
+  c: { at: Sun 02:24, every: 1w, for: 10m, crash: db-3 }`)
+    expect(serviceBounds(new Model(scenario), 0).low).toBeGreaterThan(0)
+  }
+})

@@ -43,7 +43,8 @@ export function unelectableTimeOf(model: Solvable, s: number): UnelectableTime |
     const lost = leaders.reduce((sum, n) => sum + probability(builder.and([stuck, structure.nodeDown(n)])), 0)
     return { estimate: lost / leaders.length / 2, most: Math.min(most, lost) }
   }
-  if (chosenBy === null || committedBy === null) return { estimate: most, most }
+  // Where both quorums have the same size, as with witnesses, `most` is only an error of rounding.
+  if (chosenBy === null || committedBy === null || chosenBy <= committedBy) return { estimate: most, most }
   const down = service.members.reduce((sum, n) => sum + probability(structure.nodeDown(n)), 0) / service.members.length
   const patient = staysWithoutQuorum(service)
   const share = lostShare(service.members.length, chosenBy, committedBy, down / (1 - down), patient ? 1 : committedBy)

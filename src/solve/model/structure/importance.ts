@@ -57,7 +57,8 @@ export function componentImportances(
     return {
       component: c,
       birnbaum,
-      criticality: within(birnbaum * q),
+      // A failure can help, as when it moves requests from a member with errors to a sound one. It then has no share.
+      criticality: within(Math.max(0, birnbaum) * q),
       diagnostic: within(down * q),
       rate: rates.get(c) ?? (rate - again) * (each[i].atStart ?? birnbaum),
       fussellVesely,
