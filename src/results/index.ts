@@ -29,7 +29,7 @@ export type {
   RunningCost,
   VariantCost,
 } from './compare/compared.js'
-export { INFINITE_LATENCY, ROUGH } from './compare/compared.js'
+export { INFINITE_LATENCY, NEGLIGIBLE_SHARE, ROUGH } from './compare/compared.js'
 export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'

@@ -32,6 +32,11 @@ export const comparingPages: readonly CodePage[] = [
     'prices are missing',
     'Costs are compared only if every variant has `costs`. Without them `--target` takes the variant with the fewest nodes for the cheapest. Among those it takes the one that meets the target with the smallest margin.',
   ),
+  notePage(
+    'R542',
+    'the remaining differences are too small to matter',
+    'A comparison by availability or downtime ends when the whole confidence interval of each open difference is within 1% of the error budget, and within 5% of the downtime. For 99.95% that is 13 seconds a month. The tied variants may still differ by less. `--matters 1s/month` looks for such a difference, and needs more trials.',
+  ),
   warningPage(
     'R436',
     'variants share fewer random draws',

@@ -268,3 +268,6 @@ export interface InputInfluence {
   /** The lower and the upper end of its range; absent if one of them has errors or shows too little. */
   readonly ends?: readonly RangeEnd[]
 }
+
+/** A difference below this share of the metric, or of the error budget, changes no decision. */
+export const NEGLIGIBLE_SHARE = 0.01

@@ -6,9 +6,11 @@ import {
   type CompareResult,
   isAboutData,
   isOfWorkload,
+  NEGLIGIBLE_SHARE,
   type Note,
   needsRequests,
   traitsOf,
+  unavailabilityAllowedBy,
 } from '../../results/index.js'
 import { dataSubjectOf, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
@@ -116,6 +118,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
   const rules = {
     sign: traitsOf(by.metric).higherIsBetter ? -1 : 1,
     matters: request.matters === undefined ? null : readMatters(request.matters, by, first),
+    negligible: request.matters === undefined && trials === null ? NEGLIGIBLE_SHARE * errorBudgetOf(by, scenarios) : 0,
     sequential: trials === null,
     enough: first.trials,
   }
@@ -152,6 +155,18 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
       ...(needsRequests(by) ? notesOnKeys(variants, by) : []),
     ],
   }
+}
+
+/** The smallest error budget that a variant has for an availability or a downtime, in its unit; 0 if there is none. */
+function errorBudgetOf(by: Measure, scenarios: readonly Scenario[]): number {
+  if (by.metric !== 'availability' && by.metric !== 'downtime') return 0
+  const budgets = scenarios.flatMap(({ expectations, calendar }) => {
+    const year = yearLength(calendar)
+    const own = expectations.filter(({ subject, unplanned }) => subject === by.subject && unplanned === by.unplanned)
+    const allowed = own.flatMap(target => unavailabilityAllowedBy(target, year) ?? [])
+    return allowed.map(share => (by.metric === 'downtime' ? share * year : share))
+  })
+  return budgets.length === 0 ? 0 : Math.min(...budgets)
 }
 
 /** The service that the metric concerns, or else the first that an expectation names, or else the outermost. */

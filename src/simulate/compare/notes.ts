@@ -4,6 +4,7 @@ import {
   INFINITE_LATENCY,
   isAbout,
   isMaximum,
+  NEGLIGIBLE_SHARE,
   type Note,
   needsRequests,
   notesOnComparing,
@@ -115,6 +116,12 @@ function* onTrials(
     yield note('R433', `too close for the runs with forced failures: ${some(open.map(v => runs[v].name))}`)
   } else if (open.length > 0) {
     yield note('R433', `still open when the trials ended: ${some(open.map(v => runs[v].name))}; ${more} allows more`)
+  } else if (selection.tests.some(test => test?.isBelowBudget)) {
+    const share = `${100 * NEGLIGIBLE_SHARE}% of the error budget`
+    yield note(
+      'R542',
+      `the comparison ended early, because the tied variants differ by less than ${share}; --matters sets another limit`,
+    )
   }
   if (runs.some(({ scenario }) => scenario.horizon !== runs[0].scenario.horizon))
     yield warning('R436', 'the variants have different horizons, so they share only a part of their faults')

@@ -25,6 +25,8 @@ export interface Rules {
   readonly sign: number
   /** The smallest difference that matters, or null. */
   readonly matters: number | null
+  /** Without that: a difference that is too small to matter beside the error budget; 0 without a budget. */
+  readonly negligible: number
   /** Whether the number of trials depends on what they show. */
   readonly sequential: boolean
   /** Variants that were equal in this many trials get no further ones. */
@@ -46,6 +48,8 @@ export interface PairwiseTest {
   readonly unseen: DoubtEffect | null
   /** Whether further trials would not change what is reported. */
   readonly settled: boolean
+  /** Present if it is settled only because any difference is too small beside the error budget. */
+  readonly isBelowBudget?: true
 }
 
 /** Without a smallest difference that matters, rare outages are held against this share of the metric, or a larger difference. */
@@ -106,8 +110,14 @@ export function pairwiseTest(
       ? difference.trials >= rules.enough
       : small || noise < difference.resolution
   const finding = !found ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
-  return { difference, estimate, finding, unseen, settled: unseen === null && (found || tied) }
+  const test = { difference, estimate, finding, unseen, settled: unseen === null && (found || tied) } as const
+  const isBelowBudget = !test.settled && unseen === null && !difference.equal && isNegligible(test, rules)
+  return isBelowBudget ? { ...test, settled: true, isBelowBudget } : test
 }
+
+/** Designs far within their budget are still told apart, because the user has asked which is better. */
+const isNegligible = ({ estimate, difference }: PairwiseTest, { negligible }: Rules): boolean =>
+  negligible > 0 && isWithin(estimate, Math.min(negligible, ASSUMED_TO_MATTER * difference.size))
 
 const isWithin = ({ low, high }: Estimate, size: number): boolean => Math.max(-low, high) <= size
 
@@ -147,7 +157,11 @@ export function isDropped(variant: Evidence, leader: Evidence, variants: number,
   const behind = rules.sign * difference.value
   const race = { variants, error: 1 - LEVEL, trials, variance: trials * difference.variance }
   const { matters } = rules
-  if (matters === null) return settled && (finding === 'none' || !rules.sequential || behind >= zoneFreeMargin(race))
+  if (matters === null)
+    return (
+      settled &&
+      (finding === 'none' || !rules.sequential || isNegligible(found, rules) || behind >= zoneFreeMargin(race))
+    )
   if (!rules.sequential && settled) return true
   const rarest = rarestAbove(difference, matters)
   const stage = Math.min(trials, Math.max(FIRST_LOOK, rarest === null ? 0 : trialsToSee(rarest)))

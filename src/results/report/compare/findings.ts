@@ -1,13 +1,17 @@
 import { SECOND } from '../../../base/units/index.js'
-import { type ComparedVariant, type CompareResult, type Difference, isAbout, traitsOf } from '../../index.js'
+import {
+  type ComparedVariant,
+  type CompareResult,
+  type Difference,
+  isAbout,
+  NEGLIGIBLE_SHARE,
+  traitsOf,
+} from '../../index.js'
 import { duration } from '../format/numbers.js'
 import { isBounded, withDigits } from './numbers.js'
 import { limitOf, standingOf } from './targets.js'
 
 /** What a reader should conclude from the figures of a comparison. */
-
-/** A difference below this share of the metric, or of the error budget, changes no decision. */
-const NEGLIGIBLE = 0.01
 
 const WHOLES: { readonly [metric: string]: string } = {
   availability: 'the downtime',
@@ -31,7 +35,7 @@ export function whyNegligible(result: CompareResult, variant: ComparedVariant): 
   if (matters !== null && !result.mattersByPrices)
     return most < matters ? 'less than the smallest difference that matters' : null
   const share = (whole: number, name: string): string | null =>
-    most <= NEGLIGIBLE * whole ? `${withDigits((100 * Math.abs(value)) / whole, 1)}% of ${name}` : null
+    most <= NEGLIGIBLE_SHARE * whole ? `${withDigits((100 * Math.abs(value)) / whole, 1)}% of ${name}` : null
   const isBudgeted = by.unit === 'unavailability' || (isAbout(by.metric, 'uptime') && by.unit === 'duration')
   const budget = isBudgeted ? limitOf(result)?.value : undefined
   // A number of nines is a logarithm, so a share of it says nothing.
