@@ -145,7 +145,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     .option('--seed <text>', 'any text; the same seed gives the same result on every machine')
     .option(
       '--trials <n>',
-      'number of independent runs of the horizon (default: 100, and more while a target is undecided)',
+      'number of independent runs of the horizon (default: 100; fewer for a large system with a plain verdict, and more while a target is undecided)',
       trialCount,
     )
     .option(

@@ -136,7 +136,8 @@ export function summarise(world: World): TrialSummary {
     format: 'nines.trial/1',
     trial: state.trial,
     measured: plan.scenario.horizon,
-    events: sim.dispatched,
+    // Controllers look after every change anywhere. Without those looks, the events of independent subsystems add up.
+    events: sim.dispatched - state.controlEvents,
     fingerprint: sim.fingerprint(),
     services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
       // Balancers have seen only a part of sampled traffic.
@@ -187,6 +188,7 @@ export function summarise(world: World): TrialSummary {
     }),
     ...(state.kube !== null && state.kube.orders.length > 0 && { orders: state.kube.orders.map(({ tally }) => tally) }),
     ...(world.tools.exposure !== null && { exposures: world.tools.exposure.exposures }),
+    ...(world.tools.history !== null && { history: world.tools.history }),
   }
 }
 

@@ -4,11 +4,12 @@ import { forceMeasure } from './passes/forced-measures.js'
 import type { Effort } from './passes/forcing-pass.js'
 import { type SideRunResults, sideRunsAfter } from './passes/side-runs.js'
 import { beginStudy } from './run/event-budget.js'
-import { Plans } from './run/plans.js'
+import { Plans, type TrialRange } from './run/plans.js'
 import { type PassContext, Stopped, secondPass } from './run/second-pass.js'
+import { shareSubsystems } from './run/shared-trials.js'
 import type { StudyTrials } from './run/study-trials.js'
 import type { TrialStore } from './run/trial-store.js'
-import { localRunner, type TrialRange } from './run/trials.js'
+import { localRunner } from './run/trials.js'
 import type { VersionCount } from './run/version-count.js'
 import { eventsOfPiece, rangeSize, shortRanges, WorkerPool } from './run/worker-pool.js'
 
@@ -25,6 +26,8 @@ export interface BatchOptions {
 const RANGES_IN_BATCH = 30
 
 type Range = Omit<TrialRange, 'seed'>
+/** Several ranges are of variants that share subsystems. */
+type Task = Range | Range[]
 type SideRunLimits = Pick<PassContext, 'stop' | 'workShare'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
@@ -58,37 +61,45 @@ export class BatchRunner {
     isStopped: () => boolean,
   ): Promise<number> {
     const [variant] = have.keys()
-    const size = rangeSize((this.eventsPerTrial(variant) + eventsOfPiece) * Math.ceil(have.size / RANGES_IN_BATCH), 1)
+    // A store keeps trials with their fingerprints, which only a whole simulation has.
+    const isShared = have.size > 1 && this.#options.store === undefined && shareSubsystems(this.plans)
+    const rangesInTask = isShared ? have.size : Math.ceil(have.size / RANGES_IN_BATCH)
+    const size = rangeSize((this.eventsPerTrial(variant) + eventsOfPiece) * rangesInTask, 1)
     const ahead = Math.max(...have.values())
     let reached = Math.min(...have.values())
-    function* ranges(): Generator<Range> {
+    function* tasks(): Generator<Task> {
       // A variance needs two trials.
       while (reached < until && (reached < 2 || reached <= ahead || !isStopped())) {
         const from = reached
         reached = Math.min(until, from + size)
-        for (const [variant, done] of have) {
+        const ranges = [...have].flatMap(([variant, done]): Range[] => {
           const first = Math.max(from, done) + 1
-          if (first <= reached) yield { variant, first, count: reached - first + 1 }
-        }
+          return first <= reached ? [{ variant, first, count: reached - first + 1 }] : []
+        })
+        if (isShared && ranges.length > 1) yield ranges
+        else yield* ranges
       }
     }
-    await this.run(ranges(), have.size * (until - reached), sink)
+    await this.run(tasks(), have.size * (until - reached), sink)
     return reached
   }
 
   /** Runs ranges with about this many trials in all. They reach the sink in any order. */
-  async run(ranges: Iterator<Range>, trials: number, sink: Sink): Promise<void> {
+  async run(tasks: Iterator<Task>, trials: number, sink: Sink): Promise<void> {
     this.#announced += trials
     this.#pool.announce(this.#announced, this.#announced * this.eventsPerTrial(0))
     let taken = 0
     const left = (): number => shortRanges(trials - taken, this.eventsPerTrial(0))
     await this.#pool.share(async runner => {
-      const { done, value: range } = ranges.next()
-      if (done) return false
-      taken += range.count
-      const made = await runner.run({ ...range, seed: this.#options.seed })
-      this.#options.versions?.add(made)
-      sink(range.variant, made)
+      const task = tasks.next()
+      if (task.done) return false
+      const ranges = [task.value].flat().map(range => ({ ...range, seed: this.#options.seed }))
+      for (const { count } of ranges) taken += count
+      const made = ranges.length > 1 ? await runner.share(ranges) : [await runner.run(ranges[0])]
+      for (const [i, { variant }] of ranges.entries()) {
+        this.#options.versions?.add(made[i])
+        sink(variant, made[i])
+      }
       return true
     }, left)
   }

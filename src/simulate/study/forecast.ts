@@ -14,6 +14,7 @@ import { fidelityNotes, mayLeap, maySample } from './run/fidelity.js'
 import { type Variation, vary } from './run/variation.js'
 import type { StudyOptions } from './study.js'
 import { enoughOutages, outageKindsOf } from './unseen/index.js'
+import { firstTrialsOf } from './verdicts/first-trials.js'
 import { neverFails } from './verdicts/precision.js'
 
 export type ForecastOptions = Pick<StudyOptions, 'seed' | 'trials' | 'precision' | keyof Variation>
@@ -48,11 +49,13 @@ export function forecast(written: Scenario, options: ForecastOptions): Forecast 
   const plan = compile(scenario)
   refuseWatching(plan)
   const seed = options.seed ?? scenario.seed
-  const trials = options.trials ?? scenario.trials
   const precision = options.precision ?? scenario.precision
   const lead = leadService(scenario)
   const watched = watchedServices(scenario)
-  const probe = look(plan, seed, trials, [...new Set(lead < 0 ? watched : [lead, ...watched])])
+  const probe = look(plan, seed, options.trials ?? scenario.trials, [
+    ...new Set(lead < 0 ? watched : [lead, ...watched]),
+  ])
+  const trials = options.trials ?? (precision === 0 ? firstTrialsOf(plan, probe.first) : scenario.trials)
   const eventsPerTrial = plan.sampling === null ? probe.events * (plan.to / probe.time) : probe.first
   const own = lead < 0 ? null : varianceOf(plan, probe, lead)
   const wanted = watched.filter(s => !neverFails(plan, s)).map(s => varianceOf(plan, probe, s).perTrial)

@@ -1,7 +1,7 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
 import type { Estimate, RunResult, TrialRow } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
-import type { Plan } from '../cluster/index.js'
+import { keepingHistory, type Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { TrialBatches } from './batches/trial-batches.js'
 import { watchedServices } from './estimates/objectives.js'
@@ -11,6 +11,7 @@ import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
 import { beginStudy } from './run/event-budget.js'
 import { Plans } from './run/plans.js'
+import { beginRecording } from './run/recorded-run.js'
 import { needsSecondPass, secondPass } from './run/second-pass.js'
 import type { StudyTrials } from './run/study-trials.js'
 import { TrialSequence } from './run/trial-sequence.js'
@@ -21,12 +22,13 @@ import { VersionCount } from './run/version-count.js'
 import { WorkerPool } from './run/worker-pool.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
+import { firstTrialsOf, isPlain } from './verdicts/first-trials.js'
 import { isPrecise } from './verdicts/precision.js'
 
 export interface StudyOptions extends Variation {
   /** By default that of the scenario, like the next two options. */
   readonly seed?: string
-  /** If the file states none either, the run goes on while a target is open, up to a fixed amount of work. */
+  /** If the file states none either, their number follows from the work of a trial, and from whether a target is open. */
   readonly trials?: number
   /**
    * Relative half-width of unavailability at which to stop, for every service in an expectation; 0 for a fixed number
@@ -95,10 +97,12 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const stop = options.stop ?? { requested: false }
   const seed = options.seed ?? scenario.seed
   const precision = options.precision ?? scenario.precision
-  const asked = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
+  const usual = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
   const plans = new Plans([scenario])
   const { plan } = plans.of(0)
-  const begun = beginStudy(plan, seed, options.onTurn)
+  // A store must not get the histories of trials.
+  const recorded = options.store === undefined ? beginRecording(plan) : null
+  const begun = beginStudy(recorded === null ? plan : keepingHistory(plan), seed, options.onTurn)
   const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
   const pool = new WorkerPool(here, [scenario], options.workers, options.store)
   const aim = scenario.services.length > 0 ? precision : 0
@@ -114,9 +118,11 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     versions.add([trial])
     if (wantsRows && !needsSecondPass(plan)) report(trial)
   }
+  const isUnstated = options.trials === undefined && precision === 0
+  let asked = isUnstated ? firstTrialsOf(plan, begun.events) : usual
   let most = asked
   const run = new TrialSequence(pool, {
-    ...{ plan, seed, stop, eventsPerTrial: begun.events, withDowntimes: options.onDowntimes !== undefined },
+    ...{ plan, seed, stop, recorded, eventsPerTrial: begun.events, withDowntimes: options.onDowntimes !== undefined },
     ...((wantsRows || options.store !== undefined) && { onTrial }),
     onRange: done =>
       options.onProgress?.(
@@ -126,11 +132,16 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   try {
     options.onStart?.(asked * begun.events)
     const { trialsOnly } = options
-    const stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
+    let stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
+    const isOpen = stopped === 'count' && asked < usual && !isPlain({ plan, trials: run.trials.all, trialsOnly })
+    if (isOpen) {
+      most = asked = usual
+      stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
+    }
     const pass = { pool, plans, variant: 0, seed, stop }
     const first = { plan, trials: run.trials.all, trialsOnly }
     const sideRuns = stopped === 'interrupted' ? null : await sideRunsAfter(pass, first, precision)
-    const isOpenEnded = options.trials === undefined && precision === 0 && mayContinue(scenario)
+    const isOpenEnded = isUnstated && asked === usual && mayContinue(scenario)
     const looks = sideRuns && isOpenEnded ? looksAfter({ ...first, ...sideRuns }) : null
     const ending = sideRuns ? { stopped, ...sideRuns } : { stopped: 'interrupted' as const }
     most = looks?.counts.at(-1) ?? asked
@@ -156,7 +167,10 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
         ? collect(plan, trials, sampled ? { ...context, stopped: 'interrupted' } : context)
         : collect(plan, weighed.trials, context, { ...weighed, scenario }),
     )
-    return options.text === undefined ? result : { ...result, text: options.text, ...worstOutageOf(scenario, result) }
+    const { text } = options
+    const whole = text === undefined ? result : { ...result, text, ...worstOutageOf(scenario, result) }
+    recorded?.keepFor(whole)
+    return whole
   } finally {
     await pool.close()
   }

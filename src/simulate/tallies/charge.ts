@@ -14,6 +14,12 @@ export type ChargeSets = readonly (readonly Charge[])[]
 
 export const isOneCharge = (sets: ChargeSets): boolean => sets.length === 1 && sets[0].length === 1
 
+export const areSameCharges = (a: readonly Charge[], b: readonly Charge[]): boolean =>
+  a.length === b.length && a.every(({ cause, phase }, i) => cause === b[i].cause && phase === b[i].phase)
+
+export const areSameSets = (a: ChargeSets, b: ChargeSets): boolean =>
+  a === b || (a.length === b.length && a.every((set, i) => areSameCharges(set, b[i])))
+
 /** A small integer for a charge, ascending by cause, then by phase. */
 export function chargeKey(charge: Charge): number {
   // A table by name, or `indexOf`, takes several times as long. The most common phases come last.

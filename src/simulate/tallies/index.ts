@@ -14,7 +14,15 @@ export {
   type SampledPath,
   type SteadyRecord,
 } from './change-record.js'
-export { type Charge, type ChargeSets, chargeKey, chargeOfKey, type FailingShares, isOneCharge } from './charge.js'
+export {
+  areSameSets,
+  type Charge,
+  type ChargeSets,
+  chargeKey,
+  chargeOfKey,
+  type FailingShares,
+  isOneCharge,
+} from './charge.js'
 export type { ComponentLedger } from './component-ledger.js'
 export { closeComponent, observeComponent, openComponent } from './component-ledger.js'
 export type { DetectionTally, PairCondition, PairTally } from './detection.js'

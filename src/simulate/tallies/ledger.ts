@@ -1,6 +1,14 @@
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
 import type { ChargePhase } from '../../base/units/index.js'
-import { type ChargeSets, chargeKey, downtimeOfKey, type FailingShares, isOneCharge } from './charge.js'
+import {
+  areSameCharges,
+  areSameSets,
+  type ChargeSets,
+  chargeKey,
+  downtimeOfKey,
+  type FailingShares,
+  isOneCharge,
+} from './charge.js'
 import { entryOf, insertEntry } from './keyed.js'
 import { countTime, type MinuteTally } from './minutes.js'
 import { splitDowntime } from './split.js'
@@ -162,8 +170,23 @@ export function observe(ledger: ServiceLedger, now: number, condition: ServiceCo
   if (!consistent || condition.sets.some(set => set.length === 0)) {
     throw new Error(`a condition must have fault sets if and only if the service is down; up: ${condition.up}`)
   }
+  if (now >= ledger.start + ledger.since && !ledger.closed && continues(ledger.condition, condition)) return
   settle(ledger, now)
   ledger.condition = condition
+}
+
+/**
+ * Whether an outage or a degradation goes on unchanged. Shares of time are rounded whenever the ledger is settled. So
+ * it is not settled then, and its figures do not depend on how often a condition was observed.
+ */
+function continues(before: ServiceCondition, now: ServiceCondition): boolean {
+  if (!before.up || !now.up) return areSameSets(before.sets, now.sets)
+  if (now.degradedShare === undefined && now.failing === undefined) return false
+  if (before.degraded !== now.degraded || before.degradedShare !== now.degradedShare) return false
+  const [a, b] = [before.failing, now.failing]
+  return a === undefined || b === undefined
+    ? a === b
+    : areSameCharges(a, b) && a.every(({ share }, i) => share === b[i].share)
 }
 
 /**

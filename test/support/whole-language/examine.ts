@@ -4,6 +4,7 @@ import { fewTrialsHold } from './laws/few-trials-hold.js'
 import { figuresOfRunArePossible, figuresOfSolveArePossible } from './laws/figures-are-possible.js'
 import { namesChangeNothing, unrelatedServiceChangesNothing } from './laws/names-change-nothing.js'
 import { noInternalError } from './laws/no-internal-error.js'
+import { replayIsExact } from './laws/replay-is-exact.js'
 import { targetsChangeNothing } from './laws/targets-change-nothing.js'
 import { errorsOf, isCap, subjectOf } from './subject.js'
 
@@ -17,6 +18,7 @@ export const LAWS = {
   'targets change nothing': targetsChangeNothing,
   'names change nothing': namesChangeNothing,
   'an unrelated service changes nothing': unrelatedServiceChangesNothing,
+  'a replay is exact': replayIsExact,
   'advice of solve applies': adviceOfSolveApplies,
   'advice of run applies': adviceOfRunApplies,
   'figures of solve are possible': figuresOfSolveArePossible,

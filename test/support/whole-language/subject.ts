@@ -142,6 +142,7 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
 
   return {
     file,
+    product,
     loaded,
     run,
     trialOf,

@@ -33,8 +33,10 @@ import {
   outlastingService,
   UnplannedModel,
 } from '../../../solve/model/index.js'
+import { Budget } from './budget.js'
 import { adviceByTrials, lossAdviceByTrials } from './by-trials.js'
-import { Budget } from './paired-trials.js'
+import type { Pairing } from './paired-trials.js'
+import { Replays } from './replays.js'
 
 /** So many services share the work. Further ones get the shares of their causes, and only `all` in a very large file. */
 const MOST_SERVICES = { judged: 4, all: 12 }
@@ -60,8 +62,20 @@ interface Missed {
   readonly isUnplanned: boolean
 }
 
+/** The run that advice is for. */
+interface AdvisedRun {
+  readonly result: RunResult
+  readonly replays: Replays
+}
+
+const pairingOf = ({ result, replays }: AdvisedRun, scenario: Scenario, budget: Budget): Pairing => ({
+  ...{ scenario, budget, replays },
+  seed: result.scenario.seed,
+})
+
 /** A result with advice for each service that misses a target on its downtime, its lost writes or its durability. */
 export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft | null): RunResult {
+  const run = { result, replays: new Replays(result, scenario) }
   const places = new Map(scenario.services.map(({ id }, s) => [id, s]))
   const withoutMaintenance = unplannedTargets(scenario)
   const missed = result.services
@@ -86,12 +100,12 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
   const advised = new Map<unknown, Advice>()
   for (const [i, miss] of missed.entries())
     if (!advised.has(miss.figures))
-      advised.set(miss.figures, adviceFor(miss, result, draft, i < MOST_SERVICES.judged ? share : 0, i))
+      advised.set(miss.figures, adviceFor(miss, run, draft, i < MOST_SERVICES.judged ? share : 0, i))
   const services = result.services.map((service): ServiceResult => {
     const { id, unplanned, durability } = service
     const s = places.get(id) ?? -1
     const isFragile = failed.some(({ metric, subject }) => subject === id && isAbout(metric, 'durability'))
-    const lossAdvice = losing.has(id) && s >= 0 && draft !== null && adviceOnLossesOf(result, scenario, draft, s, share)
+    const lossAdvice = losing.has(id) && s >= 0 && draft !== null && adviceOnLossesOf(run, scenario, draft, s, share)
     return {
       ...service,
       ...(lossAdvice && { lossAdvice }),
@@ -107,22 +121,24 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
 }
 
 function adviceOnLossesOf(
-  result: RunResult,
+  run: AdvisedRun,
   scenario: Scenario,
   draft: Draft,
   s: number,
   share: number,
 ): ServiceResult['lossAdvice'] {
+  const { result } = run
   const hasFormulas = breaches(scenario, 'fault-tree').length === 0
   const budget = new Budget(share * Budget.afterRun(result, scenario))
   return (
     (hasFormulas ? adviceOnLosses(new Model(scenario, noTuning, limitsOf(scenario)), s, draft) : undefined) ??
-    lossAdviceByTrials({ scenario, draft }, s, result, budget)
+    lossAdviceByTrials({ scenario, draft }, s, result, pairingOf(run, scenario, budget))
   )
 }
 
 /** @param share of the work for the whole run */
-function adviceFor(missed: Missed, result: RunResult, draft: Draft | null, share: number, place: number): Advice {
+function adviceFor(missed: Missed, run: AdvisedRun, draft: Draft | null, share: number, place: number): Advice {
+  const { result } = run
   const { s, figures, scenario, isUnplanned } = missed
   const target = downtimeTarget(scenario, s)!
   const most = Math.max(MOST_SERVICES.all, OF_SHARES / (3 * REREAD * readWork(scenario)))
@@ -133,14 +149,14 @@ function adviceFor(missed: Missed, result: RunResult, draft: Draft | null, share
     const asked = { ...goal, unavailability, meanOutage: outages.meanOutage?.value ?? 0, isUnplanned }
     const budget = new Budget(share * Budget.afterRun(result, scenario))
     if (forcing !== undefined) return null
-    const advice = adviceByTrials({ scenario, draft }, asked, result, budget)
+    const advice = adviceByTrials({ scenario, draft }, asked, result, pairingOf(run, scenario, budget))
     const isEmpty = advice !== null && advice.steps.length + advice.alternatives.length === 0
     if (!isEmpty || figures.causes.every(({ failovers }) => failovers === undefined)) return advice
     // Failovers that no setting shortens can still become rarer, with the faults that start them.
     const faults = { ...figures, causes: figures.causes.map(({ failovers: _, ...cause }) => cause) }
     const rarer = { ...asked, causes: blamesOf(faults, unavailability.value) }
     const rest = new Budget(Math.max(budget.whole - budget.used, budget.whole / 2))
-    return adviceByTrials({ scenario, draft }, rarer, result, rest) ?? advice
+    return adviceByTrials({ scenario, draft }, rarer, result, pairingOf(run, scenario, rest)) ?? advice
   }
   const byFormula = (): Advice | null => adviceOfFormulas(missed, draft, share)
   const judges = share === 0 ? [] : formula === undefined ? [byTrials, byFormula] : [byFormula, byTrials]

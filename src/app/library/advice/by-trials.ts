@@ -25,7 +25,7 @@ import {
 } from '../../../solve/advice/index.js'
 import { hasUnmodelledFault } from '../../../solve/model/index.js'
 import { checks, harms } from './other-targets.js'
-import { type Budget, lostIn, type Mean, refine, sizeForChoice, Trials } from './paired-trials.js'
+import { extendForChoice, lostIn, type Mean, type Pairing, refine, sizeForChoice, Trials } from './paired-trials.js'
 
 interface Tried extends Judged {
   readonly trials: Trials
@@ -53,10 +53,11 @@ export interface Asked extends Goal {
 }
 
 /** Null if the budget allows too few trials. */
-export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult, budget: Budget): Advice | null {
+export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult, pairing: Pairing): Advice | null {
   const { s, target, isUnplanned } = asked
+  const { budget } = pairing
   const trialsOf = (scenario: Scenario): Trials =>
-    new Trials(scenario, result.scenario.seed, budget, ({ services }) => {
+    new Trials(scenario, pairing, ({ services }) => {
       const { downtime, measured } = (isUnplanned && services[s].unplanned) || services[s]
       return downtime / measured
     })
@@ -74,7 +75,6 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
     const isRough = mean.value === 0 || mean.error > 0.1 * mean.value
     return { draft, scenario, trials, unavailability, meets, isEnough, ...(isRough && { isEstimate: true }) }
   }
-  const count = unchanged.values.length
   const judge: Judge<Tried> = {
     get spent(): number {
       return budget.used / (TO_CHOOSE * budget.whole)
@@ -84,7 +84,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
     },
     judge(read) {
       const trials = trialsOf(read.scenario)
-      return trials.extend(count) ? figuresOf(read, trials) : null
+      return extendForChoice(trials, unchanged, budget) ? figuresOf(read, trials) : null
     },
     checks,
     harms: (after, before) => harms(after.trials, before.trials, before.scenario, s),
@@ -121,11 +121,11 @@ export function lossAdviceByTrials(
   file: ReadDraft,
   s: number,
   result: RunResult,
-  budget: Budget,
+  pairing: Pairing,
 ): LossAdvice | undefined {
+  const { budget } = pairing
   const { id } = file.scenario.services[s]
-  const trialsOf = (scenario: Scenario): Trials =>
-    new Trials(scenario, result.scenario.seed, budget, ({ services }) => lostIn(services[s]))
+  const trialsOf = (scenario: Scenario): Trials => new Trials(scenario, pairing, ({ services }) => lostIn(services[s]))
   const unchanged = trialsOf(file.scenario)
   if (!sizeForChoice(unchanged, budget)) return undefined
   const targets = result.expectations.filter(target => target.subject === id && limitsLosses(target))
@@ -136,7 +136,7 @@ export function lossAdviceByTrials(
   const tried = lossOptions(file.scenario.services[s], file.draft, allowed).flatMap(({ instruction, draft, edits }) => {
     const read = budget.used < budget.whole ? draft.withEdits(edits) : null
     const trials = read && trialsOf(read.scenario)
-    return read && trials?.extend(unchanged.values.length) ? [{ instruction, read, trials }] : []
+    return read && trials && extendForChoice(trials, unchanged, budget) ? [{ instruction, read, trials }] : []
   })
   refine(
     unchanged,

@@ -1,32 +1,13 @@
 /** The trials of a run, repeated for changed files with the same random streams, within a counted budget. */
 import { sum } from '../../../base/numerics/index.js'
-import type { RunResult } from '../../../results/index.js'
 import { breaches, type Scenario, timeOnly } from '../../../scenario/index.js'
 import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
 import { KernelLimitError } from '../../../simulate/kernel/index.js'
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
+import { type Budget, workOfTrials } from './budget.js'
+import type { CountedTrial, Replays } from './replays.js'
 
 type ServiceSummary = TrialSummary['services'][number]
-
-/** Work is counted in events, of about two microseconds each. */
-export class Budget {
-  readonly whole: number
-  used = 0
-
-  constructor(whole: number) {
-    this.whole = whole
-  }
-
-  /** A trial also builds its nodes and services. An event of Kubernetes or of replicated data takes about three times as long. */
-  static ofTrial({ nodes, services, kubernetes }: Scenario, events: number): number {
-    const isHeavy = kubernetes !== undefined || services.some(({ replication }) => replication !== undefined)
-    return (isHeavy ? 3 : 1) * events + 50 + 3 * nodes.length + 6 * services.length
-  }
-
-  /** About three seconds, and half of the run's own work. */
-  static afterRun = ({ events, trials }: RunResult, scenario: Scenario): number =>
-    1_000_000 + (trials.done * Budget.ofTrial(scenario, events / trials.done)) / 2
-}
 
 /** A mean with its standard error. */
 export interface Mean {
@@ -34,39 +15,54 @@ export interface Mean {
   readonly error: number
 }
 
+/** What all designs of a search have in common. */
+export interface Pairing {
+  /** The design that ran. */
+  readonly scenario: Scenario
+  readonly seed: string
+  readonly budget: Budget
+  readonly replays: Replays
+}
+
 /** The first trials of one design. */
 export class Trials {
-  /** By trial: what is measured, and the downtime, lost writes and split brain of every service. */
+  /** By trial: what is measured, and the downtime, lost writes and split brain of every service with a target. */
   readonly values: number[] = []
   readonly all: (readonly Kept[])[] = []
   readonly lost: (readonly number[])[] = []
   /** The work of a trial. */
   cost = 0
-  readonly #plan: Plan
-  readonly #seed: string
+  /** So many of the first trials of the design that ran are replayed from the run, and cost almost nothing. */
+  readonly free: number
+  readonly #run: (trial: number) => CountedTrial
   readonly #budget: Budget
   readonly #measure: (trial: TrialSummary) => number
 
-  constructor(scenario: Scenario, seed: string, budget: Budget, measure: (trial: TrialSummary) => number) {
-    const limits = { eventsPerTrial: Math.ceil(budget.whole / 4), outagesKept: 1 }
-    const plain: Scenario = { ...scenario, expectations: [], compared: [], fidelity: 'leap', limits }
+  /** @param measure reads only services with a target */
+  constructor(scenario: Scenario, pairing: Pairing, measure: (trial: TrialSummary) => number) {
+    const { seed, budget, replays } = pairing
+    const limits = { ...scenario.limits, eventsPerTrial: mostEvents(budget) }
+    // With another warm-up, no subsystem would be the same as in the run.
+    const warmup = Math.max(scenario.warmup, pairing.scenario.warmup)
+    const plain: Scenario = { ...scenario, expectations: [], compared: [], fidelity: 'leap', limits, warmup }
     const needsRequests = breaches(plain, 'time-only').length > 0
-    this.#plan = compile(needsRequests ? plain : timeOnly({ ...plain, traffic: undefined }))
-    this.#seed = seed
+    const plan = compile(needsRequests ? plain : timeOnly({ ...plain, traffic: undefined }))
+    const isUnchanged = scenario === pairing.scenario
+    const replayed = replays.trialsOf(plan, isUnchanged)
+    this.#run = replayed ?? simulatedWhole(plan, seed)
+    this.free = replayed !== null && isUnchanged ? replays.free : 0
     this.#budget = budget
     this.#measure = measure
   }
 
   /** Runs trials until it has `count`. False if one of them is too long for the budget. */
   extend(count: number): boolean {
-    const { scenario } = this.#plan
     try {
       while (this.values.length < count) {
-        const trial = runTrial(this.#plan, this.#seed, this.values.length + 1)
-        const work = Budget.ofTrial(scenario, trial.events)
+        const { summary: trial, work, cost } = this.#run(this.values.length + 1)
         this.#budget.used += work
         this.values.push(this.#measure(trial))
-        this.cost += (work - this.cost) / this.values.length
+        this.cost += (cost - this.cost) / this.values.length
         if (this.all.length === MOST_KEPT) continue
         this.all.push(trial.services.map(keptOf))
         this.lost.push(trial.services.map(lostIn))
@@ -74,7 +70,7 @@ export class Trials {
       return true
     } catch (error) {
       if (!(error instanceof KernelLimitError)) throw error
-      this.#budget.used += scenario.limits.eventsPerTrial
+      this.#budget.used += mostEvents(this.#budget)
       return false
     }
   }
@@ -95,6 +91,17 @@ export class Trials {
     const residuals = values.map((value, t) => value - slope * controls[t])
     const variance = covarianceOf(residuals, residuals) / values.length + slope * slope * known.error * known.error
     return { value: Math.max(0, meanOf(residuals) + slope * known.value), error: Math.sqrt(variance) }
+  }
+}
+
+const mostEvents = ({ whole }: Budget): number => Math.ceil(whole / 4)
+
+function simulatedWhole(plan: Plan, seed: string): (trial: number) => CountedTrial {
+  const workOf = workOfTrials(plan.scenario)
+  return trial => {
+    const summary = runTrial(plan, seed, trial)
+    const work = workOf(summary.events)
+    return { summary, work, cost: work }
   }
 }
 
@@ -128,26 +135,45 @@ const TO_CHOOSE = { error: 0.08, seen: 8 }
 /** The figures that are printed. */
 const TO_PRINT = 0.02
 /** The designs that a search should be able to try with half of the budget, and the fewest with which it is worth it. */
-const DESIGNS = { usual: 12, fewest: 3 }
+const DESIGNS = { usual: 20, fewest: 3 }
 
-/** Runs as many trials of the unchanged design as every change will get. False if the budget allows too few to tell. */
+/** The trials of this cost that each of so many designs can have from half of the budget. */
+const affordable = ({ cost }: Trials, { whole }: Budget, designs: number): number =>
+  Math.floor(whole / 2 / designs / cost)
+
+/** Whether the first `count` trials have seen enough to compare designs by. */
+function areTelling({ values }: Trials, count = values.length): boolean {
+  const seen = values.slice(0, count).filter(value => value > 0).length
+  return seen >= Math.min(TO_CHOOSE.seen, count) && seen >= 3
+}
+
+/** Runs as many trials of the unchanged design as a change will get at most. False if the budget allows too few to tell. */
 export function sizeForChoice(unchanged: Trials, budget: Budget): boolean {
   if (!unchanged.extend(1)) return false
-  const affordable = (designs: number): number => Math.floor(budget.whole / 2 / designs / unchanged.cost)
-  const seen = (): number => unchanged.values.filter(value => value > 0).length
   // Every trial of a large system has hundreds of outages, so a few are enough.
   const isPrecise = (): boolean => unchanged.mean.error < TO_CHOOSE.error * unchanged.mean.value
-  const isTelling = (): boolean => seen() >= Math.min(TO_CHOOSE.seen, unchanged.values.length) && seen() >= 3
   for (;;) {
     const { length } = unchanged.values
-    const most = affordable(isTelling() ? DESIGNS.usual : DESIGNS.fewest)
-    if ((length >= TO_CHOOSE.seen && isTelling() && isPrecise()) || length >= most) return isTelling()
+    const isTelling = areTelling(unchanged)
+    const most = Math.max(unchanged.free, affordable(unchanged, budget, isTelling ? DESIGNS.usual : DESIGNS.fewest))
+    if ((length >= TO_CHOOSE.seen && isTelling && isPrecise()) || length >= most) return isTelling
     if (!unchanged.extend(Math.min(most, length < 3 ? 3 : 2 * length))) return false
   }
 }
 
+/** Runs the trials by which a change is chosen. After replays, a change of a costly subsystem gets fewer than the others. */
+export function extendForChoice(changed: Trials, unchanged: Trials, budget: Budget): boolean {
+  const { length } = unchanged.values
+  if (unchanged.free === 0) return changed.extend(length)
+  if (!changed.extend(1)) return false
+  let count = Math.min(length, affordable(changed, budget, DESIGNS.usual))
+  while (count < length && !areTelling(unchanged, count)) count++
+  return changed.extend(count)
+}
+
 /**
  * Spends what is left on the chosen changes, until their figures are precise. The unchanged design gets at least as many trials.
+ * Where replays make some changes much cheaper than others, those go on after the costly ones have stopped.
  *
  * @param unseen what one outage adds to the value of a trial. A mean is uncertain by that of a few, even if it is 0.
  */
@@ -158,9 +184,10 @@ export function refine(
   budget: Budget,
   unseen = 0,
 ): void {
+  let open = [...changed].sort((a, b) => a.cost - b.cost)
   for (;;) {
     const { value, error } = known()
-    const rough = changed.filter(trials => {
+    const rough = open.filter(trials => {
       const mean = trials.meanBeside(unchanged, known())
       return Math.max(mean.error, (2 * unseen) / trials.values.length) > TO_PRINT * Math.max(mean.value, value / 3)
     })
@@ -168,8 +195,12 @@ export function refine(
     const length = Math.min(
       ...[...rough, ...(rough.length === 0 ? [unchanged] : [])].map(({ values }) => values.length),
     )
-    const costs = sum([unchanged, ...rough].map(({ cost }) => cost))
-    const more = Math.min(length, Math.floor((budget.whole - budget.used) / costs))
-    if (more < length / 8 || ![unchanged, ...rough].every(trials => trials.extend(length + more))) return
+    const free = Math.max(0, unchanged.free - length)
+    const costs = sum([...(free > 0 ? [] : [unchanged]), ...rough].map(({ cost }) => cost))
+    const more = Math.min(length, free || Infinity, Math.floor(Math.max(0, budget.whole - budget.used) / (costs || 1)))
+    if (more >= Math.min(length / 8, free || Infinity)) {
+      if (![unchanged, ...rough].every(trials => trials.extend(length + more))) return
+    } else if (free > 0 && rough.length > 1) open = rough.slice(0, -1)
+    else return
   }
 }

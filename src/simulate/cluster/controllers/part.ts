@@ -22,12 +22,14 @@ export const controllers: Part = {
   ],
   state: plan => ({
     control: { kind: CONTROL, handle: -1, at: 0 },
+    controlEvents: 0,
     restarts: (plan.scenario.restarts ?? []).map(() => ({ next: 0, waiting: [], turns: [] })),
     replacements: firstReplacements(plan),
   }),
   events: {
     [CONTROL](world) {
       world.state.control.handle = -1
+      world.state.controlEvents++
       for (const r of world.state.restarts.keys()) continueRestart(world, r)
       for (const state of world.state.replacements) continueReplacing(world, state)
     },

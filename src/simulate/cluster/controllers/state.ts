@@ -4,6 +4,8 @@ import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 declare module '../world/state.js' {
   interface WorldState {
     readonly control: Alarm
+    /** How often that alarm has gone off. */
+    controlEvents: number
     readonly restarts: RestartState[]
     readonly replacements: ReplacementState[]
   }

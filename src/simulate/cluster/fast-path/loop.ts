@@ -130,6 +130,7 @@ export class FastPath {
       detectors: [],
       workloads: [],
       groups: this.standbys.map(() => ({ leapt: to, leaps: 0 })),
+      ...(this.conditions.history !== null && { history: this.conditions.history }),
     }
   }
 

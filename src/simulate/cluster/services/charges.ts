@@ -4,7 +4,7 @@ import { hasFault } from '../faults/state.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
-import type { ServiceWorld } from './service-world.js'
+import type { ConditionWorld } from './service-world.js'
 
 /**
  * The condition of a service without its dependencies. `sets` has the causes of an outage and is empty when the service
@@ -22,12 +22,12 @@ export type Conditions = readonly { readonly up: boolean; readonly charges: Char
  * Returns the phase of an outage that a fault's repair is in. While a node boots after the fault, the phase is
  * `restore`. So is that of an operation.
  */
-export function phaseOf(world: ServiceWorld, s: SourceIndex): ChargePhase {
+export function phaseOf(world: ConditionWorld, s: SourceIndex): ChargePhase {
   const { sources } = world.state
   return s < sources.length && hasFault(sources[s]) ? world.plan.sources[s].repair[sources[s].step].phase : 'restore'
 }
 
-export const chargeFor = (world: ServiceWorld, s: SourceIndex): Charge => ({ cause: s, phase: phaseOf(world, s) })
+export const chargeFor = (world: ConditionWorld, s: SourceIndex): Charge => ({ cause: s, phase: phaseOf(world, s) })
 
 /** The causes of downtime for which neither a fault nor an operator's order is responsible. */
 export const causes = [

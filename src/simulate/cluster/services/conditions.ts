@@ -14,12 +14,14 @@ import { componentCondition } from './component-service.js'
 import { coordinatedCondition } from './coordinated-service.js'
 import { markDirty } from './dirty.js'
 import { updateDormancy } from './dormancy.js'
+import { noteHistory } from './history.js'
 import { observeMaintenance } from './maintenance.js'
 import { nestedCondition } from './nested-service.js'
 import { failingShare, mayFailPartly, partialOutageOf, withTotalErrors } from './partial-outages.js'
 import { protocolCondition } from './protocol-service.js'
 import { notePrimary, readsCondition } from './reads.js'
 import { withStalls } from './replicated.js'
+import type { ConditionWorld } from './service-world.js'
 import { shardedCondition } from './sharded-service.js'
 import { updateNodeStandby } from './standby/in-world.js'
 import type { ServiceState } from './state.js'
@@ -52,29 +54,52 @@ function refresh(world: World, s: ServiceIndex): void {
   const own = ownCondition(world, s, service)
   state.ownUp = own.up
   if (service.dormancy !== undefined) updateDormancy(world, s)
-  const hasErrors = world.state.errorFaults > 0
   const ownSets = service.replication === undefined ? own.sets : withStalls(world, s, own.sets)
   if (service.replication !== undefined) notePrimary(world, s, own.up ? own.sets : ownSets)
   const ofData = state.restoring === undefined ? ownSets : [[chargeFor(world, state.restoring)]]
-  const sets = withDependencies(world.state.services, service, hasErrors ? withTotalErrors(world, s, ofData) : ofData)
-  const up = sets.length === 0
-  const partial = up && mayFailPartly(world.plan, s, world.state.errorFaults) ? partialOutageOf(world, s) : undefined
+  if (world.tools.history !== null) noteHistory(world, world.tools.history, s, ofData)
+  const condition = conditionWithOthers(world, s, ofData)
+  const { up, partial } = condition
   if (service.replication !== undefined) {
+    const errors = world.state.errorFaults > 0 ? withTotalErrors(world, s, []) : []
     const isBlocked =
-      state.restoring !== undefined ||
-      withDependencies(world.state.services, service, hasErrors ? withTotalErrors(world, s, []) : []).length > 0
+      state.restoring !== undefined || withDependencies(world.state.services, service, errors).length > 0
     world.hooks.replicationSettled?.(world, s, isBlocked ? 0 : 1 - (partial?.share ?? 0))
   }
-  const degraded = partial === undefined ? up && isDegraded(world.state.services, service) : partial.degradedShare !== 0
-  if (up && state.up && degraded === state.degraded && partial === state.partial) return
+  if (isSameCondition(state, condition)) return
   if (world.trace.story) traceOutage(world, s, up ? (partial?.share ?? 0) : 1)
+  setCondition(state, condition)
+  if (world.state.stage === 'measuring') observeNow(world, s)
+  for (const dependent of world.plan.dependents[s]) markDirty(world, dependent)
+}
+
+type WholeCondition = Pick<ServiceState, 'up' | 'degraded' | 'charges' | 'partial'>
+
+/** The condition of a service with its errors and dependencies. `own` has the causes of its outage without those. */
+export function conditionWithOthers(
+  world: ConditionWorld & { readonly state: { readonly errorFaults: number } },
+  s: ServiceIndex,
+  own: ChargeSets,
+): WholeCondition {
+  const service = world.plan.scenario.services[s]
+  const { services, errorFaults } = world.state
+  const charges = withDependencies(services, service, errorFaults > 0 ? withTotalErrors(world, s, own) : own)
+  const up = charges.length === 0
+  const partial = up && mayFailPartly(world.plan, s, errorFaults) ? partialOutageOf(world, s) : undefined
+  const degraded = partial === undefined ? up && isDegraded(services, service) : partial.degradedShare !== 0
+  return { up, degraded, charges, partial }
+}
+
+/** The causes of an outage are not compared, so a service that is down always counts as changed. */
+export const isSameCondition = (a: WholeCondition, b: WholeCondition): boolean =>
+  a.up && b.up && a.degraded === b.degraded && a.partial === b.partial
+
+export function setCondition(state: WholeCondition, { up, degraded, charges, partial }: WholeCondition): void {
   if (partial !== undefined) state.partial = partial
   else if (state.partial !== undefined) delete state.partial
   state.up = up
   state.degraded = degraded
-  state.charges = sets
-  if (world.state.stage === 'measuring') observeNow(world, s)
-  for (const dependent of world.plan.dependents[s]) markDirty(world, dependent)
+  state.charges = charges
 }
 
 function ownCondition(world: World, s: ServiceIndex, service: Service): OwnCondition {
@@ -129,7 +154,7 @@ export function observeNow(world: World, s: ServiceIndex): void {
   observe(state.ledger, world.now, conditionOf(state))
 }
 
-export function conditionOf(state: Pick<ServiceState, 'up' | 'degraded' | 'charges' | 'partial'>): ServiceCondition {
+export function conditionOf(state: WholeCondition): ServiceCondition {
   const { up, degraded, charges: sets, partial } = state
   if (partial === undefined) return { up, degraded, sets }
   const { failing, degradedShare } = partial

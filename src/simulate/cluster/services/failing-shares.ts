@@ -4,9 +4,9 @@ import { type Charge, type ChargeSets, chargeKey, type FailingShares } from '../
 import type { SourceIndex } from '../world/indices.js'
 import { phaseOf } from './charges.js'
 import { type Branch, type FaultPath, type Hazards, weightOf } from './fault-paths.js'
-import type { ServiceWorld } from './service-world.js'
+import type { ConditionWorld } from './service-world.js'
 
-export function shareOf({ plan }: ServiceWorld, source: SourceIndex): number {
+export function shareOf({ plan }: ConditionWorld, source: SourceIndex): number {
   const { effect } = plan.sources[source]
   return effect.kind === 'errors' ? effect.share : 0
 }
@@ -17,7 +17,7 @@ const together = (shares: readonly number[]): number => shares.reduce((lost, sha
 const totalOf = (failing: FailingShares): number => failing.reduce((sum, { share }) => sum + share, 0)
 
 /** The share of requests that fail on their paths. */
-export const lostOn = (world: ServiceWorld, paths: readonly FaultPath[]): number =>
+export const lostOn = (world: ConditionWorld, paths: readonly FaultPath[]): number =>
   paths.reduce((sum, path) => {
     const lost =
       path.branches === undefined
@@ -27,7 +27,7 @@ export const lostOn = (world: ServiceWorld, paths: readonly FaultPath[]): number
   }, 0)
 
 /** The same by cause. */
-export function chargesOn(world: ServiceWorld, paths: readonly FaultPath[]): FailingShares {
+export function chargesOn(world: ConditionWorld, paths: readonly FaultPath[]): FailingShares {
   if (paths.length === 1 && paths[0].faults.length === 1 && paths[0].branches === undefined) {
     const [cause] = paths[0].faults
     return [{ cause, phase: phaseOf(world, cause), share: weightOf(paths[0]) * shareOf(world, cause) }]
@@ -67,7 +67,7 @@ const MOST_REPEATED = 8
  * A request may meet the same fault or dependency behind several branches, and it has the same outcome behind each. So
  * the sum runs over the outcomes of those, and all else is independent.
  */
-function chargesOfPath(world: ServiceWorld, path: FaultPath): FailingShares {
+function chargesOfPath(world: ConditionWorld, path: FaultPath): FailingShares {
   const repeated = path.branches === undefined ? [] : repeatedIn(world, path).slice(0, MOST_REPEATED)
   const outcomes = new Map<Chance, number>()
   const from = (next: number): FailingShares => {
@@ -82,7 +82,7 @@ function chargesOfPath(world: ServiceWorld, path: FaultPath): FailingShares {
 }
 
 /** The chances that occur more than once, with their probabilities. */
-function repeatedIn(world: ServiceWorld, path: FaultPath): [Chance, number][] {
+function repeatedIn(world: ConditionWorld, path: FaultPath): [Chance, number][] {
   const seen = new Set<Chance>()
   const repeated = new Map<Chance, number>()
   const note = (chance: Chance, share: number): void =>
@@ -99,7 +99,7 @@ function repeatedIn(world: ServiceWorld, path: FaultPath): [Chance, number][] {
 }
 
 function independentCharges(
-  world: ServiceWorld,
+  world: ConditionWorld,
   { faults, branches = [] }: Hazards,
   outcomes: ReadonlyMap<Chance, number>,
 ): FailingShares {

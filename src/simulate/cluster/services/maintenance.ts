@@ -7,15 +7,15 @@ import {
   type ServiceCondition,
 } from '../../tallies/index.js'
 import type { ServiceIndex } from '../world/indices.js'
-import type { World } from '../world/world.js'
 import { lostOn, sharesOfSets } from './failing-shares.js'
 import { keeping } from './fault-paths.js'
 import { partialOutageOf } from './partial-outages.js'
+import type { ConditionWorld } from './service-world.js'
 
 const UP: ServiceCondition = { up: true, degraded: false, sets: [] }
 
 /** Records the current condition of a service in its ledgers of planned and of unplanned downtime. */
-export function observeMaintenance(world: World, s: ServiceIndex): void {
+export function observeMaintenance(world: ConditionWorld, s: ServiceIndex): void {
   const { now, plan } = world
   const { up, charges: sets, partial, maintenance } = world.state.services[s]
   if (maintenance === undefined) return

@@ -8,18 +8,18 @@ import type { Plan } from '../world/plan.js'
 import { chargeFor } from './charges.js'
 import { chargesOn, lostOn, shareOf } from './failing-shares.js'
 import { type FaultPath, faultFree, inSeries, keeping, type PartialOutage, spreadOver } from './fault-paths.js'
-import type { ServiceWorld } from './service-world.js'
+import type { ConditionWorld } from './service-world.js'
 
 /**
  * The share of requests that a service fails now, with its hard dependencies: 1 while it is down, and 0 without an
  * outage.
  */
-export function failingShare(world: ServiceWorld, s: ServiceIndex): number {
+export function failingShare(world: ConditionWorld, s: ServiceIndex): number {
   const { up, partial } = world.state.services[s]
   return up ? (partial?.share ?? 0) : 1
 }
 
-const activeOn = (world: ServiceWorld, s: ServiceIndex): SourceIndex[] =>
+const activeOn = (world: ConditionWorld, s: ServiceIndex): SourceIndex[] =>
   world.plan.errorSources[s].filter(source => hasFault(world.state.sources[source]))
 
 /** Whether a partial outage is possible now. Most trials never need to look for one. */
@@ -27,7 +27,7 @@ export const mayFailPartly = ({ meetsShares }: Plan, s: ServiceIndex, errorFault
   errorFaults > 0 || meetsShares?.[s] === true
 
 /** Adds the faults that fail all requests of a service to the causes of its outage. */
-export function withTotalErrors(world: ServiceWorld, s: ServiceIndex, sets: ChargeSets): ChargeSets {
+export function withTotalErrors(world: ConditionWorld, s: ServiceIndex, sets: ChargeSets): ChargeSets {
   const total = activeOn(world, s).filter(source => shareOf(world, source) === 1)
   if (total.length === 0) return sets
   const own = [total.map(source => chargeFor(world, source))]
@@ -35,21 +35,21 @@ export function withTotalErrors(world: ServiceWorld, s: ServiceIndex, sets: Char
 }
 
 /** The paths of the requests that pass the faults of a service, and then other services. */
-const pathsFrom = (world: ServiceWorld, s: ServiceIndex, others: readonly ServiceIndex[]): readonly FaultPath[] =>
+const pathsFrom = (world: ConditionWorld, s: ServiceIndex, others: readonly ServiceIndex[]): readonly FaultPath[] =>
   through(world, [{ faults: activeOn(world, s), choices: [] }], others)
 
 const through = (
-  world: ServiceWorld,
+  world: ConditionWorld,
   first: readonly FaultPath[],
   all: readonly ServiceIndex[],
 ): readonly FaultPath[] => all.reduce((paths, other) => inSeries(paths, pathsOf(world, other)), first)
 
-const pathsOf = (world: ServiceWorld, s: ServiceIndex): readonly FaultPath[] =>
+const pathsOf = (world: ConditionWorld, s: ServiceIndex): readonly FaultPath[] =>
   world.state.services[s].partial?.paths ?? faultFree
 
 /** Adds the dependencies of a service that only some requests need. */
 function throughBranches(
-  world: ServiceWorld,
+  world: ConditionWorld,
   first: readonly FaultPath[],
   from: ServiceIndex,
   dependencies: readonly { readonly service: ServiceIndex; readonly share: number }[],
@@ -68,7 +68,7 @@ function throughBranches(
 }
 
 /** The paths through the members of a service of services: all of them, the active one, or any that is up. */
-function pathsOfMembers(world: ServiceWorld, s: ServiceIndex, service: Service): readonly FaultPath[] {
+function pathsOfMembers(world: ConditionWorld, s: ServiceIndex, service: Service): readonly FaultPath[] {
   const { of = [] } = service
   const { standby } = world.state.services[s]
   if (standby !== undefined) return pathsOf(world, of[standby.active])
@@ -81,7 +81,7 @@ function pathsOfMembers(world: ServiceWorld, s: ServiceIndex, service: Service):
 }
 
 /** The partial outage of a service that is up; undefined if no fault concerns it. */
-export function partialOutageOf(world: ServiceWorld, s: ServiceIndex): PartialOutage | undefined {
+export function partialOutageOf(world: ConditionWorld, s: ServiceIndex): PartialOutage | undefined {
   const service = world.plan.scenario.services[s]
   const ofAll = inSeries(pathsFrom(world, s, alwaysNeeded(service)), pathsOfMembers(world, s, service))
   const paths = throughBranches(world, ofAll, s, partialDependencies(service))
@@ -99,7 +99,7 @@ export function partialOutageOf(world: ServiceWorld, s: ServiceIndex): PartialOu
  *
  * @param member the one that gets the attempt, in a service of services
  */
-export function pathsOfRequests(world: ServiceWorld, s: ServiceIndex, member?: ServiceIndex): readonly FaultPath[] {
+export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?: ServiceIndex): readonly FaultPath[] {
   const { services, workloads } = world.plan.scenario
   const { up, partial } = world.state.services[s]
   const service = services[s]

@@ -2,8 +2,9 @@ import type { Tinypool } from 'tinypool'
 import { ownProtocol } from '../../../algorithms/protocols/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
+import type { TrialRange } from './plans.js'
 import type { PassResult } from './tasks.js'
-import type { TrialRange, TrialRunner } from './trials.js'
+import type { TrialRunner } from './trials.js'
 import type { StudyWorkerData, WorkerReply } from './worker.js'
 
 /** The modules that a worker must load before it can simulate a scenario with the user's own protocols. */
@@ -32,7 +33,7 @@ export interface ThreadPool extends TrialRunner {
  */
 export function startPool(scenarios: readonly Scenario[], workers: number): ThreadPool {
   const started = start(scenarios, workers)
-  async function ask<T>(range: TrialRange, name: string): Promise<T> {
+  async function ask<T>(range: TrialRange | readonly TrialRange[], name: string): Promise<T> {
     const answer = (await (await started).run(range, { name })) as WorkerReply<T>
     if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
     return answer.made
@@ -44,6 +45,7 @@ export function startPool(scenarios: readonly Scenario[], workers: number): Thre
     }),
     run: range => ask(range, 'default'),
     sum: range => ask(range, 'sum'),
+    share: ranges => ask(ranges, 'share'),
     sample: async (variant, seed, task) =>
       (await (await started).run([variant, seed, task], { name: 'sample' })) as PassResult<typeof task>,
     close: async () => (await started).destroy(),

@@ -2,6 +2,7 @@ import { type Plan, runTrial } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { LEAST_SINGLE, TrialBatches } from '../batches/trial-batches.js'
 import { type TrialOrBatch, trialCount } from '../estimates/batch.js'
+import type { RecordedRun } from './recorded-run.js'
 import { addDowntimes, type TrialRunner } from './trials.js'
 import { rangeSize, shortRanges, type WorkerPool } from './worker-pool.js'
 
@@ -12,6 +13,7 @@ export interface SequenceOptions {
   /** Number of events in a trial, estimated from the beginning of the first. */
   readonly eventsPerTrial: number
   readonly withDowntimes: boolean
+  readonly recorded: RecordedRun | null
   /** Called with every trial in order. No thread adds up trials then, and only then is a store asked. */
   readonly onTrial?: (trial: TrialSummary) => void
   /** Called with the number of completed trials, also those after a gap. */
@@ -83,13 +85,14 @@ export class TrialSequence {
   }
 
   async #run(runner: TrialRunner, before: number, count: number, isBlock: boolean): Promise<FinishedRange> {
-    const { seed, withDowntimes } = this.#options
+    const { seed, withDowntimes, recorded } = this.#options
     const range = { variant: 0, seed, first: before + 1, count }
     if (isBlock) {
       const { batch, downtimes } = await runner.sum({ ...range, withDowntimes })
       return { trials: batch === undefined ? [] : [batch], downtimes }
     }
-    const trials = await runner.run(range)
+    const made = await runner.run({ ...range, keepsHistory: recorded?.wants(range.first) })
+    const trials = made.map(trial => recorded?.take(trial) ?? trial)
     const downtimes: number[] = []
     if (withDowntimes) for (const trial of trials) addDowntimes(downtimes, trial)
     return { trials, downtimes }

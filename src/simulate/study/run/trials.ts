@@ -3,17 +3,9 @@ import type { TrialSummary } from '../../tallies/index.js'
 import { adderOf } from '../batches/counting.js'
 import type { TrialOrBatch } from '../estimates/batch.js'
 import { type FirstTrialProgress, stepsOf, stride } from './event-budget.js'
-import type { Plans } from './plans.js'
+import type { Plans, TrialRange } from './plans.js'
+import { sharedTrials } from './shared-trials.js'
 import { type PassResult, type PassTask, runTask } from './tasks.js'
-
-/** A range of trials. Numbers count from 1. */
-export interface TrialRange {
-  /** Index of the scenario. */
-  readonly variant: number
-  readonly seed: string
-  readonly first: number
-  readonly count: number
-}
 
 /** The sum of a range of trials. */
 export interface SummedRange {
@@ -47,6 +39,8 @@ export interface TrialRunner {
   run(range: TrialRange): Promise<TrialSummary[]>
   /** The same, but it adds up the trials where they run. */
   sum(range: RangeToSum): Promise<SummedRange>
+  /** Like `run`, for ranges of variants that share subsystems. */
+  share(ranges: readonly TrialRange[]): Promise<TrialSummary[][]>
   /** Runs a task of sampled traffic or of side runs. */
   sample<T extends PassTask>(variant: number, seed: string, task: T): Promise<PassResult<T>>
 }
@@ -64,8 +58,9 @@ const EVENTS_OF_START = 100
 
 /** A runner on this thread. The event loop turns within and between trials, so that interrupts are handled. */
 export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): TrialRunner {
-  async function runEach({ variant, seed, first, count }: TrialRange, take: (trial: TrialSummary) => void) {
-    const { plan } = plans.of(variant)
+  async function runEach(range: TrialRange, take: (trial: TrialSummary) => void) {
+    const { seed, first, count } = range
+    const plan = plans.forRange(range)
     let events = 0
     for (let i = 0; i < count && !stop.requested; i++) {
       const steps = first + i === 1 && begun !== undefined ? begun : stepsOf(plan, seed, first + i)
@@ -91,6 +86,14 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       const [sum, add] = openSum(plans.of(range.variant).plan, range)
       await runEach(range, add)
       return sum
+    },
+    async share(ranges) {
+      const steps = sharedTrials(plans, ranges)
+      for (let step = steps.next(); ; step = steps.next()) {
+        onTurn?.()
+        await turn()
+        if (step.done) return step.value
+      }
     },
     async sample(variant, seed, task) {
       await turn()

@@ -5,9 +5,10 @@ import type { Scenario } from '../../../scenario/index.js'
 import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { stepsOf } from './event-budget.js'
-import { Plans } from './plans.js'
+import { Plans, type TrialRange } from './plans.js'
+import { sharedTrials } from './shared-trials.js'
 import { type PassResult, type PassTask, runTask } from './tasks.js'
-import { openSum, type RangeToSum, type SummedRange, type TrialRange } from './trials.js'
+import { openSum, type RangeToSum, type SummedRange } from './trials.js'
 
 /** The data that a worker thread starts with. */
 export interface StudyWorkerData {
@@ -37,25 +38,28 @@ export type WorkerReply<T> =
   | { readonly made: T }
   | { readonly limit: KernelLimit; readonly message: string; readonly fields: Record<string, number | string> }
 
-/** The scenarios are part of the thread's data, after the pool's own. */
-function runEach<T>(
-  { variant, seed, first, count }: TrialRange,
-  made: T,
-  take: (trial: TrialSummary) => void,
-): WorkerReply<T> {
-  const { plan } = plans.of(variant)
+function replyOf<T>(make: () => T): WorkerReply<T> {
   try {
-    for (let i = 0; i < count; i++) {
-      const steps = stepsOf(plan, seed, first + i)
-      let step = steps.next()
-      while (!step.done) step = steps.next()
-      take(step.value)
-    }
-    return { made }
+    return { made: make() }
   } catch (error) {
     if (!(error instanceof KernelLimitError)) throw error
     return { limit: error.limit, message: error.message, fields: { ...error.fields } }
   }
+}
+
+function finished<T>(steps: { next(): IteratorResult<unknown, T> }): T {
+  let step = steps.next()
+  while (!step.done) step = steps.next()
+  return step.value
+}
+
+/** The scenarios are part of the thread's data, after the pool's own. */
+function runEach<T>(range: TrialRange, made: T, take: (trial: TrialSummary) => void): WorkerReply<T> {
+  const plan = plans.forRange(range)
+  return replyOf(() => {
+    for (let i = 0; i < range.count; i++) take(finished(stepsOf(plan, range.seed, range.first + i)))
+    return made
+  })
 }
 
 /** Runs a range of trials on a worker thread. */
@@ -69,6 +73,12 @@ export default async function runRange(range: TrialRange): Promise<WorkerReply<T
 export async function sum(range: RangeToSum): Promise<WorkerReply<SummedRange>> {
   await loaded
   return runEach(range, ...openSum(plans.of(range.variant).plan, range))
+}
+
+/** Runs ranges of variants that share subsystems. */
+export async function share(ranges: readonly TrialRange[]): Promise<WorkerReply<TrialSummary[][]>> {
+  await loaded
+  return replyOf(() => finished(sharedTrials(plans, ranges)))
 }
 
 /** Answers once the simulator is loaded. */

@@ -1,0 +1,26 @@
+/** The work of advice is counted in events, of about two microseconds each. So every machine gives the same advice. */
+import type { RunResult } from '../../../results/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import { workOfEvent } from '../../../simulate/study/index.js'
+
+/** The work of a trial by its events. A trial also builds its nodes and services. */
+export function workOfTrials(scenario: Scenario): (events: number) => number {
+  const [ofEvent, ofStart] = [workOfEvent(scenario), 50 + 3 * scenario.nodes.length + 6 * scenario.services.length]
+  return events => ofEvent * events + ofStart
+}
+
+/** A replay follows each change through the services that depend on it. */
+export const workOfReplay = ({ services }: Scenario, changes: number): number => 3 * changes + 200 + 2 * services.length
+
+export class Budget {
+  readonly whole: number
+  used = 0
+
+  constructor(whole: number) {
+    this.whole = whole
+  }
+
+  /** About three seconds, and half of the run's own work. */
+  static afterRun = ({ events, trials }: RunResult, scenario: Scenario): number =>
+    1_000_000 + (trials.done * workOfTrials(scenario)(events / trials.done)) / 2
+}

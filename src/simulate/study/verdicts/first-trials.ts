@@ -1,0 +1,43 @@
+/** Where the default number of trials would take long, a run first makes fewer, and ends there if its verdict is plain. */
+import { sum } from '../../../base/numerics/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { LEAST_SINGLE } from '../batches/trial-batches.js'
+import { needsSecondPass } from '../run/second-pass.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { levelAt } from './continuation.js'
+import { verdictOn } from './verdicts.js'
+
+/** Work is counted in events, so that every machine gives the same result. This much takes about five seconds. */
+const WORK_OF_FIRST_TRIALS = 2_000_000
+/** Keeping the outages of one service and adding them up takes as long as this many events. */
+const WORK_OF_SERVICE = 200
+/** This look adds a fiftieth to the chance of a wrong verdict: 0.1% for a target at 95%. */
+const ERROR_SHARE = 1 / 50
+
+/**
+ * An event of replicated data or of Kubernetes takes about three times as long as another. The latter takes longer
+ * still with the pods on a node, because one event may move them all.
+ */
+export function workOfEvent({ kubernetes, services }: Scenario): number {
+  if (kubernetes === undefined) return services.some(({ replication }) => replication !== undefined) ? 3 : 1
+  const hosts = new Set(kubernetes.sets.flatMap(({ hosts }) => hosts))
+  return 3 + sum(kubernetes.sets.map(({ replicas }) => replicas)) / Math.max(1, hosts.size)
+}
+
+/** The number of trials after which a run may end, from the events of its first trial. It is a multiple of ten. */
+export function firstTrialsOf(plan: Plan, events: number): number {
+  const { scenario } = plan
+  // Sampled requests are known only after the last trial.
+  if (scenario.trials !== scenario.defaultTrials || needsSecondPass(plan)) return scenario.trials
+  const work = workOfEvent(scenario) * events + WORK_OF_SERVICE * scenario.services.length
+  return Math.min(scenario.trials, Math.max(LEAST_SINGLE, 10 * Math.floor(WORK_OF_FIRST_TRIALS / work / 10)))
+}
+
+/** Whether every target is decided beyond doubt. A target on the worst case passes only because no trial broke it, so that is not plain. */
+export function isPlain(study: StudyTrials): boolean {
+  return study.plan.scenario.expectations.every(target => {
+    const { verdict, observed } = verdictOn(study, { ...target, level: levelAt(target.level, ERROR_SHARE) }).result
+    return verdict === 'fail' || (verdict === 'pass' && observed !== null && observed.low < observed.high)
+  })
+}
