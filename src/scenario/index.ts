@@ -38,6 +38,7 @@ export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
 export { LONE_ENTRY } from './lint/lone-entry.js'
 export { type LoadedScenario, type LoadOptions, loadScenario, withVariantName } from './load.js'
+export { looksLikeScenario } from './looks-like-scenario.js'
 export type { Pager, PageWait } from './monitoring/pagers.js'
 export {
   alertNamesOf,

@@ -33,6 +33,8 @@ export interface Files {
   stream(path: string): AsyncIterable<Uint8Array>
   /** Reads a whole file that a scenario names. Throws also when it has more than `limit` bytes. */
   readNow(path: string, limit: number): Uint8Array
+  /** The same for a file that may be replaced afterwards: it does not become an input. */
+  peek(path: string, limit: number): Uint8Array
   /**
    * Replaces the file once all of the text is written. Throws the error of the operating system, or EINPUT for a file
    * that was read.

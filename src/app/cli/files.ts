@@ -1,18 +1,31 @@
-import { appendFileSync, fstatSync, type Stats } from 'node:fs'
+import { appendFileSync, fstatSync, type Stats, statSync } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { readWhole } from '../library/files/index.js'
 import type { Files, Writer } from './environment.js'
-import { openReplacement } from './replace-file.js'
+import { linkedFrom, openReplacement } from './replace-file.js'
 import { temporaryTexts } from './set-aside.js'
 
 const CHUNK = 64 * 1024
 
+/** Device and inode numbers, so that links and other spellings of a path count as the same file. */
+const identity = ({ dev, ino }: Stats): string => `${dev}:${ino}`
+
+/** A text that is equal for all paths of one file, even if that file does not exist yet. */
+export function identityOf(path: string): string {
+  try {
+    const stats = statSync(path)
+    // Standard output and standard error may be one terminal, and neither replaces the other.
+    return stats.isFile() ? identity(stats) : resolve(path)
+  } catch {
+    const file = linkedFrom(path)
+    return resolve(linkedFrom(dirname(file)), basename(file))
+  }
+}
+
 /** The files of the real machine. A file that was read is overwritten only by `rewrite`. */
 export function realFiles(): Files {
-  /** Device and inode numbers, so that links and other spellings of a path count as the same file. */
   const inputs = new Set<string>()
-  const identity = ({ dev, ino }: Stats): string => `${dev}:${ino}`
   const remember = (stats: Stats): void => {
     if (stats.isFile()) inputs.add(identity(stats))
   }
@@ -35,6 +48,7 @@ export function realFiles(): Files {
     stream,
     read: (path, limit) => collect(stream(path), limit),
     readNow: (path, limit) => readWhole(path, limit, remember),
+    peek: (path, limit) => readWhole(path, limit),
     async write(path, text) {
       finish(openReplacement(path, await target(path)), text)
     },

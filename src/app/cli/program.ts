@@ -329,19 +329,22 @@ function addScenarioCommands(program: Command, environment: Environment, report:
   program
     .command('init')
     .summary('write a commented scenario to start from')
-    .argument('[file]', 'file to write (default: shop.yaml); - for standard output')
+    .argument(
+      '[file...]',
+      'file to write (default: shop.yaml); - for standard output. With --import, also further files to import',
+    )
     .option('--list', 'list the scenarios that come with nines, with the question that each answers')
     .option('--from <name>', 'copy a scenario that comes with nines, and the files that it refers to')
     .option(
       '--import <file>',
-      'start from traces, or a file of Kubernetes, Compose, HAProxy or nginx; repeat it for several; - for standard input',
+      'start from traces, or files of Kubernetes, Compose, HAProxy or nginx; several may follow; - for standard input',
       (file: string, earlier: string[] = []) => [...earlier, file],
     )
     .option('--schema', 'also write nines.schema.json, by which editors complete keys')
-    .option('--force', 'replace existing files')
-    .action(async (file: string | undefined, _options, command) => {
+    .option('--force', 'replace an existing scenario, and the files that init writes beside it')
+    .action(async (files: string[], _options, command) => {
       const { init } = await import('./commands/init.js')
-      report(await init(file, command.optsWithGlobals(), environment))
+      report(await init(files, command.optsWithGlobals(), environment))
     })
   program
     .command('completion')

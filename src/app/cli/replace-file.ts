@@ -78,10 +78,11 @@ function inPlace(path: string): Writer {
 }
 
 /** Where a path leads, even if its last link points to a file that does not exist yet. */
-function linkedFrom(path: string): string {
+export function linkedFrom(path: string): string {
   try {
     return realpathSync(path)
-  } catch {
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ELOOP') return path
     try {
       return linkedFrom(resolve(dirname(path), readlinkSync(path)))
     } catch {

@@ -102,6 +102,7 @@ export function fake(options: FakeOptions = {}): Fake {
         yield await this.read(path, Infinity)
       },
       readNow: path => new TextEncoder().encode(read(path)),
+      peek: path => new TextEncoder().encode(read(path)),
       async write(path, text) {
         refuse(path)
         files.set(path, text)

@@ -33,7 +33,7 @@ describe('nines init', () => {
   })
 
   it('does not replace a file unless told to', async () => {
-    const on = fake({ files: { 'shop.yaml': 'mine' } })
+    const on = fake({ files: { 'shop.yaml': 'name: mine' } })
     expect(await nines('init', on)).toBe(2)
     expect(on.err()).toContain('`shop.yaml` exists already')
     expect(await nines('init --force', on)).toBe(0)

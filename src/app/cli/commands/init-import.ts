@@ -100,7 +100,7 @@ function readError(environment: Environment, file: string, error: NodeJS.ErrnoEx
     'read',
     file,
     error,
-    error.code === 'EISDIR' ? 'give each file with its own --import' : '',
+    error.code === 'EISDIR' ? `name its files, as in --import ${join(file, '*')}` : '',
   )
 }
 

@@ -4,15 +4,9 @@ import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { emit } from '../output.js'
+import { filesToWrite, sortArguments } from './init-replacing.js'
 import { schemaFor } from './init-schema.js'
-import {
-  type CopiedScenario,
-  copyOfShipped,
-  type FileToWrite,
-  firstCommandOf,
-  listOfShipped,
-  MOST_SHIPPED,
-} from './init-shipped.js'
+import { type CopiedScenario, copyOfShipped, type FileToWrite, firstCommandOf, listOfShipped } from './init-shipped.js'
 import { templateFor } from './init-template.js'
 
 export interface InitOptions {
@@ -31,18 +25,20 @@ export interface InitOptions {
 const SCHEMA_LINE = /^# yaml-language-server: .*\n(#\n)?/
 
 /**
- * Writes a commented scenario, a copy of a shipped one or an imported one. Existing files are replaced only with
- * `--force`.
+ * Writes a commented scenario, a copy of a shipped one or an imported one. An existing scenario is replaced only
+ * with `--force`.
  */
-export async function init(file: string | undefined, options: InitOptions, environment: Environment): Promise<number> {
+export async function init(names: readonly string[], options: InitOptions, environment: Environment): Promise<number> {
   if (options.list) {
-    if ((file ?? options.from ?? options.import) !== undefined)
+    if ((names[0] ?? options.from ?? options.import) !== undefined)
       throw usageError(environment, '--list takes no other arguments')
     environment.stdout.write(await listOfShipped(environment))
     return EXIT.ok
   }
+  const { file, inputs } = await sortArguments(environment, names, options.import !== undefined)
+  const imports = options.import && [...options.import, ...inputs]
   const path = file ?? `${options.from ?? 'shop'}.yaml`
-  const { scenario, beside, modules, summary = '' } = await chosen(environment, options, path)
+  const { scenario, beside, modules, summary = '' } = await chosen(environment, { ...options, import: imports }, path)
   const text = scenario.text.replace(SCHEMA_LINE, '')
   if (path === '-') {
     if (options.schema) throw usageError(environment, '--schema needs a file name', '`nines schema` prints the schema')
@@ -57,7 +53,7 @@ export async function init(file: string | undefined, options: InitOptions, envir
   const schema = await schemaFor(environment, path, options.schema === true)
   const whole = { path, text: schema === null ? text : `# yaml-language-server: $schema=${schema.reference}\n${text}` }
   const others = [...beside, ...(schema?.copy ? [schema.copy] : [])]
-  const files = options.force ? [whole, ...others] : await unlessThere(environment, whole, others)
+  const files = await filesToWrite(environment, whole, others, options.force === true)
   for (const copy of files) await write(environment, copy)
   const { command, flags } = firstCommandOf(text)
   const protocols = modules.flatMap(module => ['--protocol', operand(module)])
@@ -77,30 +73,6 @@ async function chosen(environment: Environment, options: InitOptions, path: stri
     return { scenario: { path, text: templateFor(path === '-' ? 'shop.yaml' : path) }, beside: [], modules: [] }
   const { imported } = await import('./init-import.js')
   return imported(environment, files, path, color)
-}
-
-/** The files that must be written. The command ends if one would replace another file. */
-async function unlessThere(
-  environment: Environment,
-  scenario: FileToWrite,
-  beside: readonly FileToWrite[],
-): Promise<FileToWrite[]> {
-  const files = [scenario]
-  for (const copy of beside) if (!(await isSame(environment, copy))) files.push(copy)
-  for (const { path } of files) {
-    if (await environment.files.exists(path))
-      throw usageError(environment, `\`${path}\` exists already`, '--force replaces it')
-  }
-  return files
-}
-
-async function isSame(environment: Environment, { path, text }: FileToWrite): Promise<boolean> {
-  if (!(await environment.files.exists(path))) return false
-  try {
-    return new TextDecoder().decode(environment.files.readNow(path, MOST_SHIPPED)) === text
-  } catch (error) {
-    throw fileError(environment, 'read', path, error)
-  }
 }
 
 async function write(environment: Environment, { path, text }: FileToWrite): Promise<void> {
