@@ -1,7 +1,8 @@
-import { extname, resolve } from 'node:path'
+import { extname } from 'node:path'
 import type { Command } from 'commander'
 import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
+import { identityOf } from './files.js'
 
 /**
  * The format that an extension promises. No command has the last five. Other names, such as `.txt` and `.out`, get the
@@ -69,8 +70,8 @@ function requireDistinct(command: Command, environment: Environment): void {
     const option = command.options.find(({ long }) => long === flag)
     const file: string | undefined = option && command.getOptionValue(option.attributeName())
     if (file === undefined || file === '/dev/null') continue
-    const other = flags.get(resolve(file))
+    const other = flags.get(identityOf(file))
     if (other !== undefined) throw usageError(environment, `${other} and ${flag} name the same file`)
-    flags.set(resolve(file), flag)
+    flags.set(identityOf(file), flag)
   }
 }

@@ -7,6 +7,7 @@ import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 import { readBytes } from './input.js'
 import type { CliExit } from './io.js'
+import { readModuleFiles } from './module-files.js'
 
 const MOST_BYTES = 16 * 1024 * 1024
 const HELP = 'docs/protocols/own.md describes what a module must export'
@@ -26,6 +27,7 @@ export async function adoptProtocols(
   checking?.watchThisThread()
   for (const file of files) {
     const bytes = await readBytes(environment, file, MOST_BYTES)
+    readModuleFiles(environment, file, MOST_BYTES)
     const url = pathToFileURL(resolve(file)).href
     const source = { file, url, digest: createHash('sha256').update(bytes).digest('hex') }
     const loading = (): ReturnType<typeof load> => load(environment, file, url)
