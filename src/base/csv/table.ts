@@ -100,8 +100,14 @@ export function readAnyTable(
     const wide = above.flatMap((row, i) =>
       widths[i] > usual / 2 && !row.some(isValue) && !lacksValues(row, i) ? [i] : [],
     )
+    const full = wide.filter(i => widths[i] >= usual)
+    // A title and a row of data may have a word of a header too, but the header has the most.
+    const names = (i: number): number => above[i].filter(cell => isHeader([cell])).length
+    const mostNames = Math.max(1, ...full.map(names))
+    // Without any values, a later row of words is more likely data than the header of an empty table.
+    const isAllText = above.length === rows.cells.length
     const header =
-      wide.findLast(i => isHeader(above[i]) && widths[i] >= usual) ??
+      (isAllText ? full[0] : full.findLast(i => names(i) === mostNames)) ??
       wide.find(i => isHeader(above[i])) ??
       wide[0] ??
       -1

@@ -9,8 +9,8 @@ export const incidentPages: readonly CodePage[] = [
   ),
   errorPage(
     'S137',
-    'a column of incidents is missing',
-    'An incident needs a start, and an end or a duration. A log needs a time and a state, such as up or down. Columns are found by their names and their cells. Name others with `--start-column`, `--end-column`, `--duration-column` or `--state-column`. A date and a time of day in two columns are `Date+Time`.',
+    'a column of incidents is missing or not certain',
+    'An incident needs a start, and an end or a duration. A log needs a time and a state, such as up or down. `calc history` gives a figure only from columns whose names leave no doubt, such as `start`, `Resolved at` and `Downtime (min)`. `had_downtime` may be a flag, and `valid_until` the end of something else. Name such columns with `--start-column`, `--end-column`, `--duration-column` or `--state-column`. A date and a time of day in two columns are `Date+Time`.',
   ),
   errorPage(
     'S138',
@@ -45,11 +45,11 @@ export const incidentPages: readonly CodePage[] = [
   errorPage(
     'S144',
     'a column that would change the answer',
-    'The cells of a column allow two readings. It may tell the series of a log apart, say which rows are outages, count parts, or name a part that was repaired. The message has the option for each reading, and what it gives. `--ignore` leaves a column out.',
+    'The cells of a column allow two readings. It may tell the series of a log apart, say which rows are outages, count parts, or name a part that was repaired. Incidents without ends look like a log if they have a status such as `resolved`, or a severity such as 1. For a log, name the column with `--state-column` and the states that mean down with `--down`. The message has the option for each reading. `--ignore` leaves a column out.',
   ),
   errorPage(
     'S145',
     'an implausible result from a list of incidents',
-    'The file can be read, but the result suggests a wrong reading. Either rows with lengths and gaps between them all count as up, or the median repair takes over a year. For `calc fit` the limit is 90 days, unless the column is named like downtime or repairs. `--as life` reads lifetimes, and `--as repair` confirms long repairs. For `calc history`, `--end-column` or `--duration-column` confirms them.',
+    'The file can be read, but the result suggests a wrong reading. Rows with lengths and gaps between them all count as up, no row has a length, or the median repair takes over a year. For `calc fit` the limit is 90 days, unless the column is named like downtime or repairs. `--as life` reads lifetimes, and `--as repair` confirms long repairs. For `calc history`, `--end-column` or `--duration-column` confirms them.',
   ),
 ]

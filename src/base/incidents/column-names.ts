@@ -15,8 +15,8 @@ const any = (alternatives: string): RegExp => new RegExp(`(?:^| )(?:${alternativ
 const just = (alternatives: string): RegExp =>
   new RegExp(`^(?:fields )?(?:${alternatives})(?: name| summary| display value)?$`)
 
-const BEGINS = 'start\\w*|begin\\w*|began|anfang|debut|inicio|inizio'
-const ENDS = 'end|ends|ended|ending|end(?:time|date|zeit|datum)|ende|fin|fim|fine'
+const BEGINS = 'start\\w*|begin\\w*|\\w+beginn|began|anfang|debut|inicio|inizio'
+const ENDS = 'end|ends|ended|ending|end(?:time|date|zeit|datum)|(?:ausfall|storungs)?ende|fin|fim|fine'
 const OUTAGE = '(?:impact|outage|downtime|incident|actual)'
 
 /** For each role the patterns of its names, the best first. */
@@ -106,6 +106,34 @@ export function rankOf(role: ColumnRole, name: string): number {
   if (role === 'start' && !any(BEGINS).test(text) && rankOf('end', name) < Infinity) return Infinity
   if (role === 'end' && any(BEGINS).test(text)) return Infinity
   return rank + (isTimed && /^(?!fields\.)\w+\.\w/.test(name) ? 10 : 0)
+}
+
+/** `downtime` and `time to repair` do, and `duration` does not. */
+export const namesOnlyRepairs = (name: string): boolean => [0, 2].includes(rankOf('duration', name))
+
+/** Words that may stand beside that of a role without making the name one for something else. */
+const NEUTRAL = new RegExp(
+  `^(?:${[
+    'incidents?|outages?|impact(?:ed)?|downtime|down|actual|event|alert|alarm|problem|issue|ticket|fault|service',
+    'failure|disruption|interruption|unavailab\\w+|offline|lost|affected|ausfall|storung',
+    'the|of|in|at|on|to|was|went|came|is|en|de|du|am|um',
+    'total|approx|current|sys|fields?|custom|attributes|display|value',
+    'local|unix|epoch|iso|[ecmp][sd]?t|ces?t|bst|ist|jst|hh|mm|ss',
+  ].join('|')})$`,
+)
+
+const ZONE = /(?<![a-z])(?:utc|gmt)(?: ?[+-][\d:]+)?(?![a-z])|[a-z]+\/[a-z][\w/]+/gi
+
+/**
+ * The words of a name that belong neither to a role nor to times, such as `cert` in `cert_end` and `had` in
+ * `had_downtime`. They may give the column another meaning.
+ */
+export function otherWordsIn(name: string, role: 'start' | 'end' | 'duration' | 'state'): string[] {
+  const patterns: readonly RegExp[] = [...NAMES[role], ...NAMES.time]
+  const rest = patterns.reduce((text, pattern) => text.replace(pattern, ' '), wordsOf(name.replace(ZONE, ' ')))
+  const isKnown = (word: string): boolean =>
+    NEUTRAL.test(word) || unitInName(word) !== null || patterns.some(pattern => pattern.test(word))
+  return rest.split(' ').filter(word => word !== '' && !isKnown(word))
 }
 
 const OTHER_UNITS = new Map([

@@ -32,7 +32,7 @@ function fullFirst(columns: readonly Profile[], share: number): Profile[] {
   return [...columns.filter(({ filled }) => filled >= least), ...columns.filter(({ filled }) => filled < least)]
 }
 
-const DATES: readonly CellKind[] = ['moment', 'date']
+export const DATES: readonly CellKind[] = ['moment', 'date']
 const LENGTHS: readonly CellKind[] = ['number', 'duration', 'clock']
 
 /** Finds the columns by the options, then by their names, then by their cells. */

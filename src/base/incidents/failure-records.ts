@@ -2,17 +2,18 @@
 import { say } from '../diagnostics/index.js'
 import type { Profile } from './cells.js'
 import { flagOf, marksFailures } from './censoring.js'
-import { ONE_PART, wordsOf } from './column-names.js'
+import { namesOnlyRepairs, ONE_PART, wordsOf } from './column-names.js'
 import { type Columns, columnsOf, type TimeColumns } from './columns.js'
 import type { IncidentList } from './incident-list.js'
 import { type LifeData, type LifeDataOptions, namesUpTime, readLifeData } from './life-data.js'
 import { kindOfRows, withoutStatus } from './log-or-list.js'
-import { checkFittedIncidents, namesOnlyRepairs } from './long-repairs.js'
+import { checkFittedIncidents } from './long-repairs.js'
 import { listOf, readingOf, samplesOf } from './read-incidents.js'
 import { attempt, columnsIn, InvalidRows, type Reading } from './reading.js'
 import type { Refusal } from './remedy.js'
 import { noTime, readTimes } from './times.js'
 import { unusedColumns } from './unused-columns.js'
+import { withoutZeroLengths } from './zero-lengths.js'
 
 export interface FailureList {
   readonly list: IncidentList
@@ -49,8 +50,9 @@ export function readFailureRecords(
       : startsOf(reading, columns.start as TimeColumns)
     const lengths = hasLengths ? (options.kind ?? (areLives ? 'up-time' : 'repair-time')) : null
     if (lengths === 'up-time') return { list: withSurvivors(reading, list, columns, options), lengths, parts: [] }
-    if (options.kind === undefined) checkFittedIncidents(reading, list)
-    return { list, lengths, parts: partsOf(list, options.by) }
+    const incidents = hasLengths ? withoutZeroLengths(reading, list) : list
+    if (options.kind === undefined) checkFittedIncidents(reading, incidents)
+    return { list: incidents, lengths, parts: partsOf(list, options.by) }
   })
 }
 

@@ -26,7 +26,7 @@ interface Lengths {
   readonly unit: number | null
 }
 
-function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): Lengths {
+export function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): Lengths {
   const [end] = ends[0] ?? []
   if (start === null || end === undefined) return { ends: [], duration, unit: null }
   const middle = ({ sample }: Profile) => sample.map(Number).sort((a, b) => a - b)[sample.length >> 1]
@@ -47,7 +47,7 @@ function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): L
         'S137',
         say`${end.name} of ${reading.table.file} has dates without a time of day, so the lengths of incidents are unknown`,
         say`name a column with ${'--duration-column'}`,
-        { flags: { endColumn: end.name }, when: say`if whole days count` },
+        say`if whole days count, confirm that with ${'--end-column'}`,
       )
     }
   }
@@ -136,6 +136,7 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
     else invalid.add(row, () => result)
   }
   invalid.report(reading)
+  if (blank > 0 && blank === table.rows.length) refuse('S137', say`no row of ${table.file} has a time`)
   if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
   if (overnight > 0)
     addNote(reading, say`An end before the start is read as on the next day (${counted(overnight, 'row')}).`)

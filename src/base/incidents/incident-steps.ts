@@ -6,10 +6,10 @@ import { type Profile, tallyOf } from './cells.js'
 import { rankOf } from './column-names.js'
 import { ranked } from './columns.js'
 import { valuesIn } from './filters.js'
-import type { Incident, RowSpan } from './incident-list.js'
-import { leaveNoGap } from './log-or-list.js'
+import type { Incident } from './incident-list.js'
+import { leaveNoGap, statesOrOutages } from './log-or-list.js'
 import { addNote, cellAt, counted, optionFor, type Reading, refuse } from './reading.js'
-import { downRemedies, MOST_LISTED_STATES } from './states.js'
+import { MOST_LISTED_STATES } from './states.js'
 
 /** `free` are the columns that give no times. */
 export function distinctIncidents(
@@ -31,7 +31,7 @@ export function distinctIncidents(
     const joined = joinSteps(reading, incidents, column)
     if (joined !== null) return joined
   }
-  if (isUnbroken) askForStates(reading, spans, free)
+  if (isUnbroken) askForStates(reading, free)
   return incidents
 }
 
@@ -95,7 +95,7 @@ function joinSteps(reading: Reading, incidents: readonly Incident[], { name, ind
   return joined.sort((a, b) => a.row - b.row)
 }
 
-function askForStates(reading: Reading, spans: readonly RowSpan[], free: readonly Profile[]): void {
+function askForStates(reading: Reading, free: readonly Profile[]): void {
   const { table } = reading
   const candidates = free.filter(({ index }) => {
     const { length } = tallyOf(table, index)
@@ -112,7 +112,6 @@ function askForStates(reading: Reading, spans: readonly RowSpan[], free: readonl
     'S144',
     say`${sign}; does ${listing(names, 'or')} say which are outages?`,
     say`${state.name} has ${valuesIn(table, state.index)}`,
-    ...downRemedies(reading, state, spans),
-    { flags: { ignore: names.join(',') }, when: say`if every row is an outage` },
+    ...statesOrOutages(candidates),
   )
 }

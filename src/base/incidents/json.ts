@@ -28,6 +28,9 @@ const objectsIn = (value: unknown): JsonObject[] => (Array.isArray(value) ? valu
 /** The keys under which tools list incidents, the best first. */
 const LISTS = ['incidents', 'outages', 'issues', 'states', 'alerts', 'problems', 'logs', 'events', 'result', 'data']
 
+/** A log without entries says nothing. */
+const LOGS = ['states', 'logs']
+
 const DEPTH = 3
 
 /** The lists of objects in a document, with their keys. */
@@ -43,12 +46,12 @@ function listsIn(value: JsonObject, depth = 1): [key: string, list: JsonObject[]
 const ROBOT_STATES: Readonly<Record<string, string>> = { 1: 'down', 2: 'up', 98: 'started', 99: 'paused' }
 
 /** The records of a document, which UptimeRobot and Uptime Kuma keep under each monitor; null if it has none. */
-function recordsOf(document: unknown): JsonObject[] | null {
+function recordsOf(document: unknown, file: string): JsonObject[] | null {
   if (Array.isArray(document)) return document.every(isObject) ? document : null
   if (!isObject(document)) return null
   const monitors = objectsIn(document.monitors).filter(({ logs }) => Array.isArray(logs))
   if (monitors.length > 0) {
-    return monitors.flatMap(({ logs, friendly_name, id }) =>
+    const entries = monitors.flatMap(({ logs, friendly_name, id }) =>
       objectsIn(logs).map(({ type, datetime, duration, reason }) => ({
         monitor: friendly_name ?? id,
         time: datetime,
@@ -57,16 +60,34 @@ function recordsOf(document: unknown): JsonObject[] | null {
         reason: isObject(reason) ? reason.detail : reason,
       })),
     )
+    return entries.length > 0 ? entries : null
   }
   if (isObject(document.heartbeatList)) {
-    return Object.entries(document.heartbeatList).flatMap(([monitor, beats]) =>
+    const entries = Object.entries(document.heartbeatList).flatMap(([monitor, beats]) =>
       objectsIn(beats).map(beat => ({ monitor, ...beat })),
     )
+    return entries.length > 0 ? entries : null
   }
   const rank = (key: string) => LISTS.indexOf(key) >>> 0
-  const [best] = listsIn(document).sort((a, b) => rank(a[0]) - rank(b[0]) || b[1].length - a[1].length)
-  return best?.[1] ?? null
+  const lists = listsIn(document).sort((a, b) => rank(a[0]) - rank(b[0]) || b[1].length - a[1].length)
+  if (lists.length === 0) return null
+  const [key, records] = lists[0]
+  if (records.length > 0) return records
+  // An empty list means a time without incidents only if nothing else in the document has any.
+  const filled = lists.find(([, others]) => others.length > 0)
+  if (filled !== undefined) {
+    refuse(
+      'S136',
+      say`${key} of ${file} is empty, but ${filled[0]} is not`,
+      words('keep only the list with the incidents, for example with `jq`'),
+    )
+  }
+  const hasError = [document.error, document.errors, document.errorMessages].flat().some(Boolean)
+  return hasError || isOnePage(document, 0) || LOGS.includes(key) ? null : records
 }
+
+const isOnePage = ({ more, isLast, total, paging }: JsonObject, records: number): boolean =>
+  more === true || isLast === false || Number(total) > records || (isObject(paging) && Boolean(paging.next))
 
 /** An object as text: its name. */
 const textOf = (value: unknown): string => {
@@ -96,7 +117,7 @@ export function jsonSource(text: string, file: string): Source {
   const document = parsed(text, file)
   const prometheus = prometheusSource(document, file)
   if (prometheus !== null) return prometheus
-  const records = recordsOf(document)
+  const records = recordsOf(document, file)
   if (records === null) {
     const message = isObject(document)
       ? [document.error, document.message, document.errorMessages]
@@ -124,13 +145,7 @@ export function jsonSource(text: string, file: string): Source {
     return row
   })
   const notes: string[] = []
-  if (
-    isObject(document) &&
-    (document.more === true ||
-      document.isLast === false ||
-      Number(document.total) > rows.length ||
-      (isObject(document.paging) && document.paging.next))
-  ) {
+  if (isObject(document) && isOnePage(document, rows.length)) {
     addNote({ notes }, words('The file is one page of a longer list. The incidents of the other pages are missing.'))
   }
   return { format: 'JSON', table: tableOf(file, [...places.keys()], rows), notes }

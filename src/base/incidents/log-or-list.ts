@@ -2,16 +2,17 @@
  * Decides whether rows with a length and a word such as `operational` are a log of states. In a list of incidents that word
  * is the status of today, and says nothing about the time of its row.
  */
-import { say } from '../diagnostics/index.js'
-import { lowerBound } from '../numerics/index.js'
+import { listing, type Phrase, say } from '../diagnostics/index.js'
+import { groupBy, lowerBound } from '../numerics/index.js'
 import { HOUR, MINUTE, SECOND } from '../units/index.js'
 import { type Profile, tallyOf } from './cells.js'
-import { wordsOf } from './column-names.js'
-import type { Columns, TimeColumns } from './columns.js'
+import { namesOnlyRepairs, wordsOf } from './column-names.js'
+import { type Columns, ranked, type TimeColumns } from './columns.js'
 import { valuesIn } from './filters.js'
+import { firstRows } from './first-rows.js'
 import type { RowSpan, TimeSpan } from './incident-list.js'
 import { addNote, attempt, cellAt, counted, type Reading, refuse } from './reading.js'
-import { downRemedies, SURELY_UP, stateOf } from './states.js'
+import { SURELY_UP, stateOf } from './states.js'
 import { readLengths, readTimes } from './times.js'
 
 /** Checks time out within seconds, and are repeated within minutes. */
@@ -20,6 +21,9 @@ const LONGEST_CHECK_INTERVAL = 15 * MINUTE
 
 /** Incidents may follow each other by chance, but rarely for so long. */
 const SHORTEST_LOG = 12 * HOUR
+
+/** Rows that cover this share of their time leave no gap. */
+const UNBROKEN = 0.95
 
 interface TimedRows {
   /** In the order of their starts. A row without an end has no length. */
@@ -39,7 +43,6 @@ export function withoutStatus(reading: Reading, columns: Columns): Columns {
   if (meanings.includes('down') && options.down !== undefined) return columns
   const isAllUp = !meanings.includes('down') && !meanings.includes(null)
   if (isNamed && !isAllUp) return columns
-  if (isAllUp) askForEnd(reading, columns)
   const kind = kindOfRows(reading, columns)
   if (kind === 'log' || (isNamed && kind === 'unclear')) return columns
   const has = say`${state.name} has ${valuesIn(table, state.index)}`
@@ -55,9 +58,9 @@ export function withoutStatus(reading: Reading, columns: Columns): Columns {
     refuse(
       'S144',
       say`are the rows of ${table.file} incidents, or does ${state.name} say which of them are outages?`,
-      say`${has}; if these are states, name the column with ${'--state-column'}`,
-      { flags: { ignore: state.name }, when: say`if every row is an outage` },
-      ...downRemedies(reading, state, timedRows(reading, columns).spans),
+      ...firstRows(reading, columns),
+      has,
+      ...statesOrOutages([state]),
     )
   }
   const remedy = isAllUp ? [] : say` If they are a log of states, name that column with ${'--state-column'}.`
@@ -68,22 +71,16 @@ export function withoutStatus(reading: Reading, columns: Columns): Columns {
   return { ...columns, state: null }
 }
 
-/** A log without failures gives 100%. That is wrong if a column whose name says nothing has the ends of incidents. */
-function askForEnd(reading: Reading, columns: Columns): void {
-  const { all, start, ends, duration } = columns
-  if (ends.length > 0 || duration !== null) return
-  const isEnd = (column: Profile): boolean =>
-    column.kind === 'moment' &&
-    !start?.includes(column) &&
-    attempt(() => kindOfRows(reading, { ...columns, ends: [[column]] })) === 'incidents'
-  const end = all.find(isEnd)
-  if (end === undefined) return
-  refuse(
-    'S145',
-    say`no row of ${reading.table.file} counts as down, but ${end.name} may be the end of an incident`,
-    say`if the rows are a log without failures, leave that column out with ${'--ignore'}`,
-    { flags: { endColumn: end.name }, when: say`if it is` },
+/** Help for rows that may be states or outages. */
+export function statesOrOutages(candidates: readonly Profile[]): Phrase[] {
+  const names = listing(
+    candidates.map(({ name }) => name),
+    'and',
   )
+  return [
+    say`if the rows are states, name the column with ${'--state-column'}, and those that mean down with ${'--down'}`,
+    say`if every row is an outage, leave ${names} out with ${'--ignore'}`,
+  ]
 }
 
 /** What the times of the rows show. A filter leaves gaps in a log, so the whole file is judged. */
@@ -91,25 +88,47 @@ export function kindOfRows(selected: Reading, columns: Columns): 'log' | 'incide
   const { start, state, ends, duration } = columns
   if (start === null || state === null) return 'incidents'
   if (ends.length === 0 && duration === null) return 'log'
+  // Status pages give each incident the status of its last update.
+  if (/\bupdate\b/.test(wordsOf(state.name))) return 'incidents'
   const whole = attempt(() => timedRows({ ...selected, table: selected.source.table }, columns))
   const table = 'code' in whole ? selected.table : selected.source.table
   const { spans, dated, hasLengths } = 'code' in whole ? timedRows(selected, columns) : whole
   const texts = [...new Set(spans.map(({ row }) => cellAt(table, row, state.index)))]
   const hasDown = texts.some(text => (stateOf(text, state.name, {}) ?? 'down') === 'down')
-  const lengths = spans.map(({ from, to }) => to - from).filter(length => length > 0)
-  const usual = lengths.length === 0 ? 0 : medianOf(lengths)
-  if (areRegularChecks(spans) || (dated && usual < SHORTEST_LOG && areResults(texts, hasDown))) return 'log'
+  const usual = usualLength(spans)
+  if (areRegular([spans], LONGEST_CHECK_INTERVAL)) return 'log'
+  // A downtime in every row is that of the row, whatever its status says.
+  if (ends.length === 0 && duration?.filled === 1 && namesOnlyRepairs(duration.name)) return 'incidents'
+  if (dated && usual < SHORTEST_LOG && areResults(texts, hasDown)) return 'log'
   if (!hasLengths) return hasDown ? 'log' : 'incidents'
   // Some logs give lengths only to outages. In a list, few rows but the latest lack one.
   const withoutLength = spans.slice(0, -1).filter(({ from, to }) => from === to).length
-  if (lengths.length === 0 || (hasDown && withoutLength >= spans.length / 3)) return 'log'
+  if (usual === 0) return hasDown ? 'log' : 'unclear'
+  if (hasDown && withoutLength >= spans.length / 3) return 'log'
   // Starts and ends without dates have any unit.
   if ((dated || ends.length === 0) && usual <= LONGEST_CHECK) return 'log'
   const { covered, share, overlaps } = coverageOf(spans)
   const isLong = covered >= SHORTEST_LOG
   if (followEachOther(spans) && (hasDown || isLong)) return 'log'
   if (hasDown && share >= 1 / 2 && !overlaps) return 'log'
-  return isLong && share >= 1 / 4 ? 'unclear' : 'incidents'
+  if (!isLong || share < 1 / 4) return 'incidents'
+  // The states of one thing never overlap. Rows that cover all time may be those of things that no known column names.
+  const [series] = ranked(columns.all, 'series', ['text', 'number'])
+  const bySeries = groupBy(spans, ({ row }) => (series === undefined ? '' : cellAt(table, row, series.index)))
+  return share < UNBROKEN && [...bySeries.values()].some(own => coverageOf(own).overlaps) ? 'incidents' : 'unclear'
+}
+
+/** Whether rows with a time and a duration come as often, or are as short, as checks. */
+export function lookLikeChecks(reading: Reading, columns: Columns): boolean {
+  const { spans, dated } = timedRows(reading, columns)
+  const usual = usualLength(spans)
+  return areRegular([spans], LONGEST_CHECK_INTERVAL) || (dated && usual > 0 && usual <= LONGEST_CHECK)
+}
+
+/** The median length of the rows that have one; 0 if none has. */
+function usualLength(spans: readonly TimeSpan[]): number {
+  const lengths = spans.map(({ from, to }) => to - from).filter(length => length > 0)
+  return lengths.length === 0 ? 0 : medianOf(lengths)
 }
 
 function timedRows(written: Reading, { start, ends, duration }: Columns): TimedRows {
@@ -135,18 +154,19 @@ function areResults(texts: readonly string[], hasDown: boolean): boolean {
   return has(/^(?:success|pass|passed|200)$/) || (hasDown && !has(SURELY_UP))
 }
 
-function areRegularChecks(spans: readonly TimeSpan[]): boolean {
-  const gaps = spans.slice(1).flatMap(({ from }, i) => (from > spans[i].from ? [from - spans[i].from] : []))
+/** Whether the rows of each series, in the order of their starts, come at one interval that is at most `longest`. */
+export function areRegular(series: readonly (readonly TimeSpan[])[], longest: number): boolean {
+  const gaps = series.flatMap(spans => spans.slice(1).map(({ from }, i) => from - spans[i].from)).filter(gap => gap > 0)
   const usual = medianOf(gaps)
   const regular = gaps.filter(gap => Math.abs(gap - usual) <= usual / 4).length
-  return usual <= LONGEST_CHECK_INTERVAL && regular >= 3 && regular >= 0.8 * gaps.length
+  return usual <= longest && regular >= 3 && regular >= 0.8 * gaps.length
 }
 
 /** Whether rows, in the order of their starts, cover nearly all of a long time one after the other. Outages do not. */
 export function leaveNoGap(spans: readonly TimeSpan[]): boolean {
   if (spans.length < 3) return false
   const { covered, share } = coverageOf(spans)
-  return covered >= SHORTEST_LOG && share >= 0.95 && followEachOther(spans)
+  return covered >= SHORTEST_LOG && share >= UNBROKEN && followEachOther(spans)
 }
 
 /** The time within any row, and its share of the time from the first start to the last end. */
@@ -163,7 +183,7 @@ function coverageOf(spans: readonly TimeSpan[]): { covered: number; share: numbe
 }
 
 /** Whether most rows end where a later one begins. The last row of each series ends with the log, and is not counted. */
-function followEachOther(spans: readonly TimeSpan[]): boolean {
+export function followEachOther(spans: readonly TimeSpan[]): boolean {
   const starts = Float64Array.from(spans, ({ from }) => from)
   const last = spans.reduce((latest, { to }) => Math.max(latest, to), 0)
   const inner = spans.filter(({ from, to }) => from < to && to < last)

@@ -4,6 +4,7 @@ import { SECOND } from '../units/index.js'
 import { rankOf } from './column-names.js'
 import type { IncidentOptions } from './incident-list.js'
 import { addNote, counted, MOST_ROWS, refuse, type Source, tableOf } from './reading.js'
+import { stateOf } from './states.js'
 
 function linesOf(text: string, file: string): string[] {
   const lines = text.split(/\r\n?|\n/, MOST_ROWS + 2)
@@ -92,12 +93,23 @@ export function plainLogSource(text: string, file: string, { down = [] }: Incide
   const rows: string[][] = []
   const lines: number[] = []
   let others = 0
+  let unknownLine: number | null = null
   for (const [i, line] of linesOf(text, file).entries()) {
     const entry = entryOf(line, down)
     if (entry !== null) {
       rows.push(entry)
       lines.push(i + 1)
-    } else if (line.trim() !== '') others++
+    } else if (line.trim() !== '') {
+      others++
+      if (/^[^#]*\d:\d\d/.test(line)) unknownLine ??= i + 1
+    }
+  }
+  if (unknownLine !== null && down.length === 0 && rows.every(([, , state]) => stateOf(state, '', {}) === 'up')) {
+    refuse(
+      'S144',
+      say`no line of ${file} says down, but line ${words(`${unknownLine}`)} has a time and no known state`,
+      say`list the words that mean down with ${'--down'}`,
+    )
   }
   const notes: string[] = []
   if (others > 0) addNote({ notes }, say`Left out: ${counted(others, 'line')} without a time and a state.`)

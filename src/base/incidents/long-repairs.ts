@@ -1,7 +1,7 @@
 /** Refuses repairs that are so long that they are more likely lifetimes, or have the wrong unit. */
 import { type Phrase, say, words } from '../diagnostics/index.js'
 import { DAY, formatRounded, YEAR } from '../units/index.js'
-import { rankOf } from './column-names.js'
+import { namesOnlyRepairs } from './column-names.js'
 import type { IncidentList } from './incident-list.js'
 import { medianOf } from './log-or-list.js'
 import { type Reading, refuse } from './reading.js'
@@ -9,9 +9,6 @@ import type { Remedy } from './remedy.js'
 
 /** The limit for a fit of times whose name, such as `days` or `duration`, would suit lifetimes too. */
 const LONGEST_UNNAMED_REPAIR = 90 * DAY
-
-/** `downtime` and `time to repair` do, and `duration` does not. */
-export const namesOnlyRepairs = (name: string): boolean => [0, 2].includes(rankOf('duration', name))
 
 const closedLengths = ({ incidents }: IncidentList): number[] =>
   incidents.flatMap(({ duration, open }) => (open || duration === null ? [] : [duration]))

@@ -90,6 +90,7 @@ export function readSamples(reading: Reading): ReadRows {
       })
       .sort((a, b) => a.at - b.at),
   )
+  if (options.down === undefined) requireOneIsUp(reading, all)
   const steps = all.map(usualStep)
   const least = steps.reduce((a, b) => Math.min(a, b), Infinity)
   if (least === Infinity) refuse('S142', say`no series of ${file} has two samples, so their step is unknown`, RANGE)
@@ -133,6 +134,24 @@ export function readSamples(reading: Reading): ReadRows {
     series,
     uses: differing.length === 0 ? [] : [{ role: 'series', columns: differing.map(i => header[i]), as: '' }],
   }
+}
+
+/** Metrics whose names say that 1 is up. The result of an expression has no name, and the user has written it so. */
+const ONE_IS_UP = /(?:^|[_:])(?:up|success|healthy|available|online|ready|alive|ok)$|^$/
+
+/** `ALERTS` is 1 while an alert fires. Under such a name, 1 is up only if it is the usual of two values. */
+function requireOneIsUp({ table }: Reading, series: readonly (readonly StateChange[])[]): void {
+  const column = table.header.indexOf('__name__')
+  const name = table.rows.map(row => row[column] ?? '').find(one => !ONE_IS_UP.test(one))
+  if (name === undefined) return
+  const count = (wanted: State): number =>
+    series.reduce((sum, own) => sum + own.filter(({ state }) => state === wanted).length, 0)
+  if (count('down') > 0 && count('up') > count('down')) return
+  refuse(
+    'S144',
+    say`the states of ${table.file} are not certain: the name ${name} does not say that 1 is up`,
+    say`name the value that means down with ${'--down'}, or query a metric such as ${'up'} or ${'probe_success'}`,
+  )
 }
 
 /** The lower median of the times between samples; Infinity with fewer than two. */

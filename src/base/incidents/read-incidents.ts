@@ -1,7 +1,10 @@
 import type { CsvTable } from '../csv/index.js'
 import { listing, say, words } from '../diagnostics/index.js'
+import { requireCertainColumns } from './certain-columns.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
+import { emptyList, NO_LABELS } from './empty-list.js'
 import { columnsNamed, selectRows, valuesIn } from './filters.js'
+import { columnsToChoose } from './first-rows.js'
 import type { IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
 import { withoutStatus } from './log-or-list.js'
@@ -10,13 +13,13 @@ import { noteFilteredPlanned, plannedLinesOf } from './planned.js'
 import { readSamples } from './prometheus.js'
 import { addNote, attempt, columnNamed, type Reading, refuse } from './reading.js'
 import type { Refusal } from './remedy.js'
-import { isHeader, sourceOf } from './source.js'
+import { sourceOf } from './source.js'
 import { readStateLog } from './state-log.js'
 import { refuseSummary } from './summary.js'
-import { UTC } from './time-zone.js'
 import { isBefore1970, readTimes, type Times } from './times.js'
 import { unusedColumns } from './unused-columns.js'
 import { asLongTable } from './wide-table.js'
+import { withoutZeroLengths } from './zero-lengths.js'
 
 /** A text must fit into one string. */
 export const MOST_INCIDENT_BYTES = 400e6
@@ -27,9 +30,11 @@ export function readIncidents(text: string, file: string, options: IncidentOptio
     const reading = readingOf(text, file, options)
     if (reading.source.samples !== undefined) return samplesOf(reading)
     if (reading.table.rows.length === 0) return emptyList(reading)
-    const columns = columnsOf(reading.table, options)
-    refuseSummary(reading, columns)
-    const list = listOf(reading, withoutStatus(reading, columns))
+    const proposed = columnsOf(reading.table, options)
+    refuseSummary(reading, proposed)
+    const columns = withoutStatus(reading, proposed)
+    requireCertainColumns(reading, columns)
+    const list = withoutZeroLengths(reading, listOf(reading, columns))
     checkIncidentLengths(reading, list)
     return list
   })
@@ -74,8 +79,6 @@ export function samplesOf(reading: Reading): IncidentList {
   return { ...readSamples(reading), format: reading.source.format, labels: NO_LABELS, unused: [], notes: reading.notes }
 }
 
-const NO_LABELS = { group: null, title: null, severity: null }
-
 /** The rows that a filter leaves out still show which time the file covers, and how it writes dates. */
 function startsOfAll(reading: Reading, { start }: Columns): Pick<Times, 'order'> & Pick<IncidentList, 'unfiltered'> {
   const { table } = reading.source
@@ -98,31 +101,10 @@ function readRows(reading: Reading, columns: Columns): ReadRows {
   return readIncidentRows(reading, columns)
 }
 
-/** A header without rows is the export of a time without incidents. */
-function emptyList({ source: { format }, table, options, notes }: Reading): IncidentList {
-  if (format === 'CSV' && (table.header.length < 2 || !isHeader(table.header)))
-    refuse('S136', say`${table.file} is not a table with a header and rows`)
-  const times = { dated: true, wholeDays: false, zone: options.zone ?? UTC, hasLocalTimes: false, recorded: null }
-  return {
-    format,
-    kind: 'incidents',
-    table,
-    incidents: [],
-    ...times,
-    series: [],
-    uses: [],
-    unused: [],
-    labels: NO_LABELS,
-    notes,
-  }
-}
-
-function refuseColumns({ table, options }: Reading, { start, all }: Columns): never {
-  const { file, header } = table
-  const names = header.filter(name => name !== '')
-  const has = table.sure
-    ? say`its columns are ${listing(names.slice(0, 12), 'and')}${words(names.length > 12 ? ', among others' : '')}`
-    : words('it has no header, so its columns are called 1, 2 and so on')
+function refuseColumns(reading: Reading, { start, all }: Columns): never {
+  const { table, options } = reading
+  const { file } = table
+  const has = columnsToChoose(reading)
   const [unread] =
     start === null
       ? [...ranked(all, 'start', ['text']), ...ranked(all, 'time', ['text'])]
@@ -142,8 +124,9 @@ function refuseColumns({ table, options }: Reading, { start, all }: Columns): ne
   }
   const bits = all.find(({ sample }) => sample.length > 0 && sample.every(text => text === '0' || text === '1'))
   if (bits !== undefined) {
-    const remedies = ['0', '1'].map(down => ({ flags: { stateColumn: bits.name, down } }))
-    refuse('S137', say`${bits.name} of ${file} has 0 and 1, and either may mean down`, ...remedies)
+    const help = say`if these are states, name the column with ${'--state-column'}, and the value with ${'--down'}`
+    const lengths = say`incidents need an ${'--end-column'} or a ${'--duration-column'}`
+    refuse('S137', say`${bits.name} of ${file} has 0 and 1, and either may mean down`, has, help, lengths)
   }
   return refuse(
     'S137',

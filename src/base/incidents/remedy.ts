@@ -2,7 +2,6 @@ import type { Phrase, Problem } from '../diagnostics/index.js'
 
 /** Options as written on the command line. `undefined` takes back one that was given. */
 export interface RemedyFlags {
-  readonly endColumn?: string
   readonly stateColumn?: string
   readonly down?: string
   readonly by?: string
@@ -19,7 +18,10 @@ export interface RemedyFlags {
   readonly as?: 'life'
 }
 
-/** Options that may read a refused file. They are data, so that the command can try them before it suggests them. */
+/**
+ * Options that may read a refused file. They are data, so that the command can try them and say what they give. So a
+ * column of incidents that is only a guess is never a remedy.
+ */
 export interface Remedy {
   readonly flags: RemedyFlags
   /** The case in which they are right, such as `if every row is an outage`. */

@@ -3,7 +3,7 @@ import { say } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
 import type { Profile } from './cells.js'
 import { rankOf } from './column-names.js'
-import { cellAt, type Reading, refuse } from './reading.js'
+import { cellAt, optionFor, type Reading, refuse } from './reading.js'
 import { type State, stateOf } from './states.js'
 
 interface LogRow {
@@ -47,8 +47,8 @@ export function seriesColumns(
       refuse(
         'S144',
         say`does ${column.name} of ${table.file} name several things that are up or down?`,
-        { flags: { by }, when: say`if so` },
-        { flags: { ignore: column.name }, when: say`if all rows are about one` },
+        say`if so, add ${optionFor('--by', by)}`,
+        say`if all rows are about one, add ${optionFor('--ignore', column.name)}`,
       )
   }
   return question?.() ?? keys
@@ -83,7 +83,7 @@ function roleOf(samples: readonly Sample[], column: Profile): 'series' | 'other'
     // Or one of several things is down throughout.
     const isMessage =
       Math.min(rankOf('title', column.name), rankOf('state', column.name)) < Infinity ||
-      column.sample.some(text => stateOf(text, '', {}) !== null)
+      column.sample.some(text => stateOf(text, 'state', {}) !== null)
     return period === null || turns < downs / 2 || isMessage ? 'other' : 'unclear'
   }
   // A log of changes never repeats the state of a series.

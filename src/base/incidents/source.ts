@@ -7,7 +7,7 @@ import { nagiosSource, plainLogSource } from './logs.js'
 import { accepted, MOST_ROWS, refuse, type Source } from './reading.js'
 
 export const isHeader = (names: readonly string[]): boolean =>
-  names.some(name => (['start', 'time', 'duration'] as const).some(role => rankOf(role, name) < Infinity))
+  names.some(name => (['start', 'end', 'time', 'duration'] as const).some(role => rankOf(role, name) < Infinity))
 
 /** The first characters of files that people take for an export. */
 const OTHER_KINDS: readonly (readonly [begins: RegExp, what: string, help: string])[] = [

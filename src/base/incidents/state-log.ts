@@ -1,15 +1,16 @@
 import { say, words } from '../diagnostics/index.js'
 import { groupBy } from '../numerics/index.js'
 import { type Profile, tallyOf } from './cells.js'
+import { requireCertainStates } from './certain-states.js'
 import { unitInName } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
 import { checkValues, valuesIn } from './filters.js'
-import type { ColumnUse, Incident, ReadRows, Series, TimeSpan } from './incident-list.js'
+import type { ColumnUse, Incident, ReadRows, RowSpan, Series, TimeSpan } from './incident-list.js'
 import { isPlanned } from './planned.js'
 import { addNote, cellAt, columnsIn, counted, InvalidRows, type Reading, refuse } from './reading.js'
 import { seriesColumns } from './series-columns.js'
 import { downRemedies, type State, stateOf } from './states.js'
-import { noTime, readLengths, readTimes, type Values } from './times.js'
+import { noTime, readLengths, readTimes } from './times.js'
 
 /** A state from a time on. */
 export interface StateChange {
@@ -73,15 +74,25 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     const isSame = (value: string, cell: string): boolean => stateOf(cell, '', { down: [value] }) === 'down'
     checkValues(reading, { option: '--down', values: options.down, columns: [state.index] }, isSame)
   }
-  if (!options.skipInvalid) refuseUnknownStates(reading, state, starts, meanings)
+  const untilOf = (row: number, at: number): number | null => {
+    const length = lengths?.[row] ?? null
+    return ends?.[row] ?? (length === null || Number.isNaN(length) ? null : at + length)
+  }
+  const spans = starts
+    .flatMap((from, row) =>
+      from === null || Number.isNaN(from) ? [] : [{ from, to: untilOf(row, from) || from, row }],
+    )
+    .sort((a, b) => a.from - b.from)
+  const namedKeys = options.by === undefined ? namedSeries(free) : columnsIn(table, options.by)
+  requireCertainStates(reading, columns, spans, namedKeys)
+  if (!options.skipInvalid) refuseUnknownStates(reading, state, spans, meanings)
   const invalid = new InvalidRows()
   const changes: (StateChange & { readonly until: number | null })[] = []
   for (const [row, at] of starts.entries()) {
     const text = cellAt(table, row, state.index)
     // Maintenance of one series says nothing about the others, so it is a gap in its own series.
     const meant = isPlanned(reading, row) ? 'unknown' : (meanings.get(text) ?? null)
-    const length = lengths?.[row] ?? null
-    const until = ends?.[row] ?? (length === null || at === null || Number.isNaN(length) ? null : at + length)
+    const until = at === null ? null : untilOf(row, at)
     if (at === null || Number.isNaN(at)) invalid.add(row, () => say`has ${noTime(reading, row, start)}`)
     else if (meant === null) invalid.add(row, () => say`has the state ${text}, which may be up or down`)
     else if (until !== null && !(until >= at)) invalid.add(row, () => words('has no end after its start'))
@@ -103,8 +114,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
   changes.sort((a, b) => a.at - b.at)
   const timed = [...start, ...(end ?? []), duration]
   const others = free.filter(column => !timed.includes(column))
-  const keys =
-    options.by === undefined ? seriesColumns(reading, changes, namedSeries(free), others) : columnsIn(table, options.by)
+  const keys = options.by === undefined ? seriesColumns(reading, changes, namedKeys, others) : namedKeys
   if (isTimed) reading.used.add(duration.name)
   const recorded = {
     from: changes[0].at,
@@ -168,17 +178,15 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
 function refuseUnknownStates(
   reading: Reading,
   state: Profile,
-  starts: Values,
+  timed: readonly RowSpan[],
   meanings: ReadonlyMap<string, State | null>,
 ): void {
   if (![...meanings.values()].includes(null)) return
   const { table } = reading
-  const timed = starts.flatMap((from, row) => (from === null || Number.isNaN(from) ? [] : [{ from, row }]))
   const first = timed.find(
     ({ row }) => !isPlanned(reading, row) && meanings.get(cellAt(table, row, state.index)) === null,
   )
   if (first === undefined) return
-  timed.sort((a, b) => a.from - b.from)
   const spans = timed.map(({ from, row }, i) => ({ from, to: timed[i + 1]?.from ?? from, row }))
   const place = say`row ${words(`${table.lines[first.row]}`)} of ${table.file}`
   refuse(

@@ -28,15 +28,19 @@ const RECOVERED = /^(?:resolved|recovered|recovery|restored|cleared)$/
 const ONE_IS_UP = /^(?:is )?(?:up|status|online|available|success|ok|alive|healthy)\b|^probe success/
 const ONE_IS_DOWN = /^(?:is )?(?:down|offline|failed)$/
 
+/** Under other names, such as `value`, 210 and 450 may be response times. */
+const HTTP_STATUS = /status|state|code|http|result/
+
 /** The meaning of a cell in a column of states; null if it has none. */
-export function stateOf(text: string, column: string, { down }: IncidentOptions): State | null {
+export function stateOf(text: string, column: string, { down, stateColumn }: IncidentOptions): State | null {
   const word = wordsOf(text.replace(/^(\d)\.0+$/, '$1'))
   const meant = WORDS.find(([, pattern]) => pattern.test(word))?.[0]
   if (down !== undefined) return down.some(one => wordsOf(one) === word) ? 'down' : meant === 'unknown' ? meant : 'up'
   if (meant !== undefined) return meant
-  if (RECOVERED.test(word) || /^[23]\d\d$/.test(word)) return 'up'
-  if (/^(?:[45]\d\d|000)$/.test(word)) return 'down'
+  if (RECOVERED.test(word)) return 'up'
   const name = wordsOf(column)
+  if (/^(?:[2-5]\d\d|000)$/.test(word) && (stateColumn !== undefined || HTTP_STATUS.test(name)))
+    return /^[23]/.test(word) ? 'up' : 'down'
   const isOne = /^(?:1|true|yes)$/.test(word)
   if (isOne || /^(?:0|false|no)$/.test(word)) {
     if (ONE_IS_DOWN.test(name)) return isOne ? 'down' : 'up'
@@ -44,6 +48,19 @@ export function stateOf(text: string, column: string, { down }: IncidentOptions)
   }
   // Uptime Kuma writes 2 while it retries, and 3 during maintenance.
   return name === 'status' && word === '2' ? 'up' : name === 'status' && word === '3' ? 'unknown' : null
+}
+
+/** Whether a cell is a code that every tool uses in its own way. `stateOf` gives it the meaning that monitors do. */
+export const isCode = (text: string, column: string): boolean =>
+  /^status\b/.test(wordsOf(column)) && /^(?:\d(?:\.0+)?|true|false|yes|no)$/i.test(text)
+
+/** These count as up, but a list of incidents has them too. */
+const IMPAIRED = /^(?:warning|warn|degraded|degraded performance|pending|unconfirmed|unconfirmed down)$/
+
+/** Whether a cell that counts as up also says so. `resolved` does only where another row has begun an outage. */
+export function saysUp(text: string, hasDown: boolean): boolean {
+  const word = wordsOf(text)
+  return !IMPAIRED.test(word) && (hasDown || !(RECOVERED.test(word) || word === 'outage end'))
 }
 
 const MOST_STATES = 50
@@ -89,7 +106,7 @@ export function saysUpAndDown(table: CsvTable, { index, sample }: Profile, optio
 export const MOST_LISTED_STATES = 8
 
 /**
- * The options that read a column as states, if there are any. Most services are up most of the time, so of the unknown
+ * The options that give a meaning to the unknown words in a certain column of states, if there are any. Most services are up most of the time, so of the unknown
  * words the one that lasts longest is taken as up. `--down` replaces the known words too, so it repeats them.
  */
 export function downRemedies({ table }: Reading, { name, index }: Profile, spans: readonly RowSpan[]): Remedy[] {
@@ -100,7 +117,6 @@ export function downRemedies({ table }: Reading, { name, index }: Profile, spans
   }
   const texts = [...times].sort((a, b) => b[1] - a[1]).map(([text]) => text)
   const meanings = texts.map(text => stateOf(text, name, {}))
-  if (!meanings.includes(null)) return [{ flags: { stateColumn: name }, when: say`if the rows are states` }]
   const up = meanings.findIndex(meant => meant === 'up' || meant === null)
   const down = texts.filter((_, i) => meanings[i] === 'down' || (meanings[i] === null && i !== up))
   if (down.length === 0 || down.length > MOST_LISTED_STATES) return []

@@ -11,8 +11,9 @@ export function refuseSummary({ table, options }: Reading, { all, start, ends, s
   if (options.startColumn !== undefined) return
   const named = (pattern: RegExp) => all.find(({ name }) => pattern.test(wordsOf(name)))
   const nagios = named(/^percent total time (?:up|ok)$/)
-  const hasTimes =
-    start !== null && (start.length === 2 || start[0].kind === 'moment' || ends.length > 0 || state !== null)
+  // Beside the status of a monitor, a small number under `time` is its response time.
+  const isLog = state !== null && !(Number(start?.[0].sample[0]) < 1e9)
+  const hasTimes = start !== null && (start.length === 2 || start[0].kind === 'moment' || ends.length > 0 || isLog)
   if (nagios === undefined && hasTimes) return
   const isShare = ({ name, sample }: Profile) =>
     /\b(?:availability|uptime|up|ok|sla|verfugbarkeit)\b/.test(wordsOf(name)) &&

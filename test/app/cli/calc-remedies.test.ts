@@ -30,10 +30,11 @@ it('prints a long option in full', async () => {
   expect(await refusal('history', log('up', long, 'up', 'up', 'up'))).toContain(`--down ${long}\` gives 1 incident`)
 })
 
-it('counts the last row of a log whose column it suggests', async () => {
+it('gives no figure for a column that may have the states', async () => {
   const rows = [`${at(0)},${at(1000)},A`, `${at(1000)},${at(1030)},B`, `${at(1030)},${at(3000)},A`]
   const text = await refusal('history', ['begin,end,mode', ...rows, `${at(3000)},${at(3010)},B`])
-  expect(text).toContain('`--state-column mode --down B` gives 2 incidents, 40m of downtime')
+  expect(text).toMatch(/`mode` has `A` and `B`.*`--state-column`.*`--ignore`/)
+  expect(text).not.toContain('gives')
 })
 
 it('suggests to skip rows only if half of them and an incident are left', async () => {

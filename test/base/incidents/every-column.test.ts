@@ -51,7 +51,7 @@ describe('the series of a log', () => {
 
   it('are asked for where the cells allow both readings', async () => {
     const lines = ['time,x,status', ...checks(5, 4, 5)]
-    expect(await calc('history', lines)).toMatch(/S144.*`--by x`.*10m.*`--ignore x`.*5m/)
+    expect(await calc('history', lines)).toMatch(/S144.*add `--by x` = help: [^=]*add `--ignore x` $/)
     expect([await minutesDown(lines, '--by x'), await minutesDown(lines, '--ignore x')]).toEqual([10, 5])
   })
 })
@@ -74,7 +74,7 @@ describe('rows that are not incidents', () => {
   })
 
   it('are suspected where rows leave no gap', async () => {
-    expect(await calc('history', spans('A', 'B'))).toMatch(/S144.*without a gap.*--state-column mode/)
+    expect(await calc('history', spans('A', 'B'))).toMatch(/S144.*without a gap; does `mode`.*--state-column/)
     expect(await minutesDown(spans('A', 'B'), '--state-column mode --down B')).toBe(40)
     expect(await minutesDown(spans('A', 'B'), '--ignore mode')).toBe(4000)
   })

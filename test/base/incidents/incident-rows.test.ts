@@ -3,7 +3,7 @@ import { SECOND } from '../../../src/base/units/index.js'
 import { listOf, read } from './support.js'
 
 it.each([
-  ['start,end / 10,10 / 20,25', '10+0 20+5'],
+  ['start,end / 10,10 / 20,25', '20+5'],
   ['start,end / 10,9 / 20,25', 'S138'],
   ['start,end,note / ,,a / 20,25,b', '20+5'],
   ['start,end / ,15 / 20,25', 'S138'],
@@ -28,8 +28,6 @@ it.each([
   // Under a name that does not say so, only large numbers are times.
   ['failure,seconds / 99999999,5', '0+5'],
   ['failure,seconds / 100000000,5', '100000000+5'],
-  ['1000000000,1000000005', '1000000000+5'],
-  ['999999999,1000000005', 'S137'],
   // Other times and lengths are not those of the outage.
   ['planned start,created,end / 1,2,5', '2+3'],
   ['start,uptime seconds,seconds / 1,9,5', '1+5'],
@@ -61,6 +59,11 @@ it.each([
 ])('keeps the rows that fit %s, whose parts must not overlap', (pattern, expected) => {
   const filters = [{ column: 'tags', values: [pattern], keep: true }]
   expect(read('start,end,tags / 1,2,db / 3,4,db-1 / 5,6,adb-db / 7,8,"x, db"', { filters })).toBe(expected)
+})
+
+it('proposes numbers without a header as starts only from 1e9 on', () => {
+  expect(read('1000000000,1000000005', { endColumn: '2' })).toBe('1000000000+5')
+  expect(read('999999999,1000000005', { endColumn: '2' })).toBe('S137')
 })
 
 it('skips invalid rows only if a valid one is left', () => {

@@ -42,7 +42,7 @@ describe('incidents with the status of today', () => {
     expect(read(JSON.stringify([record]))).toBe('incidents 90')
     expect(read(table(sparse('ok')).replaceAll(',', ' '))).toBe('incidents 60 120 30')
     expect(read(table(sparse('up'), 'start,minutes,status').replaceAll(',', ' '))).toBe('incidents 60 120 30')
-    expect(read(`${at(0)} ${at(60)} ok / ${at(900)} ${at(905)} ok`)).toBe('incidents 60 5')
+    expect(read(`${at(0)} ${at(60)} ok / ${at(900)} ${at(905)} ok`, { endColumn: '2' })).toBe('incidents 60 5')
   })
 
   it('need a unit for their durations, and an end', () => {
@@ -74,6 +74,11 @@ it.each([
   // Long rows that cover a quarter of their time may be either.
   ['0-360 up, 2520-2880 up', 'S144'],
   ['0-360 up, 2521-2881 up', 'incidents 360 360'],
+  // The states of one thing never overlap. Rows that cover all time may be those of several.
+  ['0-420 up, 60-480 up, 1200-1620 up', 'incidents 420 420 420'],
+  ['0-1000 up, 0-1000 up', 'S144'],
+  // Without any end, only an outage shows that the rows are states.
+  ['0- up, 900- up', 'S144'],
   // Checks are short, or regular and frequent.
   ['0-0.16 up, 500-500.16 up', 'states'],
   ['0-0.25 up, 500-500.25 up', 'incidents 0.25 0.25'],
@@ -85,6 +90,16 @@ it.each([
   ['0-10 up, 500-510 up, 9000- down', 'incidents 10 10 0'],
 ])('reads the rows %s as %s', (rows, expected) => {
   expect(read(table(rows))).toBe(expected)
+})
+
+it('takes the status of the last update for no state, however much time the incidents cover', () => {
+  const rows = '0-420 AVAILABLE, 500-920 SERVICE_DISRUPTION, 1000-1420 AVAILABLE'
+  expect(read(table(rows, 'begin,end,most_recent_update.status'))).toBe('incidents 420 420 420')
+})
+
+it('takes a downtime in every row for that of the row, whatever its status says', () => {
+  expect(read(table(sparse('success'), 'time,downtime_minutes,result'))).toBe('incidents 60 120 30')
+  expect(read(table('0-0 up, 1440-1470 down, 2880-2880 up', 'time,downtime_minutes,status'))).toBe('incidents 30')
 })
 
 it('reads the results of rare jobs as a log', () => {
@@ -107,11 +122,11 @@ describe('a log without failures', () => {
   })
 })
 
-it('asks whether a second time under an unknown name is the end, before it gives 100%', () => {
+it('gives no 100% beside a second time under an unknown name, unless the rows are checks', () => {
   const list = table(sparse('operational')).replace('start,end', 'start,wieder_da')
-  expect(read(list)).toBe('S145')
+  expect(read(list)).toBe('S144')
   expect(read(list, { endColumn: 'wieder_da' })).toBe('incidents 60 120 30')
   expect(read(list, { ignore: ['wieder_da'] })).toBe('states')
-  const log = table('0-0.05 up, 5000-5000.05 up, 9000-9000.05 up').replace('start,end', 'start,received')
+  const log = table('0-0.05 up, 60-60.05 up, 120-120.05 up, 180-180.05 up').replace('start,end', 'start,received')
   expect(read(log)).toBe('states')
 })

@@ -56,8 +56,6 @@ describe('an incident from 10:00 to 10:42', () => {
       'times down and up': 'Day,Time down,Time up\n2025-01-13,10:00,10:42',
       German: 'Datum;Von;Bis;Dauer (Std);Ursache\n13.01.2025;10:00;10:42;0,7;Strom',
       'decimal commas': `Beginn;Dauer (Std)\n${A};0,7`,
-      'names that say nothing': `alku,loppu\n${A},${B}`,
-      'no header': `${TEN},${TEN + 2520}`,
       'a table of Markdown': `| Start | End |\n|---|---|\n| ${A} | ${B} |`,
       'dates of a spreadsheet': 'Start date,End date\n45670.416666667,45670.445833333',
       'whole hours': 'Date,Start,End\n2025-01-13,10am,10:42am',
@@ -131,8 +129,8 @@ describe('an incident from 10:00 to 10:42', () => {
       'the JSON of Uptime Kuma': json({
         heartbeatList: {
           7: [
-            { status: 0, time: A },
-            { status: 1, time: B },
+            { status: 0, time: A, msg: 'timeout', ping: null },
+            { status: 1, time: B, msg: 'OK', ping: 12 },
           ],
         },
       }),
@@ -200,6 +198,8 @@ describe('a file without an answer', () => {
     ['start,end\n45670.4,45670.5', /may be dates of a spreadsheet/, { timeUnit: 'spreadsheet' }],
     [`start,end\n${A} CST,${B} CST`, /`CST`.*several meanings/, { zone: { name: 'x', offsetAt: () => 0 } }],
     [`clock,value\n${TEN},1\n${TEN + 60},0`, /either may mean down/, { down: ['1'] }],
+    [`alku,loppu\n${A},${B}`, /`loppu` does not say that an outage ends/, { endColumn: 'loppu' }],
+    [`${TEN},${TEN + 2520}`, /`1` as the start, `2` as the end/, { endColumn: '2' }],
     [`created,updated\n${A},${B}`, /no end, duration or state/, { endColumn: 'updated' }],
     ['start,end\n2025-01-13,2025-01-14', /without a time of day/, { endColumn: 'end' }],
     [

@@ -11,7 +11,7 @@ it.each([
   ['time,state / 10,down / 15,unknown / 15,down / 30,up', '10+20'],
   ['time,state / 10,down / ,up / 30,up', 'S138'],
   ['time,state / 10,down / soon,up / 30,up', 'S138'],
-  ['time,status / 10,0 / 15,2 / 20,0 / 25,3 / 30,1', '10+5 20+5…'],
+  ['time,status,msg,ping / 10,0 / 15,2 / 20,0 / 25,3 / 30,1', '10+5 20+5…'],
   ['time,up / 10,0 / 15,2 / 30,1', 'S138'],
   ['time,state / 10,firing / 15,resolved', '10+5'],
   // An end leaves a gap before the next row. A duration is rounded, so it counts only in the last row.

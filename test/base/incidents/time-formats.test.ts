@@ -20,7 +20,7 @@ it.each([
   [[year + 1, 50 * year, 50 * year], 'seconds since 1970'],
   [[1000 * year, 50_000 * year, 50_000 * year], 'seconds since a start'],
 ])('reads the numbers %j as %s', (starts, as) => {
-  expect(listOf(`date,minutes / ${starts.map(start => `${start},5`).join(' / ')}`).uses[0].as).toBe(as)
+  expect(listOf(`start date,minutes / ${starts.map(start => `${start},5`).join(' / ')}`).uses[0].as).toBe(as)
 })
 
 // The year is last if the first numbers spread by more than 5 plus twice the spread of the last ones.
@@ -39,7 +39,7 @@ it.each([
   ['2025-03-30', '01:30', '03:30', '00:30', 60],
   ['2025-03-30', '02:30', '04:00', '01:30', 30],
   ['2025-10-26', '02:10', '02:50', '00:10', 40],
-  ['2025-10-26', '02:10', '02:10', '00:10', 0],
+  ['2025-10-26', '02:10', '02:11', '00:10', 1],
   ['2025-10-26', '02:50', '02:10', '00:50', 20],
   ['2025-10-26', '02:50', '03:10', '00:50', 80],
   ['2025-10-25', '23:00', '04:00', '21:00', 360],
