@@ -40,7 +40,7 @@ describe('nines init --force', () => {
   it.each([
     '',
     'name: old',
-    'extends: base.yaml\nhorizn: 1y',
+    'extends: base.yaml\nhorizn: 1y\nservices: { spare: null }',
     'name: a\ncolour: red\nhorizon: soon\nnodes:\n  web: { mtbf: 3 }',
     'version: 1\nname: a\nhorizon: 1y\nnodes: [web\nservices:\n  shop: { on: web }',
     '{ "name": "a", "services": { "pay": { "availability": "99.9%" } } }',
@@ -58,6 +58,7 @@ describe('nines init --force', () => {
     'name: shop\nservices: [postgres]',
     'name: test\non: push\njobs: {}',
     '{ "name": "shop", "version": "1.0.0", "scripts": {} }',
+    '{ "format": "nines.baseline/1", "name": "a", "seed": "1", "trials": 4, "variants": [] }',
     'start,end\n1,2',
   ])('keeps %j, and is not suggested for it', async text => {
     const on = fake({ files: { 'shop.yaml': text } })
