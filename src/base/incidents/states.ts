@@ -31,11 +31,18 @@ const ONE_IS_DOWN = /^(?:is )?(?:down|offline|failed)$/
 /** Under other names, such as `value`, 210 and 450 may be response times. */
 const HTTP_STATUS = /status|state|code|http|result/
 
+/** A state in the form in which it is compared. A cross is not an empty cell, and -1 is not 1. */
+function spelling(text: string): string {
+  const word = wordsOf(text.replace(/^(\d)\.0+$/, '$1'))
+  const isSign = /^-\d/.test(text) || (word === '' && !/^[-–—?]*$/.test(text))
+  return isSign ? text : word
+}
+
 /** The meaning of a cell in a column of states; null if it has none. */
 export function stateOf(text: string, column: string, { down, stateColumn }: IncidentOptions): State | null {
-  const word = wordsOf(text.replace(/^(\d)\.0+$/, '$1'))
+  const word = spelling(text)
   const meant = WORDS.find(([, pattern]) => pattern.test(word))?.[0]
-  if (down !== undefined) return down.some(one => wordsOf(one) === word) ? 'down' : meant === 'unknown' ? meant : 'up'
+  if (down !== undefined) return down.some(one => spelling(one) === word) ? 'down' : meant === 'unknown' ? meant : 'up'
   if (meant !== undefined) return meant
   if (RECOVERED.test(word)) return 'up'
   const name = wordsOf(column)

@@ -13,6 +13,9 @@ it.each([
   ['time,state / 10,down / soon,up / 30,up', 'S138'],
   ['time,status,msg,ping / 10,0 / 15,2 / 20,0 / 25,3 / 30,1', '10+5 20+5…'],
   ['time,up / 10,0 / 15,2 / 30,1', 'S138'],
+  ['time,up / 10,1 / 15,-1 / 30,1', 'S138'],
+  ['time,state / 10,ok / 15,❌ / 30,ok', 'S138'],
+  ['time,state / 10,down / 15,- / 30,up', '10+5…'],
   ['time,state / 10,firing / 15,resolved', '10+5'],
   // An end leaves a gap before the next row. A duration is rounded, so it counts only in the last row.
   ['start,end,state / 10,15,down / 20,30,up', '10+5'],
@@ -25,6 +28,10 @@ it.each([
   ['time,host,state / 10,a,down / 15,b,up / 20,a,up', '10+10'],
 ])('reads the log %j as %j', (text, expected) => {
   expect(read(text)).toBe(expected)
+})
+
+it('tells one symbol from another', () => {
+  expect(read('time,state / 10,✅ / 15,❌ / 30,✅', { down: ['❌'] })).toBe('15+15')
 })
 
 it('ends an outage of Nagios with a soft recovery, but begins none with a soft failure', () => {
