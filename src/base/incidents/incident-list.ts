@@ -61,7 +61,7 @@ export interface IncidentList {
   readonly hasLocalTimes: boolean
   /** From the first to the last record of a log; null for a list of incidents. */
   readonly recorded: TimeSpan | null
-  /** From the first to the last start of all rows, if some are no incidents: filters left them out, or they have no length. */
+  /** From the first to the last start of all rows, if some are not incidents: filters left them out, or they have no length. */
   readonly unfiltered?: TimeSpan
   /** Empty for a list of incidents. */
   readonly series: readonly Series[]

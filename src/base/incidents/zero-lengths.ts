@@ -5,7 +5,7 @@ import { addNote, counted, type Reading, refuse } from './reading.js'
 
 const hasNoLength = ({ duration, open }: Incident): boolean => duration === 0 && !open
 
-/** A table of days has a row with 0 for each good day. Such rows are no incidents, but show which time it covers. */
+/** A table of days has a row with 0 for each good day. Such rows are not incidents, but show which time it covers. */
 export function withoutZeroLengths(reading: Reading, list: IncidentList): IncidentList {
   const zeros = list.kind === 'incidents' ? list.incidents.filter(hasNoLength) : []
   if (zeros.length === 0) return list

@@ -8,7 +8,7 @@ import { type FileToWrite, MOST_SHIPPED } from './init-shipped.js'
 export interface InitArguments {
   /** The name of the scenario, if one is given. */
   readonly file: string | undefined
-  /** The files to import besides those of `--import`. */
+  /** The files to import in addition to those of `--import`. */
   readonly inputs: readonly string[]
 }
 
