@@ -5,10 +5,17 @@ import { addNote, counted, type Reading, refuse } from './reading.js'
 
 const hasNoLength = ({ duration, open }: Incident): boolean => duration === 0 && !open
 
+/** Status pages have a few real incidents whose start and end are the same minute, because they were entered afterwards. */
+const RARE = 1 / 20
+
 /** A table of days has a row with 0 for each good day. Such rows are not incidents, but show which time it covers. */
 export function withoutZeroLengths(reading: Reading, list: IncidentList): IncidentList {
   const zeros = list.kind === 'incidents' ? list.incidents.filter(hasNoLength) : []
   if (zeros.length === 0) return list
+  if (list.dated && !list.wholeDays && zeros.length < RARE * list.incidents.length) {
+    addNote(reading, say`Counted although the length is zero: ${counted(zeros.length, 'incident')}.`)
+    return list
+  }
   const incidents = list.incidents.filter(incident => !hasNoLength(incident))
   if (incidents.length === 0) requireDowntime(reading, list)
   addNote(reading, say`Left out: ${counted(zeros.length, 'row')} with a length of zero.`)

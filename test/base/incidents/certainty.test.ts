@@ -158,6 +158,15 @@ describe('rows without a length', () => {
     expect((await calc('date,downtime_minutes / 2025-05-01,0')).answer).toMatchObject({ incidents: 0, known: 31 * DAY })
   })
 
+  it.each([
+    ['T10:00', 21, 21],
+    ['T10:00', 20, 19],
+    ['', 21, 20],
+  ])('count only if they are rare among times of day: "%s" in %i rows', async (time, rows, incidents) => {
+    const lines = Array.from({ length: rows }, (_, i) => `2025-05-${10 + i}${time},${7 * i}`)
+    expect((await calc(['start,downtime_minutes', ...lines].join(' / '))).answer.incidents).toBe(incidents)
+  })
+
   it('are no failures for a fit', async () => {
     expect((await calc(days, '', 'fit')).answer.samples[0]).toMatchObject({ ended: 1, total: 3 * DAY })
   })
