@@ -220,6 +220,8 @@ export interface Listening {
   readonly period: number
   /** A leader steps down after so long without an answer from a quorum; 0: it never does. */
   readonly leaderPatience: number
+  /** True if a candidate changes nothing in a leader, nor in the members that hear it. */
+  readonly ignoresCandidates?: boolean
 }
 
 /** When a group can stand still as a whole during a leap. Times are in microseconds. */

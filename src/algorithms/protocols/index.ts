@@ -28,6 +28,7 @@ export {
   type Silence,
 } from './failover.js'
 export { mistakeRate } from './mistakes.js'
+export { MOST_WAITING_REPLIES } from './outbox.js'
 export {
   adoptProtocol,
   type OwnProtocol,

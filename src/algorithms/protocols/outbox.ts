@@ -29,7 +29,7 @@ export interface Deferred<M> {
  * Maximum number of replies that wait for the disk. Further ones are dropped, as the network might drop them, so that a
  * stalled disk cannot grow the state. The sender of the request repeats it.
  */
-const maxDeferred = 256
+export const MOST_WAITING_REPLIES = 256
 
 export function newOutbox<M>(): Outbox<M> {
   return { written: 0, synced: 0, deferred: [] }
@@ -47,7 +47,7 @@ export function persist<M>(box: Outbox<M>, out: Effects<M>, writes: readonly Wri
 /** Sends a reply when everything written so far is synced, because the reply may depend on any of it. */
 export function respond<M>(box: Outbox<M>, out: Effects<M>, to: number, message: M): void {
   if (box.synced === box.written) out.send(to, message)
-  else if (box.deferred.length < maxDeferred) {
+  else if (box.deferred.length < MOST_WAITING_REPLIES) {
     box.deferred.push({ token: box.written, to, message, kind: 'send', term: 0, index: 0 })
   }
 }

@@ -19,7 +19,7 @@ import { writeVote } from './role.js'
 import { leasedUntil } from './rounds.js'
 import type { Out, RaftState } from './state.js'
 import { status } from './status.js'
-import { startStickiness } from './sticky.js'
+import { isAlwaysSticky, startStickiness } from './sticky.js'
 import { endTransfer, transfer } from './transfer.js'
 import { onEarlierTerm, onLaterTerm, onVoteRequest } from './voting.js'
 
@@ -197,5 +197,6 @@ function budget(config: RaftConfig): FaultBudget {
 
 function listening(config: RaftConfig): Listening {
   const leaderPatience = config.checkQuorum === true ? checkQuorumRounds(config) * config.heartbeat : 0
-  return { least: leastElectionTimeout(config), period: config.heartbeat, leaderPatience }
+  const ignoresCandidates = isAlwaysSticky(config, config.preVote === true)
+  return { least: leastElectionTimeout(config), period: config.heartbeat, leaderPatience, ignoresCandidates }
 }

@@ -11,13 +11,15 @@ import type { Out, RaftState } from './state.js'
  * that it is a voter. That server would otherwise keep passing a removed server's term to the leader.
  */
 export function isSticky(config: RaftConfig, state: RaftState, pre: boolean): boolean {
-  const { stickiness, checkQuorum, reads, preVote, ways } = config
-  const { changeIndex, configuration, self } = state
+  if (isAlwaysSticky(config, pre)) return true
+  if (config.stickiness === false || config.ways === 'etcd') return false
+  return state.changeIndex > 0 || !isVoter(state.configuration, state.self)
+}
+
+/** Whether the configuration alone makes every server do so. */
+export function isAlwaysSticky({ stickiness, checkQuorum, reads, preVote, ways }: RaftConfig, pre: boolean): boolean {
   if (stickiness !== undefined) return stickiness
-  if (checkQuorum === true) return true
-  if (ways === 'etcd') return false
-  if (reads === 'lease' || changeIndex > 0 || (pre && preVote === true)) return true
-  return !isVoter(configuration, self)
+  return checkQuorum === true || (ways !== 'etcd' && (reads === 'lease' || (pre && preVote === true)))
 }
 
 /** Records that a leader was heard, or may have been heard just before a crash. */

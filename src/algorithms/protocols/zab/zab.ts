@@ -42,7 +42,7 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage> = {
   budget: config => ({ down: mayBeDown(quorumOf(config)), keeps: 'disk', drift: null }),
   listening: config => {
     const patience = config.syncLimit * config.tickTime
-    return { least: patience, period: pingPeriod(config), leaderPatience: patience }
+    return { least: patience, period: pingPeriod(config), leaderPatience: patience, ignoresCandidates: true }
   },
   skips: 'elections',
   // Local reads are answered by every member that follows a leader, and are not a sign of a second one.

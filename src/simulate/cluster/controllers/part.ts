@@ -55,10 +55,10 @@ export const controllers: Part = {
   },
 }
 
-/** Whether rolling restart `r` may affect these nodes. Pods also depend on their hosts and on the control plane. */
+/** Whether rolling restart `r` may affect these nodes. */
 function mayReach({ scenario }: Plan, r: number, nodes: readonly number[]): boolean {
   const { members } = scenario.services[scenario.restarts![r].service]
-  return nodes.some(n => members.includes(n) || scenario.nodes[n].pod !== undefined)
+  return nodes.some(n => members.includes(n))
 }
 
 function firstReplacements({ scenario: { services, restarts = [] }, firstCause }: Plan): ReplacementState[] {

@@ -16,6 +16,8 @@ export function minTreeOf(times: readonly number[]): MinTree {
 
 export const timeAt = (tree: MinTree, index: number): number => tree[tree.length / 2 + index]
 
+export const earliestTime = (tree: MinTree): number => tree[1]
+
 export function setTime(tree: MinTree, index: number, time: number): void {
   const leaf = tree.length / 2 + index
   tree[leaf] = time

@@ -1,4 +1,3 @@
-import { isProtocol } from '../../../scenario/index.js'
 import { isMachineUp, stopNode } from '../fleet/nodes.js'
 import { servicesOn } from '../fleet/placement.js'
 import { markDirty } from '../services/dirty.js'
@@ -12,7 +11,7 @@ import { followBadReleases, noteBadRelease } from './bad-releases.js'
 import { awaitsControlPlane, watchControlPlane } from './control-plane.js'
 import { setListed, updateEndpoints } from './endpoints.js'
 import { noteCause, syncPod, syncPodAlone } from './kubelet.js'
-import { minTreeOf, NEVER, setTime, timeAt } from './min-tree.js'
+import { earliestTime, minTreeOf, NEVER, setTime, timeAt } from './min-tree.js'
 import { watchNodes } from './node-controller.js'
 import { continueOrders, dueTimeOf } from './orders.js'
 import { chargePods, findBlockers, followFailover } from './outages.js'
@@ -22,7 +21,19 @@ import { followProgress } from './progress.js'
 import { beginReconcile, nextSet, requeue, requeueWithCluster, WITH_CLUSTER } from './requeue.js'
 import { bindVolume } from './scheduler.js'
 import { controlSet, isInDesiredState } from './sets.js'
-import { clusterOf, firstKube, isControlPlaneDown, kubeOf, podAt, podsOn, type SetState, slotsOf } from './state.js'
+import {
+  clusterOf,
+  firstKube,
+  isControlPlaneDown,
+  isHost,
+  isManaged,
+  isOfControlPlane,
+  kubeOf,
+  podAt,
+  podsOn,
+  type SetState,
+  slotsOf,
+} from './state.js'
 
 /**
  * Pods and their controllers. After a change the controllers compare what is with what should be, as in Kubernetes.
@@ -64,16 +75,11 @@ export const kubernetes: Part = {
     },
     findBlockers,
     chargePods,
-    findBoundaries(world, group, at) {
-      const { kube, nodes, lives } = world.state
-      if (kube === null || !group.nodes.some(n => isManaged(world, n))) return
-      if (kube.alarm.handle >= 0) at.push(kube.alarm.at)
-      const machines = [...Object.values(kube.hosts), ...kube.pods].map(({ node }) => node)
-      for (const node of [...machines, ...(clusterOf(world).controlPlane?.nodes ?? [])]) {
-        const life = lives[node]
-        if (nodes[node].bootHandle >= 0) at.push(nodes[node].bootAt)
-        if (life !== undefined && life.next !== 'nothing') at.push(life.next === 'exit' ? world.now : life.due)
-      }
+    findBoundaries(world, { nodes, isSettled }, at) {
+      const { kube } = world.state
+      if (kube === null || !nodes.some(n => isManaged(world, n))) return
+      if (isSettled) at.push(earliestTime(kube.ordersDueAt))
+      else if (kube.alarm.handle >= 0) at.push(kube.alarm.at)
     },
   },
   check,
@@ -99,12 +105,6 @@ function check(world: World): void {
     assertSame(`whether set ${set.index} needs work and waits for nothing`, isForgotten, false)
   }
 }
-
-const isHost = (world: World, n: NodeIndex): boolean => world.state.kube?.hosts[n] !== undefined
-const isOfControlPlane = (world: World, n: NodeIndex): boolean =>
-  world.plan.scenario.kubernetes?.controlPlane?.nodes.includes(n) === true
-const isManaged = (world: World, n: NodeIndex): boolean =>
-  isHost(world, n) || podAt(world, n) !== undefined || isOfControlPlane(world, n)
 
 function start(world: World): void {
   const { kube, nodes } = world.state
@@ -167,14 +167,11 @@ function reconcileSet(world: World, set: SetState): void {
   }
   updateEndpoints(world, set.index)
   if (kubeOf(world).underWay.length > 0) followProgress(world, set)
-  const services = servicesOn(world, slots[0].node)
-  for (const s of services) {
+  for (const s of servicesOn(world, slots[0].node)) {
     followFailover(world, s)
     markDirty(world, s)
   }
   const { setsDueAt } = kubeOf(world)
   if (timeAt(setsDueAt, set.index) < WITH_CLUSTER) return
-  // The leap of a protocol takes each change of the cluster for one of its own.
-  const hasProtocol = services.some(s => isProtocol(world.plan.scenario.services[s].redundancy))
-  setTime(setsDueAt, set.index, isInDesiredState(world, set) && !hasProtocol ? NEVER : WITH_CLUSTER)
+  setTime(setsDueAt, set.index, isInDesiredState(world, set) ? NEVER : WITH_CLUSTER)
 }

@@ -244,3 +244,9 @@ export const isReady = (pod: Pod): boolean => isActive(pod) && pod.readyAt >= 0
 /** Whether a node is out of touch with the control plane, which stands where the clients do. */
 export const isLost = (world: World, host: KubeNode | undefined): boolean =>
   host !== undefined && !world.state.nodes[host.node].serving
+
+export const isHost = (world: World, n: NodeIndex): boolean => world.state.kube?.hosts[n] !== undefined
+export const isOfControlPlane = (world: World, n: NodeIndex): boolean =>
+  world.plan.scenario.kubernetes?.controlPlane?.nodes.includes(n) === true
+export const isManaged = (world: World, n: NodeIndex): boolean =>
+  isHost(world, n) || podAt(world, n) !== undefined || isOfControlPlane(world, n)

@@ -1,4 +1,5 @@
 import { trueTime } from '../fleet/clocks.js'
+import { isPaused } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
 import type { TimerState } from '../processes/state.js'
 import { hasBit } from '../services/views.js'
@@ -53,7 +54,7 @@ function ofWatch(world: World, group: LeapGroup): Cadence[] {
   const cadences: Cadence[] = []
   for (const [member, node] of members.entries()) {
     const rounds = beats[member]
-    if (rounds.handle < 0) continue
+    if (rounds.handle < 0 || isPaused(world, node)) continue
     const interval = monitor.heartbeat
     const tick = trueTime(world, node, rounds.base + rounds.count * interval)
     cadences.push({ member, node, tick, period: truePeriod(world, node, interval), interval, rounds, name: '' })

@@ -1,5 +1,5 @@
 /** Members without a quorum hold elections until the next repair, and none succeeds. Most of those are skipped. */
-import { isPaused } from '../fleet/nodes.js'
+import { MOST_WAITING_REPLIES } from '../../../algorithms/protocols/index.js'
 import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum, withoutRecovering } from '../services/service-quorum.js'
 import { hasBit, viewOf } from '../services/views.js'
@@ -8,16 +8,11 @@ import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import type { LeapGroup } from './group.js'
+import { hasBacklogUpTo, needsLongerBacklog } from './pauses.js'
+import { processesOf, timeToSettle } from './processes.js'
 import { isIsolated } from './sides.js'
-import { processesOf, standStill } from './standstill.js'
+import { standStill } from './standstill.js'
 import { isDisturbed } from './steady-members.js'
-
-/**
- * So many of their longest timeouts are simulated first, and time is skipped in multiples of as many. By then back-offs
- * have their full length, and the members' terms are beyond those of any others. Timeouts that are drawn have lost
- * their phase, and fixed ones keep it, also where 2, 3 or 4 of them make a cycle.
- */
-const TIMEOUTS = 12
 
 /** The live members that are cut off from every quorum, follow no leader and do not stand still yet, as a bit mask. */
 export function strandedMembers(world: World, group: LeapGroup): number {
@@ -59,15 +54,15 @@ export function skipElections(world: World, g: GroupIndex, group: LeapGroup, str
   state.stranded = stranded
   if (stranded === 0) return later
   const processes = processesOf(world, group).filter((_, m) => hasBit(stranded, m))
-  let longest = group.period
-  for (const { timers } of processes)
-    for (const { due, value } of timers) if (due >= 0) longest = Math.max(longest, value)
-  const step = TIMEOUTS * Math.ceil(longest)
+  const step = timeToSettle(group, processes)
   const from = Math.max(state.strandedSince, disturbedAt) + step
   const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit)
   if (now < from) return Math.max(soon, Math.min(from, boundary))
   const isBusy = hasOpenRequests(world, group.index) || processes.some(({ unsynced }) => unsynced.length > 0)
-  if (isBusy || isDisturbed(world, group) || group.nodes.some(n => isPaused(world, n))) return soon
+  if (isBusy || isDisturbed(world, group) || needsLongerBacklog(world, group)) return soon
+  // A member that wakes to very many requests for votes drops the answers to the newest, and must be asked again.
+  if (hasBacklogUpTo(world, group, MOST_WAITING_REPLIES, m => hasBit(stranded, m)))
+    return Math.max(soon, Math.min(now + step, boundary))
   const steps = Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / step)
   if (steps > 0) standStill(world, g, stranded, steps * step)
   state.stranded = 0

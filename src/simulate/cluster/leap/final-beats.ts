@@ -4,7 +4,7 @@ import { type BeatModel, learns, type SilenceCheck } from '../network/beat-model
 
 /** The number of heartbeat intervals that are simulated between a leap and its boundary. */
 export const usualFinalBeats = 3
-const unlikely = 1e-6
+export const unlikely = 1e-6
 
 /**
  * That number for a group without false suspicions. It needs none if the heartbeats of a round and their answers all

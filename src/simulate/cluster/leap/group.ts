@@ -158,7 +158,7 @@ function silenceCheckOf(service: Service): SilenceCheck | null {
 
 /** Returns the group of a protocol that does not declare its timers. Such a group is always simulated. */
 function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): LeapGroup {
-  const rest = { ...named, sources: sourcesOn(plan.sources, withCluster(plan, named.nodes)), period: 0, shortest: 0 }
+  const rest = { ...named, sources: sourcesOn(plan.sources, named.nodes), period: 0, shortest: 0 }
   const spreads = plan.scenario.network.classes.map(() => 0)
   return {
     ...rest,
@@ -238,7 +238,7 @@ function finish(
   const { period } = silenceCheck
   const rest = {
     ...named,
-    sources: sourcesOn(plan.sources, withCluster(plan, named.nodes)),
+    sources: sourcesOn(plan.sources, named.nodes),
     period,
     shortest: shortest(period, drift),
   }
@@ -295,14 +295,7 @@ function expectedSuspicions(
   return expected
 }
 
-function sourcesOn(sources: readonly Source[], nodes: readonly number[]): number[] {
+export function sourcesOn(sources: readonly Source[], nodes: readonly number[]): number[] {
   const here = new Set(nodes)
   return [...sources.keys()].filter(s => sources[s].nodes.some(n => here.has(n)))
-}
-
-/** Through the controllers of Kubernetes, a fault of any of its nodes or pods can affect all others. */
-function withCluster({ scenario }: Compiled, nodes: readonly number[]): readonly number[] {
-  const { sets = [], controlPlane } = scenario.kubernetes ?? {}
-  const managed = [...sets.flatMap(({ hosts, slots }) => [...hosts, ...slots]), ...(controlPlane?.nodes ?? [])]
-  return managed.some(n => nodes.includes(n)) ? [...nodes, ...managed] : nodes
 }

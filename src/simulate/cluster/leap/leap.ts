@@ -1,5 +1,7 @@
+import { isPaused } from '../fleet/nodes.js'
 import { beatsLeft } from '../network/beats.js'
 import { beatStream, linkIndex, linkOf } from '../network/links.js'
+import { nodeOfProcess } from '../processes/plan.js'
 import { viewOf } from '../services/views.js'
 import { CHECK, LAST } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
@@ -7,9 +9,12 @@ import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { type Cadence, cadencesOf } from './cadence.js'
 import { skipElections, strandedMembers } from './elections.js'
+import { usualFinalBeats } from './final-beats.js'
 import type { LeapGroup } from './group.js'
 import { moveCadences } from './move.js'
+import { hasPausedListener } from './pauses.js'
 import { hasMessages } from './plan.js'
+import { hasSteadyRivals } from './rivals.js'
 import { checkStandstill } from './standstill.js'
 import { steadyMembers } from './steady-members.js'
 import { endOfWait } from './waits.js'
@@ -72,6 +77,7 @@ function skipHeartbeats(world: World, g: GroupIndex, group: LeapGroup): number {
   const state = world.state.groups[g]
   const soon = world.now + group.period
   const waits = group.skips === 'waits'
+  if (waits && hasSteadyRivals(world, group)) return Math.max(soon, leapWithRivals(world, g, group))
   const found = waits ? endOfWait(world, g, group) : steadyMembers(world, group)
   if (found === null) {
     state.steady = Math.min(0, state.steady) - 1
@@ -90,6 +96,7 @@ function endOfSilence(world: World, group: LeapGroup): number {
   const first = world.plan.firstProcess[group.index]
   let end = Number.POSITIVE_INFINITY
   for (let p = first; p < first + group.nodes.length; p++) {
+    if (isPaused(world, nodeOfProcess(world, p))) continue
     for (const { due, period, value } of world.state.processes[p].timers) {
       if (due < 0) continue
       // Timers that stand still were set in the future.
@@ -104,13 +111,42 @@ function endOfSilence(world: World, group: LeapGroup): number {
 function leap(world: World, g: GroupIndex, group: LeapGroup, mask: number, end: number): number {
   const cadences = cadencesOf(world, group, mask)
   if (cadences === null || !hasFreshHeartbeats(world, g, group, cadences)) return world.now
+  // The backlog of a paused member must end with the newest heartbeats.
+  const finalBeats = Math.max(group.finalBeats, hasPausedListener(world, group) ? usualFinalBeats : 0)
+  return skipRounds(world, g, group, { mask, cadences, end, finalBeats })
+}
+
+/** Rivals take turns, in cycles of a few rounds. A leap over a multiple of this number keeps those of 2, 3 and 4. */
+const roundsOfRivals = 12
+
+/** Rivals change their epochs in every round, so no heartbeat counts as fresh. Returns the time of the next check. */
+function leapWithRivals(world: World, g: GroupIndex, group: LeapGroup): number {
+  const { now, tools } = world
+  const { period } = group
+  const room = Math.min(nextBoundary(world, group), tools.nextVisit, tools.leapsUntil) - now - usualFinalBeats * period
+  const cycle = roundsOfRivals * period
+  const end = now + Math.floor(room / cycle) * cycle + 1
+  const mask = viewOf(world, group.index).live
+  // Each new epoch begins the copies of the backups again, so their timers move with the heartbeats.
+  const withoutWaits = { ...group, skips: undefined }
+  return skipRounds(world, g, withoutWaits, { mask, cadences: cadencesOf(world, group, mask)!, end, finalBeats: 0 })
+}
+
+/** The members that leap with their cadences, the latest end, and the rounds that are simulated before that end. */
+interface Skip {
+  readonly mask: number
+  readonly cadences: readonly Cadence[]
+  readonly end: number
+  readonly finalBeats: number
+}
+
+function skipRounds(world: World, g: GroupIndex, group: LeapGroup, { mask, cadences, end, finalBeats }: Skip): number {
   const boundary = Math.min(nextBoundary(world, group), world.tools.nextVisit, end)
-  const before = Math.min(boundary, world.tools.leapsUntil) - group.finalBeats * group.period
+  const before = Math.min(boundary, world.tools.leapsUntil) - finalBeats * group.period
   const until = Math.min(before, limitOfBeats(world, g, group, cadences))
   const rounds: number[] = []
   // Without final beats, the present state itself is moved, and not beyond the boundary.
-  for (const { tick, period } of cadences)
-    rounds.push(roundsUntil(group.finalBeats === 0 ? world.now : tick, period, until))
+  for (const { tick, period } of cadences) rounds.push(roundsUntil(finalBeats === 0 ? world.now : tick, period, until))
   if (rounds.some(count => count >= minRounds)) {
     const seen = world.tools.leapWatcher?.wants(g, until) ? world.snapshot() : null
     const by = moveCadences(world, g, group, mask, cadences, rounds)

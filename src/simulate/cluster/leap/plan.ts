@@ -1,6 +1,8 @@
+import type { SourceIndex } from '../world/indices.js'
+import { invert } from '../world/invert.js'
 import { merged } from '../world/merged.js'
 import type { Plan } from '../world/plan.js'
-import { groupsOf, type LeapGroup } from './group.js'
+import { groupsOf, type LeapGroup, sourcesOn } from './group.js'
 import type { GroupState } from './state.js'
 
 declare module '../world/plan.js' {
@@ -13,13 +15,26 @@ interface Groups {
   /** The group of each service, or -1 when it runs no protocol, and the group of each watch. */
   readonly groupOfService: readonly number[]
   readonly groupOfWatch: readonly number[]
+  /** For each node, the fault sources that affect it. Faults of links reach a pod only through its host. */
+  readonly sourcesOfNode: readonly (readonly SourceIndex[])[]
+  /** The hosts, slots and control plane of Kubernetes, and the fault sources that affect any of them. */
+  readonly managed: Pick<LeapGroup, 'nodes' | 'sources'>
 }
 
 export function leapPlan(plan: Plan): Groups {
   // Spreads give each group a hidden class of its own, and many of those overflow V8's caches.
   const groups = groupsOf(plan).map(group => merged<LeapGroup>([group]))
+  const { sets = [], controlPlane } = plan.scenario.kubernetes ?? {}
+  const nodes = [
+    ...new Set([...sets.flatMap(({ hosts, slots }) => [...hosts, ...slots]), ...(controlPlane?.nodes ?? [])]),
+  ]
   return {
     groups,
+    sourcesOfNode: invert(
+      plan.sources.map(({ nodes, link }) => (link === null ? nodes : nodes.filter(n => !plan.scenario.nodes[n].pod))),
+      plan.scenario.nodes.length,
+    ),
+    managed: { nodes, sources: sourcesOn(plan.sources, nodes) },
     groupOfService: plan.scenario.services.map((_, s) => groups.findIndex(g => g.kind === 'service' && g.index === s)),
     groupOfWatch: plan.watches.map((_, w) => groups.findIndex(g => g.kind === 'watch' && g.index === w)),
   }

@@ -1,9 +1,8 @@
-import { isPaused } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
-import type { ProcessState, TimerState } from '../processes/state.js'
+import type { TimerState } from '../processes/state.js'
 import { isElectable } from '../services/protocol-service.js'
 import { configOf, protocolOf } from '../services/protocols.js'
-import { hasBit, maskOfAll, viewOf } from '../services/views.js'
+import { hasBit, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
 import { MESSAGE, REFUSAL, TIMER } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
@@ -12,6 +11,8 @@ import { nextBoundary } from './boundary.js'
 import { usualFinalBeats } from './final-beats.js'
 import type { LeapGroup } from './group.js'
 import { moveLastArrivals } from './move.js'
+import { needsLongerBacklog, runsPaused } from './pauses.js'
+import { processesOf } from './processes.js'
 import { isDisturbed } from './steady-members.js'
 
 /**
@@ -25,8 +26,13 @@ export function checkStandstill(world: World, g: GroupIndex, group: LeapGroup, s
   const state = world.state.groups[g]
   const { period } = group
   const soon = now + period
-  const processes = processesOf(world, group)
-  const isUpset = group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group)
+  // The clock of a paused member runs on, so that it finds its leases and timeouts expired when it wakes.
+  const unpaused = nodesOf(world, group.index).reduce(
+    (mask, n, m) => (runsPaused(world, n) ? mask : mask | (1 << m)),
+    0,
+  )
+  const processes = processesOf(world, group).filter((_, m) => hasBit(unpaused, m))
+  const isUpset = isDisturbed(world, group) || needsLongerBacklog(world, group)
   const isBusy = isUpset || hasOpenRequests(world, group.index) || processes.some(({ unsynced }) => unsynced.length > 0)
   const serves = processes.some(({ status }) => status?.serving) && processes.every(({ status }) => !status?.pending)
   if (isUpset) state.changedUntil = now
@@ -37,16 +43,11 @@ export function checkStandstill(world: World, g: GroupIndex, group: LeapGroup, s
     boundary = Math.min(boundary, endOfWaits(world, group, settles))
     const by = (Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / period) - usualFinalBeats) * period
     if (by <= 0) return soon
-    standStill(world, g, maskOfAll(group.nodes.length), by)
+    standStill(world, g, unpaused, by)
   }
   // The members need time to notice what happens at the boundary.
   state.changedUntil = Math.max(soon, boundary)
   return state.changedUntil
-}
-
-export function processesOf(world: World, { index, nodes }: LeapGroup): ProcessState[] {
-  const first = world.plan.firstProcess[index]
-  return world.state.processes.slice(first, first + nodes.length)
 }
 
 /** Whether a timer runs towards its end, and is not one that polls or heartbeats set again. */
@@ -60,7 +61,7 @@ function endOfWaits(world: World, group: LeapGroup, settles: number): number {
   const hasQuorum = isElectable(world, group.index, service)
   let end = Number.POSITIVE_INFINITY
   for (const [m, { state, timers }] of processesOf(world, group).entries()) {
-    if (state === null) continue
+    if (state === null || runsPaused(world, service.members[m])) continue
     for (const timer of timers) if (isWait(world, timer, settles)) end = Math.min(end, timer.due)
     const speed = 1 + world.state.nodes[service.members[m]].drift
     for (const left of deadlines?.(configOf(service), state, hasQuorum) ?? [])
@@ -71,7 +72,7 @@ function endOfWaits(world: World, group: LeapGroup, settles: number): number {
 
 /**
  * Moves the messages of the members in the mask by the same time, and their timers except those that they wait for. No
- * other member may have a link to them.
+ * other live member may have a link to them.
  */
 export function standStill(world: World, g: GroupIndex, mask: number, by: number): void {
   const group = world.plan.groups[g]

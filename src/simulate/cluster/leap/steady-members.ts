@@ -1,6 +1,6 @@
 import { detectorFor } from '../../../algorithms/detectors/index.js'
 import { keepsLog, type Monitor, needsQuorum } from '../../../scenario/index.js'
-import { isLive, isPaused } from '../fleet/nodes.js'
+import { isLive } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { isCut, linkFault } from '../network/cuts.js'
 import { linkIndex, linkOf } from '../network/links.js'
@@ -15,8 +15,13 @@ import { hasOpenRequests } from '../traffic/log-clients.js'
 import type { PairState } from '../watches/state.js'
 import type { NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { usualFinalBeats } from './final-beats.js'
 import type { LeapGroup } from './group.js'
+import { hasKnownProtocol } from './known-protocols.js'
+import { areOutsidersIgnored, audienceOf } from './outsiders.js'
+import { hasPausedListener, needsLongerBacklog } from './pauses.js'
 import { isIsolated } from './sides.js'
+import { surroundingsOf } from './surroundings.js'
 
 /**
  * Returns the members of a group whose state will not change until the next fault, as a bit mask (all bits for a
@@ -24,7 +29,7 @@ import { isIsolated } from './sides.js'
  * actual faults, but not the protocols' own state.
  */
 export function steadyMembers(world: World, group: LeapGroup): number | null {
-  if (group.nodes.some(n => isPaused(world, n)) || isDisturbed(world, group)) return null
+  if (isDisturbed(world, group) || needsLongerBacklog(world, group)) return null
   return group.kind === 'watch' ? steadyWatch(world, group) : steadyService(world, group)
 }
 
@@ -33,7 +38,9 @@ export function steadyMembers(world: World, group: LeapGroup): number | null {
  * simulated.
  */
 export function isDisturbed(world: World, group: LeapGroup): boolean {
-  return world.state.networkFaults.some(s => linkFault(world, s).loss < 1 && group.sources.includes(s))
+  return world.state.networkFaults.some(
+    s => linkFault(world, s).loss < 1 && surroundingsOf(world, group).sources.includes(s),
+  )
 }
 
 /** Returns all bits when every observer suspects exactly the members that it cannot hear; otherwise null. */
@@ -77,14 +84,20 @@ function steadyService(world: World, group: LeapGroup): number | null {
   if (keepsLog(service) && hasOpenRequests(world, group.index)) return null
   const view = viewOf(world, group.index)
   if (view.live === 0) return 0
-  if (hasRefusals(world, group.index)) return null
+  if (hasRefusals(world, group.index) && !hasKnownProtocol(world, group)) return null
+  // The leader must first miss the answers of a paused member. One of ZAB then drops it, and it has to join again.
+  const isRecent = world.now < world.state.services[group.index].disturbedAt + usualFinalBeats * group.period
+  if (isRecent && hasPausedListener(world, group)) return null
   const statuses = statusesOf(world, group.index, service)
   const leader = leaderOf(view, statuses)
   if (leader < 0) return null
   if (!willRemain(world, group.index, view, leader)) return null
   const together = view.peers[leader]
-  if (together !== view.live && !leapsAlone(world, group.index, view, together)) return null
-  if (!areInSync(view, statuses, leader)) return null
+  if (together !== view.live && !leapsAlone(world, group.index, view, together)) {
+    const isFollowed = areInSync(audienceOf(world, group, leader), statuses, leader)
+    return isFollowed && areOutsidersIgnored(world, group, statuses, leader) ? view.live : null
+  }
+  if (!areInSync(together, statuses, leader)) return null
   if (!areDetectorsCorrect(world, group, together)) return null
   return together === view.live ? together : withFormerLeaders(world, group, view, statuses, together)
 }
@@ -123,17 +136,17 @@ function withFormerLeaders(world: World, group: LeapGroup, view: View, statuses:
   return statuses.reduce((mask, status, m) => {
     const side = view.peers[m]
     const leads = status?.serving === true && !hasBit(mask, m) && willRemain(world, group.index, view, m)
-    const isSteady = leads && isIsolated(world, group.index, view, side) && areInSync(view, statuses, m)
+    const isSteady = leads && isIsolated(world, group.index, view, side) && areInSync(side, statuses, m)
     return isSteady && areDetectorsCorrect(world, group, side) ? mask | side : mask
   }, steady)
 }
 
-/** Whether all members follow the leader in its term, have its complete log, and have no pending work. */
-function areInSync(view: View, statuses: Statuses, leader: number): boolean {
+/** Whether the members in the mask follow the leader in its term, have its complete log, and have no pending work. */
+function areInSync(mask: number, statuses: Statuses, leader: number): boolean {
   const lead = statuses[leader]!
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
-    if (!hasBit(view.peers[leader], m)) continue
+    if (!hasBit(mask, m)) continue
     if (status === null || status.pending > 0 || status.leader !== leader || status.term !== lead.term) return false
     if (status.serving !== (m === leader)) return false
     if (status.lastIndex !== lead.lastIndex || status.commitIndex !== lead.lastIndex) return false
@@ -141,7 +154,7 @@ function areInSync(view: View, statuses: Statuses, leader: number): boolean {
   return true
 }
 
-function areDetectorsCorrect(world: World, group: LeapGroup, together: number): boolean {
+export function areDetectorsCorrect(world: World, group: LeapGroup, together: number): boolean {
   const monitor = monitorOf(world, group.index)
   if (monitor === null) return true
   const first = world.plan.firstProcess[group.index]

@@ -34,6 +34,6 @@ export function resetPeers(world: World, p: ProcessIndex): void {
   for (const peer of nodesOf(world, world.plan.processes[p].service).keys()) refusePeer(world, p, peer)
 }
 
-/** Whether members of a service receive refusals now. A leap does not move these. */
+/** Whether members of a service receive refusals now. A leap over heartbeats leaves these out. */
 export const hasRefusals = (world: World, s: ServiceIndex): boolean =>
   seesRefusals(world, s) && nodesOf(world, s).some(n => isHalted(world, n))
