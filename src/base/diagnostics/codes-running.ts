@@ -75,6 +75,11 @@ export const runningPages: readonly CodePage[] = [
     `horizon: 1m\ntrials: 2\nnetwork: { default: { latency: 1ms } }\nnodes: { db: { count: 3 } }\n${raft}`,
   ),
   notePage(
+    'R550',
+    'no time is skipped during a fault',
+    'The run will take over a minute, because every message of this service or detector is simulated while the fault lasts. The fault may add loss or delay, or keep the members busy, as when a cut link makes them depose each other. The result is equally good. A shorter fault, rarer heartbeats or fewer trials make the run faster.',
+  ),
+  notePage(
     'R409',
     'time availability only',
     'With `--time-only` no requests and no health checks are simulated. Neither changes whether a service is up, so availability, outages and their causes are the same. The result says nothing about requests; lost writes, conflicts and stale reads follow from their rates. One case differs: requests to a service with a replicated log load the disks and links that its leader needs, so its outages are different ones of the same kind.',

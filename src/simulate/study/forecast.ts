@@ -9,7 +9,8 @@ import { watchedServices } from './estimates/objectives.js'
 import { sideRunNotes } from './forecast-side-runs.js'
 import { commonLengths } from './metrics/rare.js'
 import { leftOutNote } from './result/notes.js'
-import { burstEvents, refuseWatching } from './run/event-budget.js'
+import { BusyFaults } from './run/busy-faults.js'
+import { burstEvents, refuseWatching, stride } from './run/event-budget.js'
 import { fidelityNotes, mayLeap, maySample } from './run/fidelity.js'
 import { type Variation, vary } from './run/variation.js'
 import type { StudyOptions } from './study.js'
@@ -52,7 +53,8 @@ export function forecast(written: Scenario, options: ForecastOptions): Forecast 
   const precision = options.precision ?? scenario.precision
   const lead = leadService(scenario)
   const watched = watchedServices(scenario)
-  const probe = look(plan, seed, trials, [...new Set(lead < 0 ? watched : [lead, ...watched])])
+  const busy = new BusyFaults(plan)
+  const probe = look(plan, seed, trials, [...new Set(lead < 0 ? watched : [lead, ...watched])], busy)
   const eventsPerTrial = plan.sampling === null ? probe.events * (plan.to / probe.time) : probe.first
   const own = lead < 0 ? null : varianceOf(plan, probe, lead)
   const wanted = watched.filter(s => !neverFails(plan, s)).map(s => varianceOf(plan, probe, s).perTrial)
@@ -73,6 +75,7 @@ export function forecast(written: Scenario, options: ForecastOptions): Forecast 
     method: `from a look at ${probe.trials} of the trials (${probe.events} events), scaled up${probe.short ? ', outages by formula' : ''}; widths ${seen < enoughForSpread ? 'as for exponential times' : `from the ${seen} outages in it`}, those of rarer outages from the rates in the scenario`,
     notes: [
       ...fidelityNotes(plan, trials),
+      ...(busy.isSlow(trials, eventsPerTrial) ? busy.notes() : []),
       ...(leftOut.byItself ? leftOutNote(leftOut) : []),
       ...samplingNotes(scenario, eventsPerTrial * trials),
       ...sideRunNotes(plan, trials),
@@ -155,7 +158,7 @@ interface Outages {
   readonly trials: OutageRecord[][]
 }
 
-function look(plan: Plan, seed: string, trials: number, watched: readonly number[]): Probe {
+function look(plan: Plan, seed: string, trials: number, watched: readonly number[], busy: BusyFaults): Probe {
   const most = mayLeap(plan) ? burstEvents : probeEvents
   const services = new Map(watched.map(s => [s, { count: 0, trials: [] }]))
   const probe: Probe = { trials: 0, events: 0, first: 0, time: 0, measured: 0, leapt: 0, short: false, services }
@@ -170,6 +173,7 @@ function look(plan: Plan, seed: string, trials: number, watched: readonly number
       const events = Math.min(countedEvery, last - world.sim.dispatched)
       cut = world.run(plan.to, events) === 'events'
       sets += events * setsOf(world)
+      if (world.sim.dispatched % stride === 0) busy.look(world)
     }
     probe.events += world.sim.dispatched
     if (probe.trials === 1) probe.first = expectedEvents(world)

@@ -1,5 +1,5 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import type { Estimate, RunResult, TrialRow } from '../../results/index.js'
+import type { Estimate, Note, RunResult, TrialRow } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import type { Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
@@ -9,7 +9,9 @@ import { unavailability } from './metrics/unavailability.js'
 import { sideRunsAfter } from './passes/side-runs.js'
 import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
+import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
+import { obstacleNotes } from './run/fidelity.js'
 import { Plans } from './run/plans.js'
 import { needsSecondPass, secondPass } from './run/second-pass.js'
 import type { StudyTrials } from './run/study-trials.js'
@@ -47,8 +49,8 @@ export interface StudyOptions extends Variation {
   readonly onRows?: (rows: readonly TrialRow[]) => void
   /** Called with those of each trial in turn, so that they need not stay in memory. */
   readonly onTrialRows?: (rows: readonly TrialRow[]) => void
-  /** Called before the trials, with the number of events that they will probably have. */
-  readonly onStart?: (events: number) => void
+  /** Called before the trials, with the number of events that they will probably have. If these take over a minute, `slow` says where no time is skipped. */
+  readonly onStart?: (events: number, slow: readonly Note[]) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
@@ -98,7 +100,8 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const asked = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
   const plans = new Plans([scenario])
   const { plan } = plans.of(0)
-  const begun = beginStudy(plan, seed, options.onTurn)
+  const busy = new BusyFaults(plan)
+  const begun = beginStudy(plan, seed, options.onTurn, busy)
   const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
   const pool = new WorkerPool(here, [scenario], options.workers, options.store)
   const aim = scenario.services.length > 0 ? precision : 0
@@ -124,7 +127,10 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
       ),
   })
   try {
-    options.onStart?.(asked * begun.events)
+    options.onStart?.(
+      asked * begun.events,
+      busy.isSlow(asked, begun.events) ? [...obstacleNotes(plan), ...busy.notes()] : [],
+    )
     const { trialsOnly } = options
     const stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
     const pass = { pool, plans, variant: 0, seed, stop }

@@ -1,4 +1,4 @@
-import { suggest } from '../../../base/diagnostics/index.js'
+import { escapeControls, suggest } from '../../../base/diagnostics/index.js'
 import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../../results/index.js'
 import { designName, limitedTo, renderForecast, renderStudies } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -195,7 +195,12 @@ async function studies(
           ...study(options, environment, file),
           ...wanted,
           store,
-          onStart: events => warnOfLongRun(scenario, events, options, environment),
+          onStart(events, slow) {
+            if (!options.quiet)
+              for (const { code, message } of slow)
+                environment.stderr.write(`note[${code}]: ${escapeControls(message)}\n`)
+            warnOfLongRun(scenario, events, options, environment)
+          },
           onProgress,
           onTurn,
           stop,

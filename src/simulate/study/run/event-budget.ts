@@ -5,6 +5,7 @@ import { grouped } from '../../../base/units/index.js'
 import { expectedEvents, type Plan, trialInSteps, trialWithPauses } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
+import { BusyFaults } from './busy-faults.js'
 import { leapObstacles, mayLeap, maySample } from './fidelity.js'
 
 /**
@@ -40,11 +41,16 @@ export interface FirstTrialProgress {
 
 /**
  * Begins the first trial, and extrapolates its events to its end. A scenario whose trials would run for minutes and
- * then exceed their limit of events is refused at once.
+ * then exceed their limit of events is refused at once. `busy` learns which faults stop the skipping in that time.
  *
  * @throws KernelLimitError (`max-events`)
  */
-export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): FirstTrialProgress {
+export function beginStudy(
+  plan: Plan,
+  seed: string,
+  onTurn?: () => void,
+  busy = new BusyFaults(plan),
+): FirstTrialProgress {
   refuseWatching(plan)
   const { eventsPerTrial: limit } = plan.scenario.limits
   const most = Math.min(limit, mayLeap(plan) ? Math.max(burstEvents, ROUNDS_AT_START * largestWatch(plan)) : paceEvents)
@@ -54,6 +60,7 @@ export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): First
     const step = steps.next()
     if (step.done) return { next: () => step, events: step.value.events }
     onTurn?.()
+    busy.look(step.value)
     if (events % paceEvents !== 0) continue
     expected = expectedEvents(step.value)
     if (expected < excessFactor * limit) return { next: () => steps.next(), events: expected }
@@ -70,7 +77,7 @@ export function beginStudy(plan: Plan, seed: string, onTurn?: () => void): First
     plan.scenario.fidelity === 'full' && plan.groups.length > 0
       ? ['every heartbeat is simulated; --fidelity leap skips the quiet ones']
       : []
-  const slow = [...full, ...leapObstacles(plan), ...traffic].join('; ')
+  const slow = [...full, ...leapObstacles(plan), ...busy.messages(), ...traffic].join('; ')
   throw new KernelLimitError('max-events', message, { expected: about, maxEvents: limit, slow })
 }
 

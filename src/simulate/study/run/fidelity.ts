@@ -50,9 +50,12 @@ export function fidelityNotes({ scenario, groups }: Plan, trials: number): Note[
   const rest = `false suspicions neglected, ${expected.toPrecision(1)} expected in all trials`
   return [
     ...(neglected.length === 0 ? [] : [note('R407', `${named(neglected)}: ${rest}`)]),
-    ...leapObstacles({ scenario, groups }).map(message => note('R408', message)),
+    ...obstacleNotes({ scenario, groups }),
   ]
 }
+
+export const obstacleNotes = (plan: Pick<Plan, 'scenario' | 'groups'>): Note[] =>
+  leapObstacles(plan).map(message => note('R408', message))
 
 /** The groups that cannot be leapt over, joined by reason, and the health checks of balancers. */
 export function leapObstacles({ scenario, groups }: Pick<Plan, 'scenario' | 'groups'>): string[] {
@@ -74,7 +77,7 @@ const checksOf = ({ id }: { readonly id: string }) => ({ label: `health checks o
 /** Maximum number of names in a note. */
 const mostNamed = 5
 
-function named(groups: readonly { readonly label: string }[]): string {
+export function named(groups: readonly { readonly label: string }[]): string {
   const labels = groups.slice(0, mostNamed).map(group => group.label)
   return labels.join(', ') + (groups.length > mostNamed ? ` and ${groups.length - mostNamed} more` : '')
 }
