@@ -1,5 +1,5 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import type { Estimate, RunResult, TrialRow } from '../../results/index.js'
+import type { Estimate, Note, RunResult, TrialRow } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { keepingHistory, type Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
@@ -9,7 +9,9 @@ import { unavailability } from './metrics/unavailability.js'
 import { sideRunsAfter } from './passes/side-runs.js'
 import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
+import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
+import { obstacleNotes } from './run/fidelity.js'
 import { Plans } from './run/plans.js'
 import { beginRecording } from './run/recorded-run.js'
 import { needsSecondPass, secondPass } from './run/second-pass.js'
@@ -49,8 +51,8 @@ export interface StudyOptions extends Variation {
   readonly onRows?: (rows: readonly TrialRow[]) => void
   /** Called with those of each trial in turn, so that they need not stay in memory. */
   readonly onTrialRows?: (rows: readonly TrialRow[]) => void
-  /** Called before the trials, with the number of events that they will probably have. */
-  readonly onStart?: (events: number) => void
+  /** Called before the trials, with the number of events that they will probably have. If these take over a minute, `slow` says where no time is skipped. */
+  readonly onStart?: (events: number, slow: readonly Note[]) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
@@ -102,7 +104,8 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const { plan } = plans.of(0)
   // A store must not get the histories of trials.
   const recorded = options.store === undefined ? beginRecording(plan) : null
-  const begun = beginStudy(recorded === null ? plan : keepingHistory(plan), seed, options.onTurn)
+  const busy = new BusyFaults(plan)
+  const begun = beginStudy(recorded === null ? plan : keepingHistory(plan), seed, options.onTurn, busy)
   const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
   const pool = new WorkerPool(here, [scenario], options.workers, options.store)
   const aim = scenario.services.length > 0 ? precision : 0
@@ -130,7 +133,10 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
       ),
   })
   try {
-    options.onStart?.(asked * begun.events)
+    options.onStart?.(
+      asked * begun.events,
+      busy.isSlow(asked, begun.events) ? [...obstacleNotes(plan), ...busy.notes()] : [],
+    )
     const { trialsOnly } = options
     let stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
     const isOpen = stopped === 'count' && asked < usual && !isPlain({ plan, trials: run.trials.all, trialsOnly })
