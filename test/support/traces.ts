@@ -4,14 +4,21 @@ let count = 0
 const idOf = length => (++count).toString(16).padStart(length, 'a')
 
 /**
- * The spans of one request. A span is `{ service, kind, name, instance, error, attributes, below }`, and those below it
+ * The spans of one request. A span is `{ service, kind, name, instance, resource, error, attributes, below }`, and those below it
  * follow each other in time. `late` starts a span after its parent has ended.
  */
 export function request(root, at = 0) {
   const trace = idOf(32)
   const spans = []
   const add = ({ below = [], late = false, ...written }, parent, start) => {
-    const span = { service: parent?.service, instance: parent?.instance, attributes: {}, name: 'GET', ...written }
+    const span = {
+      service: parent?.service,
+      instance: parent?.instance,
+      resource: parent?.resource,
+      attributes: {},
+      name: 'GET',
+      ...written,
+    }
     Object.assign(span, { trace, id: idOf(16), parent: parent?.id, start: late ? start + 500 : start })
     spans.push(span)
     span.end = below.reduce((time, child) => add(child, span, time), span.start + 1) + 1
@@ -54,7 +61,9 @@ const listed = attributes =>
   }))
 
 const resourceSpansOf = (span, idOf, kind) => ({
-  resource: { attributes: listed({ 'service.name': span.service, 'service.instance.id': span.instance ?? '' }) },
+  resource: {
+    attributes: listed({ 'service.name': span.service, 'service.instance.id': span.instance ?? '', ...span.resource }),
+  },
   scopeSpans: [
     {
       spans: [

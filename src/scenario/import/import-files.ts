@@ -1,4 +1,11 @@
-import { helpOf, messageOf, type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
+import {
+  escapeControls,
+  helpOf,
+  messageOf,
+  type Problem,
+  type SourceText,
+  words,
+} from '../../base/diagnostics/index.js'
 import { LONE_ENTRY, loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
 import { readHaproxy } from './haproxy/backends.js'
@@ -25,7 +32,7 @@ export interface Imported extends Printed {
   readonly warning: string | null
 }
 
-export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided'> {
+export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided' | 'omissions' | 'usedSpans'> {
   readonly spans: number
   readonly routes: readonly string[]
   readonly questions: number
@@ -56,6 +63,8 @@ export async function importFiles(
       traced: draft && {
         ...{ spans: traces.store.count, routes: draft.routes.map(({ key }) => key) },
         ...{ dependencies: draft.dependencies, decided: draft.decided, questions: draft.questions.length },
+        usedSpans: draft.usedSpans,
+        omissions: draft.omissions.map(text => escapeControls(text)),
       },
       warning: warning === undefined ? null : [messageOf(warning), ...helpOf(warning)].join('; '),
     }
@@ -67,7 +76,7 @@ export async function importFiles(
 
 function draftOfTraces(traces: TraceReader, joined: JoinedSystem, system: System): TracedDraft {
   const workloads = new Workloads(joined)
-  const traced = tracedSystemOf(traces, part => workloads.merge(part))
+  const traced = tracedSystemOf(traces, workloads)
   if (traced.routes.length === 0) {
     throw new Rejection(
       'S279',
@@ -76,8 +85,10 @@ function draftOfTraces(traces: TraceReader, joined: JoinedSystem, system: System
       'export whole traces, with the spans of servers; probes and metrics do not count',
     )
   }
+  const withoutSuccess = traced.routes.filter(({ hasSuccess }) => !hasSuccess)
+  const inherited = new Map(withoutSuccess.map(route => [route, workloads.neededBy(route)]))
   workloads.replaceDependencies(system, traced.routes)
-  return tracedDraftOf(traced, joined, workloads.ofPart)
+  return tracedDraftOf(traced, joined, workloads.ofPart, inherited)
 }
 
 async function systemOf(sources: readonly SourceText[], find: FindFiles): Promise<System> {

@@ -106,10 +106,22 @@ export interface ImportOmission {
   readonly isAddress: boolean
 }
 
+/** A Service of Kubernetes that is another name for a host. */
+export interface ExternalName {
+  readonly name: string
+  readonly namespace: string
+  readonly host: string
+}
+
+/** What states no namespace may be in any. */
+export const mayShareNamespace = (a: string, b: string): boolean => a === '' || b === '' || a === b
+
 /** What the files describe. Each reader adds to it. */
 export class System {
   readonly pools: ImportedPool[] = []
   readonly units: ImportedUnit[] = []
+  /** Those of managed services. */
+  readonly externalNames: ExternalName[] = []
   readonly omissions: ImportOmission[] = []
   /** Keywords that are known to have no effect on a scenario. */
   readonly ignored = new Set<string>()

@@ -5,18 +5,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { fake, nines } from '../../app/cli/fake-environment.js'
 import { call, FORMATS, many, query, request, server } from '../../support/traces.js'
 import { imported, tried } from './importing.js'
-
-const lines = FORMATS['OTLP lines']
-const draftOf = (spans, more = {}) => imported({ 'traces.json': lines(spans), ...more })
-
-/** The dependencies of a route, each as `hard`, `soft` or a share. */
-const needsIn = ({ said }, route = 'get-cart') =>
-  Object.assign(
-    {},
-    ...said.services[route]['depends-on'].map(need => (typeof need === 'string' ? { [need]: 'hard' } : need)),
-  )
-const needsOf = async spans => needsIn(await draftOf(spans))
-const cart = (status, ...below) => server('web', '/cart', status, ...below)
+import { cart, draftOf, lines, needsIn, needsOf } from './traced.js'
 
 const SHOP = many(100, i => ({
   ...cart(
@@ -137,7 +126,7 @@ describe('a route', () => {
     const lost = request(cart(200, call('stock'))).filter(({ service }) => service === 'stock')
     const { said, err } = await draftOf([...whole, ...lost, ...request(server('web', '/healthz'))])
     expect(Object.keys(said.services)).toEqual(['get-cart', 'web', 'stock'])
-    expect(err).toMatch(/`load`[\s\S]*callers of 1 request/)
+    expect(err).toMatch(/callers of 1 request[\s\S]*`load`/)
   })
 
   it('may begin with a parent that was never exported', async () => {
@@ -181,7 +170,7 @@ describe('the draft', () => {
 
   it('of 50 services and 30 routes has fewer than 300 lines', async () => {
     const calls = i => Array.from({ length: 50 }, (_, s) => call(`service-${s}`)).filter((_, s) => (s * 7 + i) % 5 < 3)
-    const word = i => String.fromCharCode(97 + (i % 26), 97 + Math.floor(i / 26))
+    const word = i => `${'abcdef'[i % 6]}/${'abcde'[Math.floor(i / 6)]}`
     const { text, err } = await draftOf(many(60, i => server('web', `/${word(i % 30)}`, 200, ...calls(i + (i >= 30)))))
     expect(text.split('\n').length).toBeLessThan(300)
     expect(Math.max(...text.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)

@@ -7,7 +7,7 @@ import {
   type SourceText,
   wrap,
 } from '../../../base/diagnostics/index.js'
-import { counted } from '../../../results/report/index.js'
+import { counted, grouped } from '../../../results/report/index.js'
 import {
   type FindFiles,
   type Imported,
@@ -69,22 +69,25 @@ export async function imported(
     guessedDependencies === 0
       ? values
       : `${values} and ${guessedDependencies} guessed ${guessedDependencies === 1 ? 'dependency' : 'dependencies'}`
+  // What is left out of traces is already summed up, so all of it is shown.
+  const omitted = [...(traced?.omissions ?? []), ...shortened(omissions, ' at the end of the scenario')]
   const lines = [
     `imported ${counted(services.length, 'service')}: ${shortened(services, '').join(', ')}`,
     ...(traced === null ? [] : linesOfTraces(traced)),
     ...(warning === null ? [] : [warning]),
-    ...(omissions.length === 0 ? [] : ['not taken over:']),
-    ...shortened(omissions, ' at the end of the scenario').map(one => `- ${one}`),
+    ...(omitted.length === 0 ? [] : ['not taken over:']),
+    ...omitted.map(one => `- ${one}`),
     `${marked} are marked FILL IN; replace them before you rely on a result`,
   ]
   const summary = `${lines.flatMap(line => wrap(line, 80, 2)).join('\n')}\n`
   return { scenario: { path, text }, beside: [], modules: [], summary }
 }
 
-function linesOfTraces({ spans, routes, dependencies, decided, questions }: TracesUsed): string[] {
+function linesOfTraces({ spans, usedSpans, routes, dependencies, decided, questions }: TracesUsed): string[] {
   const rest = decided === dependencies ? '' : '; the others count as needed, and traces from an incident decide more'
+  const used = usedSpans === spans ? counted(spans, 'span') : `${grouped(usedSpans)} of ${counted(spans, 'span')}`
   return [
-    `found ${counted(routes.length, 'route')} in ${counted(spans, 'span')}: ${routes.join(', ')}`,
+    `found ${counted(routes.length, 'route')} in ${used}: ${routes.join(', ')}`,
     ...(dependencies === 0 ? [] : [`dependencies that failures have decided: ${decided} of ${dependencies}${rest}`]),
     `the scenario begins with ${counted(questions, 'question')} that traces cannot answer`,
   ]

@@ -1,6 +1,7 @@
 import { say, words } from '../../../base/diagnostics/index.js'
 import { mostSlots } from '../../index.js'
 import { atMost, entry, type OutputEntry } from '../entry.js'
+import { managedServiceAt } from '../managed-services.js'
 import { Rejection, unsupported } from '../place.js'
 import { productOf } from '../products/clusters.js'
 import { type ImportedUnit, type System, vocabulary } from '../system.js'
@@ -65,7 +66,11 @@ export function readKubernetes(system: System, documents: readonly YamlField[]):
   const replicas = Math.min(MOST_REPLICAS, nodeCountOf(system.units))
   for (const [i, unit] of system.units.entries()) if (unit.isDaemon) system.units[i] = { ...unit, replicas }
   for (const object of objects.filter(one => !used.has(one))) {
-    if (harmlessKinds.test(object.kind)) system.ignored.add(object.kind)
+    const { name, namespace, spec } = object
+    const host = textAt(spec, 'externalName').toLowerCase()
+    const isCalled = system.units.some(({ calls }) => calls.some(call => call.host.split('.')[0] === name))
+    if (isCalled && managedServiceAt(host) !== null) system.externalNames.push({ name, namespace, host })
+    else if (harmlessKinds.test(object.kind)) system.ignored.add(object.kind)
     else system.omit(object.body.place, whyUnused(object))
   }
 }

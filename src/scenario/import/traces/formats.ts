@@ -1,6 +1,7 @@
 /** Reads the items of OTLP JSON, of Tempo, of Jaeger and of Zipkin v2. Fields of a wrong type count as absent. */
-import { type Attributes, addSpan, KNOWN_ATTRIBUTES, type Sender, senderOf, type WrittenSpan } from './conventions.js'
-import type { SpanStore } from './spans.js'
+import { KNOWN_ATTRIBUTES, type WrittenSpan } from './attributes.js'
+import { addSpan, senderOf } from './conventions.js'
+import type { Sender, SpanStore } from './spans.js'
 
 type Fields = { readonly [key: string]: unknown }
 
@@ -39,7 +40,7 @@ export class ItemReader {
     this.others.set(kind, (this.others.get(kind) ?? 0) + 1)
   }
 
-  #add(sender: Sender, span: WrittenSpan): void {
+  #add(sender: Sender | null, span: WrittenSpan): void {
     if (span.trace === '' || span.id === '') this.#count('span without ids')
     else addSpan(this.#store, sender, span)
   }
@@ -52,6 +53,10 @@ export class ItemReader {
       const { code, message } = fieldsOf(span.status)
       const isError = code === 2 || code === '2' || code === 'STATUS_CODE_ERROR'
       const events = isError ? listOf(span.events).flatMap(event => [...attributesOf(event.attributes).values()]) : []
+      const attributes = attributesOf(span.attributes)
+      // A success and an exception become attributes, so that one rule reads all formats.
+      if (code === 1 || code === '1' || code === 'STATUS_CODE_OK') attributes.set('otel.status_code', 'OK')
+      if (listOf(span.events).some(({ name }) => name === 'exception')) attributes.set('exception.type', 'exception')
       this.#add(sender, {
         trace: idOf(span.traceId ?? span.trace_id),
         id: idOf(span.spanId ?? span.span_id),
@@ -63,13 +68,13 @@ export class ItemReader {
         start: timeOf(span.startTimeUnixNano ?? span.start_time_unix_nano) / 1000,
         end: timeOf(span.endTimeUnixNano ?? span.end_time_unix_nano) / 1000,
         error: isError ? [textOf(message), ...events].join(' ') : null,
-        attributes: attributesOf(span.attributes),
+        attributes,
       })
     }
   }
 
   #readJaeger(spans: readonly Fields[], processes: Fields): void {
-    const senders = new Map<Fields, Sender>()
+    const senders = new Map<Fields, Sender | null>()
     for (const span of spans) {
       const process = fieldsOf(span.process ?? processes[textOf(span.processID)])
       if (!senders.has(process))
@@ -81,7 +86,7 @@ export class ItemReader {
       const start = timeOf(span.startTime)
       const attributes = attributesOf(span.tags)
       const logs = attributes.get('error') === 'true' ? listOf(span.logs).flatMap(({ fields }) => listOf(fields)) : null
-      this.#add(senders.get(process)!, {
+      this.#add(senders.get(process) ?? null, {
         ...{ trace, id: idOf(span.spanID), parent, name: textOf(span.operationName), kind: '', attributes },
         link: parent === '' && references.length > 0 ? [idOf(references[0].traceID), idOf(references[0].spanID)] : null,
         ...{ start, end: start + Number(textOf(span.duration)) },
@@ -124,7 +129,7 @@ function otherKindOf(item: Fields): OtherItem {
 }
 
 /** OTLP wraps each value in an object that names its type, and Jaeger does not. */
-function attributesOf(list: unknown): Attributes {
+function attributesOf(list: unknown): Map<string, string> {
   const attributes = new Map<string, string>()
   if (!Array.isArray(list)) return attributes
   for (const attribute of list) {

@@ -1,68 +1,90 @@
 /** The services that send spans, and what their clients reach without a span of the other side. */
-import type { SpanNode } from './span-tree.js'
-import type { Peer, TracedService } from './spans.js'
+import { managedServiceAt } from '../managed-services.js'
+import { Callees } from './callees.js'
+import { HostNames, isNamed } from './hosts.js'
+import { type RareHosts, rareHostsOf } from './rare-hosts.js'
+import { NO_REPLICAS, type Replicas, replicasOf } from './replicas.js'
+import type { TracedService } from './services.js'
+import type { Peer } from './spans.js'
+import type { SeenCall, Survey } from './survey.js'
 
 export interface TracedPart {
   /** It may not be valid in a scenario, nor unique. */
   readonly name: string
+  /** That of Kubernetes, or empty. */
+  readonly namespace: string
   readonly kind: 'service' | Peer['kind']
   /** The product, or empty. */
   readonly system: string
   /** Whether its host is in the internet, or its product is only rented. */
   readonly isRented: boolean
+  /** Whether its host is that of a known managed service. */
+  readonly isManaged: boolean
   /** Its host and port if its name does not tell them, or empty. */
   readonly address: string
   /** The names and hosts under which manifests may have it, the surest first. */
   readonly aliases: readonly string[]
-  /** The instances that were alive at once, and all that were seen; 0 if spans do not tell them apart. */
-  readonly alive: number
-  readonly seen: number
+  /** Of a part without spans, these are the members that clients name. */
+  readonly replicas: Replicas
+  /** The number of rare hosts that it stands for, or 0. */
+  readonly foldedHosts: number
+}
+
+/** What manifests know of the parts. */
+export interface KnownParts {
+  readonly namespaces: readonly string[]
+  /** Returns an earlier part for one that is known to be the same. */
+  merge(part: TracedPart): TracedPart
 }
 
 const RENTED = /^(aws|azure|gcp)[._]|^(dynamodb|cosmosdb|spanner|redshift|servicebus|eventhubs|eventgrid)$/
-const INSIDE = /^[^.]+$|\.(svc|local|localdomain|localhost|internal|lan|consul|corp|home\.arpa)\.?$/
-const PRIVATE_IP =
-  /^(\[|0\.|10\.|127\.|169\.254\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.)/
 
-const isAddress = (host: string): boolean => /^([\d.]+|\[.*|localhost)$/.test(host)
-const isOutside = (host: string): boolean => host !== '' && !INSIDE.test(host) && !PRIVATE_IP.test(host)
-
-/** `cartservice` for `Cart_Service`. */
-export const plainName = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
+const PART_DEFAULTS = {
+  namespace: '',
+  system: '',
+  isRented: false,
+  isManaged: false,
+  address: '',
+  aliases: [],
+  replicas: NO_REPLICAS,
+  foldedHosts: 0,
+} as const
 
 /** Each part is made once. */
 export class PartLookup {
   readonly #parts = new Map<TracedService | string, TracedPart>()
-  readonly #ofPeers = new Map<Peer, TracedPart | null>()
-  readonly #byName = new Map<string, TracedService>()
-  /** The service that answered at an address or for an interface; null where several did, as behind a gateway. */
-  readonly #answering = new Map<string, TracedService | null>()
-  /** For an interface, a peer that has its address. */
-  readonly #addressed = new Map<string, Peer>()
-  readonly #merge: (part: TracedPart) => TracedPart
+  readonly #ofCalls = new Map<SeenCall, TracedPart | null>()
+  readonly #survey: Survey
+  readonly #known: KnownParts
+  readonly #environment: string
+  readonly #hosts: HostNames
+  readonly #callees: Callees
+  readonly #rare: ReadonlyMap<SeenCall, RareHosts>
+  /** For an address, the first interface that is called there. */
+  readonly #interfaceAt = new Map<string, string>()
+  /** For an interface, a call that names its host. */
+  readonly #withHost = new Map<string, SeenCall>()
+  /** For the id of a group, the members that clients name. */
+  readonly #members = new Map<string, Set<string>>()
 
-  /** @param merge returns an earlier part for one that is known to be the same */
-  constructor(services: Iterable<TracedService>, roots: readonly SpanNode[], merge: (part: TracedPart) => TracedPart) {
-    this.#merge = merge
-    for (const service of services)
-      for (const name of [service.name, ...service.aliases])
-        if (service.serves) this.#byName.set(plainName(name), service)
-    const waiting = [...roots]
-    for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-      for (const child of node.children) waiting.push(child)
-      if (node.span.peer?.kind === 'host') this.#learn(node.span.peer, node)
-    }
+  constructor(survey: Survey, known: KnownParts, environment: string, traces: number) {
+    this.#survey = survey
+    this.#known = known
+    this.#environment = environment
+    const namespaces = [...survey.lives.keys()].map(({ namespace }) => namespace)
+    this.#hosts = new HostNames([...known.namespaces, ...namespaces], survey.calls)
+    this.#callees = new Callees(survey, this.#hosts)
+    this.#rare = rareHostsOf(survey.calls, this.#hosts, traces)
+    for (const call of survey.calls) this.#learn(call)
   }
 
-  /** A dead service sends no span, so a failed call has only the address at which it answered before. */
-  #learn(peer: Peer, { service, children }: SpanNode): void {
-    if (peer.rpc !== '' && peer.host !== '') this.#addressed.set(peer.rpc, peer)
-    const server = children.find(child => child.service !== service || child.span.kind === 'server')?.service
-    if (!server) return
-    for (const key of keysOf(peer)) {
-      const isAmbiguous = this.#answering.has(key) && this.#answering.get(key) !== server
-      this.#answering.set(key, isAmbiguous ? null : server)
-    }
+  #learn(call: SeenCall): void {
+    const { host, port, rpc } = call.peer
+    const { id, member } = this.#hosts.resolve(call)
+    if (member !== '') this.#members.set(id, (this.#members.get(id) ?? new Set<string>()).add(member))
+    if (rpc === '' || host === '') return
+    if (isNamed(host)) this.#withHost.set(rpc, call)
+    else if (!this.#interfaceAt.has(`${host} ${port}`)) this.#interfaceAt.set(`${host} ${port}`, rpc)
   }
 
   /** Those that were asked for. */
@@ -71,73 +93,82 @@ export class PartLookup {
   }
 
   ofService(service: TracedService): TracedPart {
-    const { name, aliases, instances } = service
+    const { name, namespace, aliases } = service
     return this.#once(service, () => ({
-      ...{ name, kind: 'service', system: '', isRented: false, address: '', aliases: [...aliases, name] },
-      ...{ alive: aliveAtOnce([...instances.values()]), seen: instances.size },
+      ...PART_DEFAULTS,
+      name,
+      namespace,
+      kind: 'service',
+      aliases: [...aliases, name],
+      replicas: replicasOf(this.#survey.lives.get(service) ?? new Map(), this.#environment),
     }))
   }
 
   /** Null if the span does not say what it calls. */
-  ofPeer(peer: Peer): TracedPart | null {
-    if (!this.#ofPeers.has(peer)) this.#ofPeers.set(peer, this.#partOf(peer))
-    return this.#ofPeers.get(peer)!
+  ofPeer(peer: Peer, caller: TracedService): TracedPart | null {
+    const call = this.#survey.callOf(caller, peer)
+    if (!this.#ofCalls.has(call)) this.#ofCalls.set(call, this.#partOf(call))
+    return this.#ofCalls.get(call)!
   }
 
-  #partOf(peer: Peer): TracedPart | null {
-    const { kind, system, host, port, name, rpc } = peer
-    const service = kind === 'host' ? this.#serviceAt(peer) : undefined
-    if (service) return this.ofService(service)
-    if (host === '' && name === '' && this.#addressed.has(rpc)) return this.ofPeer(this.#addressed.get(rpc)!)
-    const isNamed = host !== '' && !isAddress(host)
-    const given = isNamed ? (INSIDE.test(host) ? host.split('.')[0] : host) : name
-    const label = given || system || (host === '' ? rpc.replace(/.*\./, '') : `host-${host}-${port}`)
-    if (label === '') return null
-    // A web server has the same name on the ports 80 and 443. Stores on one host differ by their products.
-    const key = isNamed ? host : name || `${host} ${port} ${label}`
-    return this.#once(`${kind} ${system} ${key}`, () => ({
-      name: kind !== 'host' && this.#byName.has(plainName(label)) ? `${label}-${system || kind}` : label,
-      address: isAddress(host) && name === '' && system !== '' ? `${host}:${port}` : '',
-      ...{ kind, system, isRented: RENTED.test(system) || isOutside(host), aliases: [host, name], alive: 0, seen: 0 },
+  #partOf(call: SeenCall): TracedPart | null {
+    const { kind, system, host } = call.peer
+    const service = kind === 'host' ? this.#callees.of(call) : undefined
+    if (service !== undefined) return this.ofService(service)
+    const rare = this.#rare.get(call)
+    if (rare === undefined) return isNamed(host) ? this.#ofHost(call) : this.#ofAddress(call)
+    const name = `${call.caller.name}-other-hosts`
+    return this.#once(`rare ${rare.id}`, () => ({
+      ...PART_DEFAULTS,
+      name,
+      kind,
+      system,
+      isRented: true,
+      foldedHosts: rare.count,
     }))
   }
 
-  #serviceAt(peer: Peer): TracedService | undefined {
-    const answering = keysOf(peer).map(key => this.#answering.get(key))
-    // `api.example.com` is not the service `api`.
-    const label = INSIDE.test(peer.host) ? peer.host.split('.')[0] : peer.host
-    const named = [peer.name, label].map(name => this.#byName.get(plainName(name)))
-    return [...answering, ...named].find(Boolean) ?? undefined
+  /** An address says little and changes, so a stated name or the interface of an RPC goes before it. */
+  #ofAddress(call: SeenCall): TracedPart | null {
+    const { system, host, port, name } = call.peer
+    const rpc = name === '' && system === '' ? (this.#interfaceAt.get(`${host} ${port}`) ?? call.peer.rpc) : ''
+    if (this.#withHost.has(rpc)) return this.#partOf(this.#withHost.get(rpc)!)
+    const label = name || system || rpc.replace(/.*\./, '') || (host && `host-${host}-${port}`)
+    if (label === '') return null
+    const address = host !== '' && name === '' && system + rpc !== '' ? `${host}:${port}` : ''
+    return this.#ofStated(call.peer, name || rpc || `${host} ${port}`, {
+      name: label,
+      address,
+      aliases: [host, name, rpc && label],
+    })
+  }
+
+  /** A web server has the same name on the ports 80 and 443. */
+  #ofHost(call: SeenCall): TracedPart {
+    const { id, name, namespace } = this.#hosts.resolve(call)
+    const members = this.#members.get(id)?.size ?? 0
+    const { host } = call.peer
+    // Manifests may not know the namespace, and then only a full name finds its Service.
+    const aliases = [namespace && `${name}.${namespace}.svc`, host, call.peer.name]
+    const replicas = members < 2 ? NO_REPLICAS : { ...NO_REPLICAS, alive: members, seen: members }
+    return this.#ofStated(call.peer, id, { name, namespace, aliases, replicas })
+  }
+
+  /** Stores on one host differ by their products. */
+  #ofStated({ kind, system, host }: Peer, id: string, own: Partial<TracedPart> & { name: string }): TracedPart {
+    return this.#once(`${kind} ${system} ${id}`, () => ({
+      ...PART_DEFAULTS,
+      ...own,
+      name: kind !== 'host' && this.#callees.has(own.name) ? `${own.name}-${system || kind}` : own.name,
+      kind,
+      system,
+      isRented: RENTED.test(system) || this.#hosts.isOutside(host),
+      isManaged: managedServiceAt(host) !== null,
+    }))
   }
 
   #once(key: TracedService | string, make: () => TracedPart): TracedPart {
-    if (!this.#parts.has(key)) this.#parts.set(key, this.#merge(make()))
+    if (!this.#parts.has(key)) this.#parts.set(key, this.#known.merge(make()))
     return this.#parts.get(key)!
   }
-}
-
-const keysOf = ({ host, port, name, rpc }: Peer): string[] =>
-  [host && `${host} ${port}`, name && `name ${name}`, rpc && `rpc ${rpc}`].filter(key => key !== '')
-
-/** Old and new instances overlap for a moment in a rolling update. A number counts if it lasts for this share of the time. */
-const LASTING = 0.1
-
-function aliveAtOnce(lives: readonly { readonly first: number; readonly last: number }[]): number {
-  const changes = lives.flatMap(({ first, last }) => [
-    { time: first, by: 1 },
-    { time: last, by: -1 },
-  ])
-  changes.sort((a, b) => a.time - b.time || b.by - a.by)
-  const timeWith = new Array<number>(lives.length + 1).fill(0)
-  let alive = 0
-  for (const [i, { time, by }] of changes.entries()) {
-    alive += by
-    if (alive > 0) timeWith[alive] += changes[i + 1].time - time
-  }
-  let missing = LASTING * timeWith.reduce((sum, time) => sum + time, 0)
-  for (let count = lives.length; count > 1; count--) {
-    missing -= timeWith[count]
-    if (missing < 0) return count
-  }
-  return Math.min(1, lives.length)
 }

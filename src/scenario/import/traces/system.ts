@@ -1,14 +1,27 @@
 import { groupBy } from '../../../base/numerics/index.js'
+import { chooseEnvironment } from './environments.js'
 import { needsOf, type TracedNeed } from './evidence.js'
-import { PartLookup, type TracedPart } from './parts.js'
+import { doubtsOf, type LeftOut, leftOutOf } from './omissions.js'
+import { type KnownParts, PartLookup, type TracedPart } from './parts.js'
 import type { TraceReader } from './reader.js'
-import { type FoundRequests, requestsOf } from './requests.js'
+import { requestsOf, type TracedRequest } from './requests.js'
+import { foldedRoutes } from './route-names.js'
+import { servicesOf } from './services.js'
+import { sizeOfAll } from './span-node.js'
 import { forestOf } from './span-tree.js'
+import { mayBeFailure } from './spans.js'
+import { Survey } from './survey.js'
 
 export interface TracedRoute {
   /** Such as `GET /orders/:id`; empty if the spans name none. */
   readonly label: string
   readonly requests: number
+  /** The number of their spans. */
+  readonly size: number
+  /** Whether one of them is known to have succeeded. Otherwise all may have ended before some of their calls. */
+  readonly hasSuccess: boolean
+  /** The number of paths or names that have this label, apart from their ids. */
+  readonly spellings: number
   /** The first is the service at which its requests enter. */
   readonly needs: readonly TracedNeed[]
 }
@@ -20,46 +33,52 @@ export interface TracedSystem {
   readonly routes: readonly TracedRoute[]
   /** Of all routes. */
   readonly requests: number
+  readonly size: number
   readonly failed: number
   readonly routeCount: number
-  /** What could not be used, in sentences. */
-  readonly omissions: readonly string[]
+  /** The spans that belong to no route. */
+  readonly leftOut: readonly LeftOut[]
+  /** What else may be missing or wrong, in sentences. */
+  readonly doubts: readonly string[]
 }
 
 const MOST_ROUTES = 10
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
-
-/** @param merge returns an earlier part for one that manifests show to be the same */
-export function tracedSystemOf(reader: TraceReader, merge: (part: TracedPart) => TracedPart): TracedSystem {
-  const forest = forestOf(reader.store)
-  const parts = new PartLookup(reader.store.services.values(), forest.roots, merge)
-  const found = requestsOf(forest, parts)
-  const { requests } = found
+export function tracedSystemOf({ store, unread }: TraceReader, known: KnownParts): TracedSystem {
+  const traces = store.traces.size
+  const forest = forestOf(store, servicesOf(store))
+  const environment = chooseEnvironment(forest.roots)
+  const parts = new PartLookup(new Survey(environment.roots), known, environment.name, traces)
+  const found = requestsOf(environment.roots, parts)
+  const requests = found.requests.length > 0 ? found.requests : found.jobs
   const byRoute = [...groupBy(requests, ({ to }) => to).values()]
-    .flatMap(ofEntry => [...groupBy(ofEntry, ({ route }) => route).values()])
-    .sort((a, b) => b.length - a.length)
+    .flatMap(ofEntry => {
+      const labels = foldedRoutes(
+        ofEntry.map(({ route }) => route),
+        traces,
+      )
+      return [...groupBy(ofEntry, ({ route }) => labels.get(route)!)]
+    })
+    .sort((a, b) => b[1].length - a[1].length)
   return {
     parts: parts.all(),
-    routes: byRoute
-      .slice(0, MOST_ROUTES)
-      .map(own => ({ label: own[0].route, requests: own.length, needs: needsOf(own) })),
+    routes: byRoute.slice(0, MOST_ROUTES).map(([label, own]) => routeOf(label, own)),
     requests: requests.length,
-    failed: requests.filter(({ outcome }) => outcome === 'failed').length,
+    size: sizeOfAll(requests),
+    failed: requests.filter(({ outcome }) => mayBeFailure(outcome)).length,
     routeCount: byRoute.length,
-    omissions: omissionsOf(found, reader.unread + forest.leftOut),
+    leftOut: leftOutOf(forest, environment, found),
+    doubts: doubtsOf(forest, found, unread),
   }
 }
 
-function omissionsOf({ areJobs, clients, unnamed, fragments }: FoundRequests, unread: number): string[] {
-  const senders = [...clients].map(({ name }) => `\`${name}\``).join(', ')
-  return [
-    ...[...unnamed].map(
-      ([{ name }, count]) => `the peer of ${counted(count, 'call')} by \`${name}\` has no name; add its dependency`,
-    ),
-    areJobs && 'no trace begins with a request, so jobs and consumers stand for the routes',
-    clients.size > 0 && `what only sends requests is outside the system: ${senders}`,
-    fragments > 0 && `the callers of ${counted(fragments, 'request')} are not in the files, so shares may be too low`,
-    unread > 0 && `${counted(unread, 'item')} in the files could not be read as spans of a trace`,
-  ].filter(text => text !== false)
+function routeOf(label: string, requests: readonly TracedRequest[]): TracedRoute {
+  return {
+    label,
+    requests: requests.length,
+    size: sizeOfAll(requests),
+    hasSuccess: requests.some(({ outcome }) => outcome === 'ok'),
+    spellings: new Set(requests.map(({ operation }) => operation)).size,
+    needs: needsOf(requests),
+  }
 }

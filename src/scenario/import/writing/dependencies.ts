@@ -3,6 +3,7 @@ import { entry, guess } from '../entry.js'
 import { isOptional, isProxy, isTool } from '../products/roles.js'
 import type { ImportedCall, ImportedUnit, System } from '../system.js'
 import { largestWorkload, type MemberLookup } from './members.js'
+import type { Providers } from './providers.js'
 import { type JoinedService, reachedFrom, unitsOf } from './service.js'
 
 /** The service that callers of each unit reach. */
@@ -15,13 +16,19 @@ const passOf = ({ declared, strength = 'address' }: ImportedCall): (typeof PASSE
   declared ? 'declared' : strength
 
 /** Adds the dependencies that follow from the calls of units, and lists the calls that give none. */
-export function linkCalls(system: System, members: MemberLookup, homes: Homes): void {
+export function linkCalls(system: System, members: MemberLookup, homes: Homes, providers: Providers): void {
   for (const pass of PASSES) {
     for (const [unit, service] of homes) {
       // A proxy needs its pools, not each of their servers.
       const needed = [...service.dependencies].flatMap(([other, { guessed }]) => (guessed ? [] : other))
       const covered = new Set([...[service, ...needed].flatMap(unitsOf), ...(service.joined ?? [])])
       for (const call of unit.calls.filter(one => passOf(one) === pass)) {
+        const isUsedStore = pass !== 'mention' || (call.inFile && !isTool(unit))
+        const provider = isUsedStore ? providers.add(call, unit.namespace) : undefined
+        if (provider !== undefined) {
+          addDependency(system, service, provider, call)
+          continue
+        }
         const targets = targetsOf(system, members, homes, unit, call)
         for (const target of targets.filter(one => !covered.has(one)).flatMap(one => homes.get(one) ?? [])) {
           // The configuration of a proxy names its servers, and that of an application its stores.

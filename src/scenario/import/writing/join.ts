@@ -5,6 +5,7 @@ import type { ImportedPool, ImportedUnit, System } from '../system.js'
 import { addDependency, type Homes, linkCalls, shareDependencies } from './dependencies.js'
 import { MemberLookup } from './members.js'
 import { NameAllocator } from './names.js'
+import { Providers } from './providers.js'
 import { type JoinedService, sizeOf, unitsOf } from './service.js'
 import { hasClusterSettings } from './unknown-cluster.js'
 
@@ -12,6 +13,7 @@ export interface JoinedSystem {
   readonly members: MemberLookup
   readonly services: readonly JoinedService[]
   readonly homes: Homes
+  readonly providers: Providers
   /** Of services. */
   readonly names: NameAllocator
 }
@@ -71,9 +73,16 @@ export function join(system: System): JoinedSystem {
   }
   for (const service of services) linkProduct(system, service, services, homes)
   for (const pool of pools.keys()) linkProxy(system, pool, pools, homes)
-  linkCalls(system, members, homes)
+  const providers = new Providers(system, names)
+  linkCalls(system, members, homes, providers)
   for (const service of pools.values()) shareDependencies(service, homes)
-  return { members, homes, names, services: [...new Set([...services, ...pools.values()])] }
+  return {
+    members,
+    homes,
+    providers,
+    names,
+    services: [...new Set([...services, ...pools.values(), ...providers.all()])],
+  }
 }
 
 function serviceOfPool(pool: ImportedPool, members: MemberLookup, names: NameAllocator): JoinedService {

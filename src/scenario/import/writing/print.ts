@@ -11,7 +11,7 @@ export interface Printed {
   readonly origins: readonly (ImportPlace | undefined)[]
   /** The number of values to fill in. */
   readonly guesses: number
-  /** What the scenario lacks, each with its places. */
+  /** What the scenario lacks of the configurations, each with its places. */
   readonly omissions: readonly string[]
 }
 
@@ -44,15 +44,12 @@ export function print(
       system.omissions.filter(one => one.isAddress === isAddress),
       page,
     )
-  const omissions = [
-    ...ofFiles(true),
-    ...(traced?.omissions.map(text => escapeControls(text)) ?? []),
-    ...ofFiles(false),
-  ]
-  if (omissions.length > 0) {
+  const omissions = [...ofFiles(true), ...ofFiles(false)]
+  const all = [...(traced?.omissions ?? []), ...omissions]
+  if (all.length > 0) {
     page.add('')
     page.addComment('Not taken over:')
-    for (const omission of omissions) page.addComment(`- ${omission}`, '', 2)
+    for (const omission of all) page.addComment(`- ${omission}`, '', 2)
   }
   if (system.ignored.size > 0) {
     page.add('')

@@ -1,7 +1,8 @@
 /** What traces cannot show, the most important first. Each question has the lines to change, with names of the draft. */
 import { quoted } from '../entry.js'
 import type { TracedNeed } from '../traces/evidence.js'
-import { counted, type TracedSystem } from '../traces/system.js'
+import { counted } from '../traces/omissions.js'
+import type { TracedSystem } from '../traces/system.js'
 import { type PartNames, shareText } from './routes.js'
 
 export interface Question {
@@ -46,7 +47,7 @@ export function questionsOf(
       lines: [],
     },
     open.length > 0 && {
-      text: `Does a route work without a part that is marked? For ${counted(open.length, 'call')} the traces have too few failures to tell. If it does, write:`,
+      text: `Does a route work without a part that is marked? For ${counted(open.length, 'call')} the traces do not tell. If it does, write:`,
       lines: [line(open.at(-1)!, 'soft')],
     },
     traced.failed > MANY_FAILED * traced.requests && {

@@ -1,14 +1,17 @@
 /** A route as a service that depends on all that its requests reach, each with its evidence. */
 import { entry, guess, type OutputEntry, quoted } from '../entry.js'
-import { LEAST_FAILURES, type TracedNeed } from '../traces/evidence.js'
+import type { TracedNeed } from '../traces/evidence.js'
+import { areHarmless, LEAST_FAILURES, NEARLY_ALL, totalOf } from '../traces/failures.js'
+import { counted } from '../traces/omissions.js'
 import type { TracedPart } from '../traces/parts.js'
-import { counted, type TracedRoute } from '../traces/system.js'
+import type { TracedRoute } from '../traces/system.js'
 
 export type PartNames = (part: TracedPart) => string
 
 /** Whether failures have shown what a request does without the part. */
 export const isDecided = ({ share, absorbed, fatal, misses }: TracedNeed): boolean =>
-  share === 0 || (misses === undefined && absorbed + fatal >= LEAST_FAILURES)
+  share === 0 ||
+  (misses === undefined && absorbed + fatal >= LEAST_FAILURES && absorbed < NEARLY_ALL * (absorbed + fatal))
 
 /** Rounded up to whole percents, or below 1% to tenths, so that no share becomes too low. */
 export function shareText(share: number): string {
@@ -16,24 +19,40 @@ export function shareText(share: number): string {
   return tenths > 990 ? 'hard' : tenths === 0 ? 'soft' : `${tenths < 10 ? tenths / 10 : Math.ceil(tenths / 10)}%`
 }
 
-function evidenceOf({ share, absorbed, fatal, calls, behind, misses }: TracedNeed, nameOf: PartNames): string {
-  const failures = absorbed + fatal
+function evidenceOf(need: TracedNeed, nameOf: PartNames): string {
+  const { share, absorbed, fatal, unclear, uncovered, errors, withoutStatus, behind, misses } = need
+  const failures = totalOf(need)
+  const calls = counted(need.calls, 'call')
   if (behind !== undefined) return `soft: reached only through ${nameOf(behind)}`
   if (share === 0) return `soft: ${absorbed} of ${failures} failures were absorbed`
   if (misses !== undefined) return `${shareText(misses)} call it, after a cache miss`
-  if (failures === 0) return `never failed in ${counted(calls, 'call')}`
-  if (failures < LEAST_FAILURES) return `only ${counted(failures, 'failure')}, ${absorbed} absorbed`
-  return `needed: ${fatal} of ${failures} failures were fatal`
+  if (isDecided(need)) return `needed: ${fatal} of ${failures} failures were fatal`
+  if (areHarmless(need))
+    return `${absorbed} failures were absorbed, but they do not cover ${uncovered} of its operations`
+  if (unclear > 0) return `the effect of ${unclear} of ${counted(failures, 'failure')} is not known`
+  if (failures > 0) return `only ${counted(failures, 'failure')}, ${absorbed} absorbed`
+  if (errors > 0) return `errors in ${errors} of ${calls} prove nothing`
+  return withoutStatus > 0 ? `no status in ${withoutStatus} of ${calls}` : `never failed in ${calls}`
 }
 
 const LONGEST_LINE = 62
 
-/** @param isCompact whether the parts that never failed share lines */
-export function routeOf(name: string, route: TracedRoute, nameOf: PartNames, isCompact: boolean): OutputEntry {
-  const [first, ...others] = route.needs
+/**
+ * @param kept the services that it needs because manifests say so
+ * @param isCompact whether the parts without errors share lines
+ */
+export function routeOf(
+  name: string,
+  route: TracedRoute,
+  nameOf: PartNames,
+  kept: readonly string[],
+  isCompact: boolean,
+): OutputEntry {
+  const [first, ...called] = route.needs
+  const others = called.filter(({ part, share }) => share === 1 || !kept.includes(nameOf(part)))
+  const added = kept.filter(service => ![first, ...others].some(({ part }) => nameOf(part) === service))
   const pairOf = ({ part, share }: TracedNeed): string => `${quoted(nameOf(part))}: ${shareText(share)}`
-  const isSilent = (need: TracedNeed): boolean =>
-    !isDecided(need) && need.misses === undefined && need.absorbed + need.fatal === 0
+  const isSilent = (need: TracedNeed): boolean => !isDecided(need) && need.misses === undefined && need.errors === 0
   const silent = isCompact ? others.filter(isSilent) : []
   const single = others
     .filter(need => !silent.includes(need))
@@ -52,8 +71,9 @@ export function routeOf(name: string, route: TracedRoute, nameOf: PartNames, isC
     entry('-', quoted(nameOf(first.part)), undefined, 'takes the requests'),
     ...single,
     ...lines.map((line, i) =>
-      guess('-', `{ ${line} }`, i === 0 ? `these never failed, each in ${counted(fewest, 'call')} or more` : ''),
+      guess('-', `{ ${line} }`, i === 0 ? `these had no error, each in ${counted(fewest, 'call')} or more` : ''),
     ),
+    ...added.map(service => guess('-', quoted(service), 'from the manifests')),
   ]
   const note = [route.label, counted(route.requests, 'request')].filter(text => text !== '').join(', ')
   return entry(name, [entry('depends-on', needs)], undefined, note)

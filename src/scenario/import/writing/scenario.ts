@@ -1,4 +1,5 @@
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
+import { MANAGED_AVAILABILITY } from '../managed-services.js'
 import { LARGEST_GROUP, type ProductServer, protocolOf } from '../products/product.js'
 import type { ImportedPool, System } from '../system.js'
 import type { JoinedSystem } from './join.js'
@@ -58,7 +59,8 @@ function trialsFor({ units }: System, services: readonly JoinedService[]): numbe
 }
 
 function serviceOf(joined: JoinedSystem, system: System, service: JoinedService): OutputEntry {
-  const { name, place, members, pool, dependencies, product, parts } = service
+  const { name, place, members, pool, dependencies, product, parts, provider } = service
+  if (provider !== undefined) return entry(name, [MANAGED_AVAILABILITY], place, provider)
   const needed = [...dependencies.values()]
   const settings = [
     parts === undefined

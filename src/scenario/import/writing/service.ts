@@ -15,6 +15,8 @@ export interface JoinedService {
   readonly product?: ProductService
   /** A service for each member, because one that counts its members has the pods of one workload. */
   readonly parts?: readonly string[]
+  /** Of a managed service, which has no members: what it is. */
+  readonly provider?: string
   /** Units that only the protocol names. */
   readonly joined?: readonly ImportedUnit[]
 }

@@ -1,9 +1,12 @@
 /** What traces add to a scenario: the parts that no manifest has, the routes, and their targets. */
 import { entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { figures } from '../figures.js'
+import { MANAGED_AVAILABILITY } from '../managed-services.js'
 import type { TracedNeed } from '../traces/evidence.js'
+import { counted, type LeftOut, namesOf } from '../traces/omissions.js'
 import type { TracedPart } from '../traces/parts.js'
-import { counted, type TracedRoute, type TracedSystem } from '../traces/system.js'
+import { sizeOfAll } from '../traces/span-node.js'
+import type { TracedRoute, TracedSystem } from '../traces/system.js'
 import type { JoinedSystem } from './join.js'
 import { type Question, questionsOf, type Replicated } from './questions.js'
 import { isDecided, routeOf } from './routes.js'
@@ -15,6 +18,8 @@ export interface TracedDraft {
   readonly services: readonly OutputEntry[]
   readonly questions: readonly Question[]
   readonly omissions: readonly string[]
+  /** The number of spans of the routes. The omissions count all others. */
+  readonly usedSpans: number
   /** The dependencies of the routes, without their entries, and how many of them failures have decided. */
   readonly dependencies: number
   readonly decided: number
@@ -24,29 +29,31 @@ export interface TracedDraft {
 const MOST_LINES = 130
 const LEAST_ROUTES = 3
 
+/** @param inherited for each route without a success, the services that it needs by the manifests */
 export function tracedDraftOf(
   traced: TracedSystem,
   { names, members }: JoinedSystem,
   workloads: ReadonlyMap<TracedPart, JoinedService>,
+  inherited: ReadonlyMap<TracedRoute, readonly JoinedService[]>,
 ): TracedDraft {
   const reached = new Set(traced.routes.flatMap(({ needs }) => needs.map(({ part }) => part)))
   // Clients of webhooks or crawlers reach any number of hosts.
   const isKept = (part: TracedPart): boolean => reached.has(part) || part.kind !== 'host'
   const own = [...new Set([...reached, ...traced.parts])].filter(part => isKept(part) && !workloads.has(part))
-  const partNames = new Map(own.map(part => [part, names.take(part.name, part.alive > 1 ? part.alive : 0)]))
+  const partNames = new Map(own.map(part => [part, names.take(part.name, countOf(part))]))
   const nameOf = (part: TracedPart): string => workloads.get(part)?.name ?? partNames.get(part)!
   const nodeNames = new Map(
-    own
-      .filter(({ isRented }) => !isRented)
-      .map(part => [part, members.names.take(nameOf(part), part.alive > 1 ? part.alive : 0)]),
+    own.filter(({ isRented }) => !isRented).map(part => [part, members.names.take(nameOf(part), countOf(part))]),
   )
   const mainEntry = traced.routes[0].needs[0].part
   const routeNames = traced.routes.map(({ label, needs }) => {
-    const words = `${needs[0].part === mainEntry && /[^A-Z]/.test(label) ? '' : nameOf(needs[0].part)} ${label.replace(/\/$/, '/root') || 'requests'}`
+    const words = `${needs[0].part === mainEntry && /[^A-Z]/.test(label) ? '' : nameOf(needs[0].part)} ${label.replace(/\/$/, '/root').replace(/\*$/, 'any') || 'requests'}`
     return names.take(words.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-'))
   })
   const written = (isCompact: boolean): OutputEntry[] =>
-    traced.routes.map((route, r) => routeOf(routeNames[r], route, nameOf, isCompact))
+    traced.routes.map((route, r) =>
+      routeOf(routeNames[r], route, nameOf, inherited.get(route)?.map(({ name }) => name) ?? [], isCompact),
+    )
   const routes = written(linesOf(written(false)) > MOST_LINES)
   while (routes.length > LEAST_ROUTES && linesOf(routes) > MOST_LINES) routes.pop()
   const kept = traced.routes.slice(0, routes.length)
@@ -54,7 +61,7 @@ export function tracedDraftOf(
   const undecided = needs.filter(need => !isDecided(need))
   const replicatedOf = ({ part, share }: TracedNeed): Replicated[] => {
     const service = workloads.get(part)
-    const count = service === undefined ? part.alive : sizeOf(service)
+    const count = service === undefined ? part.replicas.alive : sizeOf(service)
     if (share === 0 || count < 2 || part.kind !== 'service') return []
     const isOnNodes = service?.members.length === 1 && unitsOf(service)[0]?.section === 'nodes'
     return [{ name: nameOf(part), on: nodeNames.get(part) ?? (isOnNodes ? service.members[0].name : null), count }]
@@ -69,17 +76,24 @@ export function tracedDraftOf(
     services: own.map(part =>
       entry(
         nameOf(part),
-        [part.isRented ? figures.provider : entry('on', quoted(nodeNames.get(part)!))],
+        part.isRented
+          ? [part.isManaged ? MANAGED_AVAILABILITY : figures.provider]
+          : [entry('on', quoted(nodeNames.get(part)!)), ...quorumOf(part)],
         undefined,
         noteOf(part),
       ),
     ),
     questions: questionsOf(traced, nameOf, { undecided, replicated, hasUnplaced: nodeNames.size > 0 }),
     omissions: [
-      ...traced.omissions,
-      ...rareRoutes(traced, kept),
+      ...[...traced.leftOut, ...rareRoutes(traced, kept)].map(({ spans, text }) => `${counted(spans, 'span')} ${text}`),
+      ...traced.doubts,
+      ...doubtsOfRoutes(kept, routeNames),
+      ...own
+        .filter(({ foldedHosts }) => foldedHosts > 0)
+        .map(part => `${part.foldedHosts} rarely called hosts are one provider, \`${nameOf(part)}\``),
       ...(hosts > 0 ? [`${counted(hosts, 'host')} that these routes do not reach`] : []),
     ],
+    usedSpans: sizeOfAll(kept),
     dependencies: needs.length,
     decided: needs.length - undecided.length,
   }
@@ -88,23 +102,56 @@ export function tracedDraftOf(
 const linesOf = (entries: readonly OutputEntry[]): number =>
   entries.reduce((sum, { value }) => sum + 1 + (typeof value === 'string' ? 0 : linesOf(value)), 0)
 
-function nodeOf(name: string, { kind, alive, seen }: TracedPart): OutputEntry {
+/** 0 for a single node, whose name has no number. */
+const countOf = ({ replicas }: TracedPart): number => (replicas.alive > 1 ? replicas.alive : 0)
+
+function nodeOf(name: string, { kind, replicas }: TracedPart): OutputEntry {
+  const { alive, seen, hosts, mayBeWorkers } = replicas
   const isStore = kind !== 'service' && kind !== 'host'
   const settings = [
     ...(alive > 1 ? [entry('count', alive)] : []),
     ...(isStore ? [figures.storeMtbf, figures.storeRepair] : [figures.instanceMtbf, figures.instanceRepair]),
   ]
   if (seen === 0) return guess(name, settings, 'count unknown')
-  return entry(name, settings, undefined, seen > alive ? `${seen} ids seen` : undefined)
+  if (kind !== 'service') return guess(name, settings, 'the members that clients name')
+  const notes = [
+    ...(mayBeWorkers ? ['these may be workers of one replica'] : []),
+    ...(hosts > 0 && hosts < alive ? [`they share ${counted(hosts, 'host')}`] : []),
+    ...(seen > alive ? [`${seen} ids seen`] : []),
+  ]
+  return { ...entry(name, settings, undefined, notes.join('; ') || undefined), guessed: mayBeWorkers }
 }
 
-function noteOf({ kind, system, address }: TracedPart): string | undefined {
+/** Members that clients name may be shards, so one of them is never taken to be enough. */
+function quorumOf({ kind, system, replicas }: TracedPart): OutputEntry[] {
+  if (kind === 'service' || replicas.alive < 2) return []
+  if (system.startsWith('mongo')) return [guess('needs', 'majority', 'all, if they are shards')]
+  return [guess('needs', 'all', 'fewer, if they replace each other')]
+}
+
+function noteOf({ kind, system, address, foldedHosts }: TracedPart): string | undefined {
   if (kind === 'service') return undefined
-  return kind === 'host' ? 'sends no spans' : `${system || kind}${address && ` at ${address}`}`
+  if (foldedHosts > 0) return `stands for ${foldedHosts} hosts`
+  return kind === 'host'
+    ? `${address && `${address} `}sends no spans`
+    : `${system || kind}${address && ` at ${address}`}`
 }
 
-function rareRoutes({ routeCount, requests }: TracedSystem, kept: readonly TracedRoute[]): string[] {
+function doubtsOfRoutes(routes: readonly TracedRoute[], names: readonly string[]): string[] {
+  const merged = routes.flatMap(({ spellings }, r) =>
+    spellings > 1 ? `${spellings} paths or names are merged into the route \`${names[r]}\`` : [],
+  )
+  const withoutSuccess = routes.flatMap(({ hasSuccess }, r) => (hasSuccess ? [] : names[r]))
+  if (withoutSuccess.length === 0) return merged
+  return [
+    ...merged,
+    `no request is known to have succeeded for ${namesOf(withoutSuccess)}, so later calls may be missing`,
+  ]
+}
+
+function rareRoutes({ routeCount, requests, size }: TracedSystem, kept: readonly TracedRoute[]): LeftOut[] {
   const rest = kept.reduce((left, route) => left - route.requests, requests)
   const routes = counted(routeCount - kept.length, 'rarer route')
-  return rest === 0 ? [] : [`${routes} with ${rest} of ${requests} requests; to get one, import only its traces`]
+  const text = `of ${routes} with ${rest} of ${requests} requests; to get one, import only its traces`
+  return rest === 0 ? [] : [{ spans: size - sizeOfAll(kept), text }]
 }
