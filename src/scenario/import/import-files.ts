@@ -15,6 +15,7 @@ import { Rejection, unsupported } from './place.js'
 import { recognise } from './recognise.js'
 import { type FindFiles, System } from './system.js'
 import { Workloads } from './traces/manifests.js'
+import { leftOutText } from './traces/omissions.js'
 import type { TraceReader } from './traces/reader.js'
 import { tracedSystemOf } from './traces/system.js'
 import { type JoinedSystem, join } from './writing/join.js'
@@ -83,6 +84,7 @@ function draftOfTraces(traces: TraceReader, joined: JoinedSystem, system: System
       { source: traces.sources[0], offset: 0 },
       words('no trace has a request that a service has served'),
       'export whole traces, with the spans of servers; probes and metrics do not count',
+      ...traced.leftOut.map(one => `the files have ${leftOutText(one)}`),
     )
   }
   const withoutSuccess = traced.routes.filter(({ hasSuccess }) => !hasSuccess)

@@ -154,6 +154,12 @@ describe('nothing vanishes:', () => {
     expect(await needsOf(whole().toSpliced(lost, 1))).toEqual({ web: 'hard', stock: 'hard', db: 'hard' })
   })
 
+  it('a server whose client is lost does not replace another host with the same path', async () => {
+    const other = having(untraced('pay.example.com'), { 'url.full': 'https://pay.example.com/' })
+    const spans = request(cart(200, other, call('stock'))).toSpliced(2, 1)
+    expect(await needsOf(spans)).toEqual({ web: 'hard', 'pay.example.com': 'hard', stock: 'hard' })
+  })
+
   it('routes that only resemble probes or ids stay', async () => {
     const routes = ['/api/live/:id', '/teams/:id/metrics', '/oauth2/token', '/s3/token', '/shop/healthz']
     const { said, comments } = await draftOf(many(30, i => server('web', routes[i % 5])))

@@ -204,6 +204,7 @@ describe('a file is refused', () => {
     [whole.slice(0, -40), 'traces.json:9:1'],
     [whole.replace(/.{50}\n/, '\n'), 'cut off'],
     [whole.replace('"resource":', '"resource"'), 'not valid'],
+    [lines(request(server('web', '/healthz'))), 'the files have 1 span of 1 request taken for probes'],
     [lines(request(call('web', 0)).map(span => ({ ...span, service: 'load' }))), 'no trace has a request'],
   ])('with its reason, in case %#', async (text, reason) => {
     const { code, err } = await tried({ 'traces.json': text })

@@ -1,5 +1,6 @@
 /** A span that was lost must not hide the calls below it, so these get the nearest parent that their trace still has. */
 import { groupBy } from '../../../base/numerics/index.js'
+import { isNamed } from './hosts.js'
 import { plainName } from './services.js'
 import { type SpanNode, treeOf } from './span-node.js'
 
@@ -63,8 +64,9 @@ function parentAmong(trees: Trees, root: SpanNode, unanswered: ReadonlySet<SpanN
 function isCallOf({ span: client }: SpanNode, { span, service }: SpanNode): boolean {
   if (service === null) return false
   const { host, name, rpc } = client.peer!
-  const isServer = span.kind === 'server'
-  if (isServer && span.operation !== '' && client.operation === span.operation) return true
-  if (isServer && span.rpc !== '') return false
+  const asksForIt = span.kind === 'server' && span.operation !== '' && client.operation === span.operation
+  if (span.kind === 'server' && span.rpc !== '') return asksForIt
+  // Many hosts have a path such as `/`, so a path counts only where the client has no name for its peer.
+  if (asksForIt && span.parent === '' && !isNamed(host)) return true
   return service.interfaces.has(rpc) || [host.split('.')[0], name].map(plainName).includes(plainName(service.name))
 }

@@ -16,6 +16,8 @@ const MOST_NAMED = 5
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
+export const leftOutText = ({ spans, text }: LeftOut): string => `${counted(spans, 'span')} ${text}`
+
 export function namesOf(all: Iterable<string>): string {
   const names = [...new Set(all)].map(name => `\`${name}\``)
   const more = names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : ''

@@ -3,7 +3,7 @@ import { entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { figures } from '../figures.js'
 import { MANAGED_AVAILABILITY } from '../managed-services.js'
 import type { TracedNeed } from '../traces/evidence.js'
-import { counted, type LeftOut, namesOf } from '../traces/omissions.js'
+import { counted, type LeftOut, leftOutText, namesOf } from '../traces/omissions.js'
 import type { TracedPart } from '../traces/parts.js'
 import { sizeOfAll } from '../traces/span-node.js'
 import type { TracedRoute, TracedSystem } from '../traces/system.js'
@@ -85,7 +85,7 @@ export function tracedDraftOf(
     ),
     questions: questionsOf(traced, nameOf, { undecided, replicated, hasUnplaced: nodeNames.size > 0 }),
     omissions: [
-      ...[...traced.leftOut, ...rareRoutes(traced, kept)].map(({ spans, text }) => `${counted(spans, 'span')} ${text}`),
+      ...[...traced.leftOut, ...rareRoutes(traced, kept)].map(leftOutText),
       ...traced.doubts,
       ...doubtsOfRoutes(kept, routeNames),
       ...own
