@@ -1,4 +1,11 @@
-import { helpOf, messageOf, type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
+import {
+  escapeControls,
+  helpOf,
+  messageOf,
+  type Problem,
+  type SourceText,
+  words,
+} from '../../base/diagnostics/index.js'
 import { LONE_ENTRY, loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
 import { readHaproxy } from './haproxy/backends.js'
@@ -8,6 +15,7 @@ import { Rejection, unsupported } from './place.js'
 import { recognise } from './recognise.js'
 import { type FindFiles, System } from './system.js'
 import { Workloads } from './traces/manifests.js'
+import { leftOutText } from './traces/omissions.js'
 import type { TraceReader } from './traces/reader.js'
 import { tracedSystemOf } from './traces/system.js'
 import { type JoinedSystem, join } from './writing/join.js'
@@ -25,7 +33,7 @@ export interface Imported extends Printed {
   readonly warning: string | null
 }
 
-export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided'> {
+export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided' | 'omissions' | 'usedSpans'> {
   readonly spans: number
   readonly routes: readonly string[]
   readonly questions: number
@@ -56,6 +64,8 @@ export async function importFiles(
       traced: draft && {
         ...{ spans: traces.store.count, routes: draft.routes.map(({ key }) => key) },
         ...{ dependencies: draft.dependencies, decided: draft.decided, questions: draft.questions.length },
+        usedSpans: draft.usedSpans,
+        omissions: draft.omissions.map(text => escapeControls(text)),
       },
       warning: warning === undefined ? null : [messageOf(warning), ...helpOf(warning)].join('; '),
     }
@@ -67,17 +77,20 @@ export async function importFiles(
 
 function draftOfTraces(traces: TraceReader, joined: JoinedSystem, system: System): TracedDraft {
   const workloads = new Workloads(joined)
-  const traced = tracedSystemOf(traces, part => workloads.merge(part))
+  const traced = tracedSystemOf(traces, workloads)
   if (traced.routes.length === 0) {
     throw new Rejection(
       'S279',
       { source: traces.sources[0], offset: 0 },
       words('no trace has a request that a service has served'),
       'export whole traces, with the spans of servers; probes and metrics do not count',
+      ...traced.leftOut.map(one => `the files have ${leftOutText(one)}`),
     )
   }
+  const withoutSuccess = traced.routes.filter(({ hasSuccess }) => !hasSuccess)
+  const inherited = new Map(withoutSuccess.map(route => [route, workloads.neededBy(route)]))
   workloads.replaceDependencies(system, traced.routes)
-  return tracedDraftOf(traced, joined, workloads.ofPart)
+  return tracedDraftOf(traced, joined, workloads.ofPart, inherited)
 }
 
 async function systemOf(sources: readonly SourceText[], find: FindFiles): Promise<System> {
