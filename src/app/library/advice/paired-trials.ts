@@ -134,6 +134,8 @@ function covarianceOf(xs: readonly number[], ys: readonly number[]): number {
 const TO_CHOOSE = { error: 0.08, seen: 8 }
 /** The figures that are printed. */
 const TO_PRINT = 0.02
+/** Once the trials of the run are replayed, further ones cost far more and add little. They end at this share of the budget. */
+const BEYOND_RUN = 0.5
 /** The designs that a search should be able to try with half of the budget, and the fewest with which it is worth it. */
 const DESIGNS = { usual: 20, fewest: 3 }
 
@@ -197,7 +199,8 @@ export function refine(
     )
     const free = Math.max(0, unchanged.free - length)
     const costs = sum([...(free > 0 ? [] : [unchanged]), ...rough].map(({ cost }) => cost))
-    const more = Math.min(length, free || Infinity, Math.floor(Math.max(0, budget.whole - budget.used) / (costs || 1)))
+    const allowed = unchanged.free > 0 && free === 0 ? BEYOND_RUN * budget.whole : budget.whole
+    const more = Math.min(length, free || Infinity, Math.floor(Math.max(0, allowed - budget.used) / (costs || 1)))
     if (more >= Math.min(length / 8, free || Infinity)) {
       if (![unchanged, ...rough].every(trials => trials.extend(length + more))) return
     } else if (free > 0 && rough.length > 1) open = rough.slice(0, -1)

@@ -29,7 +29,7 @@ const ofPlan: Keys<Plan> = [
   'domainsInside', 'nodesOfDomain', 'servicesOfNode', 'sources', 'nodeSources', 'domainSources', 'ageingGroups',
   'serviceOrder', 'placeInOrder', 'dependents', 'settle', 'months', 'years', 'windows', 'firstProcess', 'beatsOfNode',
   'checkChannels', 'probeChannels', 'groupOfService', 'errorSources', 'meetsShares', 'standbys', 'groups',
-  'keepsHistory',
+  'sourcesOfNode', 'managed', 'keepsHistory',
 ]
 // biome-ignore format: as above
 const ofSource: Keys<Source> = [
