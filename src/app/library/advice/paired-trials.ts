@@ -136,8 +136,8 @@ const TO_CHOOSE = { error: 0.08, seen: 8 }
 const TO_PRINT = 0.02
 /** Once the trials of the run are replayed, further ones cost far more and add little. They end at this share of the budget. */
 const BEYOND_RUN = 0.5
-/** The designs that a search should be able to try with half of the budget, and the fewest with which it is worth it. */
-const DESIGNS = { usual: 20, fewest: 3 }
+/** The designs that a search should be able to try with half of the budget, and the fewest with which it is worth it. Replays are for large systems, which have more remedies. */
+const DESIGNS = { usual: 12, replayed: 32, fewest: 3 }
 
 /** The trials of this cost that each of so many designs can have from half of the budget. */
 const affordable = ({ cost }: Trials, { whole }: Budget, designs: number): number =>
@@ -168,7 +168,7 @@ export function extendForChoice(changed: Trials, unchanged: Trials, budget: Budg
   const { length } = unchanged.values
   if (unchanged.free === 0) return changed.extend(length)
   if (!changed.extend(1)) return false
-  let count = Math.min(length, affordable(changed, budget, DESIGNS.usual))
+  let count = Math.min(length, affordable(changed, budget, DESIGNS.replayed))
   while (count < length && !areTelling(unchanged, count)) count++
   return changed.extend(count)
 }
