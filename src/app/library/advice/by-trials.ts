@@ -31,8 +31,8 @@ interface Tried extends Judged {
   readonly trials: Trials
 }
 
-/** The share of the budget for the choice. The rest makes the figures precise. */
-const TO_CHOOSE = 0.7
+/** The share of the budget for the choice. The rest makes the figures precise, which takes less work with replays. */
+const TO_CHOOSE = { simulated: 0.7, replayed: 0.85 }
 /** Events in the time of a unit of `readWork`. */
 const EVENTS_PER_WORK = 4
 
@@ -77,7 +77,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
   }
   const judge: Judge<Tried> = {
     get spent(): number {
-      return budget.used / (TO_CHOOSE * budget.whole)
+      return budget.used / (TO_CHOOSE[unchanged.free > 0 ? 'replayed' : 'simulated'] * budget.whole)
     },
     countRead(scenario) {
       budget.used += EVENTS_PER_WORK * REREAD * readWork(scenario)
