@@ -25,7 +25,7 @@ export function startWorld(plan: Plan, seed: string, trial: number, trace: Trace
   const pastSeed = `${seed}/run-in`
   const past = plan.runIn && inheritFrom(startWorld(plan.runIn, pastSeed, trial), pastSeed, plan)
   const state = mergedForTrial<WorldState>([
-    { trial, stage: 'warm-up' },
+    { trial, stage: 'warm-up', looks: 0 },
     ...parts.list.map(part => part.state?.(plan)),
     past,
   ])
@@ -136,8 +136,7 @@ export function summarise(world: World): TrialSummary {
     format: 'nines.trial/1',
     trial: state.trial,
     measured: plan.scenario.horizon,
-    // Controllers look after every change anywhere. Without those looks, the events of independent subsystems add up.
-    events: sim.dispatched - state.controlEvents,
+    events: sim.dispatched - state.looks,
     fingerprint: sim.fingerprint(),
     services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
       // Balancers have seen only a part of sampled traffic.

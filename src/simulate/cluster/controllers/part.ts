@@ -1,4 +1,4 @@
-import { wake } from '../world/alarm.js'
+import { beginLook, wake } from '../world/alarm.js'
 import { CONTROL } from '../world/events.js'
 import type { Part } from '../world/part.js'
 import type { Plan } from '../world/plan.js'
@@ -22,14 +22,12 @@ export const controllers: Part = {
   ],
   state: plan => ({
     control: { kind: CONTROL, handle: -1, at: 0 },
-    controlEvents: 0,
     restarts: (plan.scenario.restarts ?? []).map(() => ({ next: 0, waiting: [], turns: [] })),
     replacements: firstReplacements(plan),
   }),
   events: {
     [CONTROL](world) {
-      world.state.control.handle = -1
-      world.state.controlEvents++
+      beginLook(world, world.state.control)
       for (const r of world.state.restarts.keys()) continueRestart(world, r)
       for (const state of world.state.replacements) continueReplacing(world, state)
     },

@@ -4,8 +4,6 @@ import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 declare module '../world/state.js' {
   interface WorldState {
     readonly control: Alarm
-    /** How often that alarm has gone off. */
-    controlEvents: number
     readonly restarts: RestartState[]
     readonly replacements: ReplacementState[]
   }

@@ -1,5 +1,5 @@
 import { isProtocol } from '../../../scenario/index.js'
-import { wake } from '../world/alarm.js'
+import { beginLook, wake } from '../world/alarm.js'
 import { assertSame } from '../world/assert-same.js'
 import { ALARM_ENDS, FALSE_ALARM, PREVENT, WARN } from '../world/events.js'
 import type { Part } from '../world/part.js'
@@ -88,7 +88,7 @@ export const warnings: Part = {
 
 function onPrevent(world: World): void {
   const { alarm, services } = world.state.prevention!
-  alarm.handle = -1
+  beginLook(world, alarm)
   for (const s of world.plan.preventing) {
     const { redundancy } = world.plan.scenario.services[s]
     if (!isBusy(services[s])) services[s].orders = 0

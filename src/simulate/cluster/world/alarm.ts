@@ -16,6 +16,15 @@ export function wake(world: World, alarm: Alarm, time = world.now): void {
   alarm.handle = world.scheduleWithin(alarm.at, alarm.kind, 0)
 }
 
+/**
+ * Resets an alarm that serves several services, and goes off after any change in the world. Its events are not counted
+ * in the summary of a trial, so that the events of independent subsystems add up to those of the whole.
+ */
+export function beginLook({ state }: World, alarm: Alarm): void {
+  alarm.handle = -1
+  state.looks++
+}
+
 /** Whether `time` has come. Otherwise the alarm is set for it. */
 export function hasCome(world: World, alarm: Alarm, time: number): boolean {
   if (time > world.now) wake(world, alarm, time)

@@ -3,6 +3,8 @@
  * handle or index of -1 means "none". Every part declares its fields beside the code that changes them.
  */
 export interface WorldState {
+  /** The number of calls of `beginLook`. */
+  looks: number
   readonly trial: number
   /** Changes when measuring begins and when it ends. */
   stage: 'warm-up' | 'measuring' | 'closed'

@@ -9,8 +9,8 @@ const ROUNDING = 1e-9
 const SHARE =
   /\.(unavailability|(\d|unplanned)\.total|share|probability|degraded|shardsDown|waiting|birnbaum|criticality|fussellVesely|diagnostic|range|wideBounds|monthsBroken|yearWithoutOutage|loss|remaining)(\.(value|low|high))?$/
 
-/** A change may save money. */
-const SIGNED = /\.cost\.amount$/
+/** A change may save money. The Birnbaum importance is a derivative, and a failure may move requests away from errors. */
+const SIGNED = /\.(cost\.amount|birnbaum)$/
 
 function impossibleNumbers(result): string[] {
   const isImpossible = (path: string, value: number) =>
