@@ -163,7 +163,7 @@ export const terms: readonly Term[] = [
   ),
   term(
     'skipping, skip, skipped, leap, fast-forward',
-    'The simulator skips time in which a healthy group only exchanges heartbeats. `--fidelity full` simulates every message instead, which takes much longer.',
+    'The simulator skips time in which a group only exchanges heartbeats, also during a fault. `--fidelity full` simulates every message instead, which takes much longer.',
   ),
   term(
     'SLO, target, expectation, promise',

@@ -9,8 +9,8 @@ const PAIR = 'nodes: { web: { count: 2, mtbf: 9h, mttr: 1h } }\nservices: { shop
 
 describe('the first trials of a run', () => {
   it.each([
-    ['', 19_000, 100],
-    ['', 21_000, 90],
+    ['', 33_000, 100],
+    ['', 34_000, 50],
     ['', 49_000, 40],
     ['', 1e9, 20],
     ['trials: 100', 1e9, 100],

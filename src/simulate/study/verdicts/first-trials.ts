@@ -31,7 +31,9 @@ export function firstTrialsOf(plan: Plan, events: number): number {
   // Sampled requests are known only after the last trial.
   if (scenario.trials !== scenario.defaultTrials || needsSecondPass(plan)) return scenario.trials
   const work = workOfEvent(scenario) * events + WORK_OF_SERVICE * scenario.services.length
-  return Math.min(scenario.trials, Math.max(LEAST_SINGLE, 10 * Math.floor(WORK_OF_FIRST_TRIALS / work / 10)))
+  const affordable = Math.max(LEAST_SINGLE, 10 * Math.floor(WORK_OF_FIRST_TRIALS / work / 10))
+  // A small saving is not worth a number of trials that surprises the user.
+  return affordable <= scenario.trials / 2 ? affordable : scenario.trials
 }
 
 /** Whether every target is decided beyond doubt. A target on the worst case passes only because no trial broke it, so that is not plain. */
