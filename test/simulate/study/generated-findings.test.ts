@@ -86,3 +86,14 @@ faults:
     expect(serviceBounds(new Model(scenario), 0).low).toBeGreaterThan(0)
   }
 })
+
+it('makes no side runs for a provider beside an autoscaler, which needs the requests', async () => {
+  const { notes } = await studyOf(`horizon: 1m
+trials: 2
+nodes: { worker: { count: 2 } }
+kubernetes: { deployments: { pods: { on: worker, replicas: 2, autoscaler: { max-replicas: 3 } } } }
+services: { db: { availability: 98%, mttr: 1h }, shop: { on: pods } }
+workload: { users: { to: shop, service: 10ms, arrivals: 1/s } }
+expect: [availability(db) >= 97%]`)
+  expect(notes.map(({ message }) => message).join()).toMatch(/an autoscaler needs the requests/)
+})

@@ -41,7 +41,11 @@ export function obstacleToForcing(plan: Plan, topEvent: ForcedEvent): string | n
   const gates = gatesOf(treeOf(plan, topEvent))
   const forced = sourcesOf(plan, topEvent, gates).map(s => plan.sources[s])
   const nodes = [...gates.flatMap(gate => gate.nodes), ...forced.flatMap(source => source.nodes)]
-  const [breach] = breaches(scenario, 'forcing').filter(one => one.nodes.length === 0 || touches(one, nodes))
+  // Side runs simulate the whole system without its requests, so no part of it may need them.
+  const [breach] = [
+    ...breaches(scenario, 'forcing').filter(one => one.nodes.length === 0 || touches(one, nodes)),
+    ...breaches(scenario, 'time-only'),
+  ]
   if (breach !== undefined) return breach.reason
   for (const s of servicesBehind(plan, topEvent.service)) {
     const { id, redundancy, replication, readsOf } = scenario.services[s]
