@@ -23,7 +23,7 @@ export function endFailover(world: ServiceWorld, state: FailoverTally): void {
   if (state.failovers.length > kept) state.failoverSteps.push(...state.step.spent)
 }
 
-/** The lost member has returned before another one took over. That is no failover, but a failover would have taken longer. */
+/** The lost member has returned before another one took over. Nothing has failed over, but a failover would have taken longer. */
 export function cutFailoverShort(world: ServiceWorld, state: FailoverTally): void {
   if (state.failoverSince < 0) return
   keep(world, (state.failoversCutShort ??= []), state.failoverSince)

@@ -1,6 +1,6 @@
 /**
  * The trials of several variants, with every subsystem that they share simulated once. They equal the trials that each
- * variant has alone, but for their fingerprints.
+ * variant has alone, except in their fingerprints.
  */
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
