@@ -1,5 +1,6 @@
 /** Where the default number of trials would take long, a run first makes fewer, and ends there if its verdict is plain. */
 import { sum } from '../../../base/numerics/index.js'
+import { isMaximum } from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { LEAST_SINGLE } from '../batches/trial-batches.js'
@@ -40,6 +41,9 @@ export function firstTrialsOf(plan: Plan, events: number): number {
 export function isPlain(study: StudyTrials): boolean {
   return study.plan.scenario.expectations.every(target => {
     const { verdict, observed } = verdictOn(study, { ...target, level: levelAt(target.level, ERROR_SHARE) }).result
-    return verdict === 'fail' || (verdict === 'pass' && observed !== null && observed.low < observed.high)
+    return (
+      verdict === 'fail' ||
+      (verdict === 'pass' && !isMaximum(target) && observed !== null && observed.low < observed.high)
+    )
   })
 }
