@@ -73,7 +73,16 @@ export {
 } from './metrics/table.js'
 export type { MtbfEstimate } from './mtbf-estimate.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
-export { failingOverIn, isProviderFault, kindOfCause, kindsOf, withFailoversApart } from './run/cause-kinds.js'
+export {
+  type ClassedCause,
+  failingOverIn,
+  isProviderFault,
+  kindsOf,
+  type Trouble,
+  troubleOf,
+  withFailoversApart,
+} from './run/cause-kinds.js'
+export { type CauseRow, causeRows, LARGE_CAUSE, shownCauseRows } from './run/cause-rows.js'
 export type { CauseKind, KindShare } from './run/cause-shares.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
 export type { CausingFault, EqualCauses, SolvedCause } from './run/equal-causes.js'

@@ -1,6 +1,13 @@
 import { hasErrors } from '../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../results/index.js'
-import { type FailureTime, type FaultPart, failureEdits, halvingEdits, scalingEdits } from './failure-edits.js'
+import {
+  type FailureTime,
+  type FaultPart,
+  failureEdits,
+  halvingEdits,
+  scalingEdits,
+  writtenFailures,
+} from './failure-edits.js'
 import type { DomainBody, Nested } from './language/domains.js'
 import type { NodeGroup } from './language/nodes.js'
 import type { Root } from './language/root.js'
@@ -70,9 +77,9 @@ export class Draft {
     return { draft, scenario: made.scenario }
   }
 
-  /** Changes some keys, and reads the file again; null without edits, or if the file would be refused. */
+  /** Changes some keys, and reads the file again; null if nothing changes, or if the file would be refused. */
   withEdits(edits: readonly ScenarioEdit[] | null): ReadDraft | null {
-    if (edits === null) return null
+    if (edits === null || edits.every(({ path, value }) => this.textAt(this.#written(path)) === value)) return null
     return this.#with(
       {},
       edits.map(edit => ({ ...edit, path: this.#written(edit.path) })),
@@ -100,7 +107,12 @@ export class Draft {
     })
   }
 
-  /** The same for the times of a family of failures. */
+  /** The path of each failure of a family: `web: crash`, `zone: power`, or the id of a fault. */
+  pathsOf(family: string): Path[] {
+    return writtenFailures(this.#root, this.#tree(), family).map(({ path }) => path)
+  }
+
+  /** The edits that multiply the times of a family of failures; null if no edit can do that. */
   timing(family: string, time: FailureTime, factor: number): ScenarioEdit[] | null {
     return failureEdits(this.#root, this.#tree(), family, time, factor)
   }

@@ -29,12 +29,7 @@ export function failureEdits(
   factor: number,
 ): ScenarioEdit[] | null {
   const edits: ScenarioEdit[] = []
-  if (!families.has(root))
-    families.set(
-      root,
-      groupBy(failuresIn(root, tree), failure => failure.family),
-    )
-  for (const failure of families.get(root)!.get(family) ?? []) {
+  for (const failure of writtenFailures(root, tree, family)) {
     const chance = root.faults.find(({ name }) => name === family)?.value.probability?.value
     // A team still releases every week, but fewer of its releases are bad.
     if (time === 'up' && chance !== undefined)
@@ -48,6 +43,16 @@ export function failureEdits(
     }
   }
   return edits.length === 0 ? null : edits
+}
+
+/** The places in the file of a family of failures. */
+export function writtenFailures(root: Root, tree: MapTree, family: string): readonly WrittenFailure[] {
+  if (!families.has(root))
+    families.set(
+      root,
+      groupBy(failuresIn(root, tree), failure => failure.family),
+    )
+  return families.get(root)!.get(family) ?? []
 }
 
 /** The parts of a fault that advice halves by themselves. */

@@ -130,6 +130,7 @@ export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
+export { gainsBareMembers, hasBareMembers, hasPlainQuorum, memberCountOf } from './services/stateful.js'
 export {
   areErasedOnlyTogether,
   arraysOf,

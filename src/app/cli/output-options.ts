@@ -36,7 +36,7 @@ const FIXED: { readonly [command: string]: readonly string[] | undefined } = {
 }
 
 /** The options that name a file to write, by their flags. */
-const WRITTEN = ['--trace', '--story', '--save-baseline', '--resume', '--output']
+const WRITTEN = ['--trace', '--story', '--save-baseline', '--save-advice', '--resume', '--output']
 
 /** Sets the format of a command and checks its outputs. This runs before any work, so that a mistake costs no time. */
 export function settleOutputs(command: Command, environment: Environment): void {

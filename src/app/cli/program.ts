@@ -20,6 +20,7 @@ import {
   listed,
   output,
   resume,
+  saveAdvice,
   shard,
   TIME_ONLY,
   traffic,
@@ -167,6 +168,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
       '--trace <file>',
       'write the records of the first trial to a file, one JSON object a line; --fidelity full adds every message',
     )
+    .addOption(saveAdvice())
     .option('--dry-run', 'forecast events, outages, precision and run time, without running the trials')
     .addOption(details())
     .option('-q, --quiet', 'print only the verdict with its figure, and no progress; in Markdown, ten lines')
@@ -207,6 +209,7 @@ function addSolve(program: Command, environment: Environment, report: Report, co
     .option('--seed <text>', 'seed of those draws; any text')
     .option('--mission-time <hours>', 'fault trees: mission time (default: 8760, a year)', hours)
     .option('--independent', 'fault trees: leave out common causes')
+    .addOption(saveAdvice())
     .addOption(format(['text', 'json', 'markdown', 'html']))
     .addOption(light())
     .addOption(output())

@@ -13,6 +13,7 @@ export interface SolveCommandOptions {
   readonly seed?: string
   readonly missionTime?: number
   readonly independent?: boolean
+  readonly saveAdvice?: string
   readonly format: 'text' | 'json' | 'markdown' | 'html'
   readonly light?: boolean
   readonly output?: string

@@ -39,6 +39,9 @@ export const shard = (): Option =>
 export const resume = (): Option =>
   new Option('--resume <file>', 'save finished trials in this file, and continue from those that it has')
 
+export const saveAdvice = (): Option =>
+  new Option('--save-advice <file>', 'write the advice as the variants of a scenario, for `nines compare`')
+
 export const light = (): Option => new Option('--light', 'leave the simulator and the editor out of the web page')
 
 export const details = (): Option => new Option('--details', 'print all figures, instead of one screen with the answer')

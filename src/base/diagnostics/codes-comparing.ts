@@ -38,6 +38,11 @@ export const comparingPages: readonly CodePage[] = [
     'A comparison by availability or downtime ends when the whole confidence interval of each open difference is within 1% of the error budget, and within 5% of the downtime. For 99.95% that is 13 seconds a month. The tied variants may still differ by less. `--matters 1s/month` looks for such a difference, and needs more trials.',
   ),
   warningPage(
+    'R543',
+    'a variant adds bare members to a service that holds data',
+    'With `needs: any`, a further node takes over in no time and has all the data. That is true of web servers, but not of a service with `stateful: true`, such as a database. Give that service a `standby` with the time of its failover, a `protocol`, or three members with `needs: majority`.',
+  ),
+  warningPage(
     'R436',
     'variants share fewer random draws',
     'Variants with different horizons share only the beginning of their trials. A baseline of another version of nines may have other random streams. The intervals hold in both cases, but they are wider. Metrics such as `longest-outage` also depend on the horizon.',

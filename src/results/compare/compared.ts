@@ -157,6 +157,8 @@ export interface ComparedCause extends EqualCauses {
   readonly planned?: true
   /** The parts of `share` in which a service was failing over; only from trials. */
   readonly failovers?: readonly { readonly service: string; readonly share: number }[]
+  /** The part of `share` that waited for a person; only from trials. */
+  readonly crew?: number
 }
 
 /** How the requests of a workload fared. A figure is null if too little was seen. */

@@ -1,6 +1,6 @@
 /** Causes by what a team can change: failovers apart from the faults that start them, and sums by kind. */
 import type { CauseKind, KindShare } from './cause-shares.js'
-import type { CausingFault } from './equal-causes.js'
+import type { CausingFault, EqualCauses } from './equal-causes.js'
 import type { CauseShare, ServiceResult } from './result.js'
 
 type Causes = Pick<ServiceResult, 'causes' | 'equalCauses'>
@@ -13,8 +13,31 @@ export const failingOverIn = (id: string): string | null =>
 
 export const isProviderFault = ({ name, parts }: CausingFault): boolean => name === `provider ${parts[0]}`
 
-export function kindOfCause({ id, planned }: Pick<CauseShare, 'id' | 'planned'>, fault?: CausingFault): CauseKind {
+/** A cause with what is known of its origin. */
+export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<EqualCauses, 'fault' | 'operation'> {}
+
+/** What would mend a cause, and the kind under which the JSON of a result counts it. */
+// biome-ignore format: a line each for services, nodes, and the rest
+const KIND_OF_TROUBLE = {
+  failovers: 'failovers', rollouts: 'rollouts', releases: 'releases', providers: 'providers', incidents: 'incidents',
+  hangs: 'nodes', exits: 'nodes', 'pod-exits': 'nodes', crashes: 'nodes', 'node-faults': 'nodes', drains: 'other',
+  restores: 'restores', domains: 'zones', network: 'network', people: 'people', maintenance: 'maintenance', other: 'other',
+} as const satisfies Record<string, CauseKind>
+
+export type Trouble = keyof typeof KIND_OF_TROUBLE
+
+const OF_SINGLE_NODES: Readonly<Record<string, Trouble>> = {
+  crash: 'crashes',
+  pause: 'hangs',
+  'hang-process': 'hangs',
+  'kill-process': 'exits',
+  'stop-process': 'exits',
+  'crash-loop': 'exits',
+}
+
+export function troubleOf({ id, planned, fault, operation }: ClassedCause): Trouble {
   if (planned) return 'maintenance'
+  if (operation !== undefined) return operation.kind === 'drain-nodes' ? 'drains' : 'rollouts'
   // Writes that wait for a replica have a primary all the time.
   if (fault === undefined) return failingOverIn(id) === null || id.includes('/stall/') ? 'other' : 'failovers'
   if (isProviderFault(fault)) return 'providers'
@@ -22,7 +45,9 @@ export function kindOfCause({ id, planned }: Pick<CauseShare, 'id' | 'planned'>,
   if (fault.isRelease) return 'releases'
   if (fault.strikes === 'service') return 'incidents'
   if (OF_LINKS.includes(fault.effect)) return 'network'
-  return fault.strikes === 'domain' ? 'zones' : 'nodes'
+  if (fault.strikes === 'domain') return 'domains'
+  if (fault.isOfPods) return 'pod-exits'
+  return (fault.strikes === 'node' && OF_SINGLE_NODES[fault.effect]) || 'node-faults'
 }
 
 /** Makes the failovers of each service a cause, with the id and the label that formulas give it. The sum stays. */
@@ -47,13 +72,13 @@ export function withFailoversApart({ causes }: Causes): CauseShare[] {
 
 /** The largest first. */
 export function kindsOf(service: Causes): KindShare[] {
-  const faults = new Map(service.equalCauses?.flatMap(({ ids, fault }) => ids.map(id => [id, fault] as const)))
+  const entries = new Map(service.equalCauses?.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
   const sums = new Map<CauseKind, number>()
   const add = (kind: CauseKind, downtime: number): unknown => sums.set(kind, (sums.get(kind) ?? 0) + downtime)
   let whole = 0
   for (const cause of withFailoversApart(service)) {
     const { id, downtime, crew = 0 } = cause
-    add(kindOfCause(cause, faults.get(id)), downtime - crew)
+    add(KIND_OF_TROUBLE[troubleOf({ ...entries.get(id), ...cause })], downtime - crew)
     add('people', crew)
     whole += downtime
   }

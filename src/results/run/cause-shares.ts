@@ -4,9 +4,10 @@ import { z } from 'zod'
 // biome-ignore format: one list
 const KINDS = [
   'failovers', 'providers', 'releases', 'incidents', 'restores', 'zones', 'nodes', 'network', 'people', 'maintenance', 'other',
+  'rollouts',
 ] as const
 
-/** `zones` has all failure domains, `people` the waits for a crew, and `incidents` other faults with `errors`. */
+/** `zones` has all failure domains, `rollouts` also rolling restarts, `people` the waits for a crew, and `incidents` other faults with `errors`. */
 export type CauseKind = (typeof KINDS)[number]
 
 export interface FailoverShare {

@@ -11,6 +11,8 @@ export interface EqualCauses {
   readonly singlePoint: boolean
   /** Absent for causes other than faults, such as operations and false suspicions. */
   readonly fault?: CausingFault
+  /** Present for a rollout, a rolling restart or a drain. `of` is the set of pods or the service that it replaces. */
+  readonly operation?: { readonly kind: 'rollout' | 'restart' | 'drain-nodes'; readonly of?: string }
 }
 
 /** What fails, and how. */
@@ -31,6 +33,8 @@ export interface CausingFault {
   readonly share?: number
   /** Present for `bad-release`, and for errors that are named like a release or are partial and follow the calendar by chance. */
   readonly isRelease?: true
+  /** Present if the parts are pods, or a set of pods. */
+  readonly isOfPods?: true
   /** For a shock, the number of `parts` that it strikes; null if that varies. */
   readonly victims?: number | null
 }
@@ -61,8 +65,12 @@ export const equalCausesSchema = z.array(
         ofKind: z.int().nonnegative(),
         share: z.number().optional(),
         isRelease: z.literal(true).optional(),
+        isOfPods: z.literal(true).optional(),
         victims: z.int().positive().nullable().optional(),
       })
+      .optional(),
+    operation: z
+      .strictObject({ kind: z.enum(['rollout', 'restart', 'drain-nodes']), of: z.string().optional() })
       .optional(),
   }),
 )

@@ -14,6 +14,8 @@ export interface OperationResult {
   readonly length?: { readonly mean: number; readonly longest: number }
   /** The Deployment or StatefulSet with the lowest share of ready pods while it was under way. */
   readonly fewestReady?: { readonly of: string; readonly ready: number; readonly replicas: number }
+  /** Present if that set has no probe, so that a new pod counts as ready before it listens. */
+  readonly isUnprobed?: true
 }
 
 const amount = z.number().nonnegative()
@@ -25,4 +27,5 @@ export const operationSchema = z.strictObject({
   ended: amount,
   length: z.strictObject({ mean: amount, longest: amount }).optional(),
   fewestReady: z.strictObject({ of: z.string(), ready: amount, replicas: amount }).optional(),
+  isUnprobed: z.literal(true).optional(),
 })

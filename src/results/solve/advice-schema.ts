@@ -10,6 +10,7 @@ const change = z.strictObject({
   unavailability: share,
   meets: z.boolean(),
   isEstimate: z.literal(true).optional(),
+  margin: z.number().nonnegative().optional(),
   isBound: z.literal(true).optional(),
   edits: edits.optional(),
 })
@@ -25,6 +26,8 @@ export const adviceSchema = z.strictObject({
   providers: share.optional(),
   promise: share.optional(),
   unchecked: z.array(z.string()).optional(),
+  notLargest: z.string().optional(),
+  savedAs: z.string().optional(),
 })
 
 export const lossAdviceSchema = z.strictObject({

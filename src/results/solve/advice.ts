@@ -16,10 +16,14 @@ export interface Advice {
   readonly trials?: number
   /** Unavailability if only the providers fail that the service cannot do without; absent without any. */
   readonly providers?: number
-  /** Present if the team's own changes in this advice miss the target: the unavailability of a usual SLO that they do reach. */
+  /** Present if the service has providers and no change reaches the target: the unavailability of a usual SLO that the steps do reach. */
   readonly promise?: number
   /** The targets of the file that the changes were not checked against; absent if there are none. */
   readonly unchecked?: readonly string[]
+  /** Why the first change does not act on the largest cause; absent if it does. */
+  readonly notLargest?: string
+  /** The file to which `--save-advice` wrote the changes as variants. */
+  readonly savedAs?: string
 }
 
 export interface AdvisedChange {
@@ -33,6 +37,8 @@ export interface AdvisedChange {
   readonly meets: boolean
   /** Present if the figure depends on hours, distributions or manual failovers that the formulas only estimate, or on few outages. */
   readonly isEstimate?: true
+  /** Present if the figure comes from trials: half the width of its 95% confidence interval. */
+  readonly margin?: number
   /** Present if the change was not tried. `unavailability` is then what remains without the causes that it acts on. */
   readonly isBound?: true
   /** The change in the scenario file, with the steps before it. Absent only in results of earlier versions. */

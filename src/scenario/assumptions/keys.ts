@@ -111,6 +111,7 @@ const ofService: Rules<keyof Service> = {
   // The formulas of its keys, and what they leave out, are in `solve/model/replication`.
   replication: [replicatedRequests, controllerQuorums],
   provider: null,
+  stateful: null,
   backup: [backups],
   nearest: [placedOrHedged],
   readsOf: null,

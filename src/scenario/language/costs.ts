@@ -32,6 +32,9 @@ export const costs = object(
     'per-node-month': preset(prices, 0, 'price of a node for a month: one for all, or one for each group', {
       misspellings: ['node', 'nodes', 'per-node', 'node-month'],
     }),
+    'per-pod-month': maybe(prices, 'price of a replica for a month: one for all, or one for each set of pods', {
+      misspellings: ['pod', 'pods', 'per-pod', 'pod-month', 'per-replica'],
+    }),
     'per-gigabyte': maybe(amount, 'price of a gigabyte between zones', {
       misspellings: ['gigabyte', 'per-gb', 'egress'],
     }),

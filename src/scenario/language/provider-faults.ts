@@ -15,7 +15,7 @@ interface WithFaults {
 /** The file with the outages of its providers, which follow its own faults. */
 export function withProviderFaults<File extends WithFaults>(root: File, reading: Reading): File {
   const outages = root.services.flatMap(({ name, namePlace, value: { availability, mttr } }) => {
-    if (availability === null) return []
+    if (availability === null || availability.value === Infinity) return []
     const any = { mtbf: '1y', for: '1h', errors: { service: name, share: '100%' } }
     const [{ value }] = faults.read(treeOf({ outage: any }, availability.place), reading)
     const length = mttr ?? exponential(DEFAULT_OUTAGE)

@@ -5,12 +5,16 @@ import { type KeyFields, maybe } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import { type KeyRule, needs } from '../shape/rule.js'
 import { located } from '../shape/shape.js'
-import { upPerDown } from '../shape/up-time.js'
+import { upPerDownOfProvider } from '../shape/up-time.js'
 
 export const providerFields = {
-  availability: maybe(located(upPerDown), 'makes it a provider: something that you rent, with this availability', {
-    misspellings: ['sla', 'uptime'],
-  }),
+  availability: maybe(
+    located(upPerDownOfProvider),
+    'makes it a provider: something that you rent, with this availability; with `100%` it never fails',
+    {
+      misspellings: ['sla', 'uptime'],
+    },
+  ),
   mttr: maybe(lifetime, 'mean length of the outages of a provider, or their distribution; 30m by default'),
 } satisfies KeyFields
 

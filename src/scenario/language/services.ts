@@ -142,6 +142,11 @@ const service = object(
     ),
     ...providerFields,
     ...shardingFields,
+    stateful: maybe(
+      flag,
+      'whether its members hold data, so that a further one helps only as a standby or within a quorum. It changes no figure: only advice and the notes of `compare` read it',
+      { misspellings: ['holds-data', 'persistent'] },
+    ),
     standby: maybe(standby, 'one member serves, the others stand by'),
     protocol: maybe(
       located(protocol),

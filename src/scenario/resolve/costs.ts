@@ -13,9 +13,12 @@ export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameI
     const [senders, receivers] = [from, to].map(name => membersOf(reading, names, [name], ids) ?? [])
     return gigabytes * copiesBetweenZones(scenario, senders, receivers, each)
   })
+  const groups = new Map([...names.groups].map(([name, members]) => [name, members.length]))
+  const sets = new Map(scenario.kubernetes?.sets.map(({ id, replicas }) => [id, replicas]))
+  const ofPods = entry['per-pod-month'] === null ? 0 : costOfParts(entry['per-pod-month'], 'set of pods', sets, reading)
   return {
     currency: entry.currency,
-    nodes: costOfNodes(entry['per-node-month'], names, reading),
+    nodes: costOfParts(entry['per-node-month'], 'group of nodes', groups, reading) + ofPods,
     transfers: (entry['per-gigabyte'] ?? 0) * gigabytes.reduce((sum, one) => sum + one, 0),
     other: entry['per-month'],
     perIncident: entry['per-incident'],
@@ -23,17 +26,23 @@ export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameI
   }
 }
 
-function costOfNodes({ value, place }: CostsEntry['per-node-month'], names: NameIndex, reading: Reading): number {
-  if (typeof value === 'number') return value * names.nodes.size
-  const unpriced = [...names.groups.keys()].filter(group => !value.some(({ name }) => name === group))
-  const unknown = value.filter(({ name }) => !names.groups.has(name))
+/** @param counts the number of nodes or pods, by the name of their group */
+function costOfParts(
+  { value, place }: CostsEntry['per-node-month'],
+  noun: string,
+  counts: ReadonlyMap<string, number>,
+  reading: Reading,
+): number {
+  if (typeof value === 'number') return value * [...counts.values()].reduce((sum, count) => sum + count, 0)
+  const unpriced = [...counts.keys()].filter(group => !value.some(({ name }) => name === group))
+  const unknown = value.filter(({ name }) => !counts.has(name))
   for (const { name, namePlace } of unknown)
-    reportUnknownName(reading, 'group of nodes', { value: name, place: namePlace }, [...names.groups.keys()])
+    reportUnknownName(reading, noun, { value: name, place: namePlace }, [...counts.keys()])
   if (unknown.length === 0 && unpriced.length > 0) {
     const help = [words('every group needs a price; write 0 for one that costs nothing')]
     report(reading, 'S102', place, say`missing price of ${listing(unpriced, 'and')}`, { help })
   }
-  return value.reduce((sum, { name, value: price }) => sum + price * (names.groups.get(name)?.length ?? 0), 0)
+  return value.reduce((sum, { name, value: price }) => sum + price * (counts.get(name) ?? 0), 0)
 }
 
 function outagePrices(

@@ -74,6 +74,7 @@ export function resolveServices(
       }),
       ...errorsOf(value.errors, members ?? [], machines, reading),
       ...providerFieldsOf(value),
+      ...(value.stateful !== null && { stateful: value.stateful }),
       ...backupFieldOf(value, reading),
       ...(value.balancer?.policy.name === NEAREST && { nearest: true }),
       ...(pods !== null && { pods }),
@@ -104,6 +105,7 @@ export function resolveServices(
 
 function providerFieldsOf({ availability, mttr }: ServiceEntry['value']): Pick<Service, 'provider'> {
   if (availability === null) return {}
+  if (availability.value === Infinity) return { provider: { unavailability: 0 } }
   return {
     provider: { unavailability: 1 / (1 + availability.value), ...(mttr === null && { hasDefaultOutages: true }) },
   }

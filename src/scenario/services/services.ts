@@ -51,6 +51,8 @@ export interface Service {
   readonly sharding?: Sharding
   readonly replication?: Replication
   readonly provider?: Provider
+  /** Whether its members hold data; absent if the file does not say. No figure depends on it. */
+  readonly stateful?: boolean
   readonly backup?: Backup
   /** Present if requests go to the healthy member with the lowest latency from their client. */
   readonly nearest?: true

@@ -42,19 +42,23 @@ export const meanInterval: Shape<number> = {
   schema: schemas => ({ anyOf: [positiveDuration.schema(schemas), rateSchema(schemas)] }),
 }
 
-/** The value of `availability`, as the time up for each unit of time down. */
-export const upPerDown: Shape<number> = {
-  ...scalar<number>({
-    expected: 'an availability such as `99.95%`; leave the key out for a part that never fails',
-    parse(text) {
-      const parsed = parseRatio(text)
-      if (!parsed.ok) return parsed
-      const { value, complement } = parsed.value
-      if (value > 0 && complement > 0) return { ok: true, value: value / complement }
-      return { ok: false, reason: 'an availability must be above 0% and below 100%' }
-    },
-    fallback: 999,
-    schema: {},
-  }),
-  schema: share.schema,
+function availability(expected: string, mayBePerfect: boolean): Shape<number> {
+  const parse: Parameters<typeof scalar<number>>[0]['parse'] = text => {
+    const parsed = parseRatio(text)
+    if (!parsed.ok) return parsed
+    const { value, complement } = parsed.value
+    if (value > 0 && complement > 0) return { ok: true, value: value / complement }
+    if (mayBePerfect && complement === 0) return { ok: true, value: Infinity }
+    return { ok: false, reason: `an availability must be above 0% and ${mayBePerfect ? 'at most' : 'below'} 100%` }
+  }
+  return { ...scalar<number>({ expected, parse, fallback: 999, schema: {} }), schema: share.schema }
 }
+
+/** The value of `availability`, as the time up for each unit of time down. */
+export const upPerDown = availability(
+  'an availability such as `99.95%`; leave the key out for a part that never fails',
+  false,
+)
+
+/** The same for a provider. Published tables of SLAs have rows of 100%, which give infinity. */
+export const upPerDownOfProvider = availability('an availability such as `99.95%`', true)

@@ -1,7 +1,7 @@
 /** The prices of a scenario, applied to its nodes and their placement. Amounts are in `currency`. */
 export interface Costs {
   readonly currency: string
-  /** Cost of all nodes in a month, like the next two. */
+  /** Cost of all nodes and pods in a month, like the next two. */
   readonly nodes: number
   /** Transfers between zones. */
   readonly transfers: number

@@ -27,7 +27,16 @@ const ofSource: Keys<Source> = [
 ]
 const ofEffect = ['kind', 'nodes', 'domain']
 /** These lists hold for every service on the nodes of a standby. */
-const ofService: Keys<Service> = ['id', 'members', 'redundancy', 'manual', 'dependsOn', 'concurrency', 'queue']
+const ofService: Keys<Service> = [
+  'id',
+  'members',
+  'redundancy',
+  'manual',
+  'dependsOn',
+  'concurrency',
+  'queue',
+  'stateful',
+]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']
 const ofMode = ['name', 'lifetime', 'repair', 'effect', 'factor', 'aging', 'crew', 'spares']
 const ofConfig: Keys<PrimaryBackupConfig> = ['members', 'heartbeat', 'promotion', 'resync', 'failback', 'stale']

@@ -1,4 +1,4 @@
-/** The largest causes of each variant: by formula, or as `run` has them. */
+/** The causes of each variant: by formula, or as `run` has them. */
 import { groupBy, sum } from '../../base/numerics/index.js'
 import {
   type CauseShare,
@@ -14,8 +14,6 @@ import { causesOf, type Model, solvedDurability } from '../../solve/model/index.
 import { type StudyTrials, workloadResult } from '../study/index.js'
 import { failuresBeside, lostWritesOf } from './measures.js'
 
-const MOST_CAUSES = 8
-
 /** The measure that is divided among causes: failed requests, losses, or else the downtime of the main service. */
 export function blamedMeasure(by: Measure, availability: Measure | null, scenario: Scenario): Measure | null {
   if (isAbout(by.metric, 'durability')) return by
@@ -24,15 +22,22 @@ export function blamedMeasure(by: Measure, availability: Measure | null, scenari
   return failuresBeside(by, scenario)[0] ?? (by.metric === 'request-availability' ? by : null)
 }
 
-/** @param all with shares in any unit */
-function largest(all: readonly ComparedCause[]): ComparedCause[] {
+/**
+ * The largest first. None is left out, because a report adds up those that one change would mend.
+ *
+ * @param all with shares in any unit
+ */
+function asShares(all: readonly ComparedCause[]): ComparedCause[] {
   const whole = sum(all.map(({ share }) => share))
   const ofWhole = <P extends { readonly share: number }>(part: P): P => ({ ...part, share: part.share / whole })
   return all
     .filter(({ share }) => share > 0)
     .sort((a, b) => b.share - a.share)
-    .slice(0, MOST_CAUSES)
-    .map(cause => ({ ...ofWhole(cause), ...(cause.failovers && { failovers: cause.failovers.map(ofWhole) }) }))
+    .map(cause => ({
+      ...ofWhole(cause),
+      ...(cause.failovers && { failovers: cause.failovers.map(ofWhole) }),
+      ...(cause.crew !== undefined && { crew: cause.crew / whole }),
+    }))
 }
 
 const ofErasures = (causes: readonly ErasureCause[] = []): ComparedCause[] =>
@@ -46,9 +51,9 @@ const ofErasures = (causes: readonly ErasureCause[] = []): ComparedCause[] =>
 
 export function causesByFormula(model: Model, { metric, subject }: Measure): ComparedCause[] {
   const s = model.scenario.services.findIndex(({ id }) => id === subject)
-  if (isAbout(metric, 'durability')) return largest(ofErasures(solvedDurability(model, s)?.causes))
+  if (isAbout(metric, 'durability')) return asShares(ofErasures(solvedDurability(model, s)?.causes))
   const causes = causesOf(model, s, model.ask(model.structure.serviceDown(s)))
-  return largest(causes.map(({ outagesPerYear: _, ...cause }) => cause))
+  return asShares(causes.map(({ outagesPerYear: _, ...cause }) => cause))
 }
 
 /** @param service the result of the measure's subject; null for a workload */
@@ -60,19 +65,19 @@ export function causesByTrials(
   if (service === null) {
     const w = study.plan.scenario.workloads.findIndex(({ id }) => id === subject)
     const { charges = [], equalCauses } = workloadResult(study, w, 0.95)
-    return largest(grouped(charges, equalCauses, ({ requests }) => requests))
+    return asShares(grouped(charges, equalCauses, ({ requests }) => requests))
   }
-  if (isAbout(metric, 'durability')) return largest(ofErasures(service.durability?.causes))
+  if (isAbout(metric, 'durability')) return asShares(ofErasures(service.durability?.causes))
   // Restores lose writes too, and those have no causes.
   if (isAbout(metric, 'lost-data')) {
     const { causes = [], lost = 0 } = (service.durability?.restores === undefined && service.replication) || {}
-    return largest(grouped(causes, service.equalCauses, ({ writes, window }) => (lost > 0 ? writes : window)))
+    return asShares(grouped(causes, service.equalCauses, ({ writes, window }) => (lost > 0 ? writes : window)))
   }
   const { causes, equalCauses } = service.forcing ?? service
-  return largest(grouped(causes, equalCauses, ({ downtime }) => downtime))
+  return asShares(grouped(causes, equalCauses, ({ downtime }) => downtime))
 }
 
-function grouped<C extends Pick<CauseShare, 'id' | 'label' | 'planned' | 'failovers'>>(
+function grouped<C extends Pick<CauseShare, 'id' | 'label' | 'planned' | 'failovers' | 'crew'>>(
   causes: readonly C[],
   equal: readonly EqualCauses[] = [],
   weightOf: (cause: C) => number,
@@ -87,6 +92,8 @@ function grouped<C extends Pick<CauseShare, 'id' | 'label' | 'planned' | 'failov
       share: sum(parts.map(({ downtime }) => downtime)),
     }))
     const share = sum(members.map(weightOf))
-    return { ...entry, label, ...(planned && { planned }), share, ...(own.length > 0 && { failovers }) }
+    const crew = sum(members.map(cause => cause.crew ?? 0))
+    const parts = { ...(own.length > 0 && { failovers }), ...(crew > 0 && { crew }) }
+    return { ...entry, label, ...(planned && { planned }), share, ...parts }
   })
 }

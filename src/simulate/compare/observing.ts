@@ -32,10 +32,10 @@ import {
   unplannedPlanOf,
 } from '../study/index.js'
 import { type ReplicationTally, type ServiceSummary, type TrialSummary, timeInOutages } from '../tallies/index.js'
-import { withFailovers, worseQuantile } from './data-loss.js'
 import { lossEstimator, lossObserver } from './durability.js'
 import { firstOutageEstimator, firstOutageObserver } from './first-outage.js'
 import { countingFailed, HALF_BUCKET, hasFailed, isPageDelay, withFailed } from './latencies.js'
+import { failoverQuantile, withSecondKind, worseQuantile } from './two-quantiles.js'
 
 /** Reduces a trial to what it says about one metric. */
 export type Observer = (trial: TrialSummary) => TrialObservation
@@ -79,7 +79,7 @@ const observers: {
   'mean-outage': ofService(s => [timeInOutages(s), s.outages - s.censored, s.outages]),
   'mean-up': ofService(s => [s.measured - timeInOutages(s), begun(s), begun(s)]),
   'outage-length': ofService(s => [...eachOnce(s.records.map(({ length }) => length)), ...buckets(s.dropped)]),
-  failover: ofService(s => eachOnce(s.failovers)),
+  failover: ofService(s => withSecondKind(eachOnce(s.failovers), s.failoversCutShort ?? [])),
   'two-at-once': ofService(s => [s.dual, 1, Math.min(1, s.dual)]),
   'lost-writes': ({ plan, place, years }) => {
     const { replication, backup } = plan.scenario.services[place]
@@ -97,7 +97,7 @@ const observers: {
     if (plan.scenario.services[place].backup === undefined) return trial => eachOnce(windowsIn(trial))
     const countsFailovers = mayLoseBesideBackup(plan, place)
     return trial =>
-      withFailovers(
+      withSecondKind(
         buckets(trial.services[place].durability!.restores!.windows),
         countsFailovers ? windowsIn(trial) : [],
       )
@@ -220,7 +220,7 @@ export const isRatioOfSums = (measure: Measure): boolean =>
 export function estimatorOf({ metric, quantile }: Measure): Estimator {
   if (isAboutFirstOutage({ metric })) return firstOutageEstimator(metric)
   if (metric === 'durability') return lossEstimator
-  const quantileOf = metric === 'data-loss' ? worseQuantile : pooledQuantile
+  const quantileOf = metric === 'data-loss' ? worseQuantile : metric === 'failover' ? failoverQuantile : pooledQuantile
   const estimator: Estimator = trials => {
     const found = quantile > 0 && quantile < 1 ? quantileOf(trials, quantile) : pooledRatio(trials)
     if (found === null) return null

@@ -1,8 +1,10 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
-import type { Expectation, ReadDraft, Scenario } from '../../scenario/index.js'
-import { leftOutOf } from '../model/index.js'
+import type { ReadDraft, Scenario } from '../../scenario/index.js'
+import { leftOutOf, tiedAbsencesOf } from '../model/index.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
+import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
+import { whyNotLargest } from './largest-cause.js'
 import { providersAlone, SLAS } from './providers.js'
 import { unavailabilityOf } from './remedies.js'
 import type { Search } from './search.js'
@@ -11,6 +13,8 @@ import { advisedChange, changesToTarget, type Found, type Goal, isSafe, type Jud
 
 export const AT_LIMIT = 'the search reached its limit'
 export const NO_FILE = 'it needs the file of the scenario'
+
+const NEEDS_TRIALS = 'formulas miss some of its outages; `nines run` tries changes by simulation'
 
 export const noAdvice = ({ allowed }: DowntimeTarget, why: string, before: number | null = null): Advice => ({
   target: allowed,
@@ -28,6 +32,9 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
   const target = downtimeTarget(scenario, s)
   if (target === null || target.isMetBy(unavailability)) return undefined
   if (draft === null) return noAdvice(target, NO_FILE, unavailability)
+  // Patches in turn move a primary twice where a formula counts one failover, so every figure would be too good.
+  if (model.needed(s).some(n => tiedAbsencesOf(model.scenario, n)?.beginTogether))
+    return noAdvice(target, NEEDS_TRIALS, unavailability)
   const search = startSearch()
   if (search.isExhausted()) return noAdvice(target, AT_LIMIT, unavailability)
   const judge = new FormulaJudge(s, target, search)
@@ -35,20 +42,34 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
   const start = judge.figuresOf({ draft, scenario }, solved)
   const found = changesToTarget(start, goal, judge)
   if (found.steps.length === 0 && found.truncated) return adviceByShares(start, goal, unavailability)
-  const advice = adviceOf(scenario, goal, unavailability, found)
+  const advice = adviceOf(scenario, goal, unavailability, found, 'formulas')
   const isComplete = leftOutOf(model, s, topEvent).length === 0
   return isComplete || found.steps.length === 0 ? advice : { ...advice, why: 'without the causes that are left out' }
 }
 
-/** What a search has found, with what providers leave to the team. */
-export function adviceOf(scenario: Scenario, { s, target }: Goal, before: number, found: Found<Judged>): Advice {
-  const { steps, alternatives, truncated, unchecked } = found
+/**
+ * What a search has found, with what providers leave to the team.
+ *
+ * @param judge null if no change was tried
+ */
+export function adviceOf(
+  scenario: Scenario,
+  goal: Goal,
+  before: number,
+  found: Found<Judged>,
+  judge: JudgeKind | null,
+): Advice {
+  const { s, target, causes } = goal
+  const { steps, alternatives, truncated } = found
   const providers = providersAlone(scenario, s)
-  const own = [...steps, ...alternatives].filter(({ remedy }) => !isOfProviders(remedy.kind))
-  const best = Math.min(before, ...own.map(({ judged }) => judged.unavailability))
-  const isOutOfReach = providers > 0 && !target.isMetBy(best) && (!truncated || !target.isMetBy(providers))
+  const pieces = [...steps, ...alternatives]
+  const reaches = pieces.some(({ judged }) => target.isMetBy(judged.unavailability))
+  const isOutOfReach = judge !== null && providers > 0 && !reaches && (!truncated || !target.isMetBy(providers))
   // An SLO needs some room above the mean.
-  const promise = isOutOfReach ? SLAS.findLast(allowed => allowed >= 1.1 * best) : undefined
+  const left = steps.at(-1)?.judged.unavailability ?? before
+  const promise = isOutOfReach ? SLAS.findLast(allowed => allowed >= 1.1 * left) : undefined
+  const unchecked = pieces.length > 0 || judge === null ? uncheckedTargets(scenario, s, judge) : []
+  const notLargest = whyNotLargest(causes, { remedies: pieces.map(({ remedy }) => remedy), truncated })
   return {
     ...noAdvice(target, steps.length > 0 ? '' : 'no known change removes 5% of the downtime', before),
     steps: steps.map(advisedChange),
@@ -56,11 +77,10 @@ export function adviceOf(scenario: Scenario, { s, target }: Goal, before: number
     truncated,
     ...(providers > 0 && { providers }),
     ...(promise !== undefined && { promise }),
-    ...(steps.length > 0 && unchecked.length > 0 && { unchecked: [...new Set(unchecked.map(measureOf))] }),
+    ...(unchecked.length > 0 && { unchecked }),
+    ...(notLargest !== undefined && { notLargest }),
   }
 }
-
-const measureOf = ({ metric, subject }: Expectation): string => `${metric}(${subject})`
 
 const MOST_BY_SHARES = 3
 
@@ -81,7 +101,6 @@ export function adviceByShares(from: ReadDraft, goal: Goal, before: number): Adv
     const unavailability = Math.max(0, before - unavailabilityOf(causes))
     alternatives.push({ instruction, names, unavailability, meets: false, isBound: true, edits: draft.edits })
   }
-  const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true, unchecked: [] })
-  const { promise: _, ...rest } = advice
-  return { ...rest, alternatives, why: alternatives.length > 0 ? '' : advice.why }
+  const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true }, null)
+  return { ...advice, alternatives, why: alternatives.length > 0 ? '' : advice.why }
 }

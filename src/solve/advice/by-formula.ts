@@ -1,5 +1,4 @@
-import { isAbout } from '../../results/index.js'
-import type { Expectation, ReadDraft, Scenario } from '../../scenario/index.js'
+import type { ReadDraft, Scenario } from '../../scenario/index.js'
 import { causesOf, hasUnmodelledFault, isEstimate, leftOutOf, noTuning, serviceBounds } from '../model/index.js'
 import { type ChangeKind, isStructural, placesOf, type SolvedDesign } from './design.js'
 import type { Blame } from './remedies.js'
@@ -48,7 +47,8 @@ export class FormulaJudge implements Judge<Solved> {
   }
 
   judge(read: ReadDraft, { solved: from }: Solved, kind: ChangeKind): Solved | null {
-    const isSame = !isStructural(kind) && kind !== 'share' && kind !== 'canary'
+    // A restart also takes a failure away from its crew.
+    const isSame = !isStructural(kind) && kind !== 'canary' && kind !== 'restart'
     const solved = this.#search.solve({ ...read, tuning: noTuning }, from.model, isSame ? from.topEvent : undefined)
     if (solved === null) return null
     // A change does not count as a gain if it only removes causes from the figures.
@@ -56,8 +56,6 @@ export class FormulaJudge implements Judge<Solved> {
     const hides = leftOutOf(solved.model, this.#s, solved.topEvent).some(reason => !before.includes(reason))
     return hides ? null : this.figuresOf(read, solved)
   }
-
-  checks = ({ metric }: Expectation): boolean => isAbout(metric, 'uptime', 'periods', 'partial', 'durability')
 
   /** Only a change of the structure can harm. True if there is no work left to find out. */
   harms({ solved: after }: Solved, { solved: before }: Solved): boolean {
@@ -88,4 +86,9 @@ const hasLooseBounds = ({ model, topEvent }: SolvedDesign, s: number): boolean =
   })
 
 export const blamesByFormula = ({ model, topEvent, unavailability }: SolvedDesign, s: number): Blame[] =>
-  causesOf(model, s, topEvent).map(({ ids, fault, share }) => ({ ids, fault, unavailability: share * unavailability }))
+  causesOf(model, s, topEvent).map(({ ids, fault, planned, share }) => ({
+    ids,
+    fault,
+    planned,
+    unavailability: share * unavailability,
+  }))

@@ -3,7 +3,7 @@ import { mean } from '../../base/laws/index.js'
 import { byText } from '../../base/numerics/index.js'
 import type { FailureTime } from '../../scenario/index.js'
 import { ownersOf, pageWaitsOf, providerOf, type Service, writtenIndex } from '../../scenario/index.js'
-import type { Component, Model } from '../model/index.js'
+import { type Component, isRelease, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import {
   type CandidateChange,
@@ -86,7 +86,8 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
     }),
     ...own.flatMap(c => {
       const { part, cycle } = model.components[c]
-      const settings = part.kind === 'fault' && cycle !== undefined ? smallerIncidents(scenario.faults[part.index]) : []
+      const fault = part.kind === 'fault' && cycle !== undefined ? scenario.faults[part.index] : null
+      const settings = fault === null ? [] : smallerIncidents(fault, isRelease(scenario, fault.id))
       return settings.map(setting => lazySetting(design, setting, gainOf([c], HALF)))
     }),
     ...familiesOf(model, own).flatMap(family =>

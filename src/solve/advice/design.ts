@@ -18,26 +18,31 @@ export interface SolvedDesign {
 }
 
 /**
- * The kinds of changes, and how much the gain of each counts. A setting comes before machines, and those before people.
- * A faster repair takes practice, and a team can seldom halve a failure rate. Changes of providers follow all others.
+ * The kinds of changes, and how much the gain of each counts. These are heuristics for the effort of a change. A mechanism
+ * or a setting comes before machines, and those before people. A halved time names no way to get there, so it is the last
+ * resort, and a team can seldom halve a failure rate.
  */
-// biome-ignore format: a line each for settings, machines and people, repairs and failures, and providers
+// biome-ignore format: a line each for settings, machines and people, providers, and halved numbers
 export const WEIGHTS = {
-  timeout: 1.1, failover: 1, rollback: 1, canary: 0.99, restore: 1, pods: 1, restart: 1, detect: 0.95, alarms: 0.95,
+  timeout: 1.1, restart: 1.05, failover: 1, rollback: 1, canary: 0.99, restore: 1, pods: 1, pager: 1, alert: 0.95, alarms: 0.95,
   members: 0.9, domains: 0.9, spare: 0.9, days: 0.89, crew: 0.88, hours: 0.87,
-  delay: 0.6, down: 0.5, share: 0.45, up: 0.4,
-  soft: 0.6, sla: 0.55, provider: 0.3,
+  sla: 0.55, region: 0.5, provider: 0.25, soft: 0.2,
+  detect: 0.35, delay: 0.3, down: 0.25, up: 0.15,
 }
 
 export type ChangeKind = keyof typeof WEIGHTS
 
-/** Further nodes or domains, a second provider, and a soft dependency in place of a hard one. */
-export const isStructural = (kind: ChangeKind): boolean => ['members', 'domains', 'provider', 'soft'].includes(kind)
+/** Further nodes or domains, second providers, and a soft dependency in place of a hard one. */
+export const isStructural = (kind: ChangeKind): boolean =>
+  ['members', 'domains', 'provider', 'region', 'soft'].includes(kind)
 
-/** What repairs wait for: the size of a crew, its hours or its days, and a stock. */
-export const isOfWaits = (kind: ChangeKind): boolean => ['crew', 'hours', 'days', 'spare'].includes(kind)
+/** A time or a rate of the file is halved, and nothing says how. */
+export const isHalving = (kind: ChangeKind): boolean => ['detect', 'delay', 'down', 'up'].includes(kind)
 
-export const isOfProviders = (kind: ChangeKind): boolean => ['soft', 'sla', 'provider'].includes(kind)
+/** What repairs wait for: the size of a crew, its pager, its hours or its days, and a stock. */
+export const isOfWaits = (kind: ChangeKind): boolean => ['crew', 'pager', 'hours', 'days', 'spare'].includes(kind)
+
+export const isOfProviders = (kind: ChangeKind): boolean => ['soft', 'sla', 'provider', 'region'].includes(kind)
 
 export interface Described {
   /** The wording of `Change.what`. */

@@ -45,7 +45,7 @@ export function fasterFailover(service: Service): Setting[] {
     {
       ...{ kind: 'failover', what: `${id}: a shorter failover`, names: [id] },
       instruction: `Cut the failover of ${id} (${keys.join(', ')})`,
-      forAll: count => `Halve the failover time of ${count} services`,
+      together: { name: id, plurals: ['services'], instruction: parts => `Halve the failover time of ${parts}` },
       edits: draft => lowered.flatMap(({ owner, value }) => lowering(draft, service, owner, value)),
     },
   ]

@@ -3,17 +3,22 @@ import { mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { inPercent } from '../../base/units/index.js'
 import type { CausingFault } from '../../results/index.js'
-import type { FailureMode, Fault, Repair, Scenario, Service } from '../../scenario/index.js'
+import type { ClusterNode, Domain, FailureMode, Fault, Repair, Scenario, Service } from '../../scenario/index.js'
 import { type FailureName, failingLess, halved, namesIn, repairingFaster } from './instructions.js'
 import type { Setting } from './settings.js'
 
 /** A fault of the file, or the same failure mode of some nodes or domains. */
 export type Failure = FailureName & { readonly written: readonly (Fault | FailureMode)[] }
 
-type Owners = readonly { readonly id: string; readonly failures: readonly FailureMode[] }[]
-
 /** A large system has thousands of causes, and as many nodes. */
-const failuresById = new WeakMap<Owners, Map<string, readonly FailureMode[]>>()
+const partsById = new WeakMap<readonly (ClusterNode | Domain)[], Map<string, ClusterNode | Domain>>()
+
+function partNamed<Part extends ClusterNode | Domain>(parts: readonly Part[], id: string): Part | undefined {
+  if (!partsById.has(parts)) partsById.set(parts, new Map(parts.map(part => [part.id, part])))
+  return partsById.get(parts)!.get(id) as Part | undefined
+}
+
+export const nodeNamed = ({ nodes }: Scenario, id: string): ClusterNode | undefined => partNamed(nodes, id)
 
 /** Null for a cause that the file does not state, such as a stall of a disk. */
 export function failureOf(
@@ -25,70 +30,88 @@ export function failureOf(
   if (fault !== undefined) return { of: 'fault', family: fault.id, written: [fault] }
   const { strikes, parts, kind, name } = cause
   if (strikes !== 'node' && strikes !== 'domain') return null
-  const owners: Owners = strikes === 'node' ? nodes : domains
-  if (!failuresById.has(owners)) failuresById.set(owners, new Map(owners.map(({ id, failures }) => [id, failures])))
-  const written = parts.flatMap(id => failuresById.get(owners)!.get(id) ?? []).filter(mode => mode.name === name)
+  const owners: readonly (ClusterNode | Domain)[] = strikes === 'node' ? nodes : domains
+  const written = parts.flatMap(id => partNamed(owners, id)?.failures ?? []).filter(mode => mode.name === name)
   return written.length === 0 ? null : { of: strikes, family: `${kind}: ${name}`, written }
 }
 
 /** The mean without a wait for a page, which no faster repair shortens. */
-function lengthOf(written: Fault | FailureMode): number {
+export function lengthOf(written: Fault | FailureMode): number {
   const steps = (repair: Repair): number[] => [repair.detect, repair.diagnose, repair.repair, repair.restore].map(mean)
   if (written.repair === undefined) return mean((written as Fault).duration)
   return sum(steps(written.repair).slice(written.page === undefined ? 0 : 1))
 }
 
-export function failureSettings(failure: Failure, isRelease: boolean): Setting[] {
+/** What several parts with such a failure are called. */
+export function pluralsOf({ of, written }: Failure): string[] {
+  if (of !== 'node') return [of === 'fault' ? 'incidents' : 'kinds of domains']
+  return [...(written.length === 1 ? ['nodes'] : []), 'groups of nodes']
+}
+
+/** A repair is not worth halving if it is a smaller part of the outage than this, as a restart of 100ms before a boot is. */
+const LEAST_PART = 0.1
+
+/** @param boot the mean time that follows the repair */
+export function failureSettings(failure: Failure, isRelease: boolean, boot: number): Setting[] {
   const { of, family, written } = failure
   const lengths = written.map(lengthOf)
   const named = { names: namesIn(failure) }
   const what = family.replace(': ', ' ')
-  return [
-    {
-      ...named,
-      kind: isRelease ? 'rollback' : of === 'fault' ? 'delay' : 'down',
-      what: `${what} repaired in half the time`,
-      instruction: isRelease ? `Roll ${family} back ${halved(lengths[0])}` : repairingFaster(failure, lengths),
-      forAll: (count, withFigures) =>
+  const part = { name: family.split(': ')[0], plurals: isRelease ? ['releases'] : pluralsOf(failure) }
+  const shorter: Setting = {
+    ...named,
+    kind: isRelease ? 'rollback' : of === 'fault' ? 'delay' : 'down',
+    what: `${what} repaired in half the time`,
+    instruction: isRelease ? `Roll ${family} back ${halved(lengths[0])}` : repairingFaster(failure, lengths),
+    together: {
+      ...part,
+      instruction: (parts, withFigures) =>
         isRelease
-          ? `Roll back ${count} releases ${withFigures ? halved(lengths[0]) : 'in half the time'}`
-          : `Halve the ${of === 'fault' ? 'length' : 'repair time'} of ${count} ${PLURALS[of]}`,
-      edits: draft => draft.timing(family, 'down', 0.5),
+          ? `Roll back ${parts} ${withFigures ? halved(lengths[0]) : 'in half the time'}`
+          : `Halve the ${of === 'fault' ? 'length' : 'repair time'} of ${parts}`,
     },
-    {
-      ...named,
-      kind: 'up',
-      what: `${what} half as often`,
-      instruction: failingLess(failure),
-      forAll: count =>
-        `Make ${count} ${isRelease ? 'releases' : PLURALS[of]} ${of === 'fault' && !isRelease ? 'happen' : 'fail'} half as often`,
-      edits: draft => draft.timing(family, 'up', 2),
+    edits: draft => draft.timing(family, 'down', 0.5),
+  }
+  const rarer: Setting = {
+    ...named,
+    kind: 'up',
+    what: `${what} half as often`,
+    instruction: failingLess(failure),
+    together: {
+      ...part,
+      instruction: parts => `Make ${parts} ${of === 'fault' && !isRelease ? 'happen' : 'fail'} half as often`,
     },
+    edits: draft => draft.timing(family, 'up', 2),
+  }
+  return [
+    ...(lengths[0] >= LEAST_PART * boot ? [shorter] : []),
+    rarer,
     ...(of === 'fault' ? smallerIncidents(written[0] as Fault, isRelease) : []),
   ]
 }
 
-const PLURALS = { fault: 'incidents', node: 'groups of nodes', domain: 'kinds of domains' }
-
-/** Halves the time to detect a fault that has phases, and the share of requests that a fault fails. */
-export function smallerIncidents({ id, repair, effect }: Fault, isRelease = false): Setting[] {
-  const plural = isRelease ? 'releases' : 'incidents'
+/** Halves the time to detect a fault that has phases. A release can also begin with fewer users, which other faults cannot. */
+export function smallerIncidents({ id, repair, effect }: Fault, isRelease: boolean): Setting[] {
+  const part = { name: id, plurals: [isRelease ? 'releases' : 'incidents'] }
   const settings: Setting[] = []
   if (repair !== undefined && mean(repair.detect) > 0) {
     settings.push({
       ...{ kind: 'detect', what: `${id} detected in half the time`, names: [id] },
       instruction: `Detect ${id} ${halved(mean(repair.detect))}`,
-      forAll: count => `Detect ${count} ${plural} in half the time`,
+      together: { ...part, instruction: parts => `Detect ${parts} in half the time` },
       edits: draft => draft.halving(id, 'detect'),
     })
   }
-  if (effect.kind === 'errors') {
+  if (effect.kind === 'errors' && isRelease) {
     const share = `${inPercent(effect.share / 2)}% of requests`
     settings.push({
-      // A release can begin with fewer users. For other faults that takes cells or shards.
-      ...{ kind: isRelease ? 'canary' : 'share', what: `${id} fails half the share`, names: [id] },
-      instruction: `Limit ${id} to ${share}`,
-      forAll: (count, withFigures) => `Limit ${count} ${plural} to ${withFigures ? share : 'half as many requests'}`,
+      ...{ kind: 'canary', what: `${id} fails half the share`, names: [id] },
+      instruction: `Limit ${id} to ${share} by a canary`,
+      together: {
+        ...part,
+        instruction: (parts, withFigures) =>
+          `Limit ${parts} to ${withFigures ? share : 'half as many requests'} by canaries`,
+      },
       edits: draft => draft.halving(id, 'share'),
     })
   }
@@ -101,7 +124,11 @@ export function fasterRestore({ id, backup }: Service): Setting[] {
     {
       ...{ kind: 'restore', what: `${id}: restored in half the time`, names: [id] },
       instruction: `Restore the backup of ${id} ${halved(mean(backup.restore))}`,
-      forAll: count => `Restore ${count} backups in half the time`,
+      together: {
+        name: id,
+        plurals: ['services'],
+        instruction: parts => `Restore the backups of ${parts} in half the time`,
+      },
       edits: draft => draft.scaling([['services', id, 'backup', 'restore']], 0.5),
     },
   ]

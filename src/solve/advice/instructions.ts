@@ -15,6 +15,17 @@ export function addingNodes(group: string, more: number, count: number, remark =
   return `Add ${more === 1 ? `${further(count)} ${group} node` : `${more} ${group} nodes`}${aside && ` (${aside})`}`
 }
 
+const MOST_NAMED = 3
+
+/** `a, b and c`, or `17 services (a, b, c, …)`. */
+export function partsText(names: readonly string[], plural: string): string {
+  if (names.length > MOST_NAMED) return `${names.length} ${plural} (${namedAmong(names).join(', ')}, …)`
+  return names.length === 1 ? names[0] : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+}
+
+/** The names that `partsText` prints. */
+export const namedAmong = (names: readonly string[]): string[] => names.slice(0, MOST_NAMED)
+
 export const halved = (length: number): string => `in ${formatRounded(length / 2)} instead of ${formatRounded(length)}`
 
 /** A fault of the file, or a family of failures of nodes or domains, such as `zone: power`. */

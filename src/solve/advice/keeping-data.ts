@@ -6,6 +6,7 @@ import { isProven, type LossAdvice, type LossChange, limitsLosses, type Scenario
 import { quorumsOverlap } from '../../scenario/consistency/index.js'
 import {
   type Draft,
+  gainsBareMembers,
   hasPrimary,
   refusesStale,
   replicationOf,
@@ -159,10 +160,11 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
   }
 }
 
-/** Whether a change for the sake of availability ends a guarantee on writes or reads. A further member can. */
+/** Whether a change for the sake of availability ends a guarantee on writes or reads, or has none for a further member. */
 export const weakensData = (after: Scenario, before: Scenario): boolean =>
   before.services.some((service, s) => {
     const changed = after.services[s]
+    if (gainsBareMembers(changed, service)) return true
     if (service.replication === undefined || changed.replication === undefined) return false
     const losesWrites = whyFailoversKeepWrites(service) !== null && whyFailoversKeepWrites(changed) === null
     return losesWrites || (quorumsOverlap(service.replication) && !quorumsOverlap(changed.replication))

@@ -1,7 +1,10 @@
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
+import type { ScenarioEdit } from '../../results/index.js'
 import {
   type Draft,
   firstQuorums,
+  hasBareMembers,
+  hasPlainQuorum,
   isProtocol,
   needsQuorum,
   presetOf,
@@ -25,6 +28,10 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   const { id, members, redundancy, sharding } = services[s]
   if (sharding !== undefined) return shardChanges(draft, scenario, s)
   const n = members.length
+  const holdsData = services[s].stateful === true && hasBareMembers(services[s])
+  if (holdsData && !hasPlainQuorum(services[s])) return n === 1 ? withStandby(draft, id) : []
+  // A file that already has two such members has said that they can replace each other.
+  const mayHoldData = n === 1 && services[s].stateful === undefined && hasBareMembers(services[s])
   const odd = n % 2 === 1
   const grown = (more: number, what: string, from = draft, remark = ''): Revision[] => {
     const found = withMore({ draft: from, scenario, joined: [] }, model, s, more)
@@ -33,10 +40,12 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
     const names = joined.join(' and ')
     const where = from.groupsOf(id).length === 1 ? '' : `, in ${joined.length === 1 ? 'group' : 'groups'} ${names}`
     const count = read.scenario.nodes.filter(({ group }) => joined.includes(group)).length
-    const instruction = addingNodes(names, more, count, remark || (where && `${n + more} members in all`))
+    const condition = mayHoldData ? `, if ${names} holds no data` : ''
+    const instruction = addingNodes(names, more, count, remark || (where && `${n + more} members in all`)) + condition
     const inAll = (times: number): number => count + more * (times - 1)
     const repeated = (times: number): string =>
-      addingNodes(names, more * times, inAll(times), more === 1 ? remark.replace(/\d+$/, `${inAll(times)}`) : '')
+      addingNodes(names, more * times, inAll(times), more === 1 ? remark.replace(/\d+$/, `${inAll(times)}`) : '') +
+      condition
     const described = { what: `${id}: ${what}${where}`, instruction, names: joined, ...(where === '' && { repeated }) }
     return [{ kind: 'members', ...described, ...read }]
   }
@@ -60,6 +69,8 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   const one = `one more, ${needs} of ${n + 1}${majority && odd ? ' (no majority)' : ''}`
   const two = `two more, ${needs + 1} of ${n + 2}`
   if (draft.needsMajority(id)) return odd ? grown(2, two) : grown(1, one)
+  if (holdsData)
+    return odd ? grown(2, two, draft.withNeeds(id, needs + 1), `needs ${needs + 1} of ${n + 2}`) : grown(1, one)
   const same = draft.withNeeds(id, needs)
   const remark = (majority && odd) || (n > 1 && draft.needsAll(id)) ? `needs ${needs} of ${n + several}` : ''
   if (several > 1) return grown(several, `${several} more, ${needs} of ${n + several}`, same, remark)
@@ -67,6 +78,21 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
     ...grown(1, one, same, remark),
     ...(majority && odd ? grown(2, two, draft.withNeeds(id, needs + 1), `needs ${needs + 1} of ${n + 2}`) : []),
   ]
+}
+
+/** The file has no figures for a failover. A timeout of 30s and a promotion of a minute are within the reach of common tools. */
+export const STANDBY = 'a standby that takes over in 90s'
+
+export const standbyEdits = (service: string): ScenarioEdit[] => [
+  { path: ['services', service, 'needs'], value: null },
+  { path: ['services', service, 'standby'], value: '{ detector: { timeout: 30s }, promotion: 1m }' },
+]
+
+function withStandby(draft: Draft, id: string): Revision[] {
+  const edits = standbyEdits(id).filter(({ path, value }) => value !== null || draft.textAt(path) !== null)
+  const read = draft.withNode(draft.groupsOf(id)[0], id).withEdits(edits)
+  if (read === null) return []
+  return [{ kind: 'members', what: `${id}: a standby`, instruction: `Give ${id} ${STANDBY}`, names: [id], ...read }]
 }
 
 /** Whether all members vote and a majority decides. Only then can members be added without naming the voters. */

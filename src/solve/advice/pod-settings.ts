@@ -1,66 +1,148 @@
 /** Keys of a Deployment, ReplicaSet or StatefulSet that shorten or avoid the outages of its service. */
-import { formatRounded, MINUTE, printDuration } from '../../base/units/index.js'
-import { isProtocol, type Scenario, type Service } from '../../scenario/index.js'
+import { mean } from '../../base/laws/index.js'
+import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/index.js'
+import type { ScenarioEdit } from '../../results/index.js'
+import {
+  hasBareMembers,
+  hasPlainQuorum,
+  isProtocol,
+  type PodSet,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
 import type { ChangeKind } from './design.js'
 import { halved } from './instructions.js'
+import { STANDBY, standbyEdits } from './more-members.js'
 import type { Setting } from './settings.js'
 
-export function podSettings({ kubernetes, domains }: Scenario, { pods, redundancy }: Service): Setting[] {
-  if (kubernetes === undefined || pods === undefined) return []
-  const { id, kind, replicas, toleration, spread, readiness, liveness, rolling, budget } = kubernetes.sets[pods.set]
-  const path = ['kubernetes', `${kind}s`, id]
-  const settings: Setting[] = []
-  /** @param text has `%` for the name of the set, or for the number of like sets */
-  const add = (key: readonly string[], value: string, text: string, change: ChangeKind = 'pods'): void => {
-    settings.push({
-      ...{ kind: change, what: `${id}: ${key.join('.')} ${value}`, names: [id] },
-      instruction: text.replace('%', () => id),
-      forAll: (count, withFigures) =>
-        withFigures || key[0] !== 'replicas'
-          ? text.replace('%', `${count} sets of pods`)
-          : `Add replicas to ${count} sets of pods`,
-      edits: () => [{ path: [...path, ...key], value }],
-    })
+const PLURALS = { deployment: 'Deployments', 'replica-set': 'ReplicaSets', 'stateful-set': 'StatefulSets' }
+
+const pathOf = ({ kind, id }: PodSet): string[] => ['kubernetes', `${kind}s`, id]
+
+interface PodChange {
+  readonly kind?: ChangeKind
+  /** It has `%` for the name of the set, or for several sets. */
+  readonly text: string
+  /** For several sets with different figures. */
+  readonly general?: string
+  readonly keys: Readonly<Record<string, string>>
+  readonly further?: readonly ScenarioEdit[]
+}
+
+function settingOf(set: PodSet, { kind = 'pods', text, general = text, keys, further = [] }: PodChange): Setting {
+  const entries = Object.entries(keys)
+  const edits = entries.map(([key, value]) => ({ path: [...pathOf(set), ...key.split('.')], value }))
+  return {
+    ...{ kind, what: `${set.id}: ${entries[0].join(' ')}`, names: [set.id] },
+    instruction: text.replace('%', () => set.id).replace('they hold', 'it holds'),
+    together: {
+      ...{ name: set.id, plurals: [PLURALS[set.kind], 'sets of pods'] },
+      instruction: (parts, withFigures) => (withFigures ? text : general).replace('%', () => parts),
+    },
+    edits: () => [...edits, ...further],
   }
-  const zones = domains.filter(domain => domain.kind === 'zone').length
-  if (!isProtocol(redundancy)) {
-    // The pods outside one of equally full zones must be enough.
-    const enough = zones < 2 ? 0 : Math.ceil((redundancy.needs * zones) / (zones - 1))
-    const count = Math.max(enough, replicas + 1)
-    add(['replicas'], `${count}`, `Run % with ${count} replicas instead of ${replicas}`, 'members')
-  }
-  if (zones > 1 && spread === undefined)
-    add(['topology-spread'], '{ over: zones, max-skew: 1 }', 'Spread % over the zones (topology-spread)')
-  if (kind !== 'stateful-set' && toleration > MINUTE)
-    add(['toleration'], '30s', `Let % tolerate a lost node for 30s instead of ${formatRounded(toleration)}`)
-  if (budget === null && kubernetes.orders.some(({ order }) => order.kind === 'drain-nodes'))
-    add(['disruption-budget'], '{ max-unavailable: 1 }', 'Give % a disruption budget of one pod')
-  if (liveness === null) add(['liveness-probe'], '{}', 'Give % a liveness probe')
-  if (readiness === null) add(['readiness-probe'], '{}', 'Give % a readiness probe')
-  else {
-    const period = printDuration(Math.round(readiness.period / 2))
-    add(['readiness-probe', 'period'], period, `Probe the readiness of % every ${period}`)
-  }
-  settings.push({
-    ...{ kind: 'delay', what: `${id}: starts in half the time`, names: [id] },
-    instruction: `Let ${id} start ${halved(pods.waits.promote.value)}`,
-    edits: draft => draft.scaling([[...path, 'start']], 0.5),
-  })
-  if (kind === 'deployment' && rolling === null) {
+}
+
+/** What helps when the pods of a service are replaced on purpose, by a rollout or a release. */
+export function rolloutSettings(scenario: Scenario, service: Service): Setting[] {
+  const { kubernetes } = scenario
+  if (kubernetes === undefined || service.pods === undefined) return []
+  const set = kubernetes.sets[service.pods.set]
+  const changes: PodChange[] = []
+  const probe = set.readiness === null ? { 'readiness-probe': '{}' } : null
+  // Two pods of a store must not run on the same data at once.
+  if (set.kind === 'deployment' && set.rolling === null && service.stateful !== true) {
     // Without a readiness probe, a rolling update ends the old pods before the new ones serve.
-    const probe = readiness === null ? [{ path: [...path, 'readiness-probe'], value: '{}' }] : []
-    settings.push({
-      ...{ kind: 'pods', what: `${id}: a rolling update`, names: [id] },
-      instruction: `Give ${id} a rolling update${readiness === null ? ' and a readiness probe' : ''}`,
-      edits: () => [{ path: [...path, 'strategy'], value: 'rolling-update' }, ...probe],
+    const text = `Give % a rolling update${probe === null ? '' : ' and a readiness probe'}`
+    changes.push({ text, keys: { strategy: 'rolling-update', ...probe } })
+  }
+  if (set.preStop < mean(kubernetes.endpointLag) && set.readiness !== null) {
+    const wait = Math.max(5, Math.ceil((2 * mean(kubernetes.endpointLag)) / SECOND)) * SECOND
+    const text = `Let the pods of % serve for ${formatRounded(wait)} before they stop (pre-stop)`
+    changes.push({ text, keys: { 'pre-stop': printDuration(wait) } })
+  }
+  return [...changes.map(change => settingOf(set, change)), ...commonSettings(scenario, service, set)]
+}
+
+/** What helps when the pods of a service fail, or lose their nodes. */
+export function podSettings(scenario: Scenario, service: Service): Setting[] {
+  const { kubernetes, domains } = scenario
+  if (kubernetes === undefined || service.pods === undefined) return []
+  const set = kubernetes.sets[service.pods.set]
+  const changes: PodChange[] = []
+  if (domains.filter(({ kind }) => kind === 'zone').length > 1 && set.spread === undefined) {
+    const keys = { 'topology-spread': '{ over: zones, max-skew: 1 }' }
+    changes.push({ text: 'Spread % over the zones (topology-spread)', keys })
+  }
+  if (set.kind !== 'stateful-set' && set.toleration > MINUTE) {
+    const general = 'Let % tolerate a lost node for 30s'
+    changes.push({
+      text: `${general} instead of ${formatRounded(set.toleration)}`,
+      general,
+      keys: { toleration: '30s' },
     })
   }
-  if (kind === 'stateful-set' && kubernetes.deleteLostNode === null) {
-    settings.push({
-      ...{ kind: 'pods', what: 'lost nodes are deleted', names: [] },
-      instruction: 'Delete a lost node after 5m, so that its pods can move',
-      edits: () => [{ path: ['kubernetes', 'delete-lost-node'], value: '5m' }],
+  if (set.budget === null && kubernetes.orders.some(({ order }) => order.kind === 'drain-nodes'))
+    changes.push({
+      text: 'Give % a disruption budget of one pod',
+      keys: { 'disruption-budget': '{ max-unavailable: 1 }' },
+    })
+  if (set.liveness === null && mayHang(scenario, set))
+    changes.push({ kind: 'restart', text: 'Give % a liveness probe', keys: { 'liveness-probe': '{}' } })
+  if (set.readiness !== null) {
+    const period = printDuration(Math.round(set.readiness.period / 2))
+    changes.push({
+      ...{ text: `Probe the readiness of % every ${period}`, general: 'Probe the readiness of % twice as often' },
+      keys: { 'readiness-probe.period': period },
     })
   }
-  return settings
+  const settings = [...commonSettings(scenario, service, set), ...changes.map(change => settingOf(set, change))]
+  if (set.kind !== 'stateful-set' || kubernetes.deleteLostNode !== null) return settings
+  const deleting: Setting = {
+    ...{ kind: 'pods', what: 'lost nodes are deleted', names: [] },
+    instruction: 'Delete a lost node after 5m, so that its pods can move',
+    edits: () => [{ path: ['kubernetes', 'delete-lost-node'], value: '5m' }],
+  }
+  return [...settings, deleting]
+}
+
+function mayHang({ nodes, faults }: Scenario, { slots }: PodSet): boolean {
+  const effects = [...nodes[slots[0]].failures.map(({ effect }) => effect), ...faults.map(({ effect }) => effect.kind)]
+  return effects.some(effect => effect === 'hang-process' || effect === 'pause')
+}
+
+function commonSettings(scenario: Scenario, service: Service, set: PodSet): Setting[] {
+  const probe = set.readiness === null ? [{ text: 'Give % a readiness probe', keys: { 'readiness-probe': '{}' } }] : []
+  const start: Setting = {
+    ...{ kind: 'delay', what: `${set.id}: starts in half the time`, names: [set.id] },
+    instruction: `Let ${set.id} start ${halved(service.pods!.waits.promote.value)}`,
+    edits: draft => draft.scaling([[...pathOf(set), 'start']], 0.5),
+  }
+  return [...[...probe, ...moreReplicas(scenario, service, set)].map(change => settingOf(set, change)), start]
+}
+
+function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas }: PodSet): PodChange[] {
+  const { id, redundancy, stateful } = service
+  if (isProtocol(redundancy)) return []
+  const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => ({
+    ...{ kind: 'members', keys: { replicas: `${count}` }, further },
+    text: `Run % with ${count} replicas instead of ${replicas}${remark}`,
+    general: `Add replicas to %${remark}`,
+  })
+  if (stateful && hasBareMembers(service)) {
+    if (hasPlainQuorum(service))
+      return [
+        running(replicas + 1 + (replicas % 2), ', as a quorum', [
+          { path: ['services', id, 'needs'], value: 'majority' },
+        ]),
+      ]
+    // Only a StatefulSet gives each pod its own data.
+    if (replicas > 1 || kind !== 'stateful-set') return []
+    return [{ kind: 'members', text: `Give % ${STANDBY}`, keys: { replicas: '2' }, further: standbyEdits(id) }]
+  }
+  // The pods outside one of equally full zones must be enough.
+  const zones = domains.filter(domain => domain.kind === 'zone').length
+  const enough = zones < 2 ? 0 : Math.ceil((redundancy.needs * zones) / (zones - 1))
+  const mayHoldData = replicas === 1 && stateful === undefined && hasBareMembers(service)
+  return [running(Math.max(enough, replicas + 1), mayHoldData ? ', if they hold no data' : '')]
 }

@@ -14,18 +14,31 @@ export function processSettings({ nodes }: Scenario, { effect, parts }: CausingF
   return [...byGroup.values()].flatMap(node => ofGroup(node, effect === 'hang-process'))
 }
 
+type Instruction = (parts: string, withFigures: boolean) => string
+
+/** @param text has `%` for the parts */
+const inHalf =
+  (text: string, length: number): Instruction =>
+  (parts, withFigures) =>
+    `${text.replace('%', () => parts)} ${withFigures ? halved(length) : 'in half the time'}`
+
 function ofGroup({ group, process }: ClusterNode, hangs: boolean): Setting[] {
   const path = ['nodes', group, 'process']
   const supervisor = process?.supervisor ?? null
   const settings: Setting[] = []
-  const add = (kind: Setting['kind'], what: string, instruction: string, edits: Setting['edits']): unknown =>
-    settings.push({ kind, what: `${group}: ${what}`, names: [group], instruction, edits })
+  const add = (kind: Setting['kind'], what: string, instruction: Instruction, edits: Setting['edits']): unknown =>
+    settings.push({
+      ...{ kind, what: `${group}: ${what}`, names: [group], instruction: instruction(group, true), edits },
+      together: { name: group, plurals: ['groups of nodes'], instruction },
+    })
   if (hangs) {
     const before = supervisor?.watchdog ?? null
     const after = before === null ? MINUTE : Math.round(before / 2)
     const times = `${formatRounded(after)}${before === null ? '' : ` instead of ${formatRounded(before)}`}`
     const watchdog = printDuration(after)
-    add('restart', 'a shorter watchdog', `Kill a hung process of ${group} after ${times} (watchdog)`, draft => {
+    const killing = (parts: string, withFigures = true): string =>
+      `Kill a hung process of ${parts} ${withFigures ? `after ${times}` : 'sooner'} (watchdog)`
+    add('restart', 'a shorter watchdog', killing, draft => {
       const written = draft.textAt([...path, 'supervisor'])
       // A word stands for several keys, which a further key would replace. The kubelet has probes in place of a watchdog.
       if (written === 'kubelet') return null
@@ -35,12 +48,12 @@ function ofGroup({ group, process }: ClusterNode, hangs: boolean): Setting[] {
     })
   }
   if (supervisor !== null && supervisor.delay >= SECOND) {
-    add('restart', 'restarted sooner', `Restart the process of ${group} ${halved(supervisor.delay)}`, draft =>
+    add('restart', 'restarted sooner', inHalf('Restart the process of %', supervisor.delay), draft =>
       draft.scaling([[...path, 'supervisor', 'delay']], 0.5),
     )
   }
   if (process !== undefined && mean(process.start) > 0) {
-    add('delay', 'starts in half the time', `Let the process of ${group} start ${halved(mean(process.start))}`, draft =>
+    add('delay', 'starts in half the time', inHalf('Let the process of % start', mean(process.start)), draft =>
       draft.scaling([[...path, 'start']], 0.5),
     )
   }

@@ -1,4 +1,5 @@
 /** What the customer of a provider can do. Its machines and its repairs are not theirs to change. */
+import { nearly, sum } from '../../base/numerics/index.js'
 import { printAvailability, printRatio } from '../../base/units/index.js'
 import {
   dependenciesFirst,
@@ -8,6 +9,7 @@ import {
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
+import { partsText } from './instructions.js'
 import type { Setting } from './settings.js'
 
 /** The unavailabilities that SLAs commonly allow. */
@@ -32,10 +34,10 @@ function singleProviders(services: readonly Service[], order: readonly number[])
 }
 
 /**
- * The unavailability of service `s` if only the providers fail that it cannot do without. Of several chains of shares
- * to a provider the largest counts, so the figure is never too high.
+ * For each provider that service `s` cannot do without, the share of time that it takes `s` down. Of several chains of
+ * shares to a provider the largest counts, so no figure is too high.
  */
-export function providersAlone({ services }: Scenario, s: number): number {
+function downtimeByProvider({ services }: Scenario, s: number): [provider: number, unavailability: number][] {
   const needed = new Map([[s, 1]])
   const order = dependenciesFirst(services)
   const single = singleProviders(services, order)
@@ -46,16 +48,49 @@ export function providersAlone({ services }: Scenario, s: number): number {
     for (const { service, kind, share = 1 } of services[user].dependsOn) if (kind === 'hard') need(service, share)
     if (services[user].of !== undefined) for (const p of single[user]) need(p, 1)
   }
-  return [...needed].reduce(
-    (down, [n, share]) => down + (1 - down) * share * (services[n].provider?.unavailability ?? 0),
-    0,
-  )
+  return [...needed].flatMap(([n, share]) => {
+    const { provider } = services[n]
+    return provider === undefined ? [] : [[n, share * provider.unavailability] as [number, number]]
+  })
+}
+
+/** The unavailability of service `s` if only the providers fail that it cannot do without. */
+export const providersAlone = (scenario: Scenario, s: number): number =>
+  downtimeByProvider(scenario, s).reduce((down, [, part]) => down + (1 - down) * part, 0)
+
+/** Providers that stay single may use this share of the error budget. The rest is left for the team's own outages. */
+const BUDGET_OF_PROVIDERS = 0.5
+
+/**
+ * Copies of the largest providers, where providers alone miss the target. Some cannot be copied, such as a global DNS, and
+ * no key says which. So as few as possible are copied. Among equal ones the last of the file come first, because files
+ * usually begin with the entry.
+ */
+export function secondRegion(scenario: Scenario, s: number, allowed: number): Setting | null {
+  if (providersAlone(scenario, s) <= allowed) return null
+  const all = downtimeByProvider(scenario, s).sort(([p, a], [q, b]) => nearly(b) - nearly(a) || q - p)
+  let left = sum(all.map(([, part]) => part))
+  const copied: Setting[] = []
+  for (const [p, part] of all) {
+    if (left <= BUDGET_OF_PROVIDERS * allowed) break
+    const [copy] = secondProvider(scenario, p)
+    if (copy === undefined) continue
+    copied.push(copy)
+    left -= part
+  }
+  if (copied.length < 2) return null
+  const names = copied.map(({ names }) => names[0])
+  return {
+    ...{ kind: 'region', what: 'a second region', names },
+    instruction: `Copy ${partsText(names, 'providers')} to a second region, if the copies fail independently and take over at once`,
+    edits: draft => copied.flatMap(({ edits }) => edits(draft)!),
+  }
 }
 
 /** @param excess the part of the downtime of provider `p` that must go */
 export function providerSettings(scenario: Scenario, needed: readonly number[], p: number, excess: number): Setting[] {
   // An earlier step may have made it a pair of providers.
-  if (scenario.services[p].provider === undefined) return []
+  if (!scenario.services[p].provider?.unavailability) return []
   const users = needed.filter(n => scenario.services[n].readsOf === undefined)
   return [
     ...secondProvider(scenario, p),
@@ -73,7 +108,7 @@ function secondProvider({ services }: Scenario, p: number): Setting[] {
   return [
     {
       ...{ kind: 'provider', what: `${id}: a second provider`, names: [id] },
-      instruction: `Add a second, independent provider for ${id}`,
+      instruction: `Add a second, independent provider for ${id}, if it can take over at once`,
       edits: draft => [
         ...names.map(name => ({ path: ['services', name], value: draft.textAt(['services', id]) })),
         { path: ['services', id], value: `{ of: [${names.map(printText).join(', ')}] }` },
@@ -84,7 +119,7 @@ function secondProvider({ services }: Scenario, p: number): Setting[] {
 
 function softDependency({ services }: Scenario, user: number, p: number): Setting[] {
   const { id, dependsOn } = services[user]
-  if (!dependsOn.some(({ service, kind }) => service === p && kind === 'hard')) return []
+  if (services[p].stateful || !dependsOn.some(({ service, kind }) => service === p && kind === 'hard')) return []
   const kinds = dependsOn.map(
     ({ service, kind, share }) =>
       `${printText(services[service].id)}: ${service === p ? 'soft' : share === undefined ? kind : printRatio(share)}`,

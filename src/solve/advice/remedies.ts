@@ -1,24 +1,28 @@
 /** The table of what engineers do about each kind of cause. */
+import { mean } from '../../base/laws/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
-import { type EqualCauses, failingOverIn, isProviderFault, kindOfCause } from '../../results/index.js'
+import { type EqualCauses, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
 import { type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
-import type { ChangeKind, Described, Revision } from './design.js'
+import { type ChangeKind, type Described, isHalving, type Revision } from './design.js'
 import { survivingDomainLoss } from './domain-loss.js'
 import { fasterByHand, fasterFailover, longerTimeout } from './failover-settings.js'
-import { failureOf, failureSettings, fasterRestore, operationSettings } from './failure-settings.js'
+import { failureOf, failureSettings, fasterRestore, nodeNamed, operationSettings } from './failure-settings.js'
+import { namedAmong, partsText } from './instructions.js'
+import { mechanismsFor } from './mechanisms.js'
 import { moreMembers } from './more-members.js'
-import { podSettings } from './pod-settings.js'
+import { podSettings, rolloutSettings } from './pod-settings.js'
 import { processSettings, replacementSettings } from './process-settings.js'
-import { providerSettings } from './providers.js'
+import { providerSettings, secondRegion } from './providers.js'
 import { failingLess, warningSettings } from './safer-failover.js'
 import type { Setting } from './settings.js'
 import { stallSettings } from './shorter-stalls.js'
 import { waitSettings } from './shorter-waits.js'
 
 /** A cause with its unavailability, from formulas or from trials. */
-export interface Blame extends Pick<EqualCauses, 'ids' | 'fault'> {
+export interface Blame extends Pick<EqualCauses, 'ids' | 'fault' | 'operation'> {
+  readonly planned?: true
   readonly unavailability: number
 }
 
@@ -36,6 +40,8 @@ export interface Remedy {
 export interface Design extends ReadDraft {
   readonly model: Model
   readonly s: number
+  /** The unavailability that the target allows. */
+  readonly allowed: number
   /** The share of the unavailability that must go. */
   readonly excess: number
 }
@@ -44,15 +50,23 @@ export const unavailabilityOf = (causes: readonly Blame[]): number => sum(causes
 
 const OPERATION = 'operations/'
 
-/** So many like settings are also tried as one. */
-const MANY = 3
-/** One decision changes these everywhere. Others need work for each part, so one with this share is named alone. */
-const BY_POLICY: readonly ChangeKind[] = ['failover', 'rollback', 'canary', 'restore', 'pods', 'members']
-const LARGE = 0.15
+/** One decision changes these everywhere, so two like settings are also tried as one. */
+const MECHANISMS: readonly ChangeKind[] = ['restart', 'alert', 'pods']
+/** These too, but they cost something for each part, so they are tried as one from three on. */
+const BY_POLICY: readonly ChangeKind[] = ['failover', 'rollback', 'canary', 'restore', 'members']
+/** A halved time needs work for each part. It is not asked of one whose causes are this small beside their mean. */
+const SMALL_BESIDE_MEAN = 0.1
 
-const isOneChange = (all: readonly Aimed[], whole: number): boolean =>
-  all.length >= MANY &&
-  (BY_POLICY.includes(all[0].setting.kind) || all.every(({ causes }) => unavailabilityOf(causes) < LARGE * whole))
+/** Those of some like settings that are also tried as one; none if they are too few, or if one of them is worth its own piece. */
+function triedTogether(all: readonly Aimed[], whole: number): readonly Aimed[] {
+  const { kind } = all[0].setting
+  if (MECHANISMS.includes(kind)) return all.length >= 2 ? all : []
+  const amounts = all.map(({ causes }) => unavailabilityOf(causes))
+  if (!BY_POLICY.includes(kind) && amounts.some(amount => amount >= LARGE_CAUSE * whole)) return []
+  const least = isHalving(kind) ? (SMALL_BESIDE_MEAN * sum(amounts)) / all.length : 0
+  const notable = all.filter((_, i) => amounts[i] >= least)
+  return notable.length >= 3 ? notable : []
+}
 
 /** @param causes the largest first */
 export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] {
@@ -69,12 +83,15 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
     keys: [same[0].setting.what],
     causes: [...new Set(same.map(({ cause }) => cause))],
   }))
-  const alike = groupBy(single, ({ setting }) => setting.forAll?.('', false) ?? setting.what)
-  const combined = [...alike.values()].filter(all => isOneChange(all, whole)).map(forAllOf)
+  const alike = groupBy(single, ({ setting }) => setting.together?.instruction('', false) ?? setting.what)
+  const combined = [...alike.values()]
+    .map(all => triedTogether(all, whole))
+    .filter(all => all.length > 0)
+    .map(asOne)
   const ofNodes = causes.filter(cause => struckBy(cause).length > 0)
   const struck = ofNodes.flatMap(cause => struckBy(cause).map(n => ({ n, cause })))
   return [
-    ...[...combined, ...single].map(aimed => asRemedy(design, aimed)),
+    ...[...combined, ...single, ...ofAllProviders(design, causes)].map(aimed => asRemedy(design, aimed)),
     ...[...groupBy(struck, ({ n }) => n)].flatMap(([n, all]) =>
       placements(
         design,
@@ -86,9 +103,16 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
   ]
 }
 
+function ofAllProviders({ scenario, s, allowed }: Design, causes: readonly Blame[]): Aimed[] {
+  const region = secondRegion(scenario, s, allowed)
+  if (region === null) return []
+  const copied = causes.filter(({ fault }) => fault && isProviderFault(fault) && region.names.includes(fault.parts[0]))
+  return [{ setting: { ...region, names: namedAmong(region.names) }, keys: [region.what], causes: copied }]
+}
+
 function settingsFor(
   design: Design,
-  { ids, fault, unavailability }: Blame,
+  { ids, fault, operation, unavailability }: Blame,
   struck: readonly number[],
   services: ReadonlyMap<string, number>,
   whole: number,
@@ -99,7 +123,8 @@ function settingsFor(
     const n = services.get(failingOverIn(id) ?? '')
     if (n !== undefined) return ofFailovers(design, scenario.services[n])
     if (id.startsWith(OPERATION)) {
-      const pods = struck.flatMap(other => podSettings(scenario, scenario.services[other]))
+      const ofPods = operation?.kind === 'rollout' ? rolloutSettings : podSettings
+      const pods = struck.flatMap(other => ofPods(scenario, scenario.services[other]))
       return [...operationSettings(scenario, id.slice(OPERATION.length)), ...pods]
     }
     const replacing = services.get(/^replacement\/(.+?)(\/gone)?$/.exec(id)?.[1] ?? '')
@@ -117,11 +142,15 @@ function settingsFor(
   // A managed database has no nodes, so its fault names the service.
   const erased = fault.strikes === 'service' ? scenario.services.filter(({ id }) => id === fault.parts[0]) : hit
   const needs: RepairNeeds[] = [...(failure?.written ?? []), ...hit.flatMap(({ manual }) => manual ?? [])]
+  const node = failure?.of === 'node' ? nodeNamed(scenario, fault.parts[0]) : undefined
+  const boot = node !== undefined && fault.effect === 'crash' ? mean(node.boot) : 0
+  const ofPods = fault.isRelease ? rolloutSettings : podSettings
   return [
-    ...(failure === null ? [] : failureSettings(failure, kindOfCause({ id }, fault) === 'releases')),
+    ...(failure === null ? [] : mechanismsFor(scenario, failure, node)),
+    ...(failure === null ? [] : failureSettings(failure, fault.isRelease === true, boot)),
     ...waitSettings(scenario, needs),
     ...(fault.effect === 'erase' ? erased.flatMap(fasterRestore) : []),
-    ...hit.flatMap(service => [...podSettings(scenario, service), ...replacementSettings(service)]),
+    ...hit.flatMap(service => [...ofPods(scenario, service), ...replacementSettings(service)]),
     ...processSettings(scenario, fault),
     // Trials charge a stall of writes, and the wait of a failover for its crew, to the fault.
     ...hit.flatMap(service => [...stallSettings(service), ...failingLess(service)]),
@@ -154,11 +183,14 @@ function servicesStruck({ scenario }: Design, needed: ReadonlySet<number>): (cau
     return [...around, ...own.map(id => `node ${id}`)].map(place => ({ place, s }))
   })
   const byPlace = groupBy(places, ({ place }) => place)
-  return ({ ids: [id], fault }) => {
+  return ({ ids: [id], fault, operation }) => {
     if (id.startsWith(OPERATION)) {
-      const restart = scenario.restarts?.find(other => OPERATION + other.id === id)
-      // The orders of Kubernetes may reach any set of pods.
-      return [...needed].filter(s => (restart === undefined ? services[s].pods !== undefined : s === restart.service))
+      if (operation?.kind === 'restart') return [...needed].filter(s => services[s].id === operation.of)
+      const onPods = [...needed].filter(s => services[s].pods !== undefined)
+      // Other orders of Kubernetes than a rollout may reach any set of pods.
+      return onPods.filter(
+        s => operation?.kind !== 'rollout' || kubernetes!.sets[services[s].pods!.set].id === operation.of,
+      )
     }
     if (fault === undefined || fault.strikes === 'service' || fault.strikes === 'leader') return []
     const prefix = fault.strikes === 'domain' ? 'domain' : 'node'
@@ -186,7 +218,7 @@ const revising = (kind: ChangeKind, causes: readonly Blame[], revisions: () => R
 })
 
 function asRemedy({ draft }: Design, { setting, keys, causes }: Aimed): Remedy {
-  const { kind, edits, ...described } = setting
+  const { kind, edits, together: _, ...described } = setting
   const changes = (): (Described & ReadDraft)[] => {
     const read = draft.withEdits(edits(draft))
     return read === null ? [] : [{ ...described, ...read }]
@@ -198,15 +230,18 @@ interface Aimed extends Pick<Remedy, 'keys' | 'causes'> {
   readonly setting: Setting
 }
 
-function forAllOf(all: readonly Aimed[]): Aimed {
-  const [{ setting: first }] = all
-  const isSame = all.every(({ setting }) => setting.forAll!('', true) === first.forAll!('', true))
-  const instruction = first.forAll!(`${all.length}`, isSame)
+function asOne(all: readonly Aimed[]): Aimed {
+  const each = all.map(({ setting }) => setting.together!)
+  const [first] = each
+  const haveSameFigures = each.every(other => other.instruction('', true) === first.instruction('', true))
+  const plural = first.plurals.find(word => each.every(({ plurals }) => plurals.includes(word))) ?? 'parts'
+  const names = [...new Set(each.map(({ name }) => name))]
   const setting: Setting = {
-    ...{ kind: first.kind, what: first.forAll!('', false), instruction, names: [] },
+    ...{ kind: all[0].setting.kind, what: first.instruction('', false), names: namedAmong(names) },
+    instruction: first.instruction(partsText(names, plural), haveSameFigures),
     edits(draft) {
-      const each = all.map(other => other.setting.edits(draft))
-      return each.every(edits => edits !== null) ? each.flat() : null
+      const edits = all.map(other => other.setting.edits(draft))
+      return edits.every(some => some !== null) ? edits.flat() : null
     },
   }
   return { setting, keys: all.flatMap(({ keys }) => keys), causes: [...new Set(all.flatMap(({ causes }) => causes))] }

@@ -47,10 +47,11 @@ export function failingLess({ id, manual }: Service): Setting[] {
         fails === 1
           ? `Automate the failover of ${id}`
           : `Test the failover of ${id} until ${value} fail, not ${printRatio(fails)}`,
-      forAll: count =>
-        fails === 1
-          ? `Automate the failovers of ${count} services`
-          : `Test the failovers of ${count} services until half as many fail`,
+      together: {
+        ...{ name: id, plurals: ['services'] },
+        instruction: parts =>
+          fails === 1 ? `Automate the failovers of ${parts}` : `Test the failovers of ${parts} until half as many fail`,
+      },
       // A crew would be left without work, and get a warning.
       edits: () =>
         fails === 1 && crew === undefined

@@ -1,5 +1,6 @@
 /** Changes of the crews and spares that repairs and manual failovers wait for. */
-import { mean } from '../../base/laws/index.js'
+import { constant, mean } from '../../base/laws/index.js'
+import { formatRounded, MINUTE, printDuration } from '../../base/units/index.js'
 import type { Crew, RepairNeeds, Scenario, SpareStock } from '../../scenario/index.js'
 import type { LazyChanges, SolvedDesign } from './design.js'
 import { further, halved } from './instructions.js'
@@ -26,6 +27,11 @@ export function waitSettings({ crews = [], spares = [] }: Scenario, needs: reado
   ]
 }
 
+/** The time in which a person on call is commonly expected to answer a page. */
+const PAGER = 15 * MINUTE
+const NO_TIME = constant(0)
+const DAYS_A_WEEK = 7
+
 function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
   const setTo = (key: string, value: string | null): Pick<Setting, 'names' | 'edits'> => ({
     names: [id],
@@ -43,12 +49,22 @@ function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
     settings.push({ kind: 'hours', what: `${id}: around the clock`, instruction, ...setTo('hours', null) })
     // Hours with several times of the day have no obvious extension.
     const [, times] = /^[a-z][a-z ,-]* (\d[^,;a-z]*)$/i.exec(hours.text) ?? []
-    if (times !== undefined) {
+    if (times !== undefined && hours.windows.length < DAYS_A_WEEK) {
       const instruction = `Let ${id} work every day, ${times}`
       settings.push({ kind: 'days', what: `${id}: every day`, instruction, ...setTo('hours', `Mon-Sun ${times}`) })
     }
   }
-  if (response !== undefined && Number.isFinite(mean(response))) {
+  const isSlowAtNight = onCall === undefined ? hours !== undefined : mean(onCall.outside) > 2 * PAGER
+  if (isSlowAtNight) {
+    // A pager is not answered sooner at night than by day.
+    const answer = Math.max(PAGER, Math.round(mean(onCall?.within ?? response ?? NO_TIME)))
+    const before = onCall === undefined ? '' : ` instead of ${formatRounded(mean(onCall.outside))}`
+    settings.push({
+      ...{ kind: 'pager', what: `${id}: a pager`, ...setTo('off-hours', printDuration(answer)) },
+      instruction: `Page ${id} outside its hours, with an answer in ${formatRounded(answer)}${before}`,
+    })
+  }
+  if (response !== undefined && Number.isFinite(mean(response)) && !(isSlowAtNight && onCall)) {
     settings.push({
       ...{ kind: 'delay', what: `${id}: response in half the time`, names: [id] },
       instruction: `Let ${id} respond ${halved(mean(onCall?.outside ?? response))}${onCall ? ' outside its hours' : ''}`,

@@ -1,15 +1,25 @@
 /** The search for advice. It takes remedies for the largest causes, and a judge says what each one gains. */
 import { nearly } from '../../base/numerics/index.js'
-import { type AdvisedChange, isProviderFault, LARGE_GAIN } from '../../results/index.js'
-import { type Expectation, needsQuorum, type ReadDraft, type Scenario } from '../../scenario/index.js'
+import { type AdvisedChange, LARGE_GAIN } from '../../results/index.js'
+import { needsQuorum, type ReadDraft, type Scenario } from '../../scenario/index.js'
 import { Model, runningCost } from '../model/index.js'
-import { type ChangeKind, type Described, isOfProviders, isOfWaits, isStructural, WEIGHTS } from './design.js'
+import {
+  type ChangeKind,
+  type Described,
+  isHalving,
+  isOfProviders,
+  isOfWaits,
+  isStructural,
+  WEIGHTS,
+} from './design.js'
 import { weakensData } from './keeping-data.js'
+import { largestOwnCause } from './largest-cause.js'
+import { providersAlone } from './providers.js'
 import { type Blame, type Remedy, remediesFor, unavailabilityOf } from './remedies.js'
 import type { DowntimeTarget } from './targets.js'
 
 /** A file with the figure of the service. */
-export interface Judged extends ReadDraft, Pick<AdvisedChange, 'unavailability' | 'meets' | 'isEstimate'> {
+export interface Judged extends ReadDraft, Pick<AdvisedChange, 'unavailability' | 'meets' | 'isEstimate' | 'margin'> {
   /** Whether no further step is needed. Where bounds are loose, that may be so without `meets`. */
   readonly isEnough: boolean
 }
@@ -21,8 +31,6 @@ export interface Judge<J extends Judged> {
   countRead(scenario: Scenario): void
   /** Null if it has no figure for the changed file. */
   judge(read: ReadDraft, from: J, kind: ChangeKind): J | null
-  /** Whether `harms` or `isSafe` would notice a change that breaks this target. */
-  checks(target: Expectation): boolean
   /** Whether the change makes another target worse, and miss. */
   harms(after: J, before: J): boolean
 }
@@ -43,7 +51,6 @@ export interface Found<J> {
   readonly steps: readonly Piece<J>[]
   readonly alternatives: readonly Piece<J>[]
   readonly truncated: boolean
-  readonly unchecked: readonly Expectation[]
 }
 
 const MOST_STEPS = 3
@@ -54,25 +61,37 @@ const MOST_ROUNDS = 8
 const MOST_TRIED = { first: 12, later: 5 }
 /** The share of the work that may be used by the end of the first round, the second, and all later ones. */
 const ENDS = [0.55, 0.8, 1]
+/** Once a single change is enough, the work is better spent on its figure than on further alternatives. */
+const END_OF_ALTERNATIVES = 0.3
 /** Every further member of a protocol slows its writes, which no judge sees. */
 const MOST_VOTERS = 7
 /** A change must remove this share of the unavailability. */
 export const LEAST_GAIN = 0.05
 /** A large gain from shorter waits counts this many times, because further nodes only hide that repairs wait. */
 const WAITS_FIRST = 2.5
+/** A change of the team's own comes before all changes of providers if it removes this share of the unavailability. */
+const OWN_FIRST = 0.1
+/** So many remedies for the largest cause are tried first, because the work may end before the others. */
+const OF_LARGEST = 2
 
 /** The remedies that may gain enough, the most promising first. */
 export function promising(from: ReadDraft, { s, target, causes }: Goal, unavailability: number): Remedy[] {
-  const design = { ...from, model: new Model(from.scenario), s, excess: 1 - target.allowed / unavailability }
+  const { allowed } = target
+  const design = { ...from, model: new Model(from.scenario), s, allowed, excess: 1 - allowed / unavailability }
   const promise = ({ kind, causes }: Remedy): number => nearly(WEIGHTS[kind] * unavailabilityOf(causes))
   // Causes that must meet share their downtime, and the end of either removes all of it.
   const mostGain = ({ kind, causes }: Remedy): number => (isStructural(kind) ? 2 : 1) * unavailabilityOf(causes)
-  return remediesFor(design, causes)
+  const all = remediesFor(design, causes)
     .filter(remedy => mostGain(remedy) >= LEAST_GAIN * unavailability)
     .sort((a, b) => promise(b) - promise(a))
+  const largest = largestOwnCause(causes)
+  const first = all.filter(remedy => largest !== undefined && remedy.causes.includes(largest)).slice(0, OF_LARGEST)
+  return [...new Set([...first, ...all])]
 }
 
 const isOwn = ({ remedy }: { readonly remedy: Remedy }): boolean => !isOfProviders(remedy.kind)
+
+const halves = ({ remedy }: { readonly remedy: Remedy }): boolean => isHalving(remedy.kind)
 
 /** Up to three steps to the target, each the best after those before it, and other single changes. */
 export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: Judge<J>): Found<J> {
@@ -90,7 +109,11 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
     const remedies = promising(from, { ...goal, causes }, from.unavailability).filter(
       ({ kind, keys }) => !keys.some(key => made.has(key)) && (steps.length < MOST_STEPS || kind === last?.remedy.kind),
     )
-    const { pieces, isCut } = tried(remedies, from, goal, judge, round)
+    const { found, isCut } = tried(remedies, from, judge, round)
+    // Where providers alone miss the target, no step of the team's own can be the last one.
+    const needsProviders =
+      steps.length === MOST_STEPS - 1 && !goal.target.isMetBy(providersAlone(from.scenario, goal.s))
+    const pieces = ranked(found, from, goal.target, needsProviders)
     truncated ||= isCut
     if (round === 0) singles = pieces
     const next = round === 0 ? firstStep(pieces, goal) : pieces[0]
@@ -103,11 +126,10 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
     for (const key of next.remedy.keys) made.add(key)
     causes = lessened(causes, next, from.unavailability)
   }
-  // A step is not needed if a later one is enough by itself.
+  // A step is not needed if a later one is enough by itself, unless that one only halves a number.
   const alone = singles.find(({ what, judged }) => judged.isEnough && steps.slice(1).some(step => step.what === what))
-  const series = alone !== undefined && isOwn(alone) ? [alone] : steps
-  const unchecked = start.scenario.expectations.filter(target => !judge.checks(target))
-  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated, unchecked }
+  const series = alone !== undefined && isOwn(alone) && (!halves(alone) || halves(steps[0])) ? [alone] : steps
+  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated }
 }
 
 /** Whether a change adds as many nodes, spares or people to the same thing as the one before it. */
@@ -128,7 +150,8 @@ function alternativesTo<J extends Judged>(
     steps.every((step, i) => step.what !== what || (i > 0 && judged.isEnough)),
   )
   const own = others.filter(isOwn).sort((a, b) => Number(b.judged.isEnough) - Number(a.judged.isEnough))
-  const ofLargest = steps.some(step => isOfLargest(step, goal)) ? [] : own.filter(piece => isOfLargest(piece, goal))
+  const isOfLargest = actsOn(largestOwnCause(goal.causes))
+  const ofLargest = steps.some(isOfLargest) ? [] : own.filter(isOfLargest)
   const first = [...new Set([...ofLargest.slice(0, 1), ...own])].slice(0, MOST_ALTERNATIVES)
   const rented = others.filter(piece => !isOwn(piece))
   return [...first, ...rented.slice(0, Math.max(1, MOST_ALTERNATIVES - first.length))]
@@ -138,17 +161,18 @@ function alternativesTo<J extends Judged>(
 function tried<J extends Judged>(
   remedies: readonly Remedy[],
   from: J,
-  { target }: Goal,
   judge: Judge<J>,
   round: number,
-): { pieces: Piece<J>[]; isCut: boolean } {
+): { found: Piece<J>[]; isCut: boolean } {
   const own = remedies.filter(remedy => isOwn({ remedy })).slice(0, MOST_TRIED[round === 0 ? 'first' : 'later'])
   const rented = remedies.filter(remedy => !isOwn({ remedy })).slice(0, MOST_TRIED.later)
   const pieces: Piece<J>[] = []
   let isCut = false
   for (const remedy of [...own, ...rented]) {
-    if (round > 0 && pieces.some(isOwn) && !isOwn({ remedy })) break
-    isCut = judge.spent >= (pieces.length === 0 ? 1 : ENDS[Math.min(round, ENDS.length - 1)])
+    const isAnswered = pieces.some(piece => piece.judged.isEnough && !halves(piece))
+    if (round > 0 && !isOwn({ remedy }) && isAnswered) break
+    const end = round === 0 && isAnswered ? END_OF_ALTERNATIVES : ENDS[Math.min(round, ENDS.length - 1)]
+    isCut = judge.spent >= (pieces.length === 0 ? 1 : end)
     if (isCut) break
     judge.countRead(from.scenario)
     for (const { draft, scenario, ...described } of remedy.changes()) {
@@ -164,11 +188,16 @@ function tried<J extends Judged>(
         pieces.push({ ...described, remedy, judged })
     }
   }
-  return { pieces: ranked(pieces, from, target), isCut }
+  return { found: pieces, isCut }
 }
 
-/** The team's own changes first, and of each the best first. */
-function ranked<J extends Judged>(pieces: readonly Piece<J>[], from: J, { allowed }: DowntimeTarget): Piece<J>[] {
+/** The best first. The team's own large gains come before changes of providers, unless only those can reach the target. */
+function ranked<J extends Judged>(
+  pieces: readonly Piece<J>[],
+  from: J,
+  { allowed }: DowntimeTarget,
+  needsProviders: boolean,
+): Piece<J>[] {
   const prices = pieces.map(({ judged }) => costOf(judged.scenario) - costOf(from.scenario))
   const cheapest = Math.min(...prices.filter(price => price > 0))
   // A gain beyond the target counts for nothing. Only the bounds may still miss it, and then any gain is enough.
@@ -179,22 +208,27 @@ function ranked<J extends Judged>(pieces: readonly Piece<J>[], from: J, { allowe
     const byWaits = isOfWaits(remedy.kind) && gain >= LARGE_GAIN * from.unavailability ? WAITS_FIRST : 1
     const byPrice = prices[i] > 0 ? cheapest / prices[i] : 1
     const counted = judged.isEnough ? needed : Math.min(0.99 * needed, gain)
-    return { piece, gain, score: nearly(WEIGHTS[remedy.kind] * byWaits * byPrice * counted) }
+    const isLargeOwn = isOwn(piece) && !halves(piece) && (judged.isEnough || gain >= OWN_FIRST * from.unavailability)
+    const comesFirst = needsProviders ? !isOwn(piece) : isLargeOwn
+    return { piece, gain, comesFirst, score: nearly(WEIGHTS[remedy.kind] * byWaits * byPrice * counted) }
   })
-  scored.sort((a, b) => Number(isOwn(b.piece)) - Number(isOwn(a.piece)) || b.score - a.score || b.gain - a.gain)
+  scored.sort((a, b) => Number(b.comesFirst) - Number(a.comesFirst) || b.score - a.score || b.gain - a.gain)
   return scored.map(({ piece }) => piece)
 }
 
-/** The best change if it is enough, and otherwise the best one for the largest cause that the team owns. */
-function firstStep<J extends Judged>(pieces: readonly Piece<J>[], goal: Goal): Piece<J> | undefined {
-  return pieces[0]?.judged.isEnough ? pieces[0] : (pieces.find(piece => isOfLargest(piece, goal)) ?? pieces[0])
+/** The best change for the largest cause that the team owns, unless only another change of its own is enough by itself. */
+function firstStep<J extends Judged>(pieces: readonly Piece<J>[], { causes }: Goal): Piece<J> | undefined {
+  const [best] = pieces
+  const ofLargest = pieces.find(actsOn(largestOwnCause(causes)))
+  if (ofLargest === undefined) return best
+  const isAsGood = ofLargest.judged.isEnough && !halves(ofLargest)
+  return isOwn(best) && best.judged.isEnough && !isAsGood ? best : ofLargest
 }
 
-/** A change for many like causes counts if they are larger together. */
-function isOfLargest({ remedy }: Piece<unknown>, { causes }: Goal): boolean {
-  const largest = causes.find(({ fault }) => fault === undefined || !isProviderFault(fault))
-  return isOwn({ remedy }) && unavailabilityOf(remedy.causes) >= (largest?.unavailability ?? 0)
-}
+const actsOn =
+  (cause: Blame | undefined) =>
+  ({ remedy }: Piece<unknown>): boolean =>
+    cause !== undefined && remedy.causes.includes(cause)
 
 /** The causes after a step, roughly. Those that it acts on have lost its gain, but may still be what is left. */
 function lessened(causes: readonly Blame[], { remedy, judged }: Piece<Judged>, before: number): Blame[] {
@@ -223,6 +257,7 @@ export function isSafe(after: Scenario, before: Scenario): boolean {
 }
 
 export function advisedChange({ instruction, names, judged }: Omit<Piece<Judged>, 'remedy'>): AdvisedChange {
-  const { unavailability, meets, isEstimate, draft } = judged
-  return { instruction, names, unavailability, meets, ...(isEstimate && { isEstimate }), edits: draft.edits }
+  const { unavailability, meets, isEstimate, margin, draft } = judged
+  const precision = { ...(isEstimate && { isEstimate }), ...(margin !== undefined && { margin }) }
+  return { instruction, names, unavailability, meets, ...precision, edits: draft.edits }
 }

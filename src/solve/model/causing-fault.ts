@@ -37,13 +37,13 @@ export function namedFault(
   // A set has more slots than pods, so their names would mislead.
   const set = scenario.kubernetes?.sets.find(({ slots }) => `${slots}` === `${struck}`)
   if (set !== undefined && hits === undefined)
-    return { ...named, strikes: 'node', parts: [set.id], kind: '', ofKind: 0 }
+    return { ...named, strikes: 'node', parts: [set.id], kind: '', ofKind: 0, isOfPods: true }
   const some = hits && shareHit(hits, struck.length) < 1 && { victims: hits.kind === 'count' ? hits.count : null }
   return { ...named, strikes: 'nodes', parts: struck.map(n => scenario.nodes[n].id), kind: '', ofKind: 0, ...some }
 }
 
 /** A file has no key that marks a release. */
-function isRelease({ faults }: Scenario, id: string): boolean {
+export function isRelease({ faults }: Scenario, id: string): boolean {
   if (/releas|deploy|roll-?out/i.test(id)) return true
   const fault = faults.find(other => other.id === id)
   const isPartial = fault?.effect.kind === 'errors' && fault.effect.share < 1
@@ -63,7 +63,8 @@ export function ofNodes({ nodes }: Scenario, indices: readonly number[]): Parts 
       groupBy(nodes, ({ group }) => group),
     )
   const ofKind = groupsOfNodes.get(nodes)!.get(kind)!.length
-  return { strikes: 'node', parts: indices.map(n => nodes[n].id), kind, ofKind }
+  const pods = nodes[indices[0]].pod !== undefined && { isOfPods: true as const }
+  return { strikes: 'node', parts: indices.map(n => nodes[n].id), kind, ofKind, ...pods }
 }
 
 /** Any one of these domains of one kind. */

@@ -38,6 +38,7 @@ export interface RunOptions {
   readonly light?: boolean
   readonly output?: string
   readonly trace?: string
+  readonly saveAdvice?: string
   readonly dryRun?: boolean
   readonly details?: boolean
   readonly quiet?: boolean
@@ -62,7 +63,12 @@ export async function run(files: readonly string[], options: RunOptions, environ
   if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
     throw usageError(environment, '--shard takes a single scenario, without --dry-run and --trace')
   }
-  return runLoaded(await loadAll(environment, files, options.color, options.variant), options, environment)
+  if (options.saveAdvice !== undefined && (options.dryRun || options.shard !== undefined))
+    throw usageError(environment, '--save-advice needs a whole run, without --dry-run and --shard')
+  const loaded = await loadAll(environment, files, options.color, options.variant)
+  if (options.saveAdvice !== undefined)
+    await (await import('../saved-advice.js')).checkAdviceFile(environment, options.saveAdvice, files)
+  return runLoaded(loaded, options, environment)
 }
 
 /** @param parts the trials of all shards */
@@ -85,6 +91,10 @@ export async function runLoaded(
   }
   if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, environment)
   const { results, rows, interrupted, full } = await studies(scenarios, options, environment, store)
+  if (options.saveAdvice !== undefined && results.length > 0) {
+    const { withSavedAdvice } = await import('../saved-advice.js')
+    results[0] = await withSavedAdvice(environment, options.saveAdvice, scenarios[0], results[0])
+  }
   const text = await renderResults(
     environment,
     {

@@ -24,13 +24,21 @@ export async function solveScenarios(
   )
   const cutSets = cutSetsAsked(options)
   const { scenarios, refused } = withoutRefused(loaded)
-  const searches = !(options.quiet && options.format === 'text')
+  const { saveAdvice } = options
+  const saving = saveAdvice === undefined ? null : { path: saveAdvice, ...(await import('../saved-advice.js')) }
+  await saving?.checkAdviceFile(
+    environment,
+    saving.path,
+    inputs.map(({ file }) => file),
+  )
+  const searches = saving !== null || !(options.quiet && options.format === 'text')
   // Cut sets turn the details of text on too.
   const details = options.format !== 'text' || (searches && (options.details === true || cutSets !== null))
   const results = scenarios.map(({ scenario, draft, file, original }) => ({
     ...solveScenario(scenario, { file, draft, cutSets, searches, details, reproduce: commandOf([file], options) }),
     text: original.text,
   }))
+  if (saving !== null) results[0] = await saving.withSavedAdvice(environment, saving.path, scenarios[0], results[0])
   await emit(
     environment,
     await renderScenarios(results, { scenarios, refused }, options, environment),

@@ -25,8 +25,10 @@ export async function solve(
   if (trees.length > 0 && trees.length < inputs.length) {
     throw usageError(environment, 'scenarios and fault trees cannot be solved together', 'run one command for each')
   }
-  if (trees.length > 0 && options.variant !== undefined)
-    throw usageError(environment, '--variant applies only to scenarios, and this is a fault tree', 'leave it out')
+  const ofScenarios =
+    options.variant !== undefined ? '--variant' : options.saveAdvice !== undefined ? '--save-advice' : ''
+  if (trees.length > 0 && ofScenarios !== '')
+    throw usageError(environment, `${ofScenarios} applies only to scenarios, and this is a fault tree`, 'leave it out')
   const about = options.maxOrder !== undefined ? '--max-order' : options.primeImplicants ? '--prime-implicants' : ''
   if (about !== '' && options.cutSets === undefined) {
     throw usageError(environment, `${about} needs --cut-sets`, 'add --cut-sets 10')

@@ -2,6 +2,7 @@
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type Advice,
+  type Estimate,
   isAbout,
   limitsLosses,
   type RunResult,
@@ -176,10 +177,12 @@ function adviceOfFormulas({ s, figures, scenario, isUnplanned }: Missed, draft: 
   const search = new Search(s, share * (work + (isLargeSystem(scenario) ? designs * designWork(scenario) : 0)))
   const solved = search.solve({ scenario, draft, tuning: noTuning }, model)
   if (solved === null || leftOutOf(solved.model, s, solved.topEvent).length > 0) return null
-  const { low, high } = figures.unavailability
-  const agrees = solved.unavailability >= low / AGREEMENT && solved.unavailability <= high * AGREEMENT
-  return figures.formula !== undefined || agrees ? (adviceByFormula(solved, s, () => search) ?? null) : null
+  const isTrusted = figures.formula !== undefined || explainsRun(solved.unavailability, figures.unavailability)
+  return isTrusted ? (adviceByFormula(solved, s, () => search) ?? null) : null
 }
+
+export const explainsRun = (estimate: number, { low, high }: Pick<Estimate, 'low' | 'high'>): boolean =>
+  estimate >= low / AGREEMENT && estimate <= high * AGREEMENT
 
 /** Equal causes together and failovers apart, the largest first. */
 function blamesOf(
@@ -194,6 +197,8 @@ function blamesOf(
     .map(equal => ({
       ids: equal.map(({ id }) => id),
       fault: entries.get(equal[0].id)?.fault,
+      operation: entries.get(equal[0].id)?.operation,
+      planned: equal[0].planned,
       unavailability: (unavailability * sum(equal.map(({ downtime }) => downtime))) / figures.downtime,
     }))
     .sort((a, b) => b.unavailability - a.unavailability)

@@ -1,14 +1,7 @@
 /** Advice whose figures come from paired trials. */
 
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
-import {
-  type Advice,
-  type Estimate,
-  type LossAdvice,
-  type LossChange,
-  limitsLosses,
-  type RunResult,
-} from '../../../results/index.js'
+import type { Advice, Estimate, LossAdvice, LossChange, RunResult } from '../../../results/index.js'
 import type { ReadDraft, Scenario } from '../../../scenario/index.js'
 import {
   adviceOf,
@@ -24,7 +17,7 @@ import {
   readWork,
 } from '../../../solve/advice/index.js'
 import { hasUnmodelledFault } from '../../../solve/model/index.js'
-import { checks, harms } from './other-targets.js'
+import { harms, lossTargetsOf } from './other-targets.js'
 import { extendForChoice, lostIn, type Mean, type Pairing, refine, sizeForChoice, Trials } from './paired-trials.js'
 
 interface Tried extends Judged {
@@ -73,7 +66,8 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
     const unavailability = mean.value === 0 ? high : Math.min(1, mean.value)
     const isEnough = meets || target.isMetBy(mean.value + mean.error)
     const isRough = mean.value === 0 || mean.error > 0.1 * mean.value
-    return { draft, scenario, trials, unavailability, meets, isEnough, ...(isRough && { isEstimate: true }) }
+    const margin = mean.value === 0 ? undefined : studentQuantile(0.975, trials.values.length - 1) * mean.error
+    return { draft, scenario, trials, unavailability, meets, isEnough, margin, ...(isRough && { isEstimate: true }) }
   }
   const judge: Judge<Tried> = {
     get spent(): number {
@@ -86,7 +80,6 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
       const trials = trialsOf(read.scenario)
       return extendForChoice(trials, unchanged, budget) ? figuresOf(read, trials) : null
     },
-    checks,
     harms: (after, before) => harms(after.trials, before.trials, before.scenario, s),
   }
   const start = { ...figuresOf(file, unchanged), unavailability: known().value, isEnough: false }
@@ -111,7 +104,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
     ...rest,
   }
   const trials = Math.min(unchanged.values.length, ...chosen.map(({ values }) => values.length))
-  return { ...adviceOf(file.scenario, asked, before, found), trials }
+  return { ...adviceOf(file.scenario, asked, before, found, 'trials'), trials }
 }
 
 const MOST_LOSS_CHANGES = 3
@@ -128,7 +121,7 @@ export function lossAdviceByTrials(
   const trialsOf = (scenario: Scenario): Trials => new Trials(scenario, pairing, ({ services }) => lostIn(services[s]))
   const unchanged = trialsOf(file.scenario)
   if (!sizeForChoice(unchanged, budget)) return undefined
-  const targets = result.expectations.filter(target => target.subject === id && limitsLosses(target))
+  const targets = lossTargetsOf(result.expectations, id)
   const allowed = Math.min(
     1,
     ...targets.map(({ threshold, observed }) => (observed?.high ? threshold / observed.high : 1)),

@@ -109,13 +109,16 @@ function simulatedWhole(plan: Plan, seed: string): (trial: number) => CountedTri
 const MOST_KEPT = 400
 
 /** What the targets on a service need of a trial. */
-export type Kept = Pick<ServiceSummary, 'downtime' | 'dual' | 'outages' | 'failovers'> & { readonly longest: number }
+export type Kept = Pick<ServiceSummary, 'downtime' | 'dual' | 'outages' | 'failovers' | 'failoversCutShort'> & {
+  readonly longest: number
+}
 
-const keptOf = ({ downtime, dual, outages, failovers, longest }: ServiceSummary): Kept => ({
+const keptOf = ({ downtime, dual, outages, failovers, failoversCutShort, longest }: ServiceSummary): Kept => ({
   downtime,
   dual,
   outages,
   failovers,
+  failoversCutShort,
   longest: longest?.length ?? 0,
 })
 

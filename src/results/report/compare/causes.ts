@@ -1,20 +1,21 @@
 /** The causes of the variants, in the words of a run. */
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { type ComparedCause, type ComparedVariant, type CompareResult, type Estimate, isAbout } from '../../index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { type ComparedVariant, type CompareResult, type Estimate, isAbout } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
 import { amountText } from '../format/data-loss.js'
 import { percent, uncertaintyOf } from '../format/numbers.js'
-import { causeGroups } from '../run/causes.js'
+import { rowsOfCauses, type ShownRow } from '../run/cause-rows.js'
 import { lossPeriodOf } from './data.js'
 import { downtimeText, failedText, knownValue, shownMetric } from './numbers.js'
 import { namesIn, plainOf, type Sentence } from './sentence.js'
 
-export interface ShownCause extends Pick<ComparedCause, 'ids' | 'share'> {
+export interface ShownCause {
   readonly words: Sentence
+  readonly share: number
   readonly amount: Estimate
-  /** Equal for the same cause in two variants, even if it strikes more parts in one. */
-  readonly key: string
+  readonly row: ShownRow
 }
 
 /** Whether the causes are those of the deciding metric. Those of downtime say little about the length of a failover. */
@@ -41,39 +42,35 @@ export function partOf(total: Estimate, share: number): Estimate {
   return { ...total, value, low: Math.max(0, value - open), high: value + open }
 }
 
-/** Which member stopped says little about a failover. A partition or a pause that starts one tells designs apart. */
-const isPlainLoss = (fault: ComparedCause['fault']): boolean =>
-  fault !== undefined && fault.strikes !== 'leader' && ['crash', 'power'].includes(fault.effect)
-
-/** Maintenance is left out where the metric leaves it out. */
+/** The rows of a variant, as a run has them. Maintenance is left out where the metric leaves it out. */
 export function causesOf(result: CompareResult, variant: ComparedVariant): ShownCause[] {
   const { causes = [] } = variant
   const counted = causes.filter(({ planned }) => !(planned && isUnplanned(result)))
-  const whole = 1 - causes.reduce((sum, cause) => sum + (counted.includes(cause) ? 0 : cause.share), 0)
-  const total = totalOf(result, variant)
-  if (total === null) return []
-  const named = counted.map(({ ids, label, planned, share, failovers, fault }) => ({
+  if (totalOf(result, variant) === null) return []
+  const whole = countedShare(result, variant)
+  const named = counted.map(({ ids, label, planned, share, failovers, crew }) => ({
     id: ids[0],
     label,
     ...(planned && { planned }),
-    ...(failovers &&
-      isPlainLoss(fault) && { failovers: failovers.map(({ service, share }) => ({ service, downtime: share })) }),
+    ...(failovers && { failovers: failovers.map(({ service, share }) => ({ service, downtime: share })) }),
+    crew,
     downtime: share,
     outages: 0,
   }))
-  return causeGroups({ causes: named, equalCauses: counted }).map(({ ids, words, downtime: share }) => {
-    const fault = counted.find(cause => cause.ids[0] === ids[0])?.fault
-    const key =
-      fault === undefined ? ids[0] : [fault.effect, fault.name, fault.name === fault.effect && fault.kind].join()
-    return {
-      ids,
-      words,
-      key,
-      share: Math.min(1, share / whole),
-      amount: partOf(total, total === variant.unavailability ? share : Math.min(1, share / whole)),
-    }
+  return rowsOfCauses({ causes: named, equalCauses: counted }).map(row => {
+    const share = Math.min(1, row.downtime / whole)
+    return { row, words: row.words, share, amount: amountOf(result, variant, row.downtime) }
   })
 }
+
+/** @param share of all causes of the variant, with its maintenance */
+export function amountOf(result: CompareResult, variant: ComparedVariant, share: number): Estimate {
+  const total = totalOf(result, variant)!
+  return partOf(total, total === variant.unavailability ? share : Math.min(1, share / countedShare(result, variant)))
+}
+
+const countedShare = (result: CompareResult, { causes = [] }: ComparedVariant): number =>
+  1 - (isUnplanned(result) ? sum(causes.map(({ planned, share }) => (planned ? share : 0))) : 0)
 
 /** What the causes divide, as the subject of a sentence. */
 export function wholeOf({ causesOf: metric }: CompareResult): string {

@@ -1,4 +1,5 @@
 /** Why one variant is ahead of another, and whether that is worth its price. */
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
@@ -9,7 +10,18 @@ import {
 } from '../../index.js'
 import { money } from '../format/money.js'
 import { uncertaintyOf } from '../format/numbers.js'
-import { areCausesOfMetric, causeAmount, causePeriod, causesOf, isUnplanned, partOf, totalOf } from './causes.js'
+import type { CauseGroup } from '../run/causes.js'
+import {
+  amountOf,
+  areCausesOfMetric,
+  causeAmount,
+  causePeriod,
+  causesOf,
+  isUnplanned,
+  partOf,
+  type ShownCause,
+  totalOf,
+} from './causes.js'
 import { amountText, isBounded, knownValue, shownMetric } from './numbers.js'
 import { hasOutagePrice, type Pair, pairOf } from './pair.js'
 import { nameIn, plainOf, type Sentence, sentence } from './sentence.js'
@@ -57,19 +69,33 @@ interface Part {
 const gainOf = ({ before, after }: Part): number => before.value - after.value
 const largestOf = (parts: readonly Part[]): Part | undefined => parts.toSorted((a, b) => gainOf(b) - gainOf(a))[0]
 
+/** Equal for the same failure of one group in two variants, even if it strikes more nodes or zones in one of them. */
+const keyOf = ({ id, fault }: CauseGroup): string =>
+  fault === undefined ? id : JSON.stringify([fault.effect, fault.name, fault.kind])
+
+/** Each row of the variant behind, with the amount of the same causes in the variant ahead. */
 function byCause(result: CompareResult, { ahead, behind }: Pair): Part[] {
-  const amountIn = (variant: ComparedVariant, key: string): Estimate => {
-    const total = totalOf(result, variant)!
-    const amount = causesOf(result, variant).reduce(
-      (sum, cause) => sum + (cause.key === key ? cause.amount.value : 0),
-      0,
+  // A row of waits for people has no ids, and the phases tell of those waits.
+  const rowsOf = (variant: ComparedVariant): ShownCause[] =>
+    causesOf(result, variant).filter(({ row }) => row.ids.length > 0)
+  const [before, after] = [behind, ahead].map(variant =>
+    groupBy(
+      rowsOf(variant).flatMap(({ row }) => row.members),
+      keyOf,
+    ),
+  )
+  const shareAhead = (cause: CauseGroup): number => {
+    const same = after.get(keyOf(cause)) ?? []
+    if (before.get(keyOf(cause))!.length === 1) return sum(same.map(({ downtime }) => downtime))
+    // The parts of the group differ, so only those of this cause count.
+    return sum(
+      same.map(({ ids, downtime }) => (downtime * ids.filter(id => cause.ids.includes(id)).length) / ids.length),
     )
-    return partOf(total, amount && amount / total.value)
   }
-  return causesOf(result, behind).map(({ key, words }) => ({
+  return rowsOf(behind).map(({ words, row: { members } }) => ({
     words: sentence`"${words}"`,
-    before: amountIn(behind, key),
-    after: amountIn(ahead, key),
+    before: amountOf(result, behind, sum(members.map(({ downtime }) => downtime))),
+    after: amountOf(result, ahead, sum(members.map(shareAhead))),
   }))
 }
 

@@ -145,7 +145,7 @@ export function valueTable(result: CompareResult): VariantTable {
     failedColumn,
     ...besideData(result),
     costColumn(result),
-    { title: '', cell: variant => (variant === cheapest ? 'cheapest' : '') },
+    { title: '', cell: variant => (variant === cheapest ? 'cheapest that meets the target' : '') },
   ]
   return { variants: question === 'ranking' && cheapest ? byCost(variants) : variants, columns }
 }

@@ -97,7 +97,7 @@ export function lossAdviceFigure({
 
 /** A name may also be an ordinary word, as zone `a` is. Such words come before the name. */
 function withNames(text: string, names: readonly string[] = []): Content {
-  const words = text.split(/([ ()])/)
+  const words = text.split(/([ (),])/)
   return words.map((word, i) => (names.includes(word) && words.lastIndexOf(word) === i ? named(word) : word))
 }
 

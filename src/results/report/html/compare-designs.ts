@@ -1,4 +1,5 @@
 /** The variants side by side, for a design review: their figures, changes, pictures and causes. */
+import { sum } from '../../../base/numerics/index.js'
 import { type ComparedVariant, type CompareResult, isAbout, type SystemView } from '../../index.js'
 import { causeAmount, causePeriod, causesOf, wholeOf } from '../compare/causes.js'
 import { lossPeriodOf } from '../compare/data.js'
@@ -14,7 +15,7 @@ import { countIn } from '../format/data-loss.js'
 import { money } from '../format/money.js'
 import { counted, percent } from '../format/numbers.js'
 import { cut } from '../format/width.js'
-import { changedParts, systemFigure } from '../system/index.js'
+import { changedParts, sharesOfRows, systemFigure } from '../system/index.js'
 
 const MOST_CAUSES = 4
 const MOST_CHANGES = 8
@@ -109,7 +110,8 @@ function pictureOf(
 ): Content {
   const system = systems.get(variant.name)
   if (system === undefined) return null
-  const causes = causesOf(result, variant).map(({ words, ids, share }) => ({ label: plainOf(words), ids, share }))
+  const rows = causesOf(result, variant).map(({ row }) => row)
+  const causes = sharesOfRows(rows, sum(rows.map(({ downtime }) => downtime)))
   const isOfDowntime = result.service !== undefined && isAbout(result.causesOf?.metric, 'uptime')
   const changed = changedParts(system, systems.get(reference.name), changedPaths(variant, reference))
   return systemFigure(system, isOfDowntime ? { service: result.service!, causes } : undefined, changed)

@@ -8,7 +8,7 @@ import { money } from '../format/money.js'
 import { duration, percent } from '../format/numbers.js'
 import { MOST_ROWS } from '../run/advice.js'
 import { targetsText } from '../run/brief.js'
-import { causeGroups } from '../run/causes.js'
+import { rowsOfCauses } from '../run/cause-rows.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
 import { qualifierOf } from '../run/maintenance.js'
 import { mainCauses } from '../run/ranking.js'
@@ -118,7 +118,7 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
 function causeTable(services: readonly SolvedService[], period: Period, system?: SystemView): Content {
   const isAlone = services.length === 1
   const rowsFor = (service: SolvedService): number => {
-    const notable = causeGroups(asCausesOfRun(service)).filter(({ downtime }) => downtime >= NOTABLE).length
+    const notable = rowsOfCauses(asCausesOfRun(service)).filter(({ downtime }) => downtime >= NOTABLE).length
     return Math.max(1, Math.min(notable, MOST_CAUSES[isAlone ? 'alone' : 'several']))
   }
   const all = services.flatMap(service =>

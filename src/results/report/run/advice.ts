@@ -1,4 +1,5 @@
-import { displayWidth } from '../../../base/diagnostics/index.js'
+import { displayWidth, operand, shellCommand } from '../../../base/diagnostics/index.js'
+import { groupBy } from '../../../base/numerics/index.js'
 import { formatAvailability, formatNines } from '../../../base/units/index.js'
 import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
 import { type Block, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
@@ -56,10 +57,7 @@ function rowsOf(
   }
   const others = alternatives.map((one, i) => ({
     ...one,
-    text:
-      i + chain.length === 0
-        ? one.instruction
-        : joined(chain.length > 1 && i === 0 && !one.instruction.startsWith('If ') ? 'or just' : 'or', one),
+    text: i + chain.length === 0 ? one.instruction : joined(chain.length > 1 && i === 0 ? 'or instead' : 'or', one),
   }))
   return [...chain, ...others].slice(0, most)
 }
@@ -101,28 +99,47 @@ export const boundText = ({ unavailability }: AdvisedChange, before: number): st
  * `measured` one, a gain could look like harm.
  */
 export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured = advice.before): string {
-  const { before, target, steps, alternatives, truncated, why, trials, promise, providers = 0, unchecked = [] } = advice
+  const {
+    before,
+    target,
+    steps,
+    alternatives,
+    truncated,
+    why,
+    trials,
+    promise,
+    unchecked = [],
+    notLargest = '',
+  } = advice
   const all = [...steps, ...alternatives]
-  if (all.some(({ isBound }) => isBound)) return 'by the shares of the causes; try a change with nines compare'
+  const untried = unchecked.length === 0 ? '' : `not checked against ${uncheckedText(unchecked)}`
+  if (all.some(({ isBound }) => isBound))
+    return ['by the shares of the causes; try a change with nines compare', untried].filter(Boolean).join('; ')
   const isNear = all.some(({ unavailability }) => unavailability <= target)
   const goal = formatAvailability(Math.min(1, target))
   const outcome = isNear ? `only a run can confirm ${goal}` : `none of these reaches ${goal}`
-  // A fourth step was not tried, so only the providers prove that the target is out of reach.
-  const shortfall =
-    steps.length < 3 || providers > target ? 'no change of your own reaches' : 'three steps do not reach'
-  const ofOwnChanges =
+  const ofPromise =
     promise === undefined
       ? null
-      : `${shortfall} ${goal}; ${steps.length > 0 ? 'after your own steps ' : ''}you can promise ${formatAvailability(promise)}`
-  const more = unchecked.length > 1 ? ` and ${unchecked.length - 1} more` : ''
-  const untried = unchecked.length === 0 ? '' : `not checked against ${unchecked[0]}${more}`
-  const unmet = ofOwnChanges ?? (all.some(({ meets }) => meets) ? '' : outcome)
+      : `${outcome}; ${steps.length > 0 ? `after ${steps.length > 1 ? 'the steps' : 'the first'} ` : ''}you can promise ${formatAvailability(promise)}`
+  const unmet = ofPromise ?? (all.some(({ meets }) => meets) ? '' : outcome)
   const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
   const judge = methodOf(trials)
   const method = isApart ? `${judge}, which give ${availabilityAfter(before, target)} as it is` : judge
-  const parts = [method, why, caveat, untried, truncated ? CUT_SHORT : '']
+  const parts = [method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
+}
+
+/** More targets than this are listed by their metrics. The JSON of the result has each one. */
+const MOST_UNCHECKED = 4
+
+function uncheckedText(targets: readonly string[]): string {
+  if (targets.length <= MOST_UNCHECKED) return targets.join(', ')
+  const byMetric = groupBy(targets, target => target.slice(0, target.indexOf('(')))
+  return [...byMetric]
+    .map(([metric, all]) => (all.length === 1 ? all[0] : `${all.length} targets on ${metric}`))
+    .join(', ')
 }
 
 /**
@@ -145,7 +162,11 @@ export function adviceBlock(
   if (rows.length === 0 || before === null)
     return factsBlock([...facts, { label: TITLE, value: `no advice: ${why || 'no single change gains much'}` }])
   const remark = adviceRemark(advice, rows, measured)
-  if (format === 'text') return factsBlock([...facts, ...sentenceFacts(rows, before, remark, target, inMetric)])
+  const review = advice.savedAs === undefined ? [] : [shellCommand(['nines', 'compare', operand(advice.savedAs)])]
+  if (format === 'text') {
+    const next = review.map(value => ({ label: 'to compare', value }))
+    return factsBlock([...facts, ...sentenceFacts(rows, before, remark, target, inMetric), ...next])
+  }
   return {
     kind: 'ranking',
     titles: [TITLE, 'availability', 'effect'],
@@ -154,20 +175,30 @@ export function adviceBlock(
       outcomeText(row, target),
       row.isBound ? boundText(row, before) : effectText(before, row.unavailability),
     ]),
-    remarks: [...facts.map(({ value }) => `providers ${value}`), remark],
+    remarks: [
+      ...facts.map(({ value }) => `providers ${value}`),
+      remark,
+      ...review.map(command => `to compare: ${command}`),
+    ],
   }
 }
 
-/** `99.99986% ✓` */
-export const outcomeText = (
-  { unavailability, meets, isEstimate, isBound }: AdviceRow,
-  target?: number,
-  inMetric?: InMetric,
-): string =>
-  (inMetric?.(unavailability) ?? availabilityAfter(unavailability, target)).replace(
-    /(?=\d)/,
-    isBound ? 'at best ' : isEstimate ? 'about ' : '',
-  ) + (meets ? ' ✓' : '')
+/** `99.99986% ✓`, or `99.954% ±0.005` for a figure from trials. */
+export function outcomeText(row: AdviceRow, target?: number, inMetric?: InMetric): string {
+  const { unavailability, meets, isEstimate, isBound, margin = 0 } = row
+  const figure = inMetric?.(unavailability) ?? availabilityAfter(unavailability, target)
+  const spread = inMetric === undefined ? marginText(margin, figure) : ''
+  const qualifier = isBound ? 'at best ' : isEstimate && spread === '' ? 'about ' : ''
+  return figure.replace(/(?=\d)/, qualifier) + spread + (meets ? ' ✓' : '')
+}
+
+/** In points of a percentage, rounded up to its last digit. Empty where the rounding of that figure covers it. */
+function marginText(margin: number, percentage: string): string {
+  const decimals = /\.(\d+)%$/.exec(percentage)?.[1].length
+  if (decimals === undefined) return ''
+  const inLastDigits = margin * Number(`1e${decimals + 2}`)
+  return inLastDigits <= 0.5 ? '' : ` ±${(Math.ceil(inLastDigits) / Number(`1e${decimals}`)).toFixed(decimals)}`
+}
 
 /** An unavailability in the words of a target. */
 type InMetric = (unavailability: number) => string

@@ -1,8 +1,8 @@
 import type { ServiceResult, WorkloadResult } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 import { grouped, percent } from '../format/numbers.js'
-import { causeGroups, requestCauseGroups } from './causes.js'
-import { byKind } from './kind-rows.js'
+import { rowsOfCauses } from './cause-rows.js'
+import { requestCauseGroups } from './causes.js'
 import { rowsShown } from './ranking.js'
 
 /** The causes of a service's downtime, in at most `most` rows. */
@@ -10,10 +10,11 @@ export function causeRanking(
   service: Pick<ServiceResult, 'causes' | 'equalCauses' | 'forcing' | 'formulaCauses'>,
   most: number,
 ): Ranking {
-  const all = byKind(causeGroups(service), most - 1).map(group => ({
+  const all = rowsOfCauses(service, most - 1).map(group => ({
     ...group,
     amount: group.downtime,
     count: group.outages,
+    isSum: group.members.length > 1,
   }))
   const ranking = rankingOf(all, most, 'outages')
   // Side runs and formulas have no outages to count, and trials count them by fault.
@@ -34,6 +35,7 @@ interface Row {
   readonly singlePoint: boolean
   readonly amount: number
   readonly count: number
+  readonly isSum?: boolean
 }
 
 /** The last row adds up the causes that have none, so that the shares sum to 100%. */
@@ -43,12 +45,12 @@ function rankingOf(all: readonly Row[], most: number, countTitle: string): Ranki
   const shown = rowsShown(amounts, most - 1)
   const rest = all.slice(shown)
   const others = { label: `${grouped(rest.length)} others`, amount: sum(rest, 'amount'), count: sum(rest, 'count') }
-  const rows = rest.length === 0 ? all : [...all.slice(0, shown), { ...others, singlePoint: false }]
+  const rows: readonly Row[] = rest.length === 0 ? all : [...all.slice(0, shown), { ...others, singlePoint: false }]
   const whole = sum(all, 'amount')
   return {
     titles: ['caused by', 'share', countTitle],
     rows: rows.map(({ label, amount, count }) => [label, percent(amount, whole), grouped(count)]),
-    asides: rows.map(({ singlePoint }) => (singlePoint ? 'single point of failure' : '')),
+    asides: rows.map(({ singlePoint, isSum }) => (singlePoint ? `single point${isSum ? 's' : ''} of failure` : '')),
     shares: rows.map(({ amount }) => amount / whole),
     textColumns: 2,
     bare: true,

@@ -1,11 +1,10 @@
 import { inSingular } from '../../../base/diagnostics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import {
-  type CauseKind,
   type CausingFault,
+  type ClassedCause,
   type EqualCauses,
   isProviderFault,
-  kindOfCause,
   type OutageDetail,
   type ServiceResult,
   type WorkloadResult,
@@ -13,8 +12,8 @@ import {
 } from '../../index.js'
 import { grouped } from '../format/numbers.js'
 
-/** One row of causes. */
-interface Group {
+/** The same failure of equal parts, or another single cause. */
+interface Group extends ClassedCause {
   /** `cache crashes`, `a zone fails (a, b, c)`. */
   readonly label: string
   /** The label in pieces, for pages that set the user's names in code type. */
@@ -31,7 +30,6 @@ interface Group {
 export type Word = string | { readonly name: string }
 
 export interface CauseGroup extends Group {
-  readonly kind: CauseKind
   /** Summed over all trials, like the next two. `crew` is the part that waited for a person. */
   readonly downtime: number
   readonly crew: number
@@ -58,7 +56,7 @@ export function causeGroups(service: Pick<ServiceResult, 'causes' | 'equalCauses
 /** The same for the failed requests of a workload or a call. Empty where their causes were not measured. */
 export function requestCauseGroups({ charges = [], equalCauses }: WorkloadResult): RequestCauseGroup[] {
   return groupsOf(charges, equalCauses)
-    .map(({ members, kind: _, ...group }) => ({ ...group, requests: total(members, cause => cause.requests) }))
+    .map(({ members, ...group }) => ({ ...group, requests: total(members, cause => cause.requests) }))
     .sort((a, b) => b.requests - a.requests)
 }
 
@@ -76,7 +74,7 @@ interface Named {
 function groupsOf<C extends Named>(
   causes: readonly C[],
   equal: readonly EqualCauses[] = [],
-): (Group & { kind: CauseKind; members: C[] })[] {
+): (Group & { members: C[] })[] {
   const entryOf = new Map(equal.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
   const found = new Map<EqualCauses, C[]>()
   for (const cause of causes) {
@@ -84,14 +82,15 @@ function groupsOf<C extends Named>(
     if (!found.has(entry)) found.set(entry, [])
     found.get(entry)!.push(cause)
   }
-  return [...found].map(([{ ids, singlePoint, fault }, members]) => {
-    const plain = fault === undefined ? otherWords(members[0]) : faultWords(fault)
-    const words = members[0].planned ? ['planned: ', ...plain] : plain
+  return [...found].map(([{ ids, singlePoint, fault, operation }, members]) => {
+    const [{ id, planned }] = members
+    const plain = fault === undefined ? otherWords(members[0], operation) : faultWords(fault)
+    const words = planned ? ['planned: ', ...plain] : plain
     const parts =
       fault === undefined || fault.strikes === 'leader' || fault.strikes === 'service' || fault.effect in ofLinks
         ? []
         : fault.parts
-    return { label: labelOf(words), words, ids, parts, singlePoint, kind: kindOfCause(members[0], fault), members }
+    return { id, planned, fault, operation, label: labelOf(words), words, ids, parts, singlePoint, members }
   })
 }
 
@@ -100,10 +99,12 @@ const FAILOVERS = 'failovers of '
 export const labelOf = (words: readonly Word[]): string =>
   words.map(word => (typeof word === 'string' ? word : word.name)).join('')
 
-function otherWords({ id, label }: Named): Word[] {
+const OPERATIONS = { rollout: 'rollout ', restart: 'rolling restart ', 'drain-nodes': 'drain ' }
+
+function otherWords({ id, label }: Named, operation: EqualCauses['operation']): Word[] {
   if (id.endsWith('/failover') && label.startsWith(FAILOVERS))
     return [FAILOVERS, { name: label.slice(FAILOVERS.length) }]
-  if (id === `operations/${label}`) return ['operation ', { name: label }]
+  if (id === `operations/${label}`) return [operation ? OPERATIONS[operation.kind] : 'operation ', { name: label }]
   const [, kind, name, gone] = /^(replacement|autoscaler)\/(.+?)(\/gone)?$/.exec(id) ?? []
   if (kind === 'autoscaler') return ['the autoscaler of ', { name }]
   if (kind === 'replacement')

@@ -1,8 +1,8 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { ComponentResult, ServiceResult } from '../../index.js'
 import { grouped } from '../format/numbers.js'
-import { type CauseGroup, causeGroups } from './causes.js'
-import { byKind } from './kind-rows.js'
+import { rowsOfCauses } from './cause-rows.js'
+import type { CauseGroup } from './causes.js'
 
 /**
  * The parts with the highest unavailability first, without those that never failed. Equal ones keep the order of the
@@ -15,9 +15,9 @@ export function worstParts(parts: readonly ComponentResult[], limit: number): Co
     .slice(0, limit)
 }
 
-/** The first causes or kinds of causes, with all others added up in one line. */
+/** The first rows of causes, with all others added up in one line. */
 export function mainCauses(service: Pick<ServiceResult, 'causes' | 'equalCauses'>, limit: number): CauseGroup[] {
-  const causes = byKind(causeGroups(service), limit)
+  const causes = rowsOfCauses(service, limit)
   const amounts = causes.map(({ downtime }) => downtime)
   const shown = causes.slice(0, rowsShown(amounts, limit))
   const rest = causes.slice(shown.length)
@@ -27,7 +27,7 @@ export function mainCauses(service: Pick<ServiceResult, 'causes' | 'equalCauses'
   const others = { label, words: [label], ids: rest.flatMap(({ ids }) => ids), parts: [], singlePoint: false }
   return [
     ...shown,
-    { ...others, kind: 'other', downtime: total(c => c.downtime), crew: 0, outages: total(c => c.outages) },
+    { ...others, id: rest[0].id, downtime: total(c => c.downtime), crew: 0, outages: total(c => c.outages) },
   ]
 }
 

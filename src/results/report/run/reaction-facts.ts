@@ -63,9 +63,10 @@ function lengthText({ begun, ended, length }: OperationResult): string {
   return `took ${mean}${mean === longest ? '' : `, at most ${longest}`}${open}`
 }
 
-function readyText({ fewestReady }: OperationResult): string {
+function readyText({ fewestReady, isUnprobed }: OperationResult): string {
   if (fewestReady === undefined) return ''
   const { of, ready, replicas } = fewestReady
+  if (ready > 0 && isUnprobed) return `; ${of} has no readiness probe, so its pods get requests before they listen`
   return ready === 0
     ? `; at times no pod of ${of} was ready`
     : `; at least ${ready} of ${counted(replicas, 'pod')} of ${of} stayed ready`

@@ -13,7 +13,7 @@ import { duration, percent } from '../format/numbers.js'
 import { kindText } from '../format/service-kind.js'
 import { CUT_SHORT, effectText } from '../run/advice.js'
 import { totalLine } from '../run/brief.js'
-import { causeGroups } from '../run/causes.js'
+import { rowsOfCauses } from '../run/cause-rows.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
 import { answerOf, figureRow, mainServices, periodOf, targetsOf } from './answer.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
@@ -73,7 +73,7 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   const [cause] =
     service === undefined || service.withoutRepair || isAbout(target?.metric, 'durability')
       ? []
-      : causeGroups(asCausesOfRun(service))
+      : rowsOfCauses(asCausesOfRun(service))
   const open = result.expectations.filter(({ verdict }) => verdict === 'not-solved').length
   const parts = [
     row && `${row.text} ${row.value}`,

@@ -1,5 +1,5 @@
 /** Marks the parts in which one system differs from another. */
-import type { SystemView } from '../../index.js'
+import type { SystemService, SystemView } from '../../index.js'
 import { type Content, html } from '../drawing/markup.js'
 import type { Palette } from '../drawing/palette.js'
 import type { Diagram } from './diagram.js'
@@ -45,7 +45,7 @@ export function changedParts(
       nodesOf,
       ({ id, group }) =>
         isNamed('nodes', group) ||
-        isNamed('kubernetes.deployments', group) ||
+        ['deployments', 'replica-sets', 'stateful-sets'].some(kind => isNamed(`kubernetes.${kind}`, group)) ||
         faults.some(({ nodes }) => nodes.includes(id)),
     ),
     services: changed(
@@ -56,6 +56,14 @@ export function changedParts(
         faults.some(({ service, leaderOf }) => (service ?? leaderOf) === id),
     ),
   }
+}
+
+/** Whether the keys of a service differ, or its own nodes or pods. The machines below pods belong to many services. */
+export function isChangedService({ nodes }: SystemView, service: SystemService, changed: ChangedParts): boolean {
+  if (changed.services.has(service.id)) return true
+  const own = service.nodes.map(n => nodes[n])
+  const pods = own.flatMap(node => node.pods).filter(({ group }) => service.podSets?.includes(group))
+  return (service.podSets === undefined ? own : pods).some(({ id }) => changed.nodes.has(id))
 }
 
 /** A ring around each box with a changed part. */

@@ -3,7 +3,7 @@ import type { SystemDomain, SystemPart, SystemService, SystemView } from '../../
 /** What the downtime of a service is caused by. It colours the picture. */
 export interface SystemShares {
   readonly service: string
-  /** The parts behind the ids of one cause get equal parts of its share, so that chance does not tell them apart. */
+  /** The parts behind the ids of one cause get equal parts of its share, so that chance does not tell them apart. The causes of one row have one label. */
   readonly causes: readonly { readonly label: string; readonly ids: readonly string[]; readonly share: number }[]
 }
 
@@ -76,17 +76,20 @@ export class Marks {
       for (const part of parts) this.#ofPart.get(part)!.faults.push(fault.id)
       partsOfCause.set(fault.id, parts)
     }
-    const elsewhere = []
+    const elsewhere = new Map<string, number>()
     for (const cause of shares?.causes ?? []) {
       const parts = cause.ids.flatMap(id => partsOfCause.get(id) ?? [])
       for (const part of parts) this.#ofPart.get(part)!.share += cause.share / parts.length
       if (parts.length > 0) continue
       const service = serviceOfCause(system, cause.ids[0])
       if (service !== undefined) this.ofService.set(service, (this.ofService.get(service) ?? 0) + cause.share)
-      else if (cause.share >= LEAST_SHARE) elsewhere.push(cause)
+      else elsewhere.set(cause.label, (elsewhere.get(cause.label) ?? 0) + cause.share)
     }
     this.hasFindings = singlePoints.size > 0 || (shares?.causes.length ?? 0) > 0
-    this.elsewhere = elsewhere.sort((a, b) => b.share - a.share)
+    this.elsewhere = [...elsewhere]
+      .map(([label, share]) => ({ label, share }))
+      .filter(({ share }) => share >= LEAST_SHARE)
+      .sort((a, b) => b.share - a.share)
   }
 
   /** The mark of parts that are drawn as one. */

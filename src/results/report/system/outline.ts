@@ -1,11 +1,14 @@
-import type { SystemService, SystemView } from '../../index.js'
+import { LARGE_CAUSE, type SystemService, type SystemView } from '../../index.js'
 import { aside, named } from '../document/html-elements.js'
 import { type Content, html, type Markup } from '../drawing/markup.js'
 import { counted, percent } from '../format/numbers.js'
+import { type ChangedParts, isChangedService } from './changes.js'
 import { groupedBy, sum } from './geometry.js'
 import { domainName, LEAST_SHARE, type Marks } from './marks.js'
-import { type ServiceFacts, serviceFactsOf } from './service-facts.js'
+import { type ServiceFacts as Facts, serviceFactsOf } from './service-facts.js'
 import { SHADES } from './symbols.js'
+
+type ServiceFacts = Facts & { readonly isChanged: boolean }
 
 /** A service with those that it needs, or a counted group with its members. */
 interface Item {
@@ -13,6 +16,8 @@ interface Item {
   readonly notes?: readonly Content[]
   readonly share: number
   readonly singlePoints: number
+  /** The number of its parts that differ from another variant. */
+  readonly changes: number
   readonly children?: readonly Item[]
   readonly group?: 'open' | 'closed'
 }
@@ -23,8 +28,11 @@ const MOST_OPEN_PROVIDERS = 5
 const MOST_PLACEMENTS = 2
 
 /** The paths from the main service to its largest causes, as an indented list. All else is in groups that open. */
-export function outlineOf(system: SystemView, marks: Marks): Markup {
-  const all = serviceFactsOf(system, marks)
+export function outlineOf(system: SystemView, marks: Marks, changed?: ChangedParts): Markup {
+  const all = serviceFactsOf(system, marks).map(facts => ({
+    ...facts,
+    isChanged: changed !== undefined && isChangedService(system, facts.service, changed),
+  }))
   const providers = all.filter(({ service, path }) => service.isProvider && path.length > 1)
   const owned = all.filter(facts => facts.path.length > 0 && !providers.includes(facts))
   const placements = groupedBy(owned, ({ placement }) => placement).sort((a, b) => b.length - a.length)
@@ -50,7 +58,7 @@ export function outlineOf(system: SystemView, marks: Marks): Markup {
   const apart = groupOf(`${counted(unneeded.length, 'service')} that it does not need`, unneeded)
   const key = all[0].share > 0 && html` Percentages are shares of the downtime of ${named(marks.subject)}.`
   return html`<div class="outline">${usual !== null && aside(`Unless stated otherwise: ${usual}.`)}
-    <ul>${[{ ...root, children }, ...otherCauses(system, marks), ...apart].map(markupOf)}</ul>
+    <ul>${[{ ...root, children }, ...otherCauses(system, marks, changed), ...apart].map(markupOf)}</ul>
     ${aside(html`A service needs those indented below it.${key}`)}</div>`
 }
 
@@ -68,38 +76,50 @@ function largestCauses(all: readonly ServiceFacts[]): ServiceFacts[] {
 
 /** The boxes above it have already stated a placement, and the first `depth` services of its path. */
 function itemOf(facts: ServiceFacts, stated: string | null, depth = 1): Item {
-  const { service, path, share, placement, isSinglePoint } = facts
+  const { service, path, share, placement, isSinglePoint, isChanged } = facts
   const via = path.slice(depth, -1).map(({ id }, i) => [i === 0 ? 'via ' : ' › ', named(id)])
   const notes = [via.length > 0 && via, placement !== stated && placement]
-  return { title: named(service.id), notes, share, singlePoints: Number(isSinglePoint) }
+  return { title: named(service.id), notes, share, singlePoints: Number(isSinglePoint), changes: Number(isChanged) }
 }
 
 /** Domains, nodes without a service, and causes that belong to no part. */
-function otherCauses({ domains, nodes, services }: SystemView, marks: Marks): Item[] {
+function otherCauses({ domains, nodes, services }: SystemView, marks: Marks, changed?: ChangedParts): Item[] {
   const used = new Set(services.flatMap(service => service.nodes))
   const items = [
-    ...domains.map(domain => ({ label: domainName(domain), ...marks.of([domain]) })),
-    ...nodes.filter((_, n) => !used.has(n)).map(node => ({ label: node.id, ...marks.of([node]) })),
-    ...marks.elsewhere.map(cause => ({ ...cause, isSinglePoint: false })),
-  ].map(({ label, share, isSinglePoint }) => ({ title: label, share, singlePoints: Number(isSinglePoint) }))
-  const causes = items.filter(({ share, singlePoints }) => share > 0 || singlePoints > 0)
-  return causes.length === 1 ? causes : groupOf(counted(causes.length, 'other cause'), causes)
+    ...domains.map(domain => ({
+      label: domainName(domain),
+      ...marks.of([domain]),
+      isChanged: changed?.domains.has(domain.id),
+    })),
+    ...nodes
+      .filter((_, n) => !used.has(n))
+      .map(node => ({ label: node.id, ...marks.of([node]), isChanged: changed?.nodes.has(node.id) })),
+    ...marks.elsewhere.map(cause => ({ ...cause, isSinglePoint: false, isChanged: false })),
+  ].map(({ label, share, isSinglePoint, isChanged = false }) => ({
+    ...{ title: label, share },
+    ...{ singlePoints: Number(isSinglePoint), changes: Number(isChanged) },
+  }))
+  const causes = items.filter(({ share, singlePoints, changes }) => share > 0 || singlePoints > 0 || changes > 0)
+  const small = causes.filter(({ share }) => share < LARGE_CAUSE)
+  const large = causes.filter(cause => !small.includes(cause)).sort((a, b) => b.share - a.share)
+  return [...large, ...(small.length === 1 ? small : groupOf(counted(small.length, 'other cause'), small))]
 }
 
 function groupOf(title: string, children: readonly Item[], notes: readonly Content[] = [], isOpen = false): Item[] {
   const share = sum(children.map(child => child.share))
   const singlePoints = isOpen ? 0 : sum(children.map(child => child.singlePoints))
+  const changes = isOpen ? 0 : sum(children.map(child => child.changes))
   const group = isOpen ? 'open' : 'closed'
-  return children.length === 0 ? [] : [{ title, notes, share, singlePoints, children, group }]
+  return children.length === 0 ? [] : [{ title, notes, share, singlePoints, changes, children, group }]
 }
 
 const totalOf = ({ share, children = [], group }: Item): number => share + (group ? 0 : sum(children.map(totalOf)))
 
-function markupOf({ title, notes = [], share, singlePoints, children = [], group }: Item): Markup {
-  const box = share >= SHADES[1] ? 'box shaded' : 'box'
+function markupOf({ title, notes = [], share, singlePoints, changes, children = [], group }: Item): Markup {
+  const box = `box${share >= SHADES[1] ? ' shaded' : ''}${changes > 0 ? ' changed' : ''}`
   const tag = singlePoints > 1 ? `${singlePoints} single points of failure` : 'single point of failure'
   const face = html`<b>${title}</b> <b class="share">${share > 0 && percent(share, 1)}</b>
-    ${notes.map(note => note !== false && html` <small>${note}</small>`)}${singlePoints > 0 && html` <span class="tag">${tag}</span>`}`
+    ${notes.map(note => note !== false && html` <small>${note}</small>`)}${singlePoints > 0 && html` <span class="tag">${tag}</span>`}${changes > 0 && html` <span class="tag changed">${group ? `${changes} changed` : 'changed'}</span>`}`
   const list =
     children.length > 0 && html`<ul>${children.toSorted((a, b) => totalOf(b) - totalOf(a)).map(markupOf)}</ul>`
   if (group === undefined) return html`<li><div class="${box}">${face}</div>${list}</li>`

@@ -72,10 +72,10 @@ export function systemPicture(
 const isLarge = (system: SystemView): boolean =>
   sum(cardsOf(system, new Marks(system)).map(({ links }) => 1 + links.length)) > MOST_DRAWN
 
-/** The picture with its caption, for a page. `shares` colour it. A large system is an outline, which marks no changes. */
+/** The picture with its caption, for a page. `shares` colour it. A large system is an outline. */
 export function systemFigure(system: SystemView, shares?: SystemShares, changed?: ChangedParts): Markup {
   const caption = html`<figcaption>${summaryOf(system)}</figcaption>`
-  const outline = changed === undefined && system.subject !== '' && outlineOf(system, new Marks(system, shares))
+  const outline = system.subject !== '' && outlineOf(system, new Marks(system, shares), changed)
   if (outline !== false && isLarge(system)) return html`<figure class="system">${caption}${outline}</figure>`
   const wide = systemPicture(system, shares, { changed })
   // Variants stand side by side, and are easier to compare in the same layout.

@@ -1,5 +1,6 @@
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
 import { MANAGED_AVAILABILITY } from '../managed-services.js'
+import { mongos } from '../products/mongodb.js'
 import { LARGEST_GROUP, type ProductServer, protocolOf } from '../products/product.js'
 import type { ImportedPool, System } from '../system.js'
 import type { JoinedSystem } from './join.js'
@@ -66,6 +67,7 @@ function serviceOf(joined: JoinedSystem, system: System, service: JoinedService)
     parts === undefined
       ? entry('on', listOf(product?.on ?? members.map(member => member.name)))
       : entry('of', listOf(parts)),
+    ...(holdsData(service) ? [entry('stateful', 'true')] : []),
     ...needsOf(joined, service),
     ...unlessEmpty('depends-on', needed).map(one => ({ ...one, off: needed.every(({ off }) => off) })),
     ...(pool === undefined
@@ -74,6 +76,10 @@ function serviceOf(joined: JoinedSystem, system: System, service: JoinedService)
   ]
   return entry(name, settings, place, sizeOf(service) > 1 ? product?.note : undefined)
 }
+
+/** Every known product stores data, except the router of MongoDB. */
+const holdsData = ({ product }: JoinedService): boolean =>
+  product !== undefined && product.servers[0].product !== mongos
 
 const hasOnlySingles = ({ members }: JoinedService): boolean => members.every(({ size }) => size === 1)
 

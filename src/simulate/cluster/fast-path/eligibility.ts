@@ -40,7 +40,10 @@ const ofDomain: Keys<Domain> = ['id', 'kind', 'parent', 'failures', 'linkClass']
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed', 'timerSlack']
 const ofMode: Keys<FailureMode> = ['name', 'lifetime', 'repair', 'effect', 'factor', 'aging']
 const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'probability']
-const ofService: Keys<Service> = ['id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'queue', 'provider']
+// biome-ignore format: as above
+const ofService: Keys<Service> = [
+  'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'queue', 'provider', 'stateful',
+]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 
 /** What a fault does to its nodes: they stop, they run without serving, or they serve as before. */

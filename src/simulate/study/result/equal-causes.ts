@@ -98,8 +98,21 @@ function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Am
       singlePoint: causes.every(cause => strikesOneOf(plan, sources[cause], points)),
       fault,
     })),
-    ...others.map(cause => ({ ids: [causeOfRequest(plan, cause).id], singlePoint: false })),
+    ...others.map(cause => {
+      const { id } = causeOfRequest(plan, cause)
+      const operation = operationOf(scenario, id)
+      return { ids: [id], singlePoint: false, ...(operation && { operation }) }
+    }),
   ]
+}
+
+function operationOf({ kubernetes, restarts, services }: Plan['scenario'], cause: string): EqualCauses['operation'] {
+  const isMeant = ({ id }: { readonly id: string }): boolean => cause === `operations/${id}`
+  const restart = restarts?.find(isMeant)
+  if (restart !== undefined) return { kind: 'restart', of: services[restart.service].id }
+  const order = kubernetes?.orders.find(isMeant)?.order
+  if (order?.kind === 'rollout') return { kind: 'rollout', of: kubernetes!.sets[order.set].id }
+  return order?.kind === 'drain-nodes' ? { kind: 'drain-nodes' } : undefined
 }
 
 /** The ids of the faults of those providers without which service `s` is down. */

@@ -18,6 +18,7 @@ export function operationResults({ plan, trials }: StudyTrials): Pick<RunResult,
       ...{ id, kind, begun, ended },
       ...(ended > 0 && { length: { mean: sum(tallies.map(({ time }) => time)) / ended, longest } }),
       ...(fewest && { fewestReady: { of: sets[fewest.set].id, ready: fewest.ready, replicas: fewest.replicas } }),
+      ...(fewest && sets[fewest.set].readiness === null && !sets[fewest.set].startup && { isUnprobed: true as const }),
     }
   })
   return operations.length === 0 ? {} : { operations }

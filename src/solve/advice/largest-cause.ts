@@ -1,0 +1,36 @@
+/** Advice begins with the largest cause that the team owns, or says why it does not. */
+import { type CauseRow, causeRows, LARGE_CAUSE } from '../../results/index.js'
+import { type Blame, type Remedy, unavailabilityOf } from './remedies.js'
+
+/** The rows of a report. One of waits for people has no causes of its own. */
+function rowsOf(causes: readonly Blame[]): CauseRow<{ readonly blame: Blame }>[] {
+  const weighed = causes.map(blame => ({ ...blame, blame, id: blame.ids[0], downtime: blame.unavailability }))
+  return causeRows(weighed)
+}
+
+/** The largest cause of the largest row that is not one of providers. Undefined if that row is small beside the providers. */
+export function largestOwnCause(causes: readonly Blame[]): Blame | undefined {
+  const rows = rowsOf(causes)
+  const own = rows.find(({ trouble }) => trouble !== 'providers')
+  const isLarge = own === rows[0] || (own?.downtime ?? 0) >= LARGE_CAUSE * unavailabilityOf(causes)
+  return isLarge ? own?.members[0].blame : undefined
+}
+
+interface Choice {
+  /** The first step, and then every other change that helps. */
+  readonly remedies: readonly Remedy[]
+  readonly truncated: boolean
+}
+
+/** Why the first step does not act on the largest row of causes; undefined if it does. */
+export function whyNotLargest(causes: readonly Blame[], { remedies, truncated }: Choice): string | undefined {
+  const [row] = rowsOf(causes)
+  if (row === undefined || remedies.length === 0) return undefined
+  const actsOnRow = (remedy: Remedy): boolean => row.members.some(({ blame }) => remedy.causes.includes(blame))
+  if (actsOnRow(remedies[0])) return undefined
+  if (row.trouble === 'providers') return 'your own causes come before those of providers'
+  if (remedies.some(actsOnRow)) return 'the first change gains more than those for the largest cause'
+  return truncated
+    ? 'no change for the largest cause was found in time'
+    : 'no known change removes much of the largest cause'
+}
