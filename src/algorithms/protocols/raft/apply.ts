@@ -3,7 +3,7 @@ import { openSession, remember, seen } from '../sessions.js'
 import { defaultSessions, type RaftConfig } from './config.js'
 import { type ConfigurationChange, changed } from './configuration.js'
 import { appliedConfiguration } from './in-use.js'
-import { entryAt } from './log.js'
+import { entryAt, lastIndex } from './log.js'
 import { switchTo } from './membership.js'
 import type { Entry } from './messages.js'
 import { answerReads } from './reads.js'
@@ -14,6 +14,9 @@ import { configurationWrite } from './writes.js'
 
 /** Applies what is committed, in order, and answers the requests that were waiting for it. */
 export function applyCommitted(config: RaftConfig, state: RaftState, out: Out): void {
+  // Only a member that has lost acknowledged entries gets here. etcd panics at the same point.
+  if (state.commitIndex > lastIndex(state))
+    throw new Error(`the commit index ${state.commitIndex} is beyond the log, which ends at index ${lastIndex(state)}`)
   while (state.lastApplied < state.commitIndex) {
     const entry = entryAt(state, state.lastApplied + 1)
     state.lastApplied += 1
